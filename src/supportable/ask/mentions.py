@@ -1,4 +1,8 @@
-"""Reads the lines in words that evidence has, as a question would be read. What they name is offered for confirmation, never used."""
+"""Reads the free text that evidence has, such as a note in a ticket, as a question would be read.
+
+A line such as "We run SQL Server 2019 on Windows Server 2022" is a *remark*. The values that it names are *mentioned*:
+they are offered for confirmation, and never used as facts. Both are kept in `Asides`, beside the deployment.
+"""
 
 from __future__ import annotations
 
@@ -28,23 +32,30 @@ _RELEASES = ("nodes.os.release", "workload.release")
 
 def with_mentions(asides: Asides, deployment: Deployment) -> Asides:
     """Return the asides with the values that their remarks name, in place of the remarks."""
-    owners: tuple[Deployment | Item, ...] = (deployment, *deployment.nodes)
-    if not asides.remarks or all(any(field in owner.facts for owner in owners) for field in _RELEASES):
+    if not asides.remarks or all(_has_fact(deployment, field) for field in _RELEASES):
         return asides._replace(remarks=())
-    named = [(remark, _named_in(remark)) for remark in asides.remarks]
-    mentioned = tuple(observation for fields in _SUBJECTS for observation in _agreed(fields, named))
+    lines = [(remark, _read_remark(remark)) for remark in asides.remarks]
+    mentioned = tuple(observation for fields in _SUBJECTS for observation in _choose_values(fields, lines))
     has_release = any(observation.field in _RELEASES for observation in mentioned)
     return asides._replace(remarks=(), mentioned=mentioned if has_release else ())
 
 
-def _named_in(remark: Remark) -> dict[str, Observation]:
+def _has_fact(deployment: Deployment, field: str) -> bool:
+    owners: tuple[Deployment | Item, ...] = (deployment, *deployment.nodes)
+    return any(field in owner.facts for owner in owners)
+
+
+def _read_remark(remark: Remark) -> dict[str, Observation]:
     """Return the values that a line names in so many words, by field. Of several systems, only the oldest application counts."""
     # A target may need the words before it: "from Acme 8 to 9".
     has_target = names_move(remark.text) and " to " in remark.text.rpartition(" from ")[2]
     parsed = parse(_remove_times(remark.text if has_target else remove_former_systems(remark.text)))
     systems = (parsed.before_move,) if parsed.before_move else parsed.systems
-    phrases = [phrase for phrase in systems[0].deployment.words if not phrase.implied] if len(systems) == 1 else []
-    values = {field: value for phrase in phrases for field, value in phrase.fields if value is not ABSENT}
+    values: dict[str, Value | Absence] = {}
+    if len(systems) == 1:
+        for phrase in systems[0].deployment.words:
+            if not phrase.implied:
+                values.update((field, value) for field, value in phrase.fields if value is not ABSENT)
     applications = [release for field, release in list_named_releases(remark.text) if field == RELEASE]
     if RELEASE not in values and applications:
         values[RELEASE] = min(applications, key=_rank_by_age)
@@ -52,7 +63,7 @@ def _named_in(remark: Remark) -> dict[str, Observation]:
 
 
 def _rank_by_age(release: Value | Absence) -> int:
-    """Return a number that is the lower, the more releases of its product came after this one."""
+    """Return -1 for the newest release of a product, -2 for the one before, and so on; 0 for an unknown one."""
     family = FIELDS[RELEASE].family(family_of(release, RELEASE))
     return family.index(str(release)) - len(family) if release in family else 0
 
@@ -71,14 +82,16 @@ def _remove_times(line: str) -> str:
     return blanked(line, years)
 
 
-def _agreed(fields: Sequence[str], named: Sequence[tuple[Remark, dict[str, Observation]]]) -> Iterator[Observation]:
-    """Yield a subject's values from its fullest line, unless another line names another. Labelled lines outrank sentences."""
-    about = [(remark, values) for remark, values in named if fields[0] in values]
-    lines = [values for remark, values in about if remark.is_labelled] or [values for _, values in about]
-    if fields[0] == RELEASE and lines:
-        # Nothing else would ask for the application, and the oldest release is the first to end.
+def _choose_values(fields: Sequence[str], named: Sequence[tuple[Remark, dict[str, Observation]]]) -> Iterator[Observation]:
+    """Yield a subject's values from the line that names most of them; nothing if the lines disagree on its first field."""
+    main_field = fields[0]
+    about = [(remark, values) for remark, values in named if main_field in values]
+    # A line with a label outranks mere sentences.
+    labelled = [values for remark, values in about if remark.is_labelled]
+    lines = labelled or [values for _, values in about]
+    if main_field == RELEASE and lines:
         oldest = min((values[RELEASE].value for values in lines), key=_rank_by_age)
         lines = [values for values in lines if values[RELEASE].value == oldest]
-    if len({values[fields[0]].value for values in lines}) == 1:
+    if len({values[main_field].value for values in lines}) == 1:
         fullest = max(lines, key=lambda values: len(values.keys() & set(fields)))
         yield from (fullest[field] for field in fields if field in fullest)

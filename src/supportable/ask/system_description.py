@@ -1,4 +1,7 @@
-"""Turns the description of one system into facts and components, as if they had been read from evidence."""
+"""Turns the description of one system into facts and components, as if they had been read from evidence.
+
+So "RHEL 9.6 pacemaker cluster with DRBD" can be given in place of files. It becomes a deployment called `rhel-9-drbd`.
+"""
 
 from __future__ import annotations
 
@@ -27,14 +30,13 @@ def reading_of_words(text: str, question: PolicyQuery) -> Reading:
     systems = parse(text, question.as_of).systems
     if len(systems) > 1:
         labels = ", ".join(system.label for system in systems)
-        raise UsageError(f"the text describes several systems: {labels}", None, "describe only one of them")
+        raise UsageError(f"the text describes several systems: {labels}", hint="describe only one of them")
     deployment = systems[0].deployment
     name = name_system(deployment)
     if not name:
         raise UsageError(
             f"`{redact(text)[:80]}` is neither a file nor a description of a system",
-            None,
-            "specify evidence files, or the application and operating system with their releases",
+            hint="specify evidence files, or the application and operating system with their releases",
         )
     return Reading(deployment.with_name(name), (), ())
 
@@ -50,6 +52,7 @@ def name_asked_release(parsed: Parsed) -> str:
     named = [phrase for phrase in parsed.deployment.words if not phrase.implied]
     if END_OF_SUPPORT not in parsed.cues or not named or " " not in named[0].words:
         return ""
+    # Only a service pack may follow the release.
     if any(dict(phrase.fields).keys().isdisjoint(SERVICE_PACK_OF.values()) for phrase in named[1:]):
         return ""
     release = " ".join(phrase.words for phrase in named)
@@ -63,5 +66,6 @@ def name_system(deployment: Deployment) -> str:
     values = {**(nodes[0].values if nodes else {}), **deployment.values}
     fields = ("workload.release", "workload.product", "nodes.os.release", "cluster.service", "nodes.hypervisor")
     names = [name_of(field, values[field]) for field in fields if values.get(field, ABSENT) not in (ABSENT, "other")]
-    others = [part.id for part in components_of(deployment) if "cluster-service" not in part.kinds and part.product not in names[:1]]
+    components = [component for component in components_of(deployment) if "cluster-service" not in component.kinds]
+    others = [component.id for component in components if component.product not in names[:1]]
     return slug(" ".join((names[0], *others[:1]))) if names else ""

@@ -1,4 +1,9 @@
-"""Splits a question into its clauses, for the rules of grammar."""
+"""Splits a question into its grammatical clauses, for the modules that weigh the words around a fact.
+
+"RHEL 9 cluster, but fencing is missing" is split at the comma and at "but". "RHEL 8 and RHEL 9" is one clause: a list.
+A *statement* is a run of tokens with the facts that it gives, such as `RHEL 9`. A *place* is the index of a token,
+and a *span* is a first place and the one after the last.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +25,7 @@ SUBJECT_FIELDS = frozenset(
     {"workload.product", "workload.release", "workload.version", "workload.topology", "workload.edition", "nodes.os.release", *COUNTS}
     | {"workload.service_pack", "workload.cumulative_update", "nodes.os.service_pack", "nodes.os.minor_release", "nodes.os.edition"}
 )
-"""The fields that say which system a sentence is about. A cue reaches past them, to what is said about that system."""
+"""The fields that say which system a sentence is about: its products, releases, editions and size."""
 
 
 class Clauses:
@@ -29,6 +34,7 @@ class Clauses:
     def __init__(self, read: Statements, found: Iterable[Statement]) -> None:
         self.read, self.tokens = read, read.text.tokens
         self.words = [token.text for token in self.tokens]
+        # The statements that give a fact, in word order.
         self.stating = sorted(filter(fields_of, found), key=lambda statement: statement.first)
         self._starts = [0, *filter(self._starts_clause, range(1, len(self.tokens)))]
         self.spans: list[Span] = list(pairwise([*self._starts, len(self.tokens)]))
@@ -48,7 +54,7 @@ class Clauses:
         return (first + 1, last) if first < last and self.words[first] in CLAUSE_ENDS | JOINING else span
 
     def has(self, places: Iterable[int], expressions: Collection[str]) -> bool:
-        """Return whether one of these expressions begins at one of the tokens. `_` joins two words."""
+        """Return whether one of these expressions begins at one of the places. Two words are written as `will_be`."""
         return any(self.words[at] in expressions or "_".join(self.words[at : at + 2]) in expressions for at in places)
 
     def follows(self, place: int, expressions: Sequence[str]) -> bool:
@@ -75,7 +81,10 @@ class Clauses:
 
 def fields_of(statement: Statement) -> set[str]:
     """Return the fields that a statement gives; what it implies counts only if it states nothing."""
-    return set(statement.fields or statement.implied).union(*statement.differ) | ({"component"} if statement.component else set())
+    fields = set(statement.fields or statement.implied).union(*statement.differ)
+    if statement.component:
+        fields.add("component")
+    return fields
 
 
 def is_subject(statement: Statement) -> bool:

@@ -1,4 +1,16 @@
-"""Resolves several values for one field as alternatives, a change, mixed nodes, or unrecognised words."""
+"""Decides what a question means if it gives one field several values, such as two releases of the operating system.
+
+In: the question's *statements*, each a run of tokens with the facts that it gives. Out: one or more systems without conflicts.
+
+A range is expanded first: "SQL Server 2019 or later" is a system for each release. Then, for each field, the first that fits counts:
+
+1. A list with "or" gives alternatives: "RHEL 8 or RHEL 9".
+2. An entry of the packs' `pairs` says which value to keep (docs/packs/phrases.md). That may be the target of
+   "upgrade from SQL Server 2016 to SQL Server 2022", both in "cluster with RHEL 8 and RHEL 9 nodes",
+   or the one that is asked about in "We run RHEL 8. Is RHEL 9 supported?".
+3. A list of names with "and" gives alternatives too: "RHEL 8 and RHEL 9".
+4. The values contradict each other. At most one stays: in "with fencing, no fencing", the first words count as unrecognised.
+"""
 
 from __future__ import annotations
 
@@ -23,26 +35,30 @@ ALTERNATIVES_MAX = 4
 """A longer list stays unrecognised, because each member is checked with every member of the next list."""
 LISTS_MAX = 2
 
-_FIRST = (PRODUCT, *RELEASES)
-_MOVING = (*_FIRST, MINOR, HYPERVISOR, HYPERVISOR_VERSION)
+_RESOLVED_FIRST = (PRODUCT, *RELEASES)
+_MOVABLE_FIELDS = (*_RESOLVED_FIRST, MINOR, HYPERVISOR, HYPERVISOR_VERSION)
 _EITHER = frozenset({"or", "oder"})
 _LISTING = frozenset({*_EITHER, COMMA, "and", "und", "on", "with"})
 _OF_A_PART = frozenset(
     {"secondary", "standby", "passive", "dr", "replica", "also", "too", "same", "alongside", "these", "them", "half", "rest"}
     | {"one_of", "two_of", "some_of", "one_host", "one_server", "one_machine", "one_box", "one_is", "one_runs"}
 )
-_TELLERS = frozenset({"i", "we", "it", "they"})
+_OPENS_A_REMARK = frozenset({"i", "we", "it", "they"})
 _OF_ANOTHER_SYSTEM = frozenset({"we_have", "we_run", "we_are", "we_use", "we_on", "currently", "today", "from", "was", "were", "had"})
 
 
 class Resolved(NamedTuple):
-    """One system that a question is about. `label` distinguishes it from the alternatives; `doubtful` are the unresolved spans."""
+    """One system that a question is about. All positions count tokens."""
 
     found: tuple[Statement, ...]
     label: tuple[str, ...] = ()
+    """What distinguishes it from the alternatives, such as ("RHEL 8",)."""
     accounted: frozenset[int] = frozenset()
+    """Further tokens that count as recognised."""
     doubtful: tuple[Span, ...] = ()
+    """The words that count as unrecognised."""
     left_out: tuple[Span, ...] = ()
+    """The words about another system, or about this one before a change."""
     has_moved: bool = False
     """Whether it is the system after a move to another release."""
 
@@ -72,24 +88,24 @@ class Resolver:
     def systems(self) -> list[Resolved]:
         """Return the systems that the question is about, each without conflicts."""
         systems: list[Resolved] = []
-        for listed in self._ranges(Resolved(self.read.found)):
-            systems += self._resolved(listed)
+        for listed in self._expand_range(Resolved(self.read.found)):
+            systems += self._resolve(listed)
         return systems
 
     def find_system_before(self, after: Resolved) -> Resolved:
         """Return the system that a move starts from: the products with the values that it leaves behind."""
         without_topics = [statement for statement in self.read.found if not topics_in(statement.fields)]
         system = Resolved(tuple(without_topics))
-        kept = {fact for statement in after.found for fact in _stated(statement).items()}
+        kept = {fact for statement in after.found for fact in _stated_facts(statement).items()}
         fields = [field for statement in system.found for field in statement.fields]
-        for field in dict.fromkeys((*_FIRST, *fields)):
-            sides = _sides(system.found, field)
+        for field in dict.fromkeys((*_RESOLVED_FIRST, *fields)):
+            sides = _list_sides(system.found, field)
             left = [side for side in sides if (field, side.value) not in kept]
             if left:
                 system = _with_only_side(system, field, left[0], sides)
         return system._replace(accounted=after.accounted)
 
-    def _ranges(self, system: Resolved) -> Iterator[Resolved]:
+    def _expand_range(self, system: Resolved) -> Iterator[Resolved]:
         """Yield a system for each release of `2019 or later`."""
         ranges = [(cue, span) for cue in (OR_LATER, OR_EARLIER) for span in self.read.cues.get(cue, ())]
         if not ranges:
@@ -98,7 +114,7 @@ class Resolver:
         # Only the first range is read.
         cue, (first, last) = ranges[0]
         doubtful = tuple(span for _, span in ranges[1:] if span[0] != first)
-        named = next((stated for stated in system.found if stated.last == first), None)
+        named = next((statement for statement in system.found if statement.last == first), None)
         if named is None:
             yield system._replace(doubtful=(*doubtful, (first, last)))
             return
@@ -112,22 +128,23 @@ class Resolver:
             statements = [release if statement is named else statement for statement in system.found]
             yield system._replace(found=tuple(statements), label=(name_of(field, value),), doubtful=doubtful)
 
-    def _resolved(self, system: Resolved) -> Iterator[Resolved]:
-        stated = [field for statement in system.found for field in _stated(statement)]
+    def _resolve(self, system: Resolved) -> Iterator[Resolved]:
+        """Resolve the first field that has several values, and then the rest of each resulting system."""
+        stated = [field for statement in system.found for field in _stated_facts(statement)]
         # Products and releases come first, because the facts that depend on them go with them.
-        for field in dict.fromkeys((*_FIRST, *stated)):
+        for field in dict.fromkeys((*_RESOLVED_FIRST, *stated)):
             if field in COUNTS or field not in stated:
                 continue
-            sides = _sides(system.found, field)
+            sides = _list_sides(system.found, field)
             if len(sides) > 1:
-                for meant in self._meanings(system, field, sides):
-                    yield from self._resolved(meant)
+                for meant in self._resolve_field(system, field, sides):
+                    yield from self._resolve(meant)
                 return
         yield system
 
-    def _meanings(self, system: Resolved, field: str, sides: Sequence[_Side]) -> list[Resolved]:
-        """Return the systems that several values of one field stand for."""
-        between = [self._between(left, right) for left, right in pairwise(sides)]
+    def _resolve_field(self, system: Resolved, field: str, sides: Sequence[_Side]) -> list[Resolved]:
+        """Return the systems that several values of one field stand for, by the four steps at the top of this file."""
+        between = [self._words_between(left, right) for left, right in pairwise(sides)]
         is_short = len(sides) <= ALTERNATIVES_MAX and len(system.label) < LISTS_MAX
         is_list = is_short and all(words <= _LISTING for words in between)
         has_choice = any(words & _EITHER and words <= _LISTING for words in between)
@@ -141,12 +158,13 @@ class Resolver:
                 continue
             if not self.context.allows(pair):
                 continue
-            paired = self._paired(system, field, sides, pair)
+            paired = self._apply_pair(system, field, sides, pair)
             if paired is not None:
                 return [paired._replace(accounted=paired.accounted | self.context.accounted_for(pair))]
-        is_joined_by_and = all("and" in words or COMMA in words or not words for words in between)
+        is_joined_by_and = all("and" in words or COMMA in words for words in between if words)
         has_only_names = all(side.head.phrase is None for side in sides)
-        if is_list and is_joined_by_and and has_only_names and field != PRODUCT:
+        is_list_of_names = is_list and is_joined_by_and and has_only_names
+        if is_list_of_names and field != PRODUCT:
             return self._list_alternatives(system, field, sides)
         return [_without_contradiction(system, field, sides, self._find_described(field, sides))]
 
@@ -158,7 +176,7 @@ class Resolver:
         clauses = Clauses(self.read, self.read.found)
         first, *others = [clauses.trim(clauses.clause_at(side.head.first)) for side in sides]
         is_read = all(place in self.read.accounted or clauses.words[place] in _LISTING for place in range(*first))
-        are_remarks = all(clause != first and clauses.has([clause[0]], _TELLERS) for clause in others)
+        are_remarks = all(clause != first and clauses.has([clause[0]], _OPENS_A_REMARK) for clause in others)
         return sides[0] if is_read and are_remarks else None
 
     def _list_alternatives(self, system: Resolved, field: str, sides: Sequence[_Side]) -> list[Resolved]:
@@ -171,12 +189,12 @@ class Resolver:
             alternatives.append(narrowed._replace(label=(*system.label, label)))
         return alternatives
 
-    def _between(self, left: _Side, right: _Side) -> set[str]:
+    def _words_between(self, left: _Side, right: _Side) -> set[str]:
         positions = places_in(statement.span for statement in left.statements)
         places = range(left.head.last, right.head.first)
         return {self.read.text.tokens[place].text for place in places if place not in positions}
 
-    def _paired(self, system: Resolved, field: str, sides: Sequence[_Side], pair: Phrase) -> Resolved | None:
+    def _apply_pair(self, system: Resolved, field: str, sides: Sequence[_Side], pair: Phrase) -> Resolved | None:
         """Return the system as an entry of `pairs` reads it, `None` where the words do not say which value is meant."""
         if pair.keeps == "both":
             paired = _with_mixed_nodes(system, field, sides, pair)
@@ -194,12 +212,14 @@ class Resolver:
         if preferred is None:
             return None
         system = _with_only_side(system, field, preferred, sides)
-        if (pair.keeps == "target" and field in _MOVING) or (pair.keeps == "newer" and field in RELEASES):
+        is_move = pair.keeps == "target" and field in _MOVABLE_FIELDS
+        is_upgrade = pair.keeps == "newer" and field in RELEASES
+        if is_move or is_upgrade:
             system = system._replace(has_moved=True)
         others = [side for side in sides if side is not preferred]
         span = others[-1].head.span
-        if mapped := _mapped(_facts_of(others[-1], field), pair, keep=False):
-            return system._replace(found=(*system.found, Statement(*span, mapped, phrase=pair)))
+        if facts := _rename_facts(_facts_of(others[-1], field), pair, keep=False):
+            return system._replace(found=(*system.found, Statement(*span, facts, phrase=pair)))
         if pair.keeps == "asked":
             parts = [side.head.span for side in others if self._may_be_a_part(side.head)]
             if parts:
@@ -234,7 +254,8 @@ class Resolver:
     def _find_target(self, field: str, sides: Sequence[_Side]) -> _Side | None:
         """Return the last side that follows a word such as `to`."""
         targets = {last for _, last in self.read.cues.get(TOWARDS, ())}
-        starts = {statement.last: statement.first for statement in self.read.found if field not in _stated(statement)}
+        # Where each statement about another field begins, by its end: such names may stand between "to" and the value.
+        starts = {statement.last: statement.first for statement in self.read.found if field not in _stated_facts(statement)}
         for side in reversed(sides):
             if any(_follows(statement.first, targets, starts) for statement in side.statements):
                 return side
@@ -272,7 +293,7 @@ def _choose_by_age(field: str, sides: Sequence[_Side], *, newest: bool) -> _Side
 
 def _with_mixed_nodes(system: Resolved, field: str, sides: Sequence[_Side], pair: Phrase) -> Resolved | None:
     """Return the system with a kind of node for each side; `None` if nodes cannot differ in these facts."""
-    kinds = [_mapped(_facts_of(side, field), pair, keep=True) for side in sides]
+    kinds = [_rename_facts(_facts_of(side, field), pair, keep=True) for side in sides]
     if not any(kinds):
         return None
     narrowed = _with_only_side(system, field, sides[0], sides)
@@ -289,18 +310,19 @@ def _follows(place: int, ends: set[int], starts: dict[int, int]) -> bool:
     return place in ends
 
 
-def _stated(statement: Statement) -> Fields:
+def _stated_facts(statement: Statement) -> Fields:
     """Return the facts of a statement; a release implies its product."""
     is_named = statement.phrase is None and PRODUCT in statement.implied and RELEASES[0] in statement.fields
     return {PRODUCT: statement.implied[PRODUCT], **statement.fields} if is_named else statement.fields
 
 
-def _sides(found: Sequence[Statement], field: str) -> list[_Side]:
+def _list_sides(found: Sequence[Statement], field: str) -> list[_Side]:
+    """Group the statements by the value that they give a field, in word order."""
     sides: dict[Value | Absence, list[Statement]] = {}
     current: list[Statement] = []
     dependent = set(DEPENDENT_FIELDS.get(field, ()))
     for statement in sorted(found, key=lambda statement: statement.first):
-        stated = _stated(statement)
+        stated = _stated_facts(statement)
         if field in stated:
             current = sides.setdefault(stated[field], [])
             current.append(statement)
@@ -321,10 +343,13 @@ def _facts_of(side: _Side, field: str) -> Fields:
     return {name: value for name, value in facts.items() if name in fields}
 
 
-def _mapped(facts: Fields, pair: Phrase, *, keep: bool) -> Fields:
-    """Return facts renamed as a pair specifies; with `keep`, node facts also keep their own names."""
-    node_facts = {field: value for field, value in facts.items() if keep and FIELDS[field].listing}
-    return node_facts | {pair.other[field]: value for field, value in facts.items() if field in pair.other}
+def _rename_facts(facts: Fields, pair: Phrase, *, keep: bool) -> Fields:
+    """Return the facts under the fields that the pair's `other` maps them to. With `keep`, node facts also stay as they are."""
+    renamed = {pair.other[field]: value for field, value in facts.items() if field in pair.other}
+    if not keep:
+        return renamed
+    node_facts = {field: value for field, value in facts.items() if FIELDS[field].listing}
+    return node_facts | renamed
 
 
 def _remove_fields(found: Sequence[Statement], fields: set[str], *, among: Sequence[Statement]) -> tuple[Statement, ...]:
@@ -340,7 +365,8 @@ def _remove_fields(found: Sequence[Statement], fields: set[str], *, among: Seque
 
 
 def _other_statements(sides: Sequence[_Side], preferred: _Side | None) -> list[Statement]:
-    return [statement for side in sides if side is not preferred for statement in side.statements]
+    other_sides = [side for side in sides if side is not preferred]
+    return [statement for side in other_sides for statement in side.statements]
 
 
 def _with_only_side(system: Resolved, field: str, preferred: _Side | None, sides: Sequence[_Side]) -> Resolved:
@@ -351,28 +377,38 @@ def _with_only_side(system: Resolved, field: str, preferred: _Side | None, sides
 
 
 def _without_contradiction(system: Resolved, field: str, sides: Sequence[_Side], described: _Side | None) -> Resolved:
-    """Prefer a phrase to a name and a negation to a mention; the losing words count as unrecognised."""
-    # Among the fields of a cluster, "no" means that something is switched off.
-    is_switch = field.startswith("cluster.") and FIELDS[field].kind == "boolean"
-    denied = [side for side in sides if side.is_denied or (is_switch and side.value is False)]
-    if denied:
-        mentions = _other_statements(sides, denied[0])
-        if all(said.last - said.first == 1 for said in mentions):
-            return _with_only_side(system, field, denied[0], sides)
+    """Keep at most one of the contradicting values. The words of the others count as unrecognised.
+
+    A denial overrules one-word mentions without leaving a doubt. Otherwise the most specific side wins, or else the `described` one.
+    """
+    denial = next((side for side in sides if _is_denial(side, field)), None)
+    if denial is not None:
+        mentions = _other_statements(sides, denial)
+        if all(mention.last - mention.first == 1 for mention in mentions):
+            return _with_only_side(system, field, denial, sides)
     preferred = _find_most_specific(field, sides) or described
-    # A phrase that gives further facts still counts as recognised.
-    lost = [said.span for said in _other_statements(sides, preferred) if not said.phrase or len(said.fields) == 1]
+    lost = []
+    for statement in _other_statements(sides, preferred):
+        # A phrase that gives further facts still counts as recognised.
+        if not statement.phrase or len(statement.fields) == 1:
+            lost.append(statement.span)
     narrowed = _with_only_side(system, field, preferred, sides)
     return narrowed._replace(doubtful=(*system.doubtful, *lost))
+
+
+def _is_denial(side: _Side, field: str) -> bool:
+    # Among the fields of a cluster, "no" means that something is switched off.
+    is_switch = field.startswith("cluster.") and FIELDS[field].kind == "boolean"
+    return side.is_denied or (is_switch and side.value is False)
 
 
 def _find_most_specific(field: str, sides: Sequence[_Side]) -> _Side | None:
     """Return a product that has a release, or else a value from a phrase, or else the first product."""
     if field == PRODUCT:
         for side in sides:
-            if any(RELEASES[0] in said.fields for said in side.statements):
+            if any(RELEASES[0] in statement.fields for statement in side.statements):
                 return side
     for side in sides:
-        if any(said.phrase for said in side.statements):
+        if any(statement.phrase for statement in side.statements):
             return side
     return sides[0] if field == PRODUCT else None

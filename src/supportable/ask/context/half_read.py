@@ -1,6 +1,8 @@
-"""Finds the facts that the unread words beside them may undo: `fencing is missing`, `should we buy extended support?`.
+"""Finds the facts of a question that the unread words beside them may undo.
 
-The facts stay. The answer tries their absence, and withholds a yes only if that would fail a rule.
+In "RHEL 9 cluster, fencing is missing", the word `fencing` gives the fact that there is fencing,
+and no phrase reads `is missing`. The result is a doubt: these words might mean no fencing.
+The fact stays. The answer tries its absence, and withholds a yes only if that would fail a rule.
 """
 
 from __future__ import annotations
@@ -25,12 +27,14 @@ from supportable.pages.words import joined
 from supportable.search.query import word_list as search_words
 
 REACH = 3
-"""Any unread word this near to a safeguard must affirm it. Further away, only a hedging word counts."""
+"""Unread words within this many tokens of a safeguard must affirm it. Further away, only a hedge
+counts. A safeguard is a protection or a purchase, such as fencing or extended support. A hedge is
+a word that says planned, lost or out of order."""
 
 _BARE_NOUNS = {"witness": "cluster.witness.kind", "validation": "cluster.validation", "listing": "hardware.catalog_listing"}
-"""Without a kind or a result, these give no fact."""
+"""Safeguards whose name gives no fact without a kind or a result."""
 _IDIOM = lazy_pattern(r"(?i)once (?:a|per|every)\b|out of the box|next to\b")
-"""These only begin like a hedge."""
+"""These only begin like a hedge: "fencing is tested once a quarter"."""
 _OF_THE_FUTURE = frozenset({"next", "will_be", "soon", "later", "tomorrow", "scheduled", "planned"})
 _LINKING = frozenset(
     {"by", "from", "over", "between", "plus", "if", "there", "each", "every", "per", "now", "got", "yes", "shared", "ist", "als"}
@@ -38,7 +42,7 @@ _LINKING = frozenset(
 
 
 class HalfRead(NamedTuple):
-    """Some tokens, and the facts that they `might` mean."""
+    """A doubt: the tokens to quote, and the facts that they `might` mean."""
 
     span: Span
     might: Fields
@@ -46,156 +50,251 @@ class HalfRead(NamedTuple):
 
 
 def find_half_read(read: Statements, found: Sequence[Statement]) -> list[HalfRead]:
-    """Return the doubts about the statements of one system. A later plain statement, such as a reply, settles one."""
-    text = _Neighbours(read, found)
+    """Return the doubts about `found`, the statements of one system in the question `read`.
+
+    A statement is a run of tokens with the facts that it gives.
+    """
+    text = _Wording(read, found)
+    return [*_list_undone_facts(text), *_list_loose_editions(text), *_list_vague_names(found, text)]
+
+
+def _list_undone_facts(text: _Wording) -> list[HalfRead]:
+    """Return the first open doubt about each safeguard and each yes-or-no setting."""
     doubts: dict[str, HalfRead] = {}
     affirmed: set[str] = set()
-    for statement in sorted((*text.stating, *text.list_bare_nouns()), key=lambda statement: statement.first):
+    mentions = [*text.stating, *text.list_bare_nouns()]
+    for statement in sorted(mentions, key=lambda statement: statement.first):
         absence = find_absence(statement.fields)
         might = absence or _invert_settings(statement)
         if not might:
             continue
-        field, is_stated = next(iter(might)), statement in text.stating
+        field = next(iter(might))
+        is_safeguard = bool(absence)
+        is_stated = statement in text.stating  # A bare noun is not.
+        needs_affirming = is_safeguard and is_stated and field not in affirmed
+
         span = text.find_hedge(statement)
-        if absence and span is None:
+        if span is None and is_safeguard:
             span = text.find_afterthought(statement)
-        if absence and span is None and is_stated and field not in affirmed:
+        if span is None and needs_affirming:
             span = text.find_unaffirmed(statement)
+
         if span is not None:
             doubts.setdefault(field, HalfRead(span, might))
         elif is_stated:
             affirmed.add(field)
             if field in statement.fields:
+                # "fencing is missing, fencing: yes": the user's reply settles the doubt.
                 doubts.pop(field, None)
-    for statement in read.rejected:
+
+    # "good luck instead of fencing": the safeguard is the alternative that was not chosen.
+    for statement in text.read.rejected:
         absence = find_absence(statement.fields)
         if absence and affirmed.isdisjoint(absence):
-            doubts.setdefault(next(iter(absence)), HalfRead((statement.first, statement.last), absence))
-    return [*doubts.values(), *text.list_loose_editions(), *_list_neighbours(found, text)]
-
-
-def _list_neighbours(found: Sequence[Statement], text: Clauses) -> Iterator[HalfRead]:
-    """Yield the names that may be those of another machine or product, unless a later clause states the fact."""
-    for statement in (said for said in found if said.might):
-        end = text.clause_at(statement.first)[1]
-        if any(later.first >= end and later.fields.keys() == statement.might.keys() for later in text.read.found):
-            continue
-        reason = "may mean the nodes or another machine"
-        if statement.component:
-            names = [product.name for product in list_products_meant(statement.component.found.component)]
-            reason = f"names no known product. Say which is meant: {joined([*names, 'another'], 'or')}"
-        yield HalfRead(statement.span, statement.might, reason)
+            field = next(iter(absence))
+            doubts.setdefault(field, HalfRead(statement.span, absence))
+    return list(doubts.values())
 
 
 def _invert_settings(statement: Statement) -> Fields:
     """Return the opposite of each yes or no that a statement gives."""
-    settings = {field: value for field, value in statement.fields.items() if field in FIELDS and field != VIRTUAL}
-    return {field: not value for field, value in settings.items() if isinstance(value, bool)}
+    opposites = {}
+    for field, value in statement.fields.items():
+        if field in FIELDS and field != VIRTUAL and isinstance(value, bool):
+            opposites[field] = not value
+    return opposites
 
 
-class _Neighbours(Clauses):
-    """The words around each statement. The `find` methods return the span to quote."""
+def _list_loose_editions(text: _Wording) -> Iterator[HalfRead]:
+    """Yield each edition that was given to the operating system but may be the application's.
+
+    "SQL Server 2022 FCI on Windows Server 2022, Standard edition": both have such an edition.
+    """
+    stated: set[str] = set()
+    for statement in text.stating:
+        stated.update(statement.fields)
+    application_lacks_edition = RELEASE in stated and EDITION not in stated
+    if not application_lacks_edition:
+        return
+    for statement in text.stating:
+        edition = statement.fields.get(SYSTEM_EDITION)
+        if edition is None or edition not in FIELDS[EDITION].values:
+            continue
+        follows_a_name = statement.first - 1 in text.read.text.name_at
+        if follows_a_name or SYSTEM in statement.fields:
+            # "Windows Server 2022 Standard" leaves no doubt.
+            continue
+        reason = "may be the edition of the application or of the operating system"
+        yield HalfRead(statement.span, {EDITION: edition}, reason)
+
+
+def _list_vague_names(found: Sequence[Statement], text: _Wording) -> Iterator[HalfRead]:
+    """Yield the names that may mean another machine or product, unless a later clause is clear."""
+    for statement in found:
+        if not statement.might:
+            continue
+        _, clause_end = text.clause_at(statement.first)
+        later = [other for other in text.read.found if other.first >= clause_end]
+        if any(other.fields.keys() == statement.might.keys() for other in later):
+            continue
+        reason = "may mean the nodes or another machine"
+        if statement.component:
+            products = list_products_meant(statement.component.found.component)
+            choices = [product.name for product in products] + ["another"]
+            reason = f"names no known product. Say which is meant: {joined(choices, 'or')}"
+        yield HalfRead(statement.span, statement.might, reason)
+
+
+class _Wording(Clauses):
+    """The words around each statement. A `place` is the index of a token.
+
+    The `find` methods return the span to quote, or `None` if they see no reason for doubt.
+    """
 
     def __init__(self, read: Statements, found: Sequence[Statement]) -> None:
         super().__init__(read, found)
-        self._statement_at = {place: said for said in self.stating for place in range(said.first, said.last)}
+        self._statement_at: dict[int, Statement] = {}
+        for statement in self.stating:
+            for place in range(statement.first, statement.last):
+                self._statement_at[place] = statement
 
     def list_bare_nouns(self) -> Iterator[Statement]:
-        """Yield each safeguard that is named and gave no fact."""
+        """Yield each safeguard that is named and gave no fact: "the witness is missing"."""
         for place, word in enumerate(self.words):
             if word in _BARE_NOUNS and place not in self._statement_at:
                 yield Statement(place, place + 1, {_BARE_NOUNS[word]: True})
 
-    def list_loose_editions(self) -> Iterator[HalfRead]:
-        """Yield an edition that was given to the operating system without being part of its name, if the application has none."""
-        stated = {field for statement in self.stating for field in statement.fields}
-        if EDITION in stated or RELEASE not in stated:
-            return
-        for statement in self.stating:
-            edition = statement.fields.get(SYSTEM_EDITION)
-            is_apart = statement.first - 1 not in self.read.text.name_at and SYSTEM not in statement.fields
-            if edition is not None and edition in FIELDS[EDITION].values and is_apart:
-                reason = "may be the edition of the application or of the operating system"
-                yield HalfRead((statement.first, statement.last), {EDITION: edition}, reason)
-
     def find_hedge(self, statement: Statement) -> Span | None:
-        """Find a word in the statement's clause that says planned, lost or out of order."""
+        """Find a hedge in the statement's own clause: "fence_ipmilan is planned"."""
         unread = self._list_unread(statement)
-        hedges = [place for place in unread if self._is_hedge(place)]
-        return self._quote(statement, unread) if hedges else None
+        if any(self._is_hedge(place) for place in unread):
+            return _widen_span(statement, unread)
+        return None
 
     def find_afterthought(self, statement: Statement) -> Span | None:
-        """Find a next clause that takes the statement back: `but it is broken`, `(not yet)`."""
-        end = self.clause_at(statement.last - 1)[1]
-        later = (span for span in map(self.trim, self.spans) if end <= span[0] < span[1])
-        following = next(later, None)
+        """Find a next clause that takes the statement back: "we have fencing, but it is broken"."""
+        _, clause_end = self.clause_at(statement.last - 1)
+        following = self._find_clause_from(clause_end)
         if following is None or self.in_clause(following):
+            # A clause with a statement of its own is about that one.
             return None
-        if self.words[end] == STOP and (self.is_in_question(following) or self.follows(statement.first, ("with",))):
-            # That sentence is about the whole system.
+        is_new_sentence = self.words[clause_end] == STOP
+        follows_with = self.follows(statement.first, ("with",))
+        if is_new_sentence and (follows_with or self.is_in_question(following)):
+            # "RHEL 9 cluster with SBD. It is broken.": that is about the whole system.
             return None
-        places = [place for place in range(*following) if place not in self.read.accounted]
-        places = [place for place in places if not _IDIOM.match(self.read.words, self.tokens[place].start)]
+
         undoing = word_list("hedging") | NEGATIONS
-        if self.has(range(statement.first, end), word_list("affirming")):
+        if self.has(range(statement.first, clause_end), word_list("affirming")):
+            # "fencing enabled. It will be audited next month": a plan does not undo what is there.
             undoing -= _OF_THE_FUTURE
-        if not self.has(places, undoing):
+        unknown = [place for place in range(*following) if place not in self.read.accounted]
+        remark = [place for place in unknown if not self._begins_idiom(place)]
+        if not self.has(remark, undoing):
             return None
-        others = [place for place in places if not self._is_neutral(place) and not self.has([place], undoing | word_list("affirming"))]
-        is_contrast = self.has(range(end, following[0]), ("but",)) and not self.has(others, word_list("surroundings"))
-        is_about_it = self.has(places, PRONOUNS) or is_contrast or not others
-        return (statement.first, following[1]) if is_about_it else None
+
+        first, last = following
+        topics = self._list_topics(remark, undoing)
+        follows_but = self.has(range(clause_end, first), ("but",))
+        # "fencing enabled, but the runbook is missing": what is missing is not the fencing.
+        is_contrast = follows_but and not self.has(topics, word_list("surroundings"))
+        if self.has(remark, PRONOUNS) or is_contrast or not topics:
+            return statement.first, last
+        return None
 
     def find_unaffirmed(self, statement: Statement) -> Span | None:
-        """Find any unread word beside a statement that nothing affirms."""
-        unread = self._list_unread(statement)
-        near = [place for place in unread if statement.first - REACH <= place < statement.last + REACH]
-        # What follows `until` is a time.
-        near = list(takewhile(lambda place: self.words[place] != "until", near))
-        # A phrase with `near` has read what is said of the thing.
-        is_read = statement.phrase is not None and bool(statement.phrase.near)
-        later = [other for other in self.in_clause((statement.first, statement.last)) if other.first > statement.last]
-        names_its_means = any(self.follows(other.first, ("by", "over")) and find_absence(other.fields) for other in later)
-        if is_read or names_its_means or self.has((*near, *range(statement.first, statement.last)), word_list("affirming")):
+        """Find unread words beside a statement that nothing affirms: "we could ignore fencing"."""
+        if statement.phrase is not None and statement.phrase.near:
+            # A phrase with `near` has read what is said of the thing.
             return None
-        return None if all(map(self._is_neutral, near)) else self._quote(statement, unread)
-
-    def _is_hedge(self, place: int) -> bool:
-        if self.words[place] == "until" and self.has(range(self.clause_at(place)[0], place), ("is", "have", "runs", "bought")):
-            # What is there until some day is there today.
-            return False
-        return self.has([place], word_list("hedging")) and not _IDIOM.match(self.read.words, self.tokens[place].start)
+        if self._names_its_means(statement):
+            return None
+        unread = self._list_unread(statement)
+        within_reach = range(statement.first - REACH, statement.last + REACH)
+        near = [place for place in unread if place in within_reach]
+        # "we have ELS until the summer": what follows `until` is a time.
+        near = list(takewhile(lambda place: self.words[place] != "until", near))
+        is_affirmed = self.has([*near, *range(*statement.span)], word_list("affirming"))
+        if is_affirmed or all(self._is_neutral(place) for place in near):
+            return None
+        return _widen_span(statement, unread)
 
     def _list_unread(self, statement: Statement) -> list[int]:
         """Return the unread tokens of the clause that may be about a statement."""
-        first, last = self.trim(self.clause_at(statement.first))[0], self.clause_at(statement.last - 1)[1]
-        before = list(self._walk(range(statement.first - 1, first - 1, -1)))
-        after = list(self._walk(range(statement.last, last)))
+        clause_start, _ = self.trim(self.clause_at(statement.first))
+        _, clause_end = self.clause_at(statement.last - 1)
+        before = list(self._walk(reversed(range(clause_start, statement.first))))
+        inside = range(statement.first, statement.last)
+        after = self._walk(range(statement.last, clause_end))
         for place in (statement.first, *before):
-            if self.words[place] == "with" and place and (place - 1 in self._statement_at or is_part(self.words[place - 1])):
-                # In `we plan a cluster with fencing`, the plan is the cluster's.
+            if self._is_with_after_a_thing(place):
+                # "we plan to build the cluster with fencing": the plan is the cluster's.
                 before = [other for other in before if other >= place]
                 break
-        inside = range(statement.first, statement.last)
         return [place for place in (*before, *inside, *after) if place not in self.read.explained]
 
     def _walk(self, places: Iterable[int]) -> Iterator[int]:
-        """Yield tokens up to the next statement, past the name of the system."""
+        """Yield tokens up to the next statement, but pass the system's name and safeguards."""
         for place in places:
             other = self._statement_at.get(place)
             if other is None:
                 yield place
-            elif not (is_subject(other) or SERVICE in fields_of(other) or find_absence(other.fields)):
+                continue
+            names_the_system = is_subject(other) or SERVICE in fields_of(other)
+            if not names_the_system and not find_absence(other.fields):
                 return
 
+    def _is_with_after_a_thing(self, place: int) -> bool:
+        """Whether a token is a `with` that follows a statement or a part of the system."""
+        if place == 0 or self.words[place] != "with":
+            return False
+        return place - 1 in self._statement_at or is_part(self.words[place - 1])
+
+    def _is_hedge(self, place: int) -> bool:
+        if self.words[place] == "until":
+            clause_start, _ = self.clause_at(place)
+            if self.has(range(clause_start, place), ("is", "have", "runs", "bought")):
+                # "we have ELS until the summer": what is there until some day is there today.
+                return False
+        return self.has([place], word_list("hedging")) and not self._begins_idiom(place)
+
+    def _begins_idiom(self, place: int) -> bool:
+        return _IDIOM.match(self.read.words, self.tokens[place].start) is not None
+
+    def _find_clause_from(self, place: int) -> Span | None:
+        """Return the first clause from a token on that has more than its joining word or sign."""
+        for span in self.spans:
+            first, last = self.trim(span)
+            if place <= first < last:
+                return first, last
+        return None
+
+    def _list_topics(self, remark: Sequence[int], undoing: frozenset[str]) -> list[int]:
+        """Return the tokens that may name what a remark is about, such as `runbook`."""
+        yes_or_no = undoing | word_list("affirming")
+        meaningful = [place for place in remark if not self._is_neutral(place)]
+        return [place for place in meaningful if not self.has([place], yes_or_no)]
+
     def _is_neutral(self, place: int) -> bool:
+        """Whether a token says nothing for or against a safeguard."""
         word = self.words[place]
-        if self.tokens[place].number is not None or is_part(word) or place in self.read.text.name_at:
+        is_number = self.tokens[place].number is not None
+        if is_number or is_part(word) or place in self.read.text.name_at:
             return True
-        if place and self.words[place - 1] != STOP and self.read.written(place, place + 1).istitle():
+        begins_sentence = place == 0 or self.words[place - 1] == STOP
+        if not begins_sentence and self.read.written(place, place + 1).istitle():
             # A name, such as a vendor's.
             return True
-        return any(word in words for words in (word_list("small"), search_words("verdict"), _LINKING, CLAUSE_ENDS, JOINING))
+        fillers = (word_list("small"), search_words("verdict"), _LINKING, CLAUSE_ENDS, JOINING)
+        return any(word in words for words in fillers)
 
-    def _quote(self, statement: Statement, unread: Sequence[int]) -> Span:
-        return min(statement.first, *unread), max(statement.last - 1, *unread) + 1
+    def _names_its_means(self, statement: Statement) -> bool:
+        """Whether the clause goes on to say how: "Fencing is done by fence_ipmilan"."""
+        later = [other for other in self.in_clause(statement.span) if other.first > statement.last]
+        means = [other for other in later if self.follows(other.first, ("by", "over"))]
+        return any(find_absence(other.fields) for other in means)
+
+
+def _widen_span(statement: Statement, places: Sequence[int]) -> Span:
+    """Return the span that covers a statement and some more tokens."""
+    return min(statement.first, *places), max(statement.last - 1, *places) + 1

@@ -1,6 +1,7 @@
 """Decides whether unrecognised words in the text around a question could affect the answer.
 
 They could if they negate, compare or count, look like a name, name what something runs on or with, or are a subject of vendors' rules.
+In "We span both towns overnight, on floppies", "floppies" could, because something runs on them. "Overnight" could not.
 """
 
 from __future__ import annotations
@@ -11,13 +12,15 @@ from itertools import pairwise
 from supportable.facts.patterns import lazy_pattern
 from supportable.language.words import is_everyday, is_plain, word_list
 
-_TURNING = lazy_pattern(
+_CHANGES_MEANING = lazy_pattern(
     r"(?i)no|not|non|never|none|neither|nor|without|cannot|\w+n't|except|off|un\w+ed|differ\w*|mix\w*|mismatch\w*|another|more|less|fewer"
     r"|older|newer|higher|lower|itself|themselves|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|(?:twen"
     r"|thir|for|fif|six)ty"
     r"|hundred|thousand|second|multiple|several|many|nicht|ohne|kein\w*"
 )
-_MEANS = r"\b(?:on|onto|in|into|with|over|via|as|under|behind|through|us(?:e[sd]?|ing)|run(?:s|ning)?|install\w*|enabl\w+|auf|mit|über)"
+_RUNS_ON_OR_WITH = (
+    r"\b(?:on|onto|in|into|with|over|via|as|under|behind|through|us(?:e[sd]?|ing)|run(?:s|ning)?|install\w*|enabl\w+|auf|mit|über)"
+)
 _HAVING = r"\b(?:ha(?:s|ve)|are)"
 _SHARING = lazy_pattern(r"(?i)\bonly (?:one|on|in|a)\b|\bsame (?:\w+ )?(?:host|server|machine|node|disk|LUN|volume|drive|database|time)")
 _SMALL_WORDS = frozenset({"same", "other", "only", "single", "old", "instead", "together", "inside", "separate", "dedicated", "long"})
@@ -26,7 +29,7 @@ _SMALL_WORDS = frozenset({"same", "other", "only", "single", "old", "instead", "
 
 def changes_meaning(word: str) -> bool:
     """Return whether a word negates, compares or counts."""
-    return _TURNING.fullmatch(word) is not None
+    return _CHANGES_MEANING.fullmatch(word) is not None
 
 
 def may_tell_of_fault(text: str) -> bool:
@@ -48,13 +51,16 @@ def may_decide(words: str, sentence: str) -> bool:
     if re.search(r"(?i)\bsame\b|\bonly\b", words) and _SHARING.search(sentence):
         return True
     if in_sentence.islower() and is_everyday(in_sentence):
-        return _follows(_MEANS, words, sentence=sentence)
-    if any(not re.fullmatch("[a-z]{3,}", part) or changes_meaning(part) or part.startswith(tuple(word_list("subjects"))) for part in parts):
+        return _follows(_RUNS_ON_OR_WITH, words, sentence=sentence)
+    if any(map(_may_matter_anywhere, parts)):
         return True
-    # Lower-case names: `zfs`, `drbd`.
-    if any(not re.search("[aeiouy]", part) for part in parts):
-        return True
-    return _follows(f"(?:{_MEANS}|{_HAVING})", words, sentence=sentence) and not _SMALL_WORDS.issuperset(parts)
+    return _follows(f"(?:{_RUNS_ON_OR_WITH}|{_HAVING})", words, sentence=sentence) and not _SMALL_WORDS.issuperset(parts)
+
+
+def _may_matter_anywhere(word: str) -> bool:
+    """Whether a word looks like a name (`ZFS`, `drbd`), negates, compares or counts, or is a subject of vendors' rules."""
+    looks_like_name = not re.fullmatch("[a-z]{3,}", word) or not re.search("[aeiouy]", word)
+    return looks_like_name or changes_meaning(word) or word.startswith(tuple(word_list("subjects")))
 
 
 def _follows(leading: str, words: str, *, sentence: str) -> bool:

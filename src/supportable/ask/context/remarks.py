@@ -1,4 +1,12 @@
-"""Finds the remarks in a question: clauses about the people and premises around a system, its daily work, its past or its future."""
+"""Sorts the side clauses of a question, which tell a story rather than describe the system. After "RHEL 9 cluster, ...":
+
+- "the office moves on Monday" is a *remark*, as is the repair "a fan died and was replaced". Its harmless words need not be recognised.
+- "next year we move to RHEL 10" is *misleading*: it would be read as today's release, so the caller cuts it out.
+- "nobody certified the hardware" is a *complaint*. Its words are plain, but it counts as unrecognised, which prevents a "supported".
+
+The *surroundings* are the people and premises around a system. They, and its `parts`, `spares` and `routine`, are word lists.
+A *statement* is a run of tokens with the facts that it gives. A clause is a span of tokens; results are character offsets.
+"""
 
 from __future__ import annotations
 
@@ -26,23 +34,26 @@ _TIMES = frozenset(
 )
 _BREAKING = frozenset({"fail", "failure", "died", "dead", "broke", "broken", "faulty", "bad", "lost", "expire"})
 _EVENTS = _BREAKING | {"down", "offline", "remove", "delete", "skip", "disable", "stop", "cancelled", "rename", "upgrade", "migrate"}
-_DECIDING = frozenset({"witness", "quorum", "replica", "secondary", "wizard", "different", "behind", "hang", "hung", "hand"})
+_OF_THE_DESIGN = frozenset({"witness", "quorum", "replica", "secondary", "wizard", "different", "behind", "hang", "hung", "hand"})
 """A clause with one of these may describe the design, whatever else it is about."""
 _WHOLE = frozenset({"cluster", "clustering", "system"})
 """That somebody calls the whole system unsupported is the question itself."""
-_ENTITLING = frozenset({"license", "licence", "contract", "certify", "pay", "paid", "renew"})
-_NEEDED = _ENTITLING | {"support", "list", "buy", "bought", "approve"}
+_OF_LICENSING = frozenset({"license", "licence", "contract", "certify", "pay", "paid", "renew"})
+_NEEDED = _OF_LICENSING | {"support", "list", "buy", "bought", "approve"}
 """A negation of one of these is never harmless."""
 _AFTER_OBJECT = frozenset({"in", "on", "at", "for", "by", "to", "from", "before", "after", "during", "last", "today", "again"})
 _OF_ANY_NODE = frozenset({"each", "per", "time", "active", "passive", "primary", "standby", "idle", "application", "workload"})
 """With one of these, `one node` has a role or a turn that any node could have."""
-_WATCHING = frozenset({"monitoring", "alert", "dashboard"})
+_OF_MONITORING = frozenset({"monitoring", "alert", "dashboard"})
 _NEGLECTED = ("missing", "missed", "lacks", "since", "years_ago", "for_years", "one")
-_NAMING = ("in", "at", "by", "called", "named", "colleague", "manager", "boss")
+_BEFORE_A_NAME = ("in", "at", "by", "called", "named", "colleague", "manager", "boss")
 
 _ONE_NODE = lazy_pattern(r"(?i)(?:only |just )?one (?:node|member|replica|of (?:the|our) (?:node|member|replica|server)s) \w")
+"""Matches "only one node has ..."."""
 _REFERENCE = lazy_pattern(r"\b[A-Z]{2,6}-?\d{4,}\b|#\d+|\b\d\d?:\d\d\b|\b24[/x]7\b|\b\d+(?:\.\d+)? ?(?:%|percent)|\bQ[1-4]\b")
+"""Matches a ticket's number, a time or a share: "INC-12345", "02:30", "24x7", "80 %"."""
 _QUALIFIED = lazy_pattern(r"(?i)n't\b|\b(?:not|never|most|some|half|partly|one|only|except|but|still|yet|being|be|almost|nearly)\b")
+"""With one of these, a move may be incomplete."""
 _TARGET_OR_UPGRADE = lazy_pattern(r"(?i)(?<!used )\bto\b(?!.* (?:from|off)\b)|\bup(?:grad|dat)")
 """A target is today's release, and vendors have rules on the release that an upgrade started from."""
 _MOVE = lazy_pattern(r"(?i)\b(?:upgrad|migrat|mov|go|switch)\w*\b.*\bto\b")
@@ -64,7 +75,7 @@ def find_remarks(read: Statements) -> list[Remark]:
     """Return the clauses that state nothing, and are about the surroundings, the routine or a repair."""
     text = _Story(read, read.found)
     remarks = []
-    for clause in filter(text.is_remark, text.list_telling()):
+    for clause in filter(text.is_remark, text.list_side_clauses()):
         start, end = text.offsets(clause)
         harmless = [text.offsets((place, place + 1)) for place in range(*clause) if text.is_harmless(place, clause)]
         harmless += [found.span() for found in _REFERENCE.finditer(read.words, start, end + 1)]
@@ -75,19 +86,23 @@ def find_remarks(read: Statements) -> list[Remark]:
 def find_misleading(read: Statements) -> list[Span]:
     """Return the offsets of the clauses that phrases would take for today's system: a repair, or a release of another time."""
     text = _Story(read, read.found)
-    return [text.offsets(clause) for clause in text.list_telling() if text.is_misread_repair(clause) or text.is_of_another_time(clause)]
+    misleading = []
+    for clause in text.list_side_clauses():
+        if text.is_misread_repair(clause) or text.is_of_another_time(clause):
+            misleading.append(text.offsets(clause))
+    return misleading
 
 
 def find_complaints(read: Statements) -> list[Span]:
     """Return the offsets of the clauses that tell of a fault in plain words: `nobody certified the hardware`."""
     text = _Story(read, read.found)
-    return [text.offsets(clause) for clause in text.list_telling() if text.is_complaint(clause)]
+    return [text.offsets(clause) for clause in text.list_side_clauses() if text.is_complaint(clause)]
 
 
 class _Story(Clauses):
     """What the clauses around a question are about."""
 
-    def list_telling(self) -> Iterator[Span]:
+    def list_side_clauses(self) -> Iterator[Span]:
         """Yield the clauses that are no part of the asking itself."""
         is_asking = False
         for span in self.spans:
@@ -110,8 +125,8 @@ class _Story(Clauses):
     def is_remark(self, clause: Span) -> bool:
         """Return whether a clause names at most the system, and is about something around it."""
         stated = {field for statement in self.in_clause(clause) for field in fields_of(statement)}
-        forms = self._forms(clause)
-        if not stated <= {PRODUCT, TOPOLOGY, SERVICE, VIRTUAL, "component"} or forms & _DECIDING:
+        forms = self._word_forms(clause)
+        if not stated <= {PRODUCT, TOPOLOGY, SERVICE, VIRTUAL, "component"} or forms & _OF_THE_DESIGN:
             return False
         start, end = self.offsets(clause)
         has_reference = _REFERENCE.search(self.read.words, start, end + 1)
@@ -124,70 +139,81 @@ class _Story(Clauses):
         gave_a_fact = any(statement.first < last and first < statement.last for statement in self.stating)
         if gave_a_fact or self._is_repair(clause):
             return False
-        forms = self._forms(clause)
+        forms = self._word_forms(clause)
         if _ONE_NODE.match(self.read.written(*clause)) and forms.isdisjoint(_OF_ANY_NODE):
             return True
         if self.is_remark(clause):
             return False
         unread = [place for place in range(*clause) if place not in self.read.accounted]
-        if forms & _ENTITLING:
+        if forms & _OF_LICENSING:
             return self.has(unread, word_list("adverse") | NEGATIONS)
         names_a_part = not forms.isdisjoint(word_list("parts") - _WHOLE)
         return names_a_part and self.has(unread, word_list("adverse"))
 
     def is_apart(self, clause: Span) -> bool:
         """Return whether a clause names nothing that belongs to the system."""
-        forms = self._forms(clause)
+        forms = self._word_forms(clause)
         parts = forms & (word_list("parts") | word_list("spares") | {"one", "cpu", "processor"}) - {"cluster"}
         return not parts and not self.in_clause(clause)
 
     def is_harmless(self, place: int, clause: Span) -> bool:
-        """Return whether a word of a remark can be no part of the design."""
+        """Return whether a word of a remark can be no part of the design. The first kind of word that fits decides."""
         forms = set(forms_of(self.words[place]))
-        is_about_surroundings = bool(self._forms(clause) & word_list("surroundings"))
+        is_about_surroundings = bool(self._word_forms(clause) & word_list("surroundings"))
         if self.words[place] in NEGATIONS or self.words[place + 1 : place + 2] == ["not"]:
-            may_matter = self._forms(clause) & (_NEEDED | PRONOUNS | word_list("routine"))
+            may_matter = self._word_forms(clause) & (_NEEDED | PRONOUNS | word_list("routine"))
             return is_about_surroundings and self.is_apart(clause) and not may_matter
         if forms & (word_list("surroundings") | word_list("towns") | _TIMES):
             return True
         if self._is_repair(clause) and forms & (word_list("spares") | word_list("routine") | _BREAKING):
             return True
         if forms & _EVENTS:
-            return self._befalls_surroundings(place, clause)
+            return self._happens_to_surroundings(place, clause)
         if forms & word_list("routine"):
-            is_regular = self._forms(clause) & _TIMES or self.is_apart(clause)
+            is_regular = self._word_forms(clause) & _TIMES or self.is_apart(clause)
             return bool(is_regular) and not self.has(range(*clause), _NEGLECTED)
         if self.tokens[place].number is not None:
-            return bool(self._forms((max(place - 1, 0), place + 2)) & (word_list("surroundings") | _TIMES))
+            return bool(self._word_forms((max(place - 1, 0), place + 2)) & (word_list("surroundings") | _TIMES))
+        # A person's or a place's name, or that of a monitoring tool.
         word = self.read.written(place, place + 1)
-        is_a_name = self.follows(place, _NAMING) or bool(self._forms(clause) & _WATCHING)
-        return is_about_surroundings and word.istitle() and is_a_name and not is_known(word)
+        is_a_name = word.istitle() and (self.follows(place, _BEFORE_A_NAME) or bool(self._word_forms(clause) & _OF_MONITORING))
+        return is_about_surroundings and is_a_name and not is_known(word)
 
     def is_misread_repair(self, clause: Span) -> bool:
         """Return whether a phrase elsewhere took the failure of a part for its own: `validation passed, a disk failed`."""
-        is_taken = any(place in self.read.explained and _BREAKING.intersection(forms_of(self.words[place])) for place in range(*clause))
-        return is_taken and not self.in_clause(clause) and self.is_remark(clause) and self._is_repair(clause)
+        taken = [self.words[place] for place in range(*clause) if place in self.read.explained]
+        is_failure_taken = any(_BREAKING.intersection(forms_of(word)) for word in taken)
+        if not is_failure_taken or self.in_clause(clause):
+            return False
+        return self.is_remark(clause) and self._is_repair(clause)
 
     def is_of_another_time(self, clause: Span) -> bool:
         """Return whether a clause only names a former or a future release, and another clause names today's."""
         inside = self.in_clause(clause)
-        releases = [field for statement in inside for field in (*RELEASES, HYPERVISOR_VERSION) if field in statement.fields]
-        if len(releases) != 1 or not all(is_subject(statement) or releases[0] in statement.fields for statement in inside):
+        release_fields: list[str] = []
+        for statement in inside:
+            release_fields += [field for field in (*RELEASES, HYPERVISOR_VERSION) if field in statement.fields]
+        if len(release_fields) != 1:
             return False
-        current = [statement for statement in self.stating if releases[0] in statement.fields and statement not in inside]
+        release_field = release_fields[0]
+        if not all(is_subject(statement) or release_field in statement.fields for statement in inside):
+            return False
+        outside = [statement for statement in self.stating if statement not in inside]
+        current = [statement for statement in outside if release_field in statement.fields]
         start, end = self.offsets(clause)
         text = self.read.words
-        if not current or _QUALIFIED.search(text[start:].partition(". ")[0]):
+        rest_of_sentence = text[start:].partition(". ")[0]
+        if not current or _QUALIFIED.search(rest_of_sentence):
             return False
         if is_move_finished(text[start:end]):
             return not _TARGET_OR_UPGRADE.search(text, start, end)
-        is_about_today = "?" not in text or _OF_TODAY.search(text) or self.is_in_question((current[0].first, current[0].last))
+        is_about_today = "?" not in text or _OF_TODAY.search(text) or self.is_in_question(current[0].span)
         return bool(is_about_today and _MOVE.search(text, start, end) and _FUTURE.search(text, start, end))
 
-    def _forms(self, span: Span) -> set[str]:
+    def _word_forms(self, span: Span) -> set[str]:
         return {form for word in self.words[slice(*span)] for form in forms_of(word)}
 
-    def _befalls_surroundings(self, verb: int, clause: Span) -> bool:
+    def _happens_to_surroundings(self, verb: int, clause: Span) -> bool:
         """Return whether the object of a verb, or its subject if it has none, belongs to the surroundings."""
         following = self.words[verb + 1 : clause[1]]
         has_object = bool(following) and following[0] not in _AFTER_OBJECT | _TIMES
@@ -196,11 +222,12 @@ class _Story(Clauses):
         return bool(forms & word_list("surroundings")) and not forms & (PRONOUNS | word_list("parts") - {"system", "file"})
 
     def _is_repair(self, clause: Span) -> bool:
+        """Return whether a clause tells that a spare part broke or was replaced, and not that a test failed."""
         first, last = clause
         if first > 1 and (self.words[first - 1] in ("and", "but") or self.words[first] == "which"):
             # `a fan died and was replaced`
             first = self.clause_at(first - 2)[0]
-        forms = self._forms((first, last))
+        forms = self._word_forms((first, last))
         is_event = forms & _BREAKING or self.has(range(first, last), ("replaced", "swapped"))
         is_result = forms & {"test", "check", "section", "validation"} or self.has(range(first, last), ("failed_on", "it_failed"))
         return bool(is_event and forms & word_list("spares") and not is_result)

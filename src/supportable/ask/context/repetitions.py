@@ -1,7 +1,10 @@
 """Finds unrecognised words that add nothing: repetitions, and negations that are not about the system.
 
-A repeated word can name another thing (`dynamic memory and dynamic disks`, `two nodes and two witnesses`), and `we do not use it` negates
-whatever was named before. These are kept.
+In "Is eight allowed in an availability group, and is the group covered?", the second "group" only repeats what was understood.
+In "We cannot afford a consultant", the negation is about people. Neither should prevent an answer.
+
+But a repeated word can name another thing (`dynamic memory and dynamic disks`, `two nodes and two witnesses`), and `we do not use it`
+negates whatever was named before. Such words stay unrecognised.
 """
 
 from __future__ import annotations
@@ -17,13 +20,15 @@ from supportable.language.words import is_everyday, is_part, is_plain
 
 _WORD = lazy_pattern(r"\w+(?:['./:=-]\w+)*")
 _CLAUSE = lazy_pattern(r"(?i)(?:(?!\b(?:and|but|so|because|while|although|though)\b)(?:[^.,;:?!()]|\.(?=\w)))+")
-_POINTING = lazy_pattern(r"(?i)\b(?:the|this|that|these|those|its|our|my|all) $")
+_AFTER_A_DETERMINER = lazy_pattern(r"(?i)\b(?:the|this|that|these|those|its|our|my|all) $")
 _OF_THE_NODES = lazy_pattern(r"(?i) (?:(?:node|member|server|host|machine|VM|replica)s?\b|of them)")
-_MORE = lazy_pattern(r"(?i)\b(?:and|plus|another|other|add\w*|lose|losing|remov\w+|evict\w*) (?:\w+ )?$")
-_DENIAL = lazy_pattern(r"(?i)no|not|never|cannot|\w+n't|only|without")
+_AFTER_A_CHANGE_IN_NUMBER = lazy_pattern(r"(?i)\b(?:and|plus|another|other|add\w*|lose|losing|remov\w+|evict\w*) (?:\w+ )?$")
+_NEGATION = lazy_pattern(r"(?i)no|not|never|cannot|\w+n't|only|without")
 _PERSON = lazy_pattern(r"(?i)\b(?:I|we|you|he|she|boss|manager|management|team|customer|client|finance)\b")
-_STANDING_FOR = lazy_pattern(r"(?i)\b(?:it|one|ones|them|that|this|those|these|either|any|both|all|each|so|such)\b")
-_DOING = lazy_pattern(r"(?i)\b(?:us(?:e|ed|ing)|ha(?:ve|s|d)|do|did|need|want|run|buy|bought|pay|got|get|install\w*|enabl\w+|configur\w+)$")
+_PRONOUN = lazy_pattern(r"(?i)\b(?:it|one|ones|them|that|this|those|these|either|any|both|all|each|so|such)\b")
+_ENDS_WITHOUT_OBJECT = lazy_pattern(
+    r"(?i)\b(?:us(?:e|ed|ing)|ha(?:ve|s|d)|do|did|need|want|run|buy|bought|pay|got|get|install\w*|enabl\w+|configur\w+)$"
+)
 
 
 def redundant_spans(text: str, understood: Sequence[Span], *, numbers: Collection[object]) -> Iterator[Span]:
@@ -35,21 +40,31 @@ def redundant_spans(text: str, understood: Sequence[Span], *, numbers: Collectio
     """
     known_words = {word.casefold() for start, end in understood for word in re.findall(r"\w+(?:\.\d+)*", text[start:end])}
     for clause in _CLAUSE.finditer(text):
-        technical = any(start < clause.end() and clause.start() < end for start, end in understood)
+        states_a_fact = any(start < clause.end() and clause.start() < end for start, end in understood)
         for word in _WORD.finditer(text, *clause.span()):
             before, after = text[clause.start() : word.start()], text[word.end() : clause.end()]
             nearby = before[-40:]
-            if _DENIAL.fullmatch(word[0]):
-                is_redundant = not technical and _is_personal_negation(before, after)
+            if _NEGATION.fullmatch(word[0]):
+                is_redundant = not states_a_fact and _is_personal_negation(before, after)
             elif stem_of(word[0].lower()) in map(str, numbers):
-                is_redundant = not _MORE.search(nearby) and (
-                    _stands_alone(after) or bool(_POINTING.search(nearby) and _OF_THE_NODES.match(after))
-                )
+                is_redundant = _is_same_count(nearby, after)
             else:
-                named = not word[0].islower() or _POINTING.search(nearby) is not None
-                is_redundant = named and word[0].casefold() in known_words and not changes_meaning(word[0]) and _stands_alone(after)
+                is_redundant = word[0].casefold() in known_words and _is_same_thing(word[0], nearby, after)
             if is_redundant and not any(start <= word.start() < end for start, end in understood):
                 yield word.span()
+
+
+def _is_same_count(before: str, after: str) -> bool:
+    """Return whether a repeated number counts the same nodes again ("the two nodes"), and not more of them ("add two")."""
+    if _AFTER_A_CHANGE_IN_NUMBER.search(before):
+        return False
+    return _stands_alone(after) or bool(_AFTER_A_DETERMINER.search(before) and _OF_THE_NODES.match(after))
+
+
+def _is_same_thing(word: str, before: str, after: str) -> bool:
+    """Return whether a repeated word refers to what was named before, as a name or as in "the group"."""
+    refers_back = not word.islower() or _AFTER_A_DETERMINER.search(before) is not None
+    return refers_back and not changes_meaning(word) and _stands_alone(after)
 
 
 def _stands_alone(after: str) -> bool:
@@ -60,7 +75,11 @@ def _stands_alone(after: str) -> bool:
 
 def _is_personal_negation(before: str, after: str) -> bool:
     """Return whether a person is the subject of a negation with an explicit, non-technical object."""
-    words = _WORD.findall(f"{before} {after}")
-    is_non_technical = all((is_plain(word) or is_everyday(word)) and not is_part(word) for word in words)
-    has_object = after.strip() and not _STANDING_FOR.search(after) and not _DOING.search(after.strip())
-    return bool(is_non_technical and has_object and _PERSON.search(before))
+    if any(map(_is_technical, _WORD.findall(f"{before} {after}"))):
+        return False
+    has_object = after.strip() and not _PRONOUN.search(after) and not _ENDS_WITHOUT_OBJECT.search(after.strip())
+    return bool(has_object and _PERSON.search(before))
+
+
+def _is_technical(word: str) -> bool:
+    return is_part(word) or not (is_plain(word) or is_everyday(word))

@@ -1,7 +1,7 @@
 """Reads what a text says of single nodes: `one node is physical, the other is a VM`.
 
-Names and phrases state their facts of all nodes. Here such a fact is given to its own node, or its
-words count as unrecognised.
+A *statement* (a run of tokens with its facts) normally holds for all nodes. Here, the two statements of the example become one that
+says that the nodes differ. Where that is not possible, as in `one node has fencing`, the clause counts as unrecognised ("doubtful").
 """
 
 from __future__ import annotations
@@ -21,22 +21,23 @@ _OF_ONE_NODE = lazy_pattern(
 )
 _IS_VIRTUAL = lazy_pattern(r"(?i) (?:is|as|in|with) (?:a )?(VM|virtual(?: machine| server)?)$")
 _KINDS_OF_MACHINE = (VIRTUAL, HYPERVISOR, CLOUD, "nodes.os.architecture", "nodes.domain_role")
-"""Two releases may also be a move or an upgrade, which the packs' `pairs` decide."""
+"""The fields in which nodes are told apart here. Releases are not: two of them may also be an upgrade, which `conflicts` decides."""
 
 
 def separate_nodes(read: Statements) -> Statements:
-    """Return the statements with the differences between nodes, and with what may hide one in doubt."""
+    """Return the statements with the differences between nodes. A clause that may hide a further difference becomes doubtful."""
     clauses = list(_list_clauses(read))
     if not clauses:
         return read
     for field in _KINDS_OF_MACHINE:
-        read = _contrast(read, clauses, field)
+        read = _split_by_node(read, clauses, field)
     doubtful = []
     for clause in clauses:
-        inside = [said for said in read.found if _is_inside(said, clause)]
-        # Good news about one node says nothing of the others.
+        inside = [statement for statement in read.found if _is_inside(statement, clause)]
+        # That one node has a safeguard, such as fencing, says nothing of the others.
         has_safeguard = len(clauses) == 1 and any(map(_states_a_safeguard, inside))
-        if has_safeguard or any(said.denied for said in inside) or _is_dropped(read, clause):
+        has_denial = any(statement.denied for statement in inside)
+        if has_safeguard or has_denial or _is_dropped(read, clause):
             doubtful.append(clause)
     return read._replace(doubtful=(*read.doubtful, *doubtful))
 
@@ -50,42 +51,48 @@ def _list_clauses(read: Statements) -> Iterator[Span]:
         last = first + 1
         while last < len(words) and last not in starts and words[last] not in CLAUSE_ENDS:
             last += 1
-        yield first, last - 1 if words[last - 1] in JOINING else last
+        if words[last - 1] in JOINING:
+            last -= 1
+        yield first, last
 
 
-def _list_named(read: Statements, clause: Span, field: str) -> Iterator[Statement]:
+def _list_values(read: Statements, clause: Span, field: str) -> Iterator[Statement]:
     """Yield each value of a field that a clause names, even if a phrase took its words."""
     places = range(*clause)
     for name in read.text.names:
         if name.first in places and field in name.meanings[-1]:
             yield Statement(name.first, name.last, {field: name.meanings[-1][field]})
-    # These words are no name, because they mostly describe something else.
+    # "VM" and "virtual" are not among the known names, because they mostly describe something else than a node.
     if field == VIRTUAL and (virtual := _IS_VIRTUAL.search(read.written(*clause))):
         yield Statement(clause[1] - len(virtual[1].split()), clause[1], {VIRTUAL: True})
 
 
-def _contrast(read: Statements, clauses: Sequence[Span], field: str) -> Statements:
+def _split_by_node(read: Statements, clauses: Sequence[Span], field: str) -> Statements:
     """Give each node its own value of a field, if every clause names one and they differ."""
     named: list[Statement] = []
     for clause in clauses:
-        values = list(_list_named(read, clause, field))
+        values = list(_list_values(read, clause, field))
         if len(values) != 1:
             return read
         named += values
-    if all(said.fields == named[0].fields for said in named):
+    if all(statement.fields == named[0].fields for statement in named):
         return read
 
-    places = places_in(said.span for said in named)
-    overlapping = [said for said in read.found if not places.isdisjoint(range(*said.span))]
-    if any(said.denied or said.differ for said in overlapping):
+    places = places_in(statement.span for statement in named)
+    overlapping = [statement for statement in read.found if not places.isdisjoint(range(*statement.span))]
+    if any(statement.denied or statement.differ for statement in overlapping):
         return read
     # A phrase that reaches over several of the clauses has read the difference itself.
-    replaced = [said for said in overlapping if any(_is_inside(said, clause) for clause in clauses)]
-    kinds = Statement(named[0].first, named[-1].last, {}, differ=tuple(said.fields for said in named))
-    found = [said for said in read.found if said not in replaced]
+    kept = []
+    for statement in read.found:
+        is_replaced = statement in overlapping and any(_is_inside(statement, clause) for clause in clauses)
+        if not is_replaced:
+            kept.append(statement)
+    difference = Statement(named[0].first, named[-1].last, {}, differ=tuple(statement.fields for statement in named))
+    found = sorted((*kept, difference), key=lambda statement: statement.first)
     subjects = {first for first, _ in clauses}
     return read._replace(
-        found=tuple(sorted((*found, kinds), key=lambda said: said.first)),
+        found=tuple(found),
         accounted=read.accounted | places | subjects,
         doubtful=tuple(span for span in read.doubtful if not places.issuperset(range(*span))),
     )
@@ -98,9 +105,10 @@ def _states_a_safeguard(statement: Statement) -> bool:
 
 def _is_dropped(read: Statements, clause: Span) -> bool:
     """Return whether a node's kind of machine gave no fact."""
-    stating = places_in(said.span for said in read.found if said.all_facts or said.differ)
-    named = (said for field in _KINDS_OF_MACHINE for said in _list_named(read, clause, field))
-    return any(stating.isdisjoint(range(*said.span)) for said in named)
+    with_facts = [statement for statement in read.found if statement.all_facts or statement.differ]
+    stating = places_in(statement.span for statement in with_facts)
+    named = (statement for field in _KINDS_OF_MACHINE for statement in _list_values(read, clause, field))
+    return any(stating.isdisjoint(range(*statement.span)) for statement in named)
 
 
 def _is_inside(statement: Statement, clause: Span) -> bool:

@@ -1,4 +1,10 @@
-"""Finds the clauses of a question that were not read, and cuts them from the text as it was typed. No status depends on them."""
+"""Chooses the words that a reply quotes as not read, and cuts them from the text as it was typed. No status depends on them.
+
+"Is RHEL 9 on floppies supported? My boss is worried." gives two quotations: "floppies", and the whole clause "My boss is worried".
+
+The text was rewritten before it was read (typos corrected, host names removed). So `_list_uses` marks what became of each character
+of the rewritten text, `_trace_words` carries that back to the typed words, and `_quote_clause` chooses from each typed clause.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +22,7 @@ from supportable.ask.context.unrecognised import Unrecognised
 from supportable.ask.statements.extracting import Statements
 from supportable.ask.text.posts import asks, is_host_name
 from supportable.ask.text.text_form import asks_if_supported, opens_a_question
-from supportable.evidence.phrases.choosing import Span, places_in
+from supportable.evidence.phrases.choosing import Span, Statement, places_in
 from supportable.facts.patterns import lazy_pattern
 from supportable.language.words import find_expressions, is_everyday, is_part
 from supportable.redaction.text import SECRET
@@ -26,7 +32,7 @@ _SUBJECT = r"(?:we|i|it|they|the|our|my|there|one|nobody|someone)\b"
 _CONJUNCTION = r"and|or(?! (?:not?|nay)(?:[,;:.?!]|$))|nor|but|so|because|although|though|while|whereas|und|aber|weil"
 _CLAUSE_END = lazy_pattern(rf"(?i)(?<=[,;:.?!)]) | [-\u2013\u2014] | (?=\(|(?:{_CONJUNCTION}) |(?:if|when|since) {_SUBJECT})")
 _OPENING = lazy_pattern(rf"(?i)\(?(?:({_CONJUNCTION}|if|(?:when|since)(?= {_SUBJECT})) )?")
-_TELLS = lazy_pattern(rf"(?i){_SUBJECT}")
+_OPENS_WITH_SUBJECT = lazy_pattern(rf"(?i){_SUBJECT}")
 _COURTESY = lazy_pattern(r"(?i)(?:thanks?|sorry|apologies|hope|please|you|\w+(?: with)? me)\b(?!.*\b(?:we|us|our|i|it|they|the)\b)")
 """A clause that addresses the reader, and refers to nothing else."""
 
@@ -38,7 +44,9 @@ class Quotation(NamedTuple):
     start: int
     end: int
     withholds: bool
+    """Whether it has unrecognised words that prevent a "supported"."""
     is_asked: bool
+    """Whether its clause is part of the asking itself."""
     is_stray: bool = False
     """Whether it is a machine's name, a courtesy, or one plain word of the asking itself. It is noted, and limits no yes."""
 
@@ -49,7 +57,7 @@ class Quotation(NamedTuple):
 
 
 class _Use(IntEnum):
-    """What became of a word. If its parts differ, the last of these counts."""
+    """What became of a word, from harmless to serious. If its characters differ, the most serious counts."""
 
     DROPPED = auto()
     """An address, a signature, or the date that is asked about."""
@@ -57,11 +65,14 @@ class _Use(IntEnum):
     """A phrase, perhaps in another clause, allows it without reading it."""
     READ = auto()
     RELEASE = auto()
+    """It was read as part of a release's name."""
     HOST = auto()
     SMALL_TALK = auto()
     PLAIN = auto()
+    """An ordinary word that gave no fact."""
     UNKNOWN = auto()
     WITHHOLDS = auto()
+    """An unknown word that prevents a "supported"."""
 
 
 class _Word(NamedTuple):
@@ -77,11 +88,11 @@ class _Clause(NamedTuple):
     is_asked: bool
 
 
-def find_quotations(typed: str, read: Statements, system: Resolved, left: Unrecognised, asides: Sequence[str]) -> list[Quotation]:
+def find_quotations(typed: str, read: Statements, system: Resolved, unrecognised: Unrecognised, asides: Sequence[str]) -> list[Quotation]:
     """Return what to quote, in the order of the text. `asides` were taken out before it was read."""
-    words = list(_trace_words(typed, read.words, _list_uses(read, system, left), asides))
+    words = list(_trace_words(typed, read.words, _list_uses(read, system, unrecognised), asides))
     quotations: list[Quotation] = []
-    for clause in _split(typed):
+    for clause in _split_clauses(typed):
         inside = [word for word in words if clause.start <= word.start < clause.end]
         for quotation in _quote_clause(typed, clause, inside):
             if quotations and _continues(quotations[-1], quotation, typed):
@@ -98,7 +109,7 @@ def _continues(first: Quotation, second: Quotation, typed: str) -> bool:
     return is_joined and typed[second.start - 1] == " " and first.is_stray == second.is_stray
 
 
-def _list_uses(read: Statements, system: Resolved, left: Unrecognised) -> list[_Use]:
+def _list_uses(read: Statements, system: Resolved, unrecognised: Unrecognised) -> list[_Use]:
     """Return what became of each character of the text that was read."""
     tokens = read.text.tokens
 
@@ -108,20 +119,26 @@ def _list_uses(read: Statements, system: Resolved, left: Unrecognised) -> list[_
     named = places_in((name.first, name.last) for name in read.text.names)
     releases = places_in((name.first, name.last) for name in read.text.names if name.has_release)
     cues = places_in(span for spans in read.cues.values() for span in spans)
-    stating = places_in(said.span for said in (*read.found, *system.found, *read.rejected) if fields_of(said) or said.denied)
+    statements = [statement for statement in (*read.found, *system.found, *read.rejected) if _says_something(statement)]
+    stating = places_in(statement.span for statement in statements)
+    # A later layer overwrites an earlier one.
     layers = {
         _Use.SMALL_TALK: offsets(read.accounted - read.explained - cues),
         _Use.READ: offsets(named | (stating & (read.accounted | system.accounted))),
         _Use.RELEASE: offsets(releases),
-        _Use.PLAIN: left.without_fact,
-        _Use.UNKNOWN: [*left.unknown, *offsets(places_in((*read.skipped, *system.left_out)))],
-        _Use.WITHHOLDS: [span for span in left.unknown if read.words[slice(*span)] in left.words],
+        _Use.PLAIN: unrecognised.without_fact,
+        _Use.UNKNOWN: [*unrecognised.unknown, *offsets(places_in((*read.skipped, *system.left_out)))],
+        _Use.WITHHOLDS: [span for span in unrecognised.unknown if read.words[slice(*span)] in unrecognised.words],
     }
     uses = [_Use.EXCUSED] * len(read.words)
     for use, spans in layers.items():
         for start, end in spans:
             uses[start:end] = [use] * (end - start)
     return uses
+
+
+def _says_something(statement: Statement) -> bool:
+    return bool(fields_of(statement)) or statement.denied
 
 
 def _trace_words(typed: str, rewritten: str, uses: Sequence[_Use], asides: Sequence[str]) -> Iterator[_Word]:
@@ -134,15 +151,17 @@ def _trace_words(typed: str, rewritten: str, uses: Sequence[_Use], asides: Seque
         for number, word in enumerate(before[first:last]):
             text = word[0]
             if len(new_uses) == last - first:
+                # The run was kept, or rewritten word for word.
                 text, use = after[new_first + number][0], new_uses[number]
             elif word[0] in set_aside:
                 use = _Use.UNKNOWN
             else:
+                # The run was removed, or rewritten to another number of words.
                 use = max(new_uses, default=_Use.HOST if is_host_name(word[0]) else _Use.DROPPED)
             yield _Word(text, word.start(), word.end(), use)
 
 
-def _split(typed: str) -> Iterator[_Clause]:
+def _split_clauses(typed: str) -> Iterator[_Clause]:
     """Yield the clauses, without the conjunctions and signs between them."""
     previous, is_asked = "", False
     for start, end in pairwise([0, *(found.end() for found in _CLAUSE_END.finditer(typed)), len(typed)]):
@@ -152,17 +171,24 @@ def _split(typed: str) -> Iterator[_Clause]:
         text = typed[opening.end() : end].rstrip()
         bare = text.rstrip(" ,;:.?!-\u2013\u2014" if "(" in text else " ,;:.?!-\u2013\u2014)")
         if asks(f"{previous} {conjunction}") and conjunction == "if":
+            # "I wonder if ..."
             is_asked = True
-        elif _TELLS.match(text) and not asks_if_supported(text):
+        elif _OPENS_WITH_SUBJECT.match(text) and not asks_if_supported(text):
             # A remark stays one although the question mark follows it.
             is_asked = asks(bare)
         else:
-            is_asked = asks(text) or opens_a_question(text) or asks_if_supported(text) or (is_asked and conjunction in JOINING)
+            continues_question = is_asked and conjunction in JOINING
+            is_asked = continues_question or _reads_as_question(text)
         previous = bare
         yield _Clause(opening.end(), opening.end() + len(bare), is_asked)
 
 
+def _reads_as_question(text: str) -> bool:
+    return asks(text) or opens_a_question(text) or asks_if_supported(text)
+
+
 def _quote_clause(typed: str, clause: _Clause, words: Sequence[_Word]) -> Iterator[Quotation]:
+    """Quote a side clause whole. Of the clause that names the system, and of stray words, quote only what was not read."""
     uses = {word.use for word in words}
     gave_a_fact = not uses.isdisjoint((_Use.READ, _Use.RELEASE))
     unread = _list_unread(words, is_asked=clause.is_asked, gave_a_fact=gave_a_fact)
@@ -187,23 +213,33 @@ def _list_unread(words: Sequence[_Word], *, is_asked: bool, gave_a_fact: bool) -
     if is_asked or gave_a_fact:
         lists += ["asking", "affirming"]
         harmless.add(_Use.EXCUSED)
-    framing = places_in(span for name in lists for span in find_expressions([word.text for word in words], name))
-    return [word for place, word in enumerate(words) if word.use is _Use.WITHHOLDS or not (word.use in harmless or place in framing)]
+    texts = [word.text for word in words]
+    framing = places_in(span for name in lists for span in find_expressions(texts, name))
+    unread = []
+    for place, word in enumerate(words):
+        is_harmless = word.use in harmless or place in framing
+        if word.use is _Use.WITHHOLDS or not is_harmless:
+            unread.append(word)
+    return unread
 
 
 def _is_courtesy(text: str, unread: Sequence[_Word]) -> bool:
-    if any(word.use is _Use.WITHHOLDS or is_part(word.text) or not is_everyday(word.text) for word in unread):
-        return False
+    """Return whether a clause is only polite, as "Thanks for reading" is."""
+    for word in unread:
+        if word.use is _Use.WITHHOLDS or is_part(word.text) or not is_everyday(word.text):
+            return False
     return _COURTESY.match(text) is not None and not may_tell_of_fault(text)
 
 
 def _is_stray(unread: Sequence[_Word], clause: _Clause) -> bool:
+    """Return whether the unread words are only host names or, in the asking itself, small talk and at most one plain word."""
     others = [word for word in unread if word.use is not _Use.HOST]
     if not others:
         return True
     if not clause.is_asked or may_tell_of_fault(" ".join(word.text for word in others)):
         return False
-    return [word.use for word in others if word.use is not _Use.SMALL_TALK] in ([], [_Use.PLAIN])
+    serious_uses = [word.use for word in others if word.use is not _Use.SMALL_TALK]
+    return serious_uses in ([], [_Use.PLAIN])
 
 
 def _join_neighbours(unread: Sequence[_Word], words: Sequence[_Word]) -> list[Span]:

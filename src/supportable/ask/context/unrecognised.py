@@ -1,6 +1,8 @@
 """Sorts the words that gave no fact into those that may be the point of a question and those that can be ignored.
 
-If the question refers back ("Is this supported?"), any earlier word may be its point.
+In "Is RHEL 9 on floppies supported? My boss is worried.", "floppies" prevents a "supported", and the boss does not.
+How strict we are depends on the sentence (`_choose_strictness`), and on whether the word is in a *remark*: a side clause about
+people, premises or routine. Spans in this file are character offsets, but those of `Statements` and `Resolved` count tokens.
 """
 
 from __future__ import annotations
@@ -30,16 +32,16 @@ from supportable.language.words import find_expressions, is_everyday, is_plain
 from supportable.redaction.text import SECRET
 from supportable.search.query import LONG_POST_WORDS
 
-_PART = rf"(?:\w|{re.escape(SECRET)})+"
-_WORD = lazy_pattern(rf"{_PART}(?:['./:=-]{_PART})*")
+_WORD_PART = rf"(?:\w|{re.escape(SECRET)})+"
+_WORD = lazy_pattern(rf"{_WORD_PART}(?:['./:=-]{_WORD_PART})*")
 _BARE_VERSION = lazy_pattern(r"\d\d?(?:\.\d\d?){1,2}")
 _BUILT = lazy_pattern(r"(?i)\b(?:built|set up|installed|deployed)\b")
-_BACK = lazy_pattern(rf"(?i)\b(?:{POINTING_BACK})\b")
+_POINTS_BACK = lazy_pattern(rf"(?i)\b(?:{POINTING_BACK})\b")
 _FOR_A_DATE = lazy_pattern(r"(?i)\b(?:when (?:do|does|is|will)|until when|how long)\b")
 _WISH = lazy_pattern(
     r"(?i)\b(?:want\w*|like to|plan\w*|intend\w*|going to|will|would|try\w*|think\w*|consider\w*|idea|propos\w*|need to|möchten?|wollen)\b"
 )
-_PARTS = lazy_pattern(
+_NAMES_A_PART = lazy_pattern(
     r"(?i)\b(?:(?:disk|drive|volume|node|member|replica|adapter|NIC|link|file|LUN)s?|storage|data|witness|hypervisor|domains|forests"
     r"|(?:it|they) (?:runs?|uses?))\b"
 )
@@ -52,7 +54,7 @@ class Unrecognised(NamedTuple):
     words: tuple[str, ...]
     passed_over: tuple[str, ...]
     only_remarks: bool
-    """Whether all of them are in remarks."""
+    """Whether all unknown words are in remarks."""
     unknown: tuple[Span, ...]
     """The offsets of both kinds."""
     without_fact: tuple[Span, ...]
@@ -64,7 +66,22 @@ class _Strictness(Enum):
 
     NONE = auto()
     RELEVANT = auto()
+    """Those that could be the subject of a vendor's rule."""
     ALL = auto()
+
+
+class _Question(NamedTuple):
+    """What the asking sentences of a text are about. If none asks, all count as asking."""
+
+    sentences: list[Span]
+    sentence_before: Span | None
+    has_facts: bool
+    has_a_point: bool
+    """Whether they state more than which system is meant, such as a feature."""
+    points_back: bool
+    """Whether they refer to earlier sentences, as "Is this supported?" does."""
+    names_own_system: bool
+    is_about_whole_system: bool
 
 
 def unrecognised_in(read: Statements, system: Resolved) -> Unrecognised:
@@ -74,30 +91,36 @@ def unrecognised_in(read: Statements, system: Resolved) -> Unrecognised:
     doubtful += find_complaints(read)
     days = list(DAY.finditer(read.words))
     doubtful += [day.span() for day in days if not _dates_the_system(day, read)]
-    counting, passed = [read.words[start:end] for start, end in doubtful], list[str]()
-    care = _strictness(read, system)
+    blocking = [read.words[start:end] for start, end in doubtful]
+    passed = []
+    strictness_by_sentence = _rate_sentences(read, system)
     remarks = find_remarks(read)
     only_remarks = True
-    left = _find_left(read, system, [*doubtful, *(day.span() for day in days)])
-    runs = _runs(read.words, left)
+    unread_parts = _find_unread_parts(read, system, [*doubtful, *(day.span() for day in days)])
+    runs = _join_unknown_words(read.words, unread_parts)
     for start, end in runs:
-        sentence = next(span for span in care if span[0] <= start <= span[1])
+        sentence = next(span for span in strictness_by_sentence if span[0] <= start <= span[1])
+        strictness = strictness_by_sentence[sentence]
         remark = next((remark for remark in remarks if remark.start <= start < remark.end), None)
-        strictness, parts = care[sentence], [read.words[start:end]]
-        if remark is not None:
+        if remark is None:
+            only_remarks = False
+            parts = [read.words[start:end]]
+        else:
+            # Only what the harmless words leave of the run has to pass.
             parts = re.findall(r"\w\S*(?: \w\S*)*", blanked(read.words, remark.harmless)[start:end])
             if remark.is_apart and strictness is _Strictness.ALL:
                 strictness = _Strictness.RELEVANT
-        passes = all(_may_pass(words, read.words[slice(*sentence)], strictness) for words in parts)
-        (passed if passes else counting).append(read.words[start:end])
-        only_remarks = only_remarks and remark is not None
-    passed = [words for words in passed if words not in counting]
+        if all(_may_pass(words, read.words[slice(*sentence)], strictness) for words in parts):
+            passed.append(read.words[start:end])
+        else:
+            blocking.append(read.words[start:end])
+    passed = [words for words in passed if words not in blocking]
     return Unrecognised(
-        words=tuple(dict.fromkeys(counting)),
+        words=tuple(dict.fromkeys(blocking)),
         passed_over=tuple(dict.fromkeys(passed)),
         only_remarks=only_remarks,
         unknown=(*doubtful, *runs),
-        without_fact=tuple(part for parts in left.values() for part in parts),
+        without_fact=tuple(part for parts in unread_parts.values() for part in parts),
     )
 
 
@@ -105,7 +128,8 @@ def _dates_the_system(day: re.Match[str], read: Statements) -> bool:
     """Return whether a year only says when something was built, in a sentence that neither asks nor states anything."""
     start, end = next(span for span in sentence_places(read.words) if span[0] <= day.start() <= span[1])
     sentence = read.words[start:end]
-    if asks(sentence) or any(start <= read.text.tokens[said.first].start < end for said in read.found if said.fields):
+    starts_of_facts = [read.text.tokens[statement.first].start for statement in read.found if statement.fields]
+    if asks(sentence) or any(start <= offset < end for offset in starts_of_facts):
         return False
     return _BUILT.search(sentence) is not None and dates_an_event(read.words, day.start(2))
 
@@ -119,79 +143,111 @@ def _may_pass(words: str, sentence: str, strictness: _Strictness) -> bool:
     return (strictness is _Strictness.RELEVANT or is_everyday(words)) and not may_decide(words, sentence)
 
 
-def _find_left(read: Statements, system: Resolved, doubtful: list[Span]) -> dict[Span, list[Span]]:
+def _find_unread_parts(read: Statements, system: Resolved, doubtful: list[Span]) -> dict[Span, list[Span]]:
     """Return each word with those of its parts that gave no fact."""
     text, tokens = read.words, read.text.tokens
     understood = [(tokens[statement.first].start, tokens[statement.last - 1].end) for statement in read.found]
-    numbers = {value for statement in read.found for value in statement.fields.values() if type(value) is int} - {0, 1}
-    idle = [*doubtful, *redundant_spans(text, understood, numbers=numbers), *makers_before_products(text)]
-    idle += [(tokens[place].start, tokens[place].end) for place in read.accounted | system.accounted]
+    numbers: set[object] = set()
+    for statement in read.found:
+        numbers.update(value for value in statement.fields.values() if type(value) is int)
+    excused = [*doubtful, *redundant_spans(text, understood, numbers=numbers - {0, 1}), *makers_before_products(text)]
+    excused += [(tokens[place].start, tokens[place].end) for place in read.accounted | system.accounted]
     words = list(re.finditer(r"\w+|[,;:.?!]", text))
     frames = find_expressions([word[0] for word in words], "frame")
-    idle += [(words[first].start(), words[last - 1].end()) for first, last in frames if last - first > 1]
-    return {word.span(): list(_unread_parts(word, read, idle)) for word in _WORD.finditer(text)}
+    excused += [(words[first].start(), words[last - 1].end()) for first, last in frames if last - first > 1]
+    return {word.span(): list(_list_unread_parts(word, read, excused)) for word in _WORD.finditer(text)}
 
 
-def _runs(text: str, left: dict[Span, list[Span]]) -> list[Span]:
+def _join_unknown_words(text: str, unread_parts: dict[Span, list[Span]]) -> list[Span]:
+    """Return the words with an unread part that is no plain word. Neighbours form one run."""
     runs: list[Span] = []
-    for (start, end), parts in left.items():
-        if not all(is_plain(text[slice(*part)]) for part in parts):
-            first = runs.pop()[0] if runs and text[runs[-1][1] : start] == " " else start
-            runs.append((first, end))
+    for (start, end), parts in unread_parts.items():
+        if all(is_plain(text[slice(*part)]) for part in parts):
+            continue
+        if runs and text[runs[-1][1] : start] == " ":
+            start, _ = runs.pop()
+        runs.append((start, end))
     return runs
 
 
-def _unread_parts(word: re.Match[str], read: Statements, idle: list[Span]) -> Iterator[Span]:
+def _list_unread_parts(word: re.Match[str], read: Statements, excused: list[Span]) -> Iterator[Span]:
+    """Yield the parts of a word, between signs such as "-", that have a character which is neither read nor excused."""
     for part in re.finditer(r"[^-/:=_]+", word[0]):
-        places = range(word.start() + part.start(), word.start() + part.end())
-        if any(any(start <= at < end for start, end in read.unread) and not any(start <= at < end for start, end in idle) for at in places):
-            yield places.start, places.stop
+        offsets = range(word.start() + part.start(), word.start() + part.end())
+        for offset in offsets:
+            is_unread = any(start <= offset < end for start, end in read.unread)
+            if is_unread and not any(start <= offset < end for start, end in excused):
+                yield offsets.start, offsets.stop
+                break
 
 
-def _strictness(read: Statements, system: Resolved) -> dict[Span, _Strictness]:
+def _rate_sentences(read: Statements, system: Resolved) -> dict[Span, _Strictness]:
     """Return which words of each sentence have to be recognised."""
-    text, sentences = read.words, sentence_places(read.words)
-    asking = [span for span in sentences if asks(text[slice(*span)])] or sentences
-    question = " ".join(text[slice(*span)] for span in asking)
-    inside = [stated for stated in system.found if any(start <= read.text.tokens[stated.first].start < end for start, end in asking)]
-    question_fields = {field for statement in inside for field in statement.fields}
-    has_a_point, points_back = (
-        any(
-            field not in IDENTIFYING_FIELDS and not field.endswith(("edition", "nodes", "hypervisor_version")) for field in question_fields
-        ),
-        _BACK.search(question),
+    sentences = sentence_places(read.words)
+    question = _describe_question(read, system, sentences)
+    return {sentence: _choose_strictness(read.words, sentence, question) for sentence in sentences}
+
+
+def _describe_question(read: Statements, system: Resolved, sentences: list[Span]) -> _Question:
+    asking = [span for span in sentences if asks(read.words[slice(*span)])] or sentences
+    words = " ".join(read.words[slice(*span)] for span in asking)
+    fields: set[str] = set()
+    for statement in system.found:
+        offset = read.text.tokens[statement.first].start
+        if any(start <= offset < end for start, end in asking):
+            fields.update(statement.fields)
+    has_a_point = not all(map(_only_identifies, fields))
+    # With one fact alone, as in "Is this release supported?", the question may still refer to the whole text.
+    fact_count = len(fields - {"workload.product", "nodes.virtual"})
+    is_one_enough = END_OF_SUPPORT in read.cues or re.search(r"(?i)\bit\b", words) is not None
+    sentence_before = next((span for span, following in pairwise(sentences) if following in asking), None)
+    return _Question(
+        sentences=asking,
+        sentence_before=sentence_before,
+        has_facts=bool(fields),
+        has_a_point=has_a_point,
+        points_back=_POINTS_BACK.search(words) is not None,
+        names_own_system=fact_count > 1 or (fact_count == 1 and is_one_enough),
+        is_about_whole_system=_is_about_whole_system(read, words, has_a_point=has_a_point),
     )
-    is_about_system = _is_about_whole_system(read, question, has_a_point=has_a_point)
-    named = len(question_fields - {"workload.product", "nodes.virtual"})
-    # "Is this release supported?" refers to the whole text.
-    is_whole = named > 1 or (named == 1 and (END_OF_SUPPORT in read.cues or re.search(r"(?i)\bit\b", question)))
-    last = next((span for span, following in pairwise(sentences) if following in asking), None)
 
-    def care(span: Span) -> _Strictness:
-        ends_a_title = text.startswith(("-", "|"), span[0])
-        if is_about_system and not ends_a_title:
-            # A sentence of its own counts as the same words do after a comma.
-            return _Strictness.ALL
-        # A stated plan is part of the question.
-        wished = _WISH.search(text, *span)
-        names_a_part = _PARTS.search(text, *span)
-        # What follows the question adds to its system, unless it is the rest of a page's title. What precedes it may be another.
-        follows = span > asking[0] and not ends_a_title
-        adds_to_system = not has_a_point and (follows or not question_fields)
-        if adds_to_system and names_a_part:
-            return _Strictness.ALL
-        if span not in asking and not points_back and (has_a_point or (is_whole and not wished)):
-            return _Strictness.RELEVANT if adds_to_system or names_a_part else _Strictness.NONE
-        return _Strictness.ALL if span in asking or wished or (points_back and span == last) else _Strictness.RELEVANT
 
-    return {span: care(span) for span in sentences}
+def _only_identifies(field: str) -> bool:
+    """Return whether a field only says which system is meant."""
+    return field in IDENTIFYING_FIELDS or field.endswith(("edition", "nodes", "hypervisor_version"))
+
+
+def _choose_strictness(text: str, sentence: Span, question: _Question) -> _Strictness:
+    """Return which words of a sentence have to be recognised. The first case that fits decides."""
+    ends_a_title = text.startswith(("-", "|"), sentence[0])
+    if question.is_about_whole_system and not ends_a_title:
+        # A sentence of its own counts as the same words do after a comma.
+        return _Strictness.ALL
+    if sentence in question.sentences:
+        return _Strictness.ALL
+
+    # What follows the question adds to its system, unless it is the rest of a page's title. What precedes it may be another.
+    follows_question = sentence > question.sentences[0] and not ends_a_title
+    adds_to_system = not question.has_a_point and (follows_question or not question.has_facts)
+    names_a_part = _NAMES_A_PART.search(text, *sentence)
+    if adds_to_system and names_a_part:
+        return _Strictness.ALL
+
+    # A stated plan is part of the question.
+    states_a_plan = _WISH.search(text, *sentence)
+    if question.points_back:
+        return _Strictness.ALL if states_a_plan or sentence == question.sentence_before else _Strictness.RELEVANT
+    is_background = question.has_a_point or (question.names_own_system and not states_a_plan)
+    if is_background:
+        return _Strictness.RELEVANT if adds_to_system or names_a_part else _Strictness.NONE
+    return _Strictness.ALL if states_a_plan else _Strictness.RELEVANT
 
 
 def _is_about_whole_system(read: Statements, question: str, *, has_a_point: bool) -> bool:
     """Return whether a short text asks about more than a date, one feature or a lone release."""
     if len(read.words.split()) > LONG_POST_WORDS or _FOR_A_DATE.search(question):
         return False
-    products = [said for said in read.found if not said.fields.keys().isdisjoint((PRODUCT, RELEASE, SYSTEM, HYPERVISOR))]
+    products = [statement for statement in read.found if not statement.fields.keys().isdisjoint((PRODUCT, RELEASE, SYSTEM, HYPERVISOR))]
     if len(products) < 2 and not is_clustered(read.found, read.cues, read.about):
         return False
     has_release = any(name.has_release for name in read.text.names)

@@ -1,7 +1,14 @@
-"""Sets aside the facts that a text mentions without stating them of the system.
+"""Sets aside the facts that a text mentions without stating them of the system, so that they cause no failure and no "supported".
 
-Such a fact is negated or removed (`we never take snapshots`), is the state before a change (`from A to B`), or describes something else
-(`backups to A`). The engine never sees it, so it can cause neither a failure nor a "supported". The words come from the packs' cues.
+The three public functions run in this order:
+
+1. `find_origins`: "we moved here from Hyper-V". The caller cuts such a clause out, and reads the text again.
+2. `set_rejected_aside`: the NFS of "iSCSI rather than NFS".
+3. `with_grammar`, for each system: what is negated or removed ("snapshots removed"), describes something else ("backups to Azure"),
+   only begins a longer name ("Azure Files"), or is the state before a change (the iSCSI of "we move from iSCSI to SMB").
+
+A *statement* is a run of tokens with the facts that it gives. It is a *subject* if it only says which system is meant: products,
+releases and size. A *cue* is a word that the packs mark with a role, such as `UNDOES_NEXT` or `CHANGE`. A *span* counts tokens.
 """
 
 from __future__ import annotations
@@ -13,7 +20,7 @@ from typing import NamedTuple
 from supportable.ask.context.clauses import CLAUSE_ENDS, JOINING, Clauses, fields_of, is_subject
 from supportable.ask.context.conflicts import Resolved
 from supportable.ask.statements.extracting import Statements, find_foreign_topologies
-from supportable.evidence.phrases.choosing import Span, Statement
+from supportable.evidence.phrases.choosing import Span, Statement, places_in
 from supportable.facts.patterns import lazy_pattern
 from supportable.language.phrases import CHANGE, OTHER_THING, TOWARDS, UNDOES_NEXT, UNDOES_PREVIOUS
 from supportable.language.words import forms_of, is_part, is_plain, word_list
@@ -45,6 +52,11 @@ class _Doubt(NamedTuple):
     statement: Statement
     cause: Span
 
+    @property
+    def span(self) -> Span:
+        """The tokens that cover both."""
+        return min(self.cause[0], self.statement.first), max(self.cause[1], self.statement.last)
+
 
 def set_rejected_aside(read: Statements) -> Statements:
     """Return the statements without the alternatives that were not chosen: `A rather than B`, `we picked A over B`."""
@@ -59,12 +71,14 @@ def set_rejected_aside(read: Statements) -> Statements:
             rejected[statement.first] = statement._replace(first=first - 2)
         elif first > 1 and clauses.follows(first, ("over",)):
             over = first - 1
+            # Where no statement ends before "over", an empty one stands for the word there.
             left = next((other for other in clauses.stating if other.last == over), Statement(over - 1, over, {}))
-            is_choice, are_rivals = clauses.follows(left.first, _CHOOSING), _are_rivals(left, statement, clauses)
+            is_choice = clauses.follows(left.first, _CHOOSING)
+            are_rivals = _are_rivals(left, statement, clauses)
             if is_choice and are_rivals:
                 rejected[statement.first] = statement._replace(first=over)
             elif is_choice or (are_rivals and not is_subject(statement)):
-                # One may also run on top of the other.
+                # "NFS over iSCSI" may be a choice, or one may run on top of the other.
                 unclear[statement.first] = (left.first, statement.last)
     found = tuple(statement for statement in read.found if statement.first not in (*rejected, *unclear))
     return read._replace(found=found, rejected=tuple(rejected.values()), doubtful=(*read.doubtful, *unclear.values()))
@@ -88,7 +102,7 @@ def find_origins(read: Statements) -> Iterator[Span]:
         if clauses.has(range(origin.last, last)[:1], JOINING) and clauses.has(range(origin.last, last), ("is", "are")):
             # With a verb of its own, what follows continues no list.
             last = origin.last
-        states_more = any(said.first < last and said.last > origin.last for said in clauses.stating)
+        states_more = any(statement.first < last and statement.last > origin.last for statement in clauses.stating)
         has_target = clauses.has(range(origin.last, last), ("to", "onto", "into"))
         has_system = any(name.has_release and not first <= name.first < last for name in read.text.names)
         if has_system and not (states_more or has_target):
@@ -101,21 +115,23 @@ def with_grammar(read: Statements, system: Resolved) -> Resolved:
     What a change leaves behind is left out if the new state is recognised. Other words that are set aside count as unrecognised.
     """
     grammar = _Grammar(read, system)
-    doubts = [*grammar.undone(), *grammar.of_other_things(), *grammar.longer_names()]
-    former, verbs = [], set[int]()
-    for doubt, has_target in grammar.left_behind():
+    doubts = [*grammar.find_negated(), *grammar.find_about_other_things(), *grammar.find_longer_names()]
+    former = []
+    verbs: set[int] = set()
+    for doubt, has_target in grammar.find_left_behind():
         if has_target:
             former.append(doubt.statement)
             verbs.update(range(*doubt.cause))
         else:
             doubts.append(doubt)
     set_aside = [*former, *(doubt.statement for doubt in doubts)]
-    spans = [(min(doubt.cause[0], doubt.statement.first), max(doubt.cause[1], doubt.statement.last)) for doubt in doubts]
+    kept = tuple(statement for statement in system.found if statement not in set_aside)
+    spans = [doubt.span for doubt in doubts]
     return system._replace(
-        found=tuple(statement for statement in system.found if statement not in set_aside),
+        found=kept,
         accounted=system.accounted | verbs,
-        doubtful=(*system.doubtful, *_merged(spans), *grammar.second_applications()),
-        left_out=(*system.left_out, *((statement.first, statement.last) for statement in former)),
+        doubtful=(*system.doubtful, *_merge_overlapping(spans), *grammar.find_second_applications()),
+        left_out=(*system.left_out, *(statement.span for statement in former)),
     )
 
 
@@ -126,29 +142,40 @@ class _Grammar(Clauses):
         super().__init__(read, system.found)
         self.explained = read.explained | system.accounted
 
-    def undone(self) -> Iterator[_Doubt]:
+    def find_negated(self) -> Iterator[_Doubt]:
         """Yield the statements that a negation or a removal may apply to."""
-        passive = self._unread(UNDOES_PREVIOUS)
-        active = [cue for cue in self._unread(UNDOES_NEXT) if not any(first <= cue[0] < last for first, last in passive)]
+        backward_cues = self._unread_cues(UNDOES_PREVIOUS)
+        backward_places = places_in(backward_cues)
+        forward_cues = [cue for cue in self._unread_cues(UNDOES_NEXT) if cue[0] not in backward_places]
         # With nothing after it, the word is about what came before: `snapshots removed`.
-        closing = [cue for cue in active if cue[1] == self.clause_at(cue[0])[1] and not self.is_in_question(cue)]
-        for cue in (*passive, *closing):
-            before = [statement for statement in self.in_clause(cue) if statement.last <= cue[0]]
-            said = [statement for statement in before if not is_subject(statement)] or before[-1:]
-            yield from (_Doubt(statement, cue) for statement in said)
-        for cue in (cue for cue in active if not self._is_asked_or_demanded(cue)):
-            objects = list(self._objects(cue))
-            if not objects and self.follows(cue[0], _BEING) and not self.is_in_question(cue):
-                # `snapshots are not our habit`
-                objects = [statement for statement in self.in_clause(cue) if statement.last <= cue[0] and not is_subject(statement)]
+        closing_cues = filter(self._ends_its_clause, forward_cues)
+        for cue in (*backward_cues, *closing_cues):
+            before = self._list_before(cue)
+            features = [statement for statement in before if not is_subject(statement)]
+            yield from (_Doubt(statement, cue) for statement in features or before[-1:])
+        for cue in forward_cues:
+            if self._is_asked_or_demanded(cue):
+                continue
+            objects = list(self._list_objects(cue))
             if self.is_in_question(cue):
                 # Whoever asks about removing an unclear product must still say which it is.
                 objects = [statement for statement in objects if not statement.might]
+            elif not objects and self.follows(cue[0], _BEING):
+                # `snapshots are not our habit`
+                objects = [statement for statement in self._list_before(cue) if not is_subject(statement)]
             yield from (_Doubt(statement, cue) for statement in objects)
 
-    def left_behind(self) -> Iterator[tuple[_Doubt, bool]]:
+    def _ends_its_clause(self, cue: Span) -> bool:
+        """Return whether a cue is the end of its clause, outside a question."""
+        _, clause_end = self.clause_at(cue[0])
+        return cue[1] == clause_end and not self.is_in_question(cue)
+
+    def _list_before(self, cue: Span) -> list[Statement]:
+        return [statement for statement in self.in_clause(cue) if statement.last <= cue[0]]
+
+    def find_left_behind(self) -> Iterator[tuple[_Doubt, bool]]:
         """Yield what a change starts from, and whether the text also states what it leads to."""
-        for verb in self._unread(CHANGE):
+        for verb in self._unread_cues(CHANGE):
             after = [statement for statement in self.in_clause(verb) if statement.first >= verb[1]]
             for source in after:
                 if self.follows(source.first, _SOURCES) and not is_subject(source):
@@ -157,48 +184,64 @@ class _Grammar(Clauses):
                     has_target = any(statement.first in targets for statement in later)
                     yield from ((_Doubt(statement, verb), has_target) for statement in self._run_from(source))
 
-    def of_other_things(self) -> Iterator[_Doubt]:
+    def find_about_other_things(self) -> Iterator[_Doubt]:
         """Yield the statements about machines that describe a backup, a client, a witness or the like instead of the nodes."""
-        unread = self._unread(OTHER_THING)
+        unread = self._unread_cues(OTHER_THING)
         for noun in self.read.cues.get(OTHER_THING, ()):
             for statement in filter(_describes_a_machine, self.in_clause(noun)):
-                if noun in unread and statement.first >= noun[1] and self._places(noun[1], statement.first):
+                if noun in unread and statement.first >= noun[1] and self._only_locates(noun[1], statement.first):
+                    # The noun comes first: `backups to Azure`.
                     yield from (_Doubt(following, noun) for following in self._run_from(statement) if _describes_a_machine(following))
                 elif statement.last <= noun[0] and statement.phrase is None and "nodes.os.release" not in statement.fields:
+                    # The name comes first. It forms one term with the noun, or is an edition that is given that role.
                     is_compound = noun in unread and statement.last == noun[0]
                     if is_compound or ("workload.edition" in statement.fields and self._gives_role(statement.last, noun[0])):
                         yield _Doubt(statement, noun)
 
-    def second_applications(self) -> Iterator[Span]:
+    def find_second_applications(self) -> Iterator[Span]:
         """Yield what shares the nodes with the application: another product's kind of cluster, or `a web server on the nodes`."""
         yield from find_foreign_topologies(self.stating, self.read.text)
-        for first, last in self._unread(OTHER_THING):
+        for first, last in self._unread_cues(OTHER_THING):
             rest = range(last, self.clause_at(first)[1])
             if self.tokens[last - 1].stem == "server" and self.has(rest, ("on",)) and self.has(rest, _NODES):
                 yield first, last
 
-    def longer_names(self) -> Iterator[_Doubt]:
+    def find_longer_names(self) -> Iterator[_Doubt]:
         """Yield the names of platforms that are only the start of another product's name, as a maker's name often is."""
         for statement in self.stating:
-            if statement.phrase is None and not statement.denied and statement.fields.keys() <= _PLATFORMS and statement.fields:
-                last = statement.last
-                # A cloud or hypervisor with another proper name after it is usually still that platform.
-                takes_names = "cluster.service" in statement.fields
-                while self._continues_name(last, by_part=last == statement.last, by_name=takes_names or last > statement.last):
-                    last += 1
+            if statement.phrase is not None or statement.denied:
+                continue
+            if statement.fields and statement.fields.keys() <= _PLATFORMS:
+                last = self._find_end_of_name(statement)
                 if last > statement.last:
                     yield _Doubt(statement, (statement.last, last))
 
-    def _continues_name(self, place: int, *, by_part: bool, by_name: bool) -> bool:
-        if place >= len(self.tokens) or place in self.explained or place in self.read.text.name_at or self.gap_before(place) != " ":
-            return False
-        word = self.read.written(place, place + 1)
-        if not word_list("machines").isdisjoint(forms_of(word)):
-            return False
-        is_proper = word[0].isupper() and not word.isupper() and not (by_part and is_plain(word))
-        return (by_part and is_part(word)) or (by_name and is_proper)
+    def _find_end_of_name(self, platform: Statement) -> int:
+        """Return the token after the words that continue a platform's name, as `Files` continues `Azure`."""
+        last = platform.last
+        while self._may_continue_name(last):
+            word = self.read.written(last, last + 1)
+            is_capitalised = word[0].isupper() and not word.isupper()
+            if last > platform.last:
+                continues = is_capitalised
+            else:
+                # A cloud or hypervisor with another proper name after it is usually still that platform.
+                is_proper_name = is_capitalised and not is_plain(word)
+                continues = is_part(word) or (is_proper_name and "cluster.service" in platform.fields)
+            if not continues:
+                break
+            last += 1
+        return last
 
-    def _unread(self, cue: str) -> list[Span]:
+    def _may_continue_name(self, place: int) -> bool:
+        """Return whether a token follows after one space, has no meaning yet, and is no word for a machine."""
+        if place >= len(self.tokens) or self.gap_before(place) != " ":
+            return False
+        if place in self.explained or place in self.read.text.name_at:
+            return False
+        return word_list("machines").isdisjoint(forms_of(self.read.written(place, place + 1)))
+
+    def _unread_cues(self, cue: str) -> list[Span]:
         """Return the places of a cue whose words no phrase has read."""
         return [span for span in self.read.cues.get(cue, ()) if self.explained.isdisjoint(range(*span))]
 
@@ -209,14 +252,17 @@ class _Grammar(Clauses):
             return self.is_in_question(cue) and bool(opening) and _AUXILIARIES.issuperset(opening)
         return self.words[cue[0]] not in ("never", "no") and self.follows(cue[0], _DEMANDS)
 
-    def _objects(self, cue: Span) -> Iterator[Statement]:
+    def _list_objects(self, cue: Span) -> Iterator[Statement]:
         """Yield the first thing that is said after a cue, and what is listed with it."""
-        replacements = [first for first, _ in self.read.cues.get(TOWARDS, ()) if first >= cue[1] and self.words[first] in _REPLACING]
-        end = min(replacements, default=len(self.tokens))
-        after = [statement for statement in self.in_clause(cue) if statement.last > cue[1] and statement.first < end]
-        said = next((statement for statement in after if not is_subject(statement)), None)
-        if said is not None:
-            yield from self._run_from(said)
+        cue_end = cue[1]
+        # What follows "with", "by" or "for" is the replacement, and stays.
+        replacements = [first for first, _ in self.read.cues.get(TOWARDS, ()) if self.words[first] in _REPLACING]
+        end = min((first for first in replacements if first >= cue_end), default=len(self.tokens))
+        before_end = [statement for statement in self.in_clause(cue) if statement.first < end]
+        after = [statement for statement in before_end if statement.last > cue_end]
+        feature = next((statement for statement in after if not is_subject(statement)), None)
+        if feature is not None:
+            yield from self._run_from(feature)
         elif after and (word_list("small") - _ROLES).issuperset(self.words[cue[1] : after[0].first]):
             yield from self._run_from(after[0])
 
@@ -228,12 +274,15 @@ class _Grammar(Clauses):
                 return
             yield right
 
-    def _places(self, first: int, last: int) -> bool:
+    def _only_locates(self, first: int, last: int) -> bool:
         """Return whether the words between a noun and a statement only say where the thing is, or what it runs."""
         # A phrase may begin with the verb.
-        between = self.words[first : last + (self.words[last] in _PLACING)]
-        is_linked = all(word in _PLACING or word in word_list("small") or is_part(word) or word == "target" for word in between)
-        return is_linked and not _PLACING.isdisjoint(between) and JOINING.isdisjoint(between) and "with" not in between
+        end = last + 1 if self.words[last] in _PLACING else last
+        between = self.words[first:end]
+        if _PLACING.isdisjoint(between) or not JOINING.isdisjoint(between) or "with" in between:
+            return False
+        other_words = set(between) - _PLACING - word_list("small") - {"target"}
+        return all(map(is_part, other_words))
 
     def _gives_role(self, first: int, last: int) -> bool:
         between = self.words[first:last]
@@ -244,7 +293,7 @@ def _describes_a_machine(statement: Statement) -> bool:
     return all(field.startswith("nodes.") or field == "workload.edition" for field in fields_of(statement))
 
 
-def _merged(spans: Sequence[Span]) -> list[Span]:
+def _merge_overlapping(spans: Sequence[Span]) -> list[Span]:
     """Return spans in order, with those that overlap as one."""
     merged: list[Span] = []
     for first, last in sorted(spans):

@@ -1,6 +1,8 @@
 """The kinds of demand that a vendor's support makes, and which of them the words of a text suggest.
 
-Mostly single words count (`language/demands.yaml`), so the result is a proposal. Whoever uses it shows it to the user.
+"Please disable the agent." suggests `Demand.REMOVE`. Each word is looked up in the word lists of `language/demands.yaml`;
+the strings in the conditions below, such as "remove" and "turn-to", are the names of those lists.
+Mostly single words count, so the result is a proposal. Whoever uses it shows it to the user.
 """
 
 from __future__ import annotations
@@ -73,13 +75,17 @@ def _demand_of(sentence: str) -> Demand | None:
         return Demand.REMOVE_BEFORE_HELP if withholds_help or {"precondition", "help"} <= lists else Demand.REMOVE
     if "refer" in lists:
         return Demand.REFER
-    if "turn-to" in lists and ("other-vendor" in lists or _is_followed_by_product(sentence) or _is_sent_to_maker(sentence)):
+    if "turn-to" in lists and _names_third_party(sentence, lists):
         return Demand.REFER
     if "update" in lists and not withholds_help:
         return Demand.UPDATE
     if withholds_help:
         return Demand.UPDATE if {"update", "precondition"} <= lists else Demand.REFUSE
     return None
+
+
+def _names_third_party(sentence: str, lists: set[str]) -> bool:
+    return "other-vendor" in lists or _is_followed_by_product(sentence) or _is_sent_to_maker(sentence)
 
 
 def _is_followed_by_product(sentence: str) -> bool:

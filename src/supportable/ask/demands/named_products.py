@@ -1,6 +1,8 @@
-"""The products that a text names, whatever it says about them.
+"""Finds the products that a text names, whatever it says about them.
 
 A mail from support denies and compares ("without the agent", "not on this hypervisor"), so only its names are taken as facts.
+`system_named` reduces it to a list of names that can be read as a description: "Windows Server 2022, Veeam, SQL Server 2019".
+A *component* is a product, or a kind of product, that is installed on the system.
 """
 
 from __future__ import annotations
@@ -25,6 +27,7 @@ from supportable.language.words import is_plain
 
 _PARTS_OF_A_SYSTEM = ("workload.", "nodes.os.", "nodes.hypervisor", "nodes.cloud", "cluster.service")
 _FILE_OR_MODULE = lazy_pattern(r"(?ai)\b([\w-]{1,60})\.(?:sys|dll|ko)\b|\b([a-z0-9]+_\w+)|\b(?:module|driver) (\w+)")
+"""Matches "csagent.sys", "acme_fs" and "driver acme". Each has its own group for the name."""
 _WITHIN_A_NAME = lazy_pattern(r" ?(?:for (?:[A-Z]\w+ ){0,2})?")
 _NAME_BEFORE_NUMBER = lazy_pattern(r"\b(?:[A-Z]\w* (?:for )?){1,7}$")
 _EAST_ASIAN = lazy_pattern(r"[\u3000-\ud7af]+")
@@ -40,7 +43,10 @@ class _Span(NamedTuple):
         return any(other.start < self.end and self.start < other.end for other in others)
 
     def is_inside_any(self, others: Sequence[_Span]) -> bool:
-        return any(other != self and other.start <= self.start and self.end <= other.end for other in others)
+        return any(other.contains(self) for other in others if other != self)
+
+    def contains(self, other: _Span) -> bool:
+        return self.start <= other.start and other.end <= self.end
 
 
 class _Mention(NamedTuple):
@@ -64,7 +70,7 @@ def owners_of_drivers(words: str) -> tuple[Component, ...]:
     >>> [owner.name for owner in owners_of_drivers("Blocked in csagent.sys, called by ntfs.sys")]
     ['CrowdStrike']
     """
-    names = [match[1] or match[2] or match[3] for match in _FILE_OR_MODULE.finditer(words)]
+    names = [next(filter(None, match.groups())) for match in _FILE_OR_MODULE.finditer(words)]
     owners = (product_with(trace, name) for name in names for trace in (Trace.DRIVER, Trace.MODULE, Trace.LIBRARY))
     return tuple(dict.fromkeys(of_product(owner).component for owner in owners if owner))
 
@@ -74,7 +80,11 @@ def _find_mentions(words: str) -> list[_Mention]:
     mentions = [_Mention(_Span(start, end), product) for start, end, product in products_named(words, text_of(words))]
     exact = [mention for mention in mentions if name_key(words[mention.span.start : mention.span.end]) != name_key(mention.product.maker)]
     makers = {mention.product.maker for mention in exact}
-    return [mention for mention in mentions if mention in exact or mention.product.maker not in makers]
+    kept = []
+    for mention in mentions:
+        if mention in exact or mention.product.maker not in makers:
+            kept.append(mention)
+    return kept
 
 
 def system_named(words: str) -> str:
@@ -85,7 +95,7 @@ def system_named(words: str) -> str:
     """
     words = _EAST_ASIAN.sub(" ; ", words)
     text = text_of(words)
-    makers = [_span_of_tokens(text, said.first, said.last) for said in find_bare_makers(words, text, {})]
+    makers = [_span_of_tokens(text, statement.first, statement.last) for statement in find_bare_makers(words, text, {})]
     if makers:
         return _name_with_makers(words, makers)
     mentions = [mention for mention in _find_mentions(words) if not mention.product.fact]
@@ -113,7 +123,11 @@ def _find_parts(words: str, text: Text, products: Sequence[_Span]) -> list[_Span
     chosen = _choose_names(words, text, products)
     names = (_span_of_tokens(text, name.first, name.last) for name in text.names)
     outside_products = [name for name in names if not name.overlaps_any(products)]
-    return [whole for whole in _join_neighbours(outside_products, words) if any(whole.start <= name.start < whole.end for name in chosen)]
+    parts = []
+    for whole in _join_neighbours(outside_products, words):
+        if any(whole.start <= name.start < whole.end for name in chosen):
+            parts.append(whole)
+    return parts
 
 
 def _choose_names(words: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
@@ -124,8 +138,11 @@ def _choose_names(words: str, text: Text, products: Sequence[_Span]) -> list[_Sp
     for name in most_exact_first:
         span = _span_of_tokens(text, name.first, name.last)
         facts = {field: value for field, value in name.meanings[0].items() if field.startswith(_PARTS_OF_A_SYSTEM)}
+        adds_a_fact = bool(facts.keys() - taken.keys())
         conflicts = any(taken.get(field, value) != value for field, value in facts.items())
-        if facts.keys() - taken.keys() and not (conflicts or span.overlaps_any(products) or _is_plain_word(words, *span)):
+        if not adds_a_fact or conflicts:
+            continue
+        if not span.overlaps_any(products) and not _is_plain_word(words, *span):
             taken |= {**name.implied, **facts}
             chosen.append(span)
     return chosen
@@ -135,7 +152,7 @@ def _name_with_makers(words: str, makers: Sequence[_Span]) -> str:
     """Return the system with its topology and the makers. Without the topology, a maker could be read as the cluster software."""
     system = system_named(blanked(words, makers))
     read = statements_in(words)
-    topologies = [read.written(*said.span) for said in read.found if TOPOLOGY in said.all_facts]
+    topologies = [read.written(*statement.span) for statement in read.found if TOPOLOGY in statement.all_facts]
     missing = [name for name in topologies[:1] if name not in system]
     unclear = dict.fromkeys(words[start:end] for start, end in makers)
     return ", ".join(filter(None, (system, *missing, *unclear)))
@@ -145,15 +162,17 @@ def _is_plain_word(words: str, start: int, end: int) -> bool:
     """Whether a name is an ordinary word here, as "as" is, and "As" at the start of a sentence or after a greeting."""
     word = words[start:end]
     begins_sentence = words[:start].rstrip()[-1:] in ("", ".", "?", "!", ":", ",")
-    return (word.islower() or (begins_sentence and word.istitle())) and is_plain(word)
+    looks_ordinary = word.islower() or (begins_sentence and word.istitle())
+    return looks_ordinary and is_plain(word)
 
 
 def _join_neighbours(spans: Sequence[_Span], words: str) -> list[_Span]:
     """Join neighbouring names, so that a release or a service pack stays with its product."""
     joined: list[_Span] = []
     for start, end in sorted(spans):
-        is_next = bool(joined) and _WITHIN_A_NAME.fullmatch(words, joined[-1].end, start)
-        family = _NAME_BEFORE_NUMBER.search(words, 0, start) if words[start].isdigit() else None
-        first = family.start() if family else start
-        joined.append(_Span(joined.pop().start if is_next else first, end))
+        if joined and _WITHIN_A_NAME.fullmatch(words, joined[-1].end, start):
+            start = joined.pop().start
+        elif words[start].isdigit() and (family := _NAME_BEFORE_NUMBER.search(words, 0, start)):
+            start = family.start()
+        joined.append(_Span(start, end))
     return joined

@@ -1,7 +1,7 @@
-"""Reads which step of a support procedure a yes-or-no question asks about, apart from demands.
+"""Reads which step of a support procedure a yes-or-no question asks about: "Will support help with it?" is `Point.HELPS`.
 
-The subject and its first verb decide. A question with a negation or a choice has no point, because
-"yes" could then mean either.
+The subject and its first verb decide. A question with a negation or a choice has no point, because "yes" could then mean either.
+Questions about a demand are read in `questions`. `lists_in` gives the names of the word lists (`language/demands.yaml`) of some words.
 """
 
 from __future__ import annotations
@@ -42,7 +42,11 @@ def point_asked(text: str) -> Point | None:
         return None
     if (predicate := words_after_support(main[1:])) is not None:
         return _find_supports_point(_skip_fillers(predicate), circumstances)
-    subject, *predicate = [word for word in main[1:] if word != "the"] or [""]
+    # Otherwise the subject has to be the customer: "Do we have to ...?", "Can we get help from ...?".
+    after_verb = [word for word in main[1:] if word != "the"]
+    if not after_verb:
+        return None
+    subject, *predicate = after_verb
     if "customer" not in lists_with(subject):
         return None
     is_obliged = "must" in lists_in((main[0], *predicate[:2]))
@@ -56,9 +60,11 @@ def point_asked(text: str) -> Point | None:
 
 
 def _find_supports_point(predicate: Sequence[str], circumstances: Sequence[str]) -> Point | None:
+    """Return the point of a question about what support does. `circumstances` are the words outside its main clause."""
     verb, rest = lists_in(predicate[:1]), lists_in(predicate[1:])
     is_later_stage = not lists_in(circumstances).isdisjoint(("cause", "cleared", "reproduce"))
-    if "help" in rest and ("stop" in verb or ("refuse" in verb and is_later_stage)):
+    ends_something = "stop" in verb or ("refuse" in verb and is_later_stage)
+    if ends_something and "help" in rest:
         return Point.HELP_ENDS
     if "suggest" in verb and "remove" in rest:
         return Point.SUGGESTS_REMOVAL

@@ -1,4 +1,8 @@
-"""Tells whether a text asks if support may make a demand, or reports that it made one."""
+"""Tells whether a text asks if a vendor's support may make a demand, or reports that it made one.
+
+"Can support make us remove it?" asks, and "They told us to update." reports. Words are looked up in the word lists of
+`language/demands.yaml`. `lists_in` and `lists_with` return the names of the lists, such as "tell", "remove" or "customer".
+"""
 
 from __future__ import annotations
 
@@ -35,12 +39,16 @@ def demand_asked(text: str) -> Demand | None:
     demand = demand_in(" ".join(question))
     if demand is Demand.REMOVE and _asks_for_precondition(question):
         return Demand.REMOVE_BEFORE_HELP
-    if demand is None and any(verb == "send" and "us" in lists_with(whom) for verb, whom in pairwise(question)):
+    if demand is None and _sends_us(question):
         return Demand.REFER if {"to", "away", "elsewhere"}.intersection(question) else None
     # What a refusal depends on is the real demand.
     if circumstances and demand not in (None, Demand.REFUSE):
         return demand
     return demand_in(without_own_test(text))
+
+
+def _sends_us(words: Sequence[str]) -> bool:
+    return any(verb == "send" and "us" in lists_with(whom) for verb, whom in pairwise(words))
 
 
 def demand_reported(text: str) -> Demand | None:
@@ -51,11 +59,11 @@ def demand_reported(text: str) -> Demand | None:
     """
     # What precedes the words of support describes the system.
     reported = dropwhile(lambda sentence: not reports_demand(sentence), sentences_of(text))
-    said = " ".join(reported)
-    demand = demand_asked(text) or demand_in(without_own_test(said))
-    if demand is Demand.REFUSE and "liaison" in lists_in(words_of(said)):
-        return None  # To decline that role is no refusal of help.
-    if demand is None and without_own_test(said) != said:
+    report = " ".join(reported)
+    demand = demand_asked(text) or demand_in(without_own_test(report))
+    if demand is Demand.REFUSE and "liaison" in lists_in(words_of(report)):
+        return None  # To decline to be the contact for another vendor is no refusal of help.
+    if demand is None and without_own_test(report) != report:
         return Demand.REFER  # That is what a failed reproduction leads to.
     return demand
 
@@ -91,8 +99,8 @@ def reports_demand(sentence: str) -> bool:
     lists = lists_in(words)
     withholds_help = {"negation", "troubleshoot"} <= lists or {"negation", "help", "ticket", "precondition"} <= lists
     withholds_help |= {"negation", "help", "precondition", "remove"} <= lists
-    is_said = withholds_help or is_suggestion(sentence) or without_own_test(sentence) != sentence
-    return find_teller(words) is not None or (is_said and mentions_support(sentence))
+    is_about_a_demand = withholds_help or is_suggestion(sentence) or without_own_test(sentence) != sentence
+    return find_teller(words) is not None or (is_about_a_demand and mentions_support(sentence))
 
 
 def mentions_support(text: str) -> bool:

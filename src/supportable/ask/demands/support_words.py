@@ -1,4 +1,8 @@
-"""The word lists of `language/demands.yaml`, and the words by which a text names a vendor's support."""
+"""Looks words up in the word lists of `language/demands.yaml`, and finds the words by which a text names a vendor's support.
+
+Each list has a name and words of one meaning: "uninstall" is in the list "remove". Support is named by its vendor ("Red Hat"),
+or by a word of the list "support", such as "they". An *issuer* is a vendor whose policies we have. A *place* is a word's index.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +43,7 @@ def vendor_in(text: str) -> str:
     >>> vendor_in("Red Hat support told us to remove it"), vendor_in("They told us to remove it")
     ('red-hat', '')
     """
-    # The maker in the name of a product that ends a clause does not tell what the next clause reports.
+    # A product's name that ends a clause may contain its maker's. That maker is not the one who speaks in the next clause.
     last_names = [(name.start, name.end) for name in mentions_in(text).mentions if text.startswith((",", ";", "."), name.end)]
     products = [span for span in last_names if issuer_called(text[slice(*span)]) not in table()["issuer"]]
     return find_teller(words_of(blanked(text, products))) or ""

@@ -1,6 +1,12 @@
-"""Reads a demand only if every word of it is accounted for. One further word can reverse what support said.
+"""Reads what a vendor's support demands, but only if every word is accounted for: one further word can reverse what it said.
 
-A sentence has to fit one of the `_FORMS`. Whatever does not fit gets the table of rulings, so chatty sentences need no forms.
+"They told us to remove Veeam." is `Demand.REMOVE`, and "They told us not to remove Veeam." is not read. `read_whole_demand`:
+
+1. sets the description of the system and a closing "Can they?" aside, which must leave one sentence;
+2. writes each word after the speaker with its roles, as `< word ROLE ROLE >`;
+3. matches that against the `_FORMS` of each demand.
+
+Where nothing fits, the user gets a table of what the policy says on each demand. So chatty sentences need no forms.
 """
 
 from __future__ import annotations
@@ -50,6 +56,7 @@ _SAYS_THEY = "(ASK US? that? (they | it))?"
 _REFUSAL = f"{_SAYS_THEY} ((REFUSE | REFUSE_ED) (to | US)? | will not | cannot) {_HELP}"
 _ELSEWHERE = f"(without {_PRODUCT} | on physical hardware | on bare metal)"
 _VENDOR = "(NAME (NAME | NAME_PART)*+ (support | OTHER_VENDOR)? | (third party)? CLUSTER? OTHER_VENDOR)"
+# For each demand, the ways to say it. The first that fits counts.
 _FORMS = {
     Demand.REMOVE: [_REMOVAL],
     Demand.REMOVE_BEFORE_HELP: [
@@ -100,9 +107,12 @@ def split_report(text: str) -> Report:
     for place, sentence in enumerate(sentences_of(text)):
         if reports_demand(sentence) or asks_if_support_may(sentence):
             opening, rest = _split_opening(sentence)
-            system += filter(None, [opening])
+            if opening:
+                system.append(opening)
             said.append(rest)
-        elif (said or (place and mentions_support(sentence))) and not _only_describes(sentence):
+            continue
+        may_be_about_support = bool(said) or (place > 0 and mentions_support(sentence))
+        if may_be_about_support and not _only_describes(sentence):
             said.append(sentence)
         else:
             system.append(sentence)
@@ -110,6 +120,7 @@ def split_report(text: str) -> Report:
 
 
 def _split_opening(sentence: str) -> Report:
+    """Split a description of the system from the start of a sentence that goes on with what support said."""
     for end in _CLAUSE_END.finditer(sentence):
         opening, rest = sentence[: end.start()], sentence[end.end() :]
         if words_after_support(words_of(rest)) is not None:
@@ -143,7 +154,7 @@ def read_whole_demand(text: str) -> Demand | None:
         return None
     names = _find_names(system, sentence)
     speaker = set(words[: -len(predicate)])
-    if speaker & names["THIRD_PARTY_MAKER"]:
+    if not speaker.isdisjoint(names["THIRD_PARTY_MAKER"]):
         return None  # The policies are about another vendor's support.
     names["NAME"] -= speaker
     tagged = "".join(f"< {' '.join(_list_roles(word, names))} >" for word in predicate if word not in _IGNORED)
@@ -177,34 +188,49 @@ def _find_names(system: str, sentence: str) -> dict[str, set[str]]:
     """Return the words that can stand for a third-party product or for the system, by role."""
     text = f"{system} ; {sentence}"
     components = _list_third_parties(text)
-    written = [text[start:end] for start, end, _ in (*products_in(text), *kinds_in(text, text_of(text)))]
-    written += [word for word in words_of(sentence) if any(is_called(component, word) for component in components)]
-    for component in components:
-        written += [component.product, component.product.removeprefix(component.maker), component.maker]
-    names = [words for words in map(words_of, written) if words]
-    parts = {word for words in names for word in words}
+    hypervisors = [component for component in components if "hypervisor" in component.kinds]
+    programs = [component for component in components if "hypervisor" not in component.kinds]
+    names = _list_written_names(text, sentence, components)
+    name_parts = {word for words in names for word in words}
+    first_words = {words[0] for words in names}
     # Beside words that were not read, "it" may be anything.
     is_it_clear = not system or _only_describes(system)
     nouns = {word for word in words_of(system) if "product" in lists_with(word)}
-    platforms = {word for component in components if "hypervisor" in component.kinds for word in words_of(component.name)}
+    platforms = {word for hypervisor in hypervisors for word in words_of(hypervisor.name)}
+    makers = {program.maker.lower() for program in programs}
+    name_starts = {word for word in first_words if not lists_with(word)}
     return {
-        "NAME": {words[0] for words in names if not lists_with(words[0])},
-        "NAME_PART": parts,
-        "THIRD_PARTY_MAKER": {component.maker.lower() for component in components if "hypervisor" not in component.kinds},
+        "NAME": name_starts,
+        "NAME_PART": name_parts,
+        "THIRD_PARTY_MAKER": makers,
         "NOUN": {"software", "product", *nouns},
         "PRONOUN_IT": {"it"} if is_it_clear else set(),
-        "SYSTEM": (set(words_of(system_named(text))) - parts) | platforms,
+        "SYSTEM": (set(words_of(system_named(text))) - name_parts) | platforms,
     }
+
+
+def _list_written_names(text: str, sentence: str, components: list[Component]) -> list[list[str]]:
+    """Return the words of each name by which a third-party product may be called: as it is written, its own, and its maker's."""
+    written = [text[start:end] for start, end, _ in (*products_in(text), *kinds_in(text, text_of(text)))]
+    for word in words_of(sentence):
+        if any(is_called(component, word) for component in components):
+            written.append(word)
+    for component in components:
+        written += [component.product, component.product.removeprefix(component.maker), component.maker]
+    return [words for words in map(words_of, written) if words]
 
 
 def _list_third_parties(text: str) -> list[Component]:
     """Return the products in a text, without the operating system's own cluster software."""
     service = deployment_of_words(system_named(text)).values.get(SERVICE, ABSENT)
-    is_built_in = service is not ABSENT and cluster_service(service).built_in
-    return [component for component in components_named(text) if not (is_built_in and component.id == CLUSTER_SERVICE.id)]
+    components = components_named(text)
+    if service is not ABSENT and cluster_service(service).built_in:
+        return [component for component in components if component.id != CLUSTER_SERVICE.id]
+    return list(components)
 
 
 def _list_roles(word: str, names: Mapping[str, set[str]]) -> list[str]:
+    """Return all that a word can stand for in a form: itself, its word lists in capitals, and its further roles."""
     lists = lists_with(word)
     # A past form reports what was done: "they insist that we removed it".
     ending = "_ED" if word.endswith("ed") and not word.endswith("eed") else ""

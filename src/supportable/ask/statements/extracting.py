@@ -1,4 +1,13 @@
-"""Extracts what each phrase and name in a question states."""
+"""Extracts what each phrase and name in a question states.
+
+"SQL Server 2019 FCI on iSCSI" gives three *statements*: runs of tokens with their facts, here a release, a topology and a storage.
+A *name* is that of a known product or release. A *phrase* is a pattern of words from a pack, with the facts that it sets.
+A *cue* is a word that changes its neighbours, such as a negation. A *topic* is something that a system uses, such as BitLocker.
+Positions and spans count tokens, unless they are called offsets.
+
+`_read_in_passes` has the order in which the readers take their tokens. A text that only describes a system then gets the
+features and ordinary parts that a file could list.
+"""
 
 from __future__ import annotations
 
@@ -33,29 +42,32 @@ from supportable.language.tokens import COMMA, STOP
 from supportable.language.words import is_plain
 
 _GUESTS = ("vm", "guest", "virtual")
-_BY_OTHERS = ("third-party", "third-party-api")
+_THIRD_PARTY = "third-party"
+_THIRD_PARTY_REPLICATION = (_THIRD_PARTY, "third-party-api")
 
 
 class Statements(NamedTuple):
-    """The statements found in a question.
-
-    `accounted` are the tokens that count as recognised, and `doubtful` the spans that stay unrecognised although they contain names or
-    plain words. `skipped` are the parts about something else, and `unread` the spans of `words` that are not names. `explained` are
-    the tokens that a phrase gave a meaning; small talk has none. `about` is what was known of the system beforehand.
-    """
+    """The statements that were `found` in the `words` of a question, and what became of its other tokens."""
 
     words: str
     text: Text
     found: tuple[Statement, ...]
     families: Candidates
+    """The releases that a product without a release may mean, as "Windows" does."""
     cues: Cues
     accounted: frozenset[int]
+    """The tokens that count as recognised."""
     doubtful: tuple[Span, ...]
+    """The spans that stay unrecognised although they contain names or plain words."""
     skipped: tuple[Span, ...]
+    """The clauses about something else."""
     unread: tuple[Span, ...]
+    """The character offsets of the words that are not names."""
     explained: frozenset[int]
+    """The tokens that were given a meaning. Small talk is `accounted`, but not `explained`."""
     form: Form
     about: Fields
+    """What was known of the system beforehand."""
     rejected: tuple[Statement, ...] = ()
     """The alternatives that were not chosen. They are not among those `found`."""
 
@@ -78,11 +90,17 @@ def statements_in(typed: str, about: Fields | None = None) -> Statements:
             best = renamed
     if best.form is Form.QUESTION:
         return best
-    return _with_parts(_as_hosts(_with_features(best)))
+    best = _with_features(best)
+    best = _read_as_hosts(best)
+    return _with_parts(best)
 
 
 def _overlapping(statements: Iterable[Statement], first: int, last: int) -> list[Statement]:
     return [statement for statement in statements if statement.first < last and first < statement.last]
+
+
+def _reaches_beyond(statement: Statement, positions: range) -> bool:
+    return statement.first < positions.start or positions.stop < statement.last
 
 
 def _positions_of(statements: Iterable[Statement]) -> set[int]:
@@ -118,16 +136,17 @@ def _has_own_meaning(alias: Name, read: Statements) -> bool:
 
 def _is_read_better(one: Statements, other: Statements) -> bool:
     """Return whether one reading gives more fields than another, fewer conflicts or fewer words left over, and is worse in none."""
-    gains = [merit - others for merit, others in zip(_merits(one), _merits(other), strict=True)]
+    gains = [merit - others for merit, others in zip(_score_reading(one), _score_reading(other), strict=True)]
     return min(gains) >= 0 and max(gains) > 0
 
 
-def _merits(read: Statements) -> tuple[int, int, int]:
+def _score_reading(read: Statements) -> tuple[int, int, int]:
+    """Return the numbers of fields, conflicts and words left over, signed so that more is better."""
     kinds = [kind for statement in read.found for kind in (statement.fields, *statement.differ)]
     facts = {fact for kind in kinds for fact in kind.items()}
     fields = {field for field, _ in facts}
     conflicts = len(facts) - len(fields) + len(find_foreign_topologies(read.found, read.text))
-    return len(fields), -conflicts, -len(_positions_left(read))
+    return len(fields), -conflicts, -len(_unrecognised_positions(read))
 
 
 def find_foreign_topologies(found: Sequence[Statement], text: Text) -> list[Span]:
@@ -142,7 +161,7 @@ def find_foreign_topologies(found: Sequence[Statement], text: Text) -> list[Span
     return foreign
 
 
-def _positions_left(read: Statements) -> set[int]:
+def _unrecognised_positions(read: Statements) -> set[int]:
     """Return the tokens that are neither recognised nor plain words."""
     left = set()
     for position, token in enumerate(read.text.tokens):
@@ -180,8 +199,12 @@ def _prepare(typed: str, about: Fields) -> _Prepared:
         # No phrase may take them for the cluster software.
         replaced += _offsets(text, _positions_of(makers))
         text = Text(text.tokens, mentions_in(blanked(words, replaced)))
-    stating = [phrase for phrase in phrases if not (phrase.reads_as or phrase.release_of)]
+    stating = [phrase for phrase in phrases if not _only_rewrites(phrase)]
     return _Prepared(words, text, stating, makers, replaced)
+
+
+def _only_rewrites(phrase: Phrase) -> bool:
+    return bool(phrase.reads_as or phrase.release_of)
 
 
 def _read_in_passes(typed: str, about: Fields) -> Statements:
@@ -195,27 +218,27 @@ def _read_in_passes(typed: str, about: Fields) -> Statements:
     hidden = places_in(skipped)
 
     # 2. Topics, by their ids or as an answer prints them.
-    topics = _drop_hidden([*_topics(words, text, form, chosen), *_printed(words, text, chosen)], hidden)
+    topics = _drop_hidden([*_find_topics(words, text, form, chosen), *_find_printed_facts(words, text, chosen)], hidden)
     cues = _cues_outside(cues, _positions_of(topics))
     hidden |= _positions_of(topics)
 
-    # 3. Third parties and their products.
-    software = [said for said in _products(words, text, form, chosen) if not _overlapping(makers, *said.span)]
+    # 3. Third parties and their products: "Veeam".
+    software = [statement for statement in _find_products(words, text, form, chosen) if not _overlapping(makers, *statement.span)]
     products = _drop_hidden([*makers, *software], hidden)
     hidden |= _positions_of(products)
 
-    # 4. The packs' phrases.
+    # 4. The packs' phrases: "no fencing".
     chosen = [(phrase, match) for phrase, match in chosen if hidden.isdisjoint(match.taken)]
     phrased = [statement_of(phrase, match) for phrase, match in chosen if not phrase.unknown]
     hidden |= _positions_taken(chosen)
     cues = turn_final_denials(words, text, cues, hidden)
 
-    # 5. Values after a label.
+    # 5. Values after a label: "commit mode lazy", or a reply to one of our questions, "label: value".
     replies = list(replies_in(words, text))
     labelled = _read_labelled(words, text, replies, hidden)
     hidden |= _positions_of(labelled)
 
-    # 6. Names of products and releases.
+    # 6. Names of products and releases: "RHEL 9".
     for cue in (OR_LATER, OR_EARLIER, DENIES_NEXT):
         hidden |= places_in(cues.get(cue, ()))
     statements = [*topics, *products, *labelled, *phrased]
@@ -265,7 +288,10 @@ def _find_unknown_phrases(chosen: Sequence[tuple[Phrase, Match]]) -> list[Span]:
 
 
 def _positions_explained(statements: Sequence[Statement], chosen: Sequence[tuple[Phrase, Match]], context: Context) -> set[int]:
-    explained = _positions_of(said for said in statements if said.denied or said.phrase is None)
+    explained: set[int] = set()
+    for statement in statements:
+        if statement.denied or statement.phrase is None:
+            explained.update(range(*statement.span))
     for phrase, match in chosen:
         explained.update(context.accounted_for(phrase))
         if not _is_small_talk(phrase):
@@ -284,32 +310,39 @@ def _positions_of_harmless_cues(cues: Cues) -> set[int]:
 
 def _keep_replication(statements: list[Statement]) -> list[Statement]:
     """Keep a third party's replication where the application's own is named too: both can run at once. A denial still counts."""
-    if not any(said.all_facts.get(REPLICATION) == _BY_OTHERS[0] for said in statements):
+    if not any(statement.all_facts.get(REPLICATION) == _THIRD_PARTY for statement in statements):
         return statements
 
     def without_own(facts: Fields) -> Fields:
-        return {field: value for field, value in facts.items() if field != REPLICATION or value in _BY_OTHERS}
+        if facts.get(REPLICATION) in _THIRD_PARTY_REPLICATION:
+            return dict(facts)
+        return {field: value for field, value in facts.items() if field != REPLICATION}
 
     kept = []
-    for said in statements:
-        fields = said.fields if said.phrase else without_own(said.fields)
-        kept.append(said._replace(fields=fields, implied=without_own(said.implied)))
+    for statement in statements:
+        fields = statement.fields if statement.phrase else without_own(statement.fields)
+        kept.append(statement._replace(fields=fields, implied=without_own(statement.implied)))
     return kept
 
 
 def _is_unread(reply: Reply, statements: Sequence[Statement], names: Sequence[Name], taken: set[int]) -> bool:
     """Return whether neither the label of a reply nor its value gave a fact. Such words are never background."""
     is_label_read = not taken.isdisjoint(range(reply.first, reply.value))
-    spans = [(statement.first, statement.last) for statement in statements if statement.fields and not statement.component]
-    spans += [(name.first, name.last) for name in names]
-    return not is_label_read and not any(first < reply.last and reply.first < last for first, last in spans)
+    if is_label_read:
+        return False
+    for statement in _overlapping(statements, reply.first, reply.last):
+        if statement.fields and not statement.component:
+            return False
+    return not any(name.first < reply.last and reply.first < name.last for name in names)
 
 
 def _is_small_talk(phrase: Phrase) -> bool:
-    return phrase.sets == () and not phrase.implies and phrase.when == ALWAYS and not phrase.near
+    """Return whether a phrase only makes its words count as recognised, whatever stands around them."""
+    states_nothing = phrase.sets == () and not phrase.implies
+    return states_nothing and phrase.when == ALWAYS and not phrase.near
 
 
-def _topics(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+def _find_topics(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
     """Yield the topics that a description names by their ids. A phrase for that very name is preferred, because it may imply more."""
     if form is Form.QUESTION:
         return
@@ -320,7 +353,7 @@ def _topics(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase, M
             yield Statement(first, last, value.stated)
 
 
-def _printed(words: str, text: Text, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+def _find_printed_facts(words: str, text: Text, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
     """Yield the facts that a question repeats from an answer, unless one phrase or name reads all their words."""
     for first, last, value in find_printed_names(words, text):
         positions = set(range(first, last))
@@ -335,26 +368,31 @@ def _printed(words: str, text: Text, chosen: Sequence[tuple[Phrase, Match]]) -> 
 def _cues_outside(cues: Cues, positions: set[int]) -> Cues:
     outside = {}
     for cue, spans in cues.items():
-        if kept := [(first, last) for first, last in spans if first not in positions]:
+        kept = [(first, last) for first, last in spans if first not in positions]
+        if kept:
             outside[cue] = kept
     return outside
 
 
-def _products(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+def _find_products(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
     """Yield the third-party software that is named. A product that a fact stands for is left to a phrase about that fact."""
-    stating = _positions_taken((phrase, match) for phrase, match in chosen if phrase.sets or phrase.differ or phrase.unknown)
+    stating: set[int] = set()
+    for phrase, match in chosen:
+        if phrase.sets or phrase.differ or phrase.unknown:
+            stating.update(match.taken)
     taken = _positions_taken(chosen)
     for software in software_in(words, text, form, stating):
         span, found = text.span(software.start, software.end), software.name.found
         if span is None:
             continue
-        read = taken.intersection(range(*span))
+        in_phrases = taken.intersection(range(*span))
         has_own_fact = found.product and found.product.fact
-        if not has_own_fact or (not read and form is not Form.QUESTION):
+        is_left_to_phrases = has_own_fact and (in_phrases or form is Form.QUESTION)
+        if not is_left_to_phrases:
             yield Statement(*span, found.implies, component=software.name)
-        elif read and max(read) + 1 < span[1]:
+        elif in_phrases and max(in_phrases) + 1 < span[1]:
             # A phrase read the beginning of the name, so its rest is recognised too.
-            yield Statement(max(read) + 1, span[1], {})
+            yield Statement(max(in_phrases) + 1, span[1], {})
         for start, end in purpose_of(words, software):
             purpose = text.span(start, end)
             if purpose and stating.isdisjoint(range(*purpose)):
@@ -364,39 +402,44 @@ def _products(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase,
 def _with_features(read: Statements) -> Statements:
     """Add the features that a description names as a file would. Such a name replaces what was read from a part of it."""
     in_doubt = places_in((*read.doubtful, *read.skipped))
-    for first, last, value in features_in(read.words, read.text, _positions_left(read)):
+    for first, last, value in features_in(read.words, read.text, _unrecognised_positions(read)):
         positions = range(first, last)
         inside = _overlapping(read.found, first, last)
-        is_cut = any(said.denied or said.first < first or last < said.last for said in inside if said.fields)
-        if is_cut or not in_doubt.isdisjoint(positions):
-            continue
-        found = [other for other in read.found if other not in inside]
-        found.append(Statement(first, last, value.stated, value.implied))
-        found.sort(key=lambda statement: statement.first)
-        read = read._replace(found=tuple(found), accounted=read.accounted.union(positions), explained=read.explained.union(positions))
+        with_facts = [statement for statement in inside if statement.fields]
+        is_cut = any(statement.denied or _reaches_beyond(statement, positions) for statement in with_facts)
+        if not is_cut and in_doubt.isdisjoint(positions):
+            read = _replace_statements(read, inside, Statement(first, last, value.stated, value.implied))
     return read
 
 
 def _with_parts(read: Statements) -> Statements:
     """Add the ordinary parts that a description lists, unless another statement reaches into their words."""
     in_doubt = places_in((*read.doubtful, *read.skipped))
-    for part in find_parts(read.words, read.text, read.found, read.about, _positions_left(read)):
+    for part in find_parts(read.words, read.text, read.found, read.about, _unrecognised_positions(read)):
         positions = range(*part.span)
         inside = _overlapping(read.found, *part.span)
-        is_cut = any(said.component or said.first < part.first or part.last < said.last for said in inside)
+        is_cut = any(statement.component or _reaches_beyond(statement, positions) for statement in inside)
         if is_cut or not in_doubt.isdisjoint(positions):
             continue
         # `Azure Premium SSD` still names the cloud.
-        products = {field: value for said in inside for field, value in said.fields.items() if field in PRODUCT_FIELDS}
-        found = [other for other in read.found if other not in inside]
-        found.append(part._replace(fields={**products, **part.fields}))
-        found.sort(key=lambda statement: statement.first)
-        read = read._replace(found=tuple(found), accounted=read.accounted.union(positions), explained=read.explained.union(positions))
+        products = {}
+        for statement in inside:
+            products.update({field: value for field, value in statement.fields.items() if field in PRODUCT_FIELDS})
+        read = _replace_statements(read, inside, part._replace(fields={**products, **part.fields}))
     return read
 
 
-def _as_hosts(read: Statements) -> Statements:
-    """Read a hypervisor's cluster, or its bare release, as hosts if nothing is named that would run on them."""
+def _replace_statements(read: Statements, old: Sequence[Statement], new: Statement) -> Statements:
+    """Put one statement in the place of some others. Its tokens then count as recognised."""
+    found = [statement for statement in read.found if statement not in old]
+    found.append(new)
+    found.sort(key=lambda statement: statement.first)
+    positions = range(*new.span)
+    return read._replace(found=tuple(found), accounted=read.accounted.union(positions), explained=read.explained.union(positions))
+
+
+def _read_as_hosts(read: Statements) -> Statements:
+    """Read "vSphere 8 cluster", or a hypervisor's bare release, as physical hosts if nothing is named that would run on them."""
     fields = {*read.families, *read.about}
     for statement in read.found:
         fields.update(statement.all_facts)
@@ -416,7 +459,7 @@ def _as_hosts(read: Statements) -> Statements:
 
 def _speaks_of_guests(read: Statements) -> bool:
     """Return whether a word names virtual machines. The `witness VM` of hosts is none of their guests."""
-    of_witness = {place for said in read.found if not {WITNESS, QUORUM_DEVICES}.isdisjoint(said.fields) for place in range(*said.span)}
+    of_witness = _positions_of(statement for statement in read.found if not {WITNESS, QUORUM_DEVICES}.isdisjoint(statement.fields))
     return any(token.stem in _GUESTS for place, token in enumerate(read.text.tokens) if place not in of_witness)
 
 

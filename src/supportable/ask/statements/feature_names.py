@@ -1,4 +1,8 @@
-"""Finds the features that a description names as a file would, where no phrase reads them."""
+"""Finds the features that a description lists under the name that a deployment file would use.
+
+This is the fallback for items that no *phrase* (a pack's pattern of words) has read. The name has to fill its item of the list:
+"with NFS and ..." may be the system's storage, and "with NFS backups" is not. A *topic* is a feature that packs have rules on.
+"""
 
 from __future__ import annotations
 
@@ -18,8 +22,8 @@ from supportable.language.tokens import COMMA, STOP
 
 _TOKENS_MAX = 10
 _HYPHENATED_ITEM = lazy_pattern(r"(?:,|\b(?:and|plus|with|using|uses)) ([a-z0-9]+(?:[-.][a-z0-9]+)+)(?=[,;.?]|$| (?:and|plus|with|on) )")
-_BEFORE = frozenset({COMMA, "and", "plus", "with", "on", "over", "using", "uses", "use", "via", "shared"})
-_AFTER = frozenset(
+_BEFORE_AN_ITEM = frozenset({COMMA, "and", "plus", "with", "on", "over", "using", "uses", "use", "via", "shared"})
+_AFTER_AN_ITEM = frozenset(
     {COMMA, STOP, "?", "and", "plus", "with", "on", "over", "in", "across", "using", "running", "enabled", "supported", "still"}
     | {"storage", "disks", "volumes", "file", "fencing"}
 )
@@ -36,23 +40,30 @@ class Feature(NamedTuple):
 
 def features_in(words: str, text: Text, unread: Set[int]) -> Iterator[Feature]:
     """Yield the longest names of features that are items of a list and contain an `unread` token."""
-    done = 0
+    end_of_previous = 0
     for first in range(1, len(text.tokens)):
-        if first >= done and text.tokens[first - 1].text in _BEFORE and (feature := _starting_at(first, words, text, unread)):
-            done = feature.last
+        if first < end_of_previous or text.tokens[first - 1].text not in _BEFORE_AN_ITEM:
+            continue
+        if feature := _find_feature_at(first, words, text, unread):
+            end_of_previous = feature.last
             yield feature
 
 
-def _starting_at(first: int, words: str, text: Text, unread: Set[int]) -> Feature | None:
+def _find_feature_at(first: int, words: str, text: Text, unread: Set[int]) -> Feature | None:
     tokens = text.tokens
     for last in range(min(first + _TOKENS_MAX, len(tokens)), first, -1):
-        ends_an_item = last == len(tokens) or tokens[last].text in _AFTER
+        ends_an_item = last == len(tokens) or tokens[last].text in _AFTER_AN_ITEM
         is_witness = not ends_an_item and tokens[last].text == "witness"
-        if (ends_an_item or is_witness) and not unread.isdisjoint(range(first, last)):
-            name = words[tokens[first].start : tokens[last - 1].end]
-            value = feature_named(name)
-            if value and (ends_an_item or value.stated.keys() <= set(FIELDS["cluster.witness.kind"].or_else)):
-                return Feature(first, last + is_witness, value)
+        if not (ends_an_item or is_witness) or unread.isdisjoint(range(first, last)):
+            continue
+        value = feature_named(words[tokens[first].start : tokens[last - 1].end])
+        if not value:
+            continue
+        if ends_an_item:
+            return Feature(first, last, value)
+        # Before "witness", only a kind of witness counts, and that word is part of its name.
+        if value.stated.keys() <= set(FIELDS["cluster.witness.kind"].or_else):
+            return Feature(first, last + 1, value)
     return None
 
 
@@ -67,7 +78,9 @@ def topics_by_id(words: str, text: Text) -> Iterator[Feature]:
 def is_known(name: str) -> bool:
     """Return whether some words name a product or a feature, whatever they mean for a particular system."""
     parsed = understand(name)
-    is_product = bool(parsed.mentions or parsed.questions) and not (parsed.left or parsed.corrections)
-    # No rule reads a product that has only end dates, so it does not matter beside another system.
-    is_product = is_product and not is_secondary(parsed.fields)
-    return is_product or bool(named(name) or feature_named(name)) or has_phrase(name)
+    is_exact = not (parsed.left or parsed.corrections)
+    is_product = is_exact and bool(parsed.mentions or parsed.questions)
+    # No rule reads a "secondary" product, which has only end dates, so it does not matter beside another system.
+    if is_product and not is_secondary(parsed.fields):
+        return True
+    return bool(named(name) or feature_named(name)) or has_phrase(name)

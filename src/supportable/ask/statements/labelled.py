@@ -1,4 +1,9 @@
-"""Finds the facts that a question states as a field's label followed by a value, such as `commit mode lazy`."""
+"""Finds the facts that a question states as a field's label followed by a value, such as `commit mode lazy`.
+
+A *label* is the field's name as answers print it. `labelled_values` reads those whose value is valid. `replies_in` finds each
+`label: value`, in which users reply to our questions, so that the caller can also report a value that was not understood.
+Positions count tokens; `last` is the one after the end.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +44,8 @@ def _fields_by_label() -> dict[tuple[str, ...], str]:
         if field.kind in _KINDS and field.listing in (None, "nodes"):
             fields.setdefault(tuple(label(field.name).lower().split()), []).append(field.name)
     # "Version" alone belongs to the name before it, and the number after it is usually that product's release.
-    return {words: names[0] for words, names in fields.items() if len(names) == 1 and words != ("version",)}
+    fields.pop(("version",), None)
+    return {words: names[0] for words, names in fields.items() if len(names) == 1}
 
 
 def labelled_values(words: str, text: Text, taken: Collection[int]) -> Iterator[Labelled]:
@@ -47,7 +53,7 @@ def labelled_values(words: str, text: Text, taken: Collection[int]) -> Iterator[
     free = ["" if place in taken else token.text for place, token in enumerate(text.tokens)]
     first = 0
     while first < len(free):
-        statement = _starting_at(first, free, words, text)
+        statement = _find_labelled_at(first, free, words, text)
         if statement is not None:
             yield statement
         first = first + 1 if statement is None else statement.last
@@ -85,7 +91,8 @@ def _stated_by_product(value: str, field: str) -> Fields:
     return {field: "third-party"} if field == REPLICATION and replicates else {}
 
 
-def _starting_at(first: int, free: list[str], words: str, text: Text) -> Labelled | None:
+def _find_labelled_at(first: int, free: list[str], words: str, text: Text) -> Labelled | None:
+    """Return the longest label that begins at `first`, with its longest valid value. In `free`, a token that is taken is ""."""
     for end in range(min(first + _LABEL_MAX, len(free)), first, -1):
         field = _fields_by_label().get(tuple(free[first:end]))
         if field is None or _cuts_a_name(text, first) or _extends_a_name(text, first, end):
@@ -99,7 +106,8 @@ def _starting_at(first: int, free: list[str], words: str, text: Text) -> Labelle
             if "" in free[start:last] or _cuts_a_name(text, last) or not _ends_a_value(field, free[last : last + 1]):
                 continue
             value = read_value(words[text.tokens[start].start : text.tokens[last - 1].end], field)
-            if value.stated.keys() == {field} and not (value.unread or value.has_typo or value.implied):
+            is_exact = not (value.unread or value.has_typo or value.implied)
+            if is_exact and value.stated.keys() == {field}:
                 return Labelled(first, last, value.stated)
     return None
 

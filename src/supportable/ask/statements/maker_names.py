@@ -1,4 +1,8 @@
-"""Finds the products in a text, also those that the catalogue knows only by their maker: `Sophos Intercept X`."""
+"""Finds the third-party products in a text, also those of which the catalogue knows only the maker.
+
+In `Sophos Intercept X`, the capitalised words after the known maker are taken as the name of one of its products.
+Positions are character offsets.
+"""
 
 from __future__ import annotations
 
@@ -20,11 +24,14 @@ _WORDS_MAX = 4
 def products_named(words: str, text: Text) -> Iterator[tuple[int, int, Product]]:
     """Yield the products with their offsets. A maker's name before an unknown name gives a product of that whole name."""
     mentions = products_in(words)
+    # A name ends before the next one begins, at the latest.
     limits = [*(start for start, _, _ in mentions), len(words)][1:]
     for (start, end, product), limit in zip(mentions, limits, strict=True):
         is_maker_alone = name_key(words[start:end]) == name_key(product.maker) != name_key(product.name)
         last = find_end_of_name(words, text, end, limit) if is_maker_alone else end
-        yield start, last, product if last == end else _other_product(words[start:last], product)
+        if last > end:
+            product = _other_product(words[start:last], product)
+        yield start, last, product
 
 
 def makers_before_products(words: str) -> Iterator[tuple[int, int]]:

@@ -1,4 +1,7 @@
-"""Finds the products that a text names by their kind: "a backup agent", or an unknown name beside its kind."""
+"""Finds the third-party products that a text names by their kind: "a backup agent", or an unknown name beside its kind.
+
+In "we use Frobnix as our backup agent", the unknown name becomes a product of that kind. Positions are character offsets.
+"""
 
 from __future__ import annotations
 
@@ -39,20 +42,28 @@ def unknown_names(words: str, text: Text) -> Iterator[tuple[str, str]]:
     """Yield each proper name that is not recognised, after the word before it."""
     known = products_in(words)
     for name in _NAME_IN_SENTENCE.finditer(words):
-        if _is_unknown(name, text) and not any(start < name.end() and name.start(1) < end for start, end, _ in known):
-            yield words[: name.start()].split()[-1], name[1]
+        if not _is_unknown(name, text):
+            continue
+        if not any(start < name.end() and name.start(1) < end for start, end, _ in known):
+            word_before = words[: name.start()].split()[-1]
+            yield word_before, name[1]
 
 
 def _is_unknown(name: re.Match[str], text: Text) -> bool:
     places = range(*(text.span(*name.span(1)) or (0, 0)))
-    is_known = any(place in text.name_at for place in places) or products_in(name[1]) or near_miss(name[1])
-    return not (is_known or is_plain(name[1]) or is_everyday(name[1]))
+    if any(place in text.name_at for place in places):
+        return False
+    is_product = products_in(name[1]) or near_miss(name[1])
+    return not (is_product or is_plain(name[1]) or is_everyday(name[1]))
 
 
 @per_catalogue
 def _kind_names() -> re.Pattern[str]:
     """Return a pattern of the kinds' names. Single words such as "driver" or "backup" say too little."""
-    names = {name for kind in component_kinds() for name in (kind.noun, *kind.aliases) if " " in name}
-    names |= {kind.id for kind in component_kinds() if kind.id != kind.noun}
+    names: set[str] = set()
+    for kind in component_kinds():
+        names.update(name for name in (kind.noun, *kind.aliases) if " " in name)
+        if kind.id != kind.noun:
+            names.add(kind.id)
     longest_first = "|".join(map(re.escape, sorted(names, key=lambda name: (-len(name), name))))
     return re.compile(rf"(?i)\b(?P<foreign>(?:third|3rd)[- ]party )?(?P<kind>{longest_first})\b")

@@ -1,6 +1,10 @@
-"""Finds the names that may be those of a system's neighbours: a domain controller, or another product of a cluster vendor.
+"""Finds the names that may mean something beside the system, and not the system itself.
 
-Such a name gives no fact. It carries what it might mean, and the answer asks if that would fail a rule.
+- "SQL Server 2019 FCI with a domain controller" need not say that the nodes are domain controllers.
+- "SQL Server 2019 on Veritas" may mean that maker's cluster software, or another of its products.
+
+The *statement* (a run of tokens with its facts) of such a name has no facts, only those that it `might` mean.
+The answer asks about them if they would fail a rule. A *place* is the index of a token.
 """
 
 from __future__ import annotations
@@ -29,41 +33,46 @@ _CONTROLLERS = ("domain-controller", "read-only-domain-controller")
 def doubt_bare_roles(
     found: Sequence[Statement], names: Sequence[Name], words: str, text: Text, *, cues: Cues, about: Fields
 ) -> list[Statement]:
-    """Take the fact from a domain controller that is only named beside a cluster or an application. Phrases read the nodes' role."""
-    bare = [said for said in found if _is_bare_controller(said, names, words, text)]
-    has_application = any(facts.get(PRODUCT, "other") != "other" for facts in (about, *(said.all_facts for said in found)))
+    """Return the statements, without the role of a domain controller that is only named beside a cluster or an application."""
+    bare = [statement for statement in found if _is_bare_controller(statement, names, words, text)]
+    has_application = any(facts.get(PRODUCT, "other") != "other" for facts in (about, *(statement.all_facts for statement in found)))
     if not bare or not (has_application or is_clustered(found, cues, about)):
         return list(found)
-    is_settled = any(_DOMAIN_ROLE in said.fields for said in found if said not in bare)
+    is_settled = any(_DOMAIN_ROLE in statement.fields for statement in found if statement not in bare)
     kept = []
-    for said in found:
-        if said in bare:
-            said = Statement(*said.span, {}, might={} if is_settled else said.fields)
-        kept.append(said)
+    for statement in found:
+        if statement in bare:
+            statement = Statement(*statement.span, {}, might={} if is_settled else statement.fields)
+        kept.append(statement)
     return kept
 
 
-def _is_bare_controller(said: Statement, names: Sequence[Name], words: str, text: Text) -> bool:
-    if said.phrase is not None or said.fields.get(_DOMAIN_ROLE) not in _CONTROLLERS:
+def _is_bare_controller(statement: Statement, names: Sequence[Name], words: str, text: Text) -> bool:
+    if statement.phrase is not None or statement.fields.get(_DOMAIN_ROLE) not in _CONTROLLERS:
         return False
-    is_labelled = all((name.first, name.last) != said.span for name in names)
-    before = words[: text.tokens[said.first].start]
+    is_labelled = all((name.first, name.last) != statement.span for name in names)
+    before = words[: text.tokens[statement.first].start]
     # An item without an article is a property of the system, as in a reply. After the nodes, it may continue a list of machines.
-    is_property = _is_whole_item(*said.span, text) and not _BEFORE_A_MACHINE.search(before)
+    is_property = _is_whole_item(*statement.span, text) and not _BEFORE_A_MACHINE.search(before)
     return not is_labelled and not is_property
 
 
 def find_bare_makers(words: str, text: Text, about: Fields) -> list[Statement]:
     """Return a statement for each maker's name that need not mean its cluster software here. The packs mark these as `other-thing`."""
-    names = [name for name in text.names if _is_cluster_software(name) and not _is_in_product(name, words, text)]
+    names = [name for name in text.names if _is_cluster_software(name)]
+    names = [name for name in names if not _is_in_product(name, words, text)]
     marked = dict(_find_marked_names(names, words, text, about))
     in_use = {about.get(SERVICE), *(name.meanings[0][SERVICE] for name in names if name.first not in marked)}
     statements = []
     for place, (first, last) in marked.items():
+        # The cluster software that the maker's name usually stands for.
         usual = product_named(text.tokens[place].text)
-        if usual is None or (usual.fact[SERVICE] in in_use and text.name_at[place].has_release):
+        if usual is None:
             continue
-        is_repetition = usual.fact[SERVICE] in in_use and last == first + 1
+        is_in_use = usual.fact[SERVICE] in in_use
+        if is_in_use and text.name_at[place].has_release:
+            continue
+        is_repetition = is_in_use and last == first + 1
         if is_repetition or _names_other_product(usual.maker, place, words, text):
             statements.append(Statement(first, last, {}))
         else:
@@ -84,10 +93,11 @@ def _unnamed_product(maker: str) -> Found:
 
 
 def _find_marked_names(names: Sequence[Name], words: str, text: Text, about: Fields) -> Iterator[tuple[int, Span]]:
-    """Yield the place of each name that stands alone and has the cue, with all words of the cue."""
+    """Yield the place of each name that stands alone and that a pack marks as `other-thing`, with the span of the marked words."""
     places = {name.first for name in names if _stands_alone(name, words, text)}
     phrases = phrases_for("phrases", text.stems) if places else ()
-    templates = [template for phrase in phrases if phrase.cue == OTHER_THING for template in phrase.say]
+    marking = [phrase for phrase in phrases if phrase.cue == OTHER_THING]
+    templates = [template for phrase in marking for template in phrase.say]
     if all(places.isdisjoint(match.taken) for template in templates for match in text.matches(template)):
         # Most texts end here, before the costly choice of phrases.
         return
@@ -119,11 +129,13 @@ def _is_in_product(name: Name, words: str, text: Text) -> bool:
 
 
 def _names_other_product(maker: str, place: int, words: str, text: Text) -> bool:
-    """Return whether the text says which of its other products a maker's name means. After `on`, only a reply does."""
+    """Return whether the text also names a product of the maker. If the maker follows `on`, that has to be an item of its own."""
     is_platform = place > 0 and text.tokens[place - 1].text == "on"
     for start, end, product in products_in(words):
         span = text.span(start, end)
-        if span and product.maker == maker and (not is_platform or _is_whole_item(*span, text)):
+        if not span or product.maker != maker:
+            continue
+        if not is_platform or _is_whole_item(*span, text):
             return True
     return False
 

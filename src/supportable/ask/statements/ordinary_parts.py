@@ -1,4 +1,8 @@
-"""Finds the ordinary parts among the items of a description, as a file would read them."""
+"""Finds the ordinary parts that a description lists, such as the disks of "SQL Server 2019 on Azure with Premium SSD".
+
+The text is split into *items* at commas, "and", "with" and the like. An item with an unrecognised word is then read as an entry
+of a deployment file would be. A *statement* is a run of tokens with the facts that it gives.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,8 @@ _BEFORE_A_PLACE = frozenset({"on", "in", "behind"})
 
 
 def find_parts(words: str, text: Text, found: Sequence[Statement], about: Fields, unread: Set[int]) -> Iterator[Statement]:
-    """Yield a statement for each item that has an `unread` token, and that parts make readable."""
+    """Yield a statement for each item that has an `unread` token and names parts. `about` was known of the system beforehand."""
+    # What a part means depends on the facts so far, including those of earlier parts.
     system = dict(about)
     for statement in found:
         system = {**statement.implied, **system, **statement.fields}
@@ -37,11 +42,11 @@ def _describes_another_thing(first: int, text: Text, found: Sequence[Statement])
     """Return whether an item belongs to the thing before it: `an archive using Acme disks`."""
     if first == 0 or text.tokens[first - 1].text not in _DESCRIBING:
         return False
-    return not any(said.last == first - 1 and _names_the_system(said) for said in found)
+    return not any(statement.last == first - 1 and _names_the_system(statement) for statement in found)
 
 
-def _names_the_system(said: Statement) -> bool:
-    return any(field in COUNTS or field in PRODUCT_FIELDS for field in said.fields)
+def _names_the_system(statement: Statement) -> bool:
+    return any(field in COUNTS or field in PRODUCT_FIELDS for field in statement.fields)
 
 
 def _list_items(text: Text) -> Iterator[range]:
@@ -55,9 +60,9 @@ def _list_items(text: Text) -> Iterator[range]:
 
 def _list_starts(item: range, text: Text, found: Sequence[Statement]) -> Iterator[int]:
     """Yield where a part may begin: where the item does, or after `2 nodes on`. After `witness on`, it would be the witness's."""
-    for said in found:
-        if _names_the_system(said) and said.last in item and text.tokens[said.last].text in _BEFORE_A_PLACE:
-            yield said.last + 1
+    for statement in found:
+        if _names_the_system(statement) and statement.last in item and text.tokens[statement.last].text in _BEFORE_A_PLACE:
+            yield statement.last + 1
     # An item that gives a release describes the system itself.
     if not any(name.has_release and name.first in item for name in text.names):
         yield item.start

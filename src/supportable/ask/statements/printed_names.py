@@ -1,4 +1,7 @@
-"""Finds the items of a list that are worded exactly as an answer prints a fact: a topic's name, or a label with its value."""
+"""Finds the items of a list that are worded exactly as an answer prints a fact, because users copy them into their next question.
+
+Such an item follows a comma. It is the name of a *topic* (a feature that packs have rules on), or a field's label with its value.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +54,8 @@ def _read_item(item: str) -> WrittenValue | None:
 @per_catalogue
 def _fields_by_name() -> dict[str, str]:
     """Return the topic or field for each name that only one of them has."""
-    fields = [field.name for field in FIELDS.values() if field.kind in ("boolean", "integer", "name") and field.listing in (None, "nodes")]
+    of_system_or_nodes = [field for field in FIELDS.values() if field.listing in (None, "nodes")]
+    fields = [field.name for field in of_system_or_nodes if field.kind in ("boolean", "integer", "name")]
     by_name: dict[str, list[str]] = {}
     for field in (*fields, *TOPICS):
         by_name.setdefault(label(field).casefold(), []).append(field)

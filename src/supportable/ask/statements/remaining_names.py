@@ -1,4 +1,8 @@
-"""Reads the names of products and releases in the words of a question that no phrase has taken."""
+"""Reads the names of products and releases in the words of a question that no earlier pass has taken.
+
+"SQL Server 2019" has one meaning, and gives a *statement*: its tokens with their facts. "Windows" has a meaning for each release,
+and gives a *family* of releases to try. A name with several meanings of any other sort is ambiguous, and stays unrecognised.
+"""
 
 from __future__ import annotations
 
@@ -36,31 +40,41 @@ class RemainingNames(NamedTuple):
 
 def read_remaining_names(words: str, text: Text, form: Form, *, hidden: Sequence[Span], earlier: Sequence[Statement]) -> RemainingNames:
     """Read the names outside the `hidden` character offsets. `earlier` are the statements that were found so far."""
-    parsed = _names_beside(words, hidden)
+    parsed = _find_names_outside(words, hidden)
     all_names = Text(text.tokens, parsed).names
     of_others = [name for name in all_names if _continues_another_list(name, text, earlier)]
     names = [name for name in all_names if name not in of_others]
     if form is Form.INVENTORY:
         names = [_in_inventory(name) for name in names]
+    clear = [name for name in names if len(name.meanings) == 1]
+    unclear = [name for name in names if len(name.meanings) > 1]
+    possible_families = [name for name in _without_vendors(names, words, text) if len(name.meanings) > 1]
+    ambiguous = [(name.first, name.last) for name in unclear if not _find_families([name])]
     return RemainingNames(
         names=names,
-        statements=[Statement(name.first, name.last, name.meanings[0], name.implied) for name in names if len(name.meanings) == 1],
-        families=_families([name for name in _without_vendors(names, words, text) if len(name.meanings) > 1]),
-        ambiguous=[(name.first, name.last) for name in names if len(name.meanings) > 1 and not _families([name])],
+        statements=[Statement(name.first, name.last, name.meanings[0], name.implied) for name in clear],
+        families=_find_families(possible_families),
+        ambiguous=ambiguous,
         of_other_machines=[(name.first, name.last) for name in of_others],
         unread=parsed.left,
     )
 
 
-def _names_beside(words: str, hidden: Sequence[Span]) -> ParsedText:
-    """Return the names outside some spans. A plain word is not a mistyped name, and `PowerShell` only begins with one."""
+def _find_names_outside(words: str, hidden: Sequence[Span]) -> ParsedText:
+    """Return the names outside some spans."""
     rest = blanked(words, hidden)
     names = mentions_in(rest, final=True)
-    if plain := [re.escape(typed) for typed, _ in names.corrections if is_plain(typed)]:
+    # A plain word is not a mistyped name.
+    plain = [re.escape(typed) for typed, _ in names.corrections if is_plain(typed)]
+    if plain:
         pattern = rf"(?i)\b(?:{'|'.join(plain)})\b"
         without_plain = re.sub(pattern, lambda word: " " * len(word[0]), rest)
         names = mentions_in(without_plain, final=True)
-    inner_capitals = {start for start, _ in names.left if rest[start - 1 : start].islower() and rest[start].isupper()}
+    # `PowerShell` only begins with a name.
+    inner_capitals = set()
+    for start, _ in names.left:
+        if rest[start - 1 : start].islower() and rest[start].isupper():
+            inner_capitals.add(start)
     whole = []
     for mention in names.mentions:
         begins_a_word = mention.end in inner_capitals and rest[mention.start : mention.end].isalpha()
@@ -70,12 +84,15 @@ def _names_beside(words: str, hidden: Sequence[Span]) -> ParsedText:
 
 
 def _leave_secondary_names(names: ParsedText, words: str) -> ParsedText:
-    """Leave the name of a product with only end dates unread if it is not the subject of all the `words`, hidden ones included."""
+    """Drop the name of a "secondary" product, which has only end dates, unless it is the subject of all the `words`."""
     secondary = [mention for mention in names.mentions if is_secondary(mention.fields)]
     if not secondary:
         return names
     unread = mentions_in(words).left
-    beside = [mention for mention in secondary if any(start <= mention.start < end for start, end in unread)]
+    beside = []
+    for mention in secondary:
+        if any(start <= mention.start < end for start, end in unread):
+            beside.append(mention)
     kept = tuple(mention for mention in names.mentions if mention not in beside)
     return names._replace(mentions=kept, left=tuple(sorted((*names.left, *((mention.start, mention.end) for mention in beside)))))
 
@@ -86,8 +103,15 @@ def _continues_another_list(name: Name, text: Text, statements: Sequence[Stateme
     if earlier is None or SYSTEM not in earlier.meanings[0] or SYSTEM not in name.meanings[0]:
         return False
     is_last = name.last == len(text.tokens) or text.tokens[name.last].text in (COMMA, STOP, "and", "but")
-    owners = [statement for statement in statements if statement.phrase and statement.last == earlier.last and statement.fields]
-    return is_last and text.tokens[name.first - 1].text in ("and", "or") and any(SYSTEM not in owner.fields for owner in owners)
+    if not is_last or text.tokens[name.first - 1].text not in ("and", "or"):
+        return False
+    owners = [statement for statement in statements if statement.last == earlier.last]
+    return any(map(_is_about_other_machines, owners))
+
+
+def _is_about_other_machines(statement: Statement) -> bool:
+    """Return whether a phrase read a release as something else than the nodes' operating system."""
+    return bool(statement.phrase and statement.fields) and SYSTEM not in statement.fields
 
 
 def _in_inventory(name: Name) -> Name:
@@ -107,7 +131,7 @@ def _without_vendors(names: Sequence[Name], words: str, text: Text) -> Sequence[
     return others if names_an_os else names
 
 
-def _families(names: Sequence[Name]) -> Candidates:
+def _find_families(names: Sequence[Name]) -> Candidates:
     """Return the families of releases that are named without a release."""
     by_field: dict[str, list[tuple[str, ...]]] = {}
     for name in names:

@@ -1,4 +1,14 @@
-"""Finds the third-party software in a text, under the same names as in the list `third_party` of a file."""
+"""Finds the third-party software in a text, under the same names as in the list `third_party` of a file.
+
+The more a text looks like a list of what is installed (its `Form`), the more is taken for software. In this order:
+
+1. In any text, the products of the catalogue: "Veeam".
+2. In an inventory, the names of their packages.
+3. In an inventory or a description, kinds of product: "a backup agent".
+4. There too, unknown names that their words show to be programs: "Acme Agent", "monitored by Frobnix".
+
+`start` and `end` are character offsets, and a *place* is the index of a token.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +30,7 @@ from supportable.language.words import is_part, is_plain, word_list
 _NEXT_WORD = lazy_pattern(r" (\w+(?:[-./]\w+)*)")
 _VERSION = lazy_pattern(r"v?\d+(?:\.\d+)*")
 _PROPER = r"(?:[a-z]*[A-Z_]\w*(?:[-/]\w+)*|(?:[a-z]+-){1,5}(?:agent|client|tools|sensor|exporter))"
+"""Matches a word with a capital or an underscore, or one such as "acme-agent"."""
 _PROPER_NAME = lazy_pattern(rf"(?<=[ (]){_PROPER}(?: {_PROPER})*")
 _REST_OF_ITEM = lazy_pattern(rf"(?: (?:for )?{_PROPER}){{0,6}}(?: v?\d+(?:\.\d+)*)?(?=$|[,;?)]|\.(?!\d)| and )")
 _PACKAGE = lazy_pattern(r"(?<= )[a-z][a-z0-9_-]+")
@@ -27,8 +38,8 @@ _PART_OF_NAME = lazy_pattern(r"[A-Z]?[a-z]+")
 _STARTS_AN_ITEM = lazy_pattern(r"(?i)(?:[,;:] |\(|\b(?:and|plus|with|by|run|runs|running|using|has|have) )(?:(?:the|an?) )?$")
 _ENDS_AN_ITEM = lazy_pattern(r"(?i)$|[,;.?)]| (?:and|plus|installed|on|for|still|supported|-)(?!\w)")
 _JOINS = lazy_pattern(r"(?i)(?:,|,? and|,? plus) (?:(?:the|an?) )?")
-_SERVING = lazy_pattern(r"(?i)\b(?:monitored|protected|scanned|backed up|backups?) (?:by|with|via) (?:(?:the|an?) )?$")
-_PURPOSE = lazy_pattern(r"(?i) for (?:backups?|monitoring|antivirus)(?=$|[,;.?)]| and )")
+_PURPOSE_BEFORE = lazy_pattern(r"(?i)\b(?:monitored|protected|scanned|backed up|backups?) (?:by|with|via) (?:(?:the|an?) )?$")
+_PURPOSE_AFTER = lazy_pattern(r"(?i) for (?:backups?|monitoring|antivirus)(?=$|[,;.?)]| and )")
 _PLATFORM_FIELDS = ("nodes.hypervisor", "nodes.cloud")
 
 
@@ -54,7 +65,7 @@ def software_in(words: str, text: Text, form: Form, stating: Set[int]) -> list[S
 
 def purpose_of(words: str, software: Software) -> Iterator[tuple[int, int]]:
     """Yield the offsets of words that only say what a program is there for: `monitored by`, `for backups`."""
-    for match in (_SERVING.search(words, 0, software.start), _PURPOSE.match(words, software.end)):
+    for match in (_PURPOSE_BEFORE.search(words, 0, software.start), _PURPOSE_AFTER.match(words, software.end)):
         if match:
             yield match.span()
 
@@ -102,12 +113,14 @@ class _Finder:
                 candidates.append((match.start(), end))
         found: list[Software] = []
         # Each program that is found may show that its neighbour is one too.
-        while programs := [span for span in candidates if self._is_software(*span, [*known, *found])]:
+        while True:
+            programs = [span for span in candidates if self._is_software(*span, [*known, *found])]
+            if not programs:
+                return found
             for start, end in programs:
                 candidates.remove((start, end))
                 component = unknown_component(self.words[start:end])
                 found.append(Software(start, end, InstalledName(component)))
-        return found
 
     def find_packages(self, known: Sequence[Software]) -> Iterator[Software]:
         """Yield the known products that are listed under the name of their package."""
@@ -129,7 +142,7 @@ class _Finder:
             is_shown = self.stating.isdisjoint(nouns) and not self._is_part_of_product(places[0], nouns[0])
         elif self.form is Form.INVENTORY and _ends_as_program(name):
             is_shown = places[-1] not in self.stating and self._has_own_word(places)
-        elif _SERVING.search(self.words, 0, start) or _PURPOSE.match(self.words, end):
+        elif _PURPOSE_BEFORE.search(self.words, 0, start) or _PURPOSE_AFTER.match(self.words, end):
             is_shown = self.stating.isdisjoint(places)
         else:
             is_listed = self.form is Form.INVENTORY and self._is_listed_beside(start, end, found)
@@ -146,8 +159,9 @@ class _Finder:
     def _has_own_word(self, places: range) -> bool:
         """Return whether a name is more than a maker's name and plain words, and hides no release."""
         tokens, named = self.text.tokens, self.text.name_at
-        has_release = any(named[place].has_release for place in places if place in named)
-        return not has_release and any(place not in named and not is_plain(tokens[place].text) for place in places)
+        if any(named[place].has_release for place in places if place in named):
+            return False
+        return any(place not in named and not is_plain(tokens[place].text) for place in places)
 
     def _is_part_of_product(self, first: int, noun: int) -> bool:
         """Return whether a noun directly follows the name of an application or a cluster service, whose own part it then is."""
@@ -162,7 +176,8 @@ class _Finder:
         return end
 
     def _end_of_name(self, end: int, limit: int) -> int:
-        while (word := _NEXT_WORD.match(self.words, end, limit)) and self._continues(word):
+        """Return where a name ends, with the further words and the version that belong to it."""
+        while (word := _NEXT_WORD.match(self.words, end, limit)) and self._continues_name(word):
             end = word.end()
         if self.form is not Form.INVENTORY:
             return end
@@ -184,7 +199,7 @@ class _Finder:
                 named_elsewhere.update(name.meanings[0])
         return any(name.has_release and named_elsewhere.isdisjoint(name.meanings[0]) for name in inside)
 
-    def _continues(self, word: re.Match[str]) -> bool:
+    def _continues_name(self, word: re.Match[str]) -> bool:
         if word[1].casefold() in word_list("software"):
             return self.stating.isdisjoint(self._places(*word.span(1)))
         if _VERSION.fullmatch(word[1]):
@@ -198,6 +213,7 @@ class _Finder:
         return (is_proper or ends_as_program) and self._is_free(*word.span(1))
 
     def _is_free(self, start: int, end: int) -> bool:
+        """Return whether no phrase and no known name has any of these characters."""
         return not any(place in self.stating or place in self.text.name_at for place in self._places(start, end))
 
     def _places(self, start: int, end: int) -> range:

@@ -18,6 +18,13 @@ def vendors_addressed(text: str) -> dict[tuple[int, int], str]:
     >>> vendors_addressed("Does Red Hat support this, and does RHEL allow it?")
     {(5, 12): 'red-hat'}
     """
-    names = [(match.start(group), match[group]) for match in _ADDRESSED.finditer(text) for group in (1, 2) if match[group]]
-    called = {(start, start + len(words)): issuer_called(words) for start, name in names for words in (name, name.split()[0])}
-    return {span: issuer for span, issuer in called.items() if issuer in table()["issuer"]}
+    vendors = {}
+    for match in _ADDRESSED.finditer(text):
+        group = 1 if match[1] else 2
+        start, name = match.start(group), match[group]
+        # The pattern takes up to two words, of which the name may be only the first.
+        for words in (name, name.split()[0]):
+            issuer = issuer_called(words)
+            if issuer in table()["issuer"]:
+                vendors[start, start + len(words)] = issuer
+    return vendors

@@ -1,4 +1,10 @@
-"""Finds the date that a question asks about: the last day of the named period, or the first day after it.
+"""Finds the date that a question asks about: "Is it supported in 2028?" is checked for 2028-12-31.
+
+The first of these that gives a date counts:
+
+1. A named period in an asking sentence: its last day ("in 2028"), or the first day after it ("after January 2027").
+2. A time from today in that sentence: "in two years".
+3. The only past date of a text that asks in the past tense, or that is a mere note.
 
 Not every date qualifies: `built in March 2019` dates the system, and `supported in 2019` may name a release.
 """
@@ -31,24 +37,30 @@ _PERIOD = (
     r"(?: (?P<later>\d\d?)(?:st|nd|rd|th)?,?)?(?: (?P<year>20\d\d|next year))?)"
     r"(?![\w-]|[./]\d)"
 )
-_NAMED = lazy_pattern(rf"(?i)\b(?:{_LEADING}|(?<=supported)(?= (?:{MONTH_NAME}) 20| {WRITTEN_DATE})) {_PERIOD}")
-_MENTIONED = lazy_pattern(rf"(?i)\b(?:(?:back )?(?:in|on|at|as of|from) )?(?<![\w.-]){_PERIOD}")
-_THEN = lazy_pattern(r"(?i)(?:^|[,;:-] )(?:\w+ )?(?:was|were|did|would(?: \w+){1,3} have)\b|\d, could\b|\b(?:back then|at the time)\b")
+"""Matches "2027-03-04", "2028", "Q3 2027", "4th March 2027", "March 4, 2027" and "March next year"."""
+_NAMED_TIME = lazy_pattern(rf"(?i)\b(?:{_LEADING}|(?<=supported)(?= (?:{MONTH_NAME}) 20| {WRITTEN_DATE})) {_PERIOD}")
+_ANY_TIME = lazy_pattern(rf"(?i)\b(?:(?:back )?(?:in|on|at|as of|from) )?(?<![\w.-]){_PERIOD}")
+_PAST_TENSE = lazy_pattern(
+    r"(?i)(?:^|[,;:-] )(?:\w+ )?(?:was|were|did|would(?: \w+){1,3} have)\b|\d, could\b|\b(?:back then|at the time)\b"
+)
 _OF_NOW = lazy_pattern(r"(?i)\b(?:is|are|do|does|will|has|have|can|may(?! \d)|still|now|today|since|last|we|our|I|my)\b")
 """A text without these words is a note, and any date in it is the date asked about."""
 _OF_TODAY = lazy_pattern(r"(?i)^(?:is|are|do|does|will|has|have)\b|\bstill\b")
-_AHEAD = lazy_pattern(
+_RELATIVE_TIME = lazy_pattern(
     rf"(?i)\b(?:(?:{_LEADING} )?next (?P<next>year|month|spring|summer|autumn|fall|winter)"
     rf"|(?:in|for (?:another|the next)) (?:(?P<count>\d\d?|a|{'|'.join(NUMBERS)}) )?(?P<unit>year|month)s?(?: from now)?)\b"
 )
 _OF_THE_PAST = lazy_pattern(r"(?i)^(?:was|were|did|could)\b|, $")
-_DATING = lazy_pattern(r"(?i)\b(?:(?!supported|allowed|covered|maintained|certified)\w+ed|built|bought|set up|out|ends?|expires?) $")
+_DATES_AN_EVENT = lazy_pattern(
+    r"(?i)\b(?:(?!supported|allowed|covered|maintained|certified)\w+ed|built|bought|set up|out|ends?|expires?) $"
+)
 _PREPOSITION = lazy_pattern(r"(?i)\b(?:on|in) $")
 _BUILDING = lazy_pattern(r"(?i)\b(?:built|bought|set up|installed|deployed) (?:[\w.-]+ ){1,6}in $")
 _DATE = lazy_pattern(WRITTEN_DATE)
 _OF_SUPPORT = lazy_pattern(r"(?i)\b(?:still|will|would|keep|stay)\b|\b(?:support(?:ed)?|updates|patches|fixes) $")
-_MIXED = lazy_pattern(r"(?i)\bmix|\bdifferent|\brolling")
+_OF_MIXED_RELEASES = lazy_pattern(r"(?i)\bmix|\bdifferent|\brolling")
 """Next to these words, a duration is the length of an upgrade."""
+_AFTER_THE_PERIOD = ("after", "beyond", "past")
 
 
 class Time(NamedTuple):
@@ -65,18 +77,29 @@ def time_asked(text: str, today: str) -> Time | None:
     ['2028-12-31', '2027-02-01', '2028-12-18', '2026-12-18']
     """
     sentences = sentences_of(text)
-    for sentence in [sentence for sentence in sentences if asks(sentence)] or sentences[-1:]:
-        for match in (*_NAMED.finditer(sentence), *_AHEAD.finditer(sentence)):
-            before = sentence[: match.start()]
+    asking = [sentence for sentence in sentences if asks(sentence)]
+    for sentence in asking or sentences[-1:]:
+        if time := _find_time_in(sentence, today):
+            return time
+    asks_in_past_tense = any(_PAST_TENSE.search(sentence) for sentence in asking)
+    if asks_in_past_tense or not _OF_NOW.search(text):
+        return _find_past_time(sentences, today)
+    return None
+
+
+def _find_time_in(sentence: str, today: str) -> Time | None:
+    for pattern, read_time in ((_NAMED_TIME, _read_named_time), (_RELATIVE_TIME, _read_relative_time)):
+        for match in pattern.finditer(sentence):
             if _is_version(match):
                 continue
+            before = sentence[: match.start()]
             # An invalid or ambiguous date stays unrecognised.
             with suppress(ValueError):
-                day = (_future_date if "unit" in match.re.groupindex else _named)(match, date.fromisoformat(today), before=before)
-                if day is not None and (_THEN.match(before) or not _DATING.search(before)):
+                day = read_time(match, date.fromisoformat(today), before=before)
+                is_event = _DATES_AN_EVENT.search(before) and not _PAST_TENSE.match(before)
+                if day is not None and not is_event:
                     return Time(match[0], day.isoformat())
-    is_past = any(asks(sentence) and _THEN.search(sentence) for sentence in sentences) or not _OF_NOW.search(text)
-    return _mentioned_time(sentences, today) if is_past else None
+    return None
 
 
 def find_dates(text: str) -> list[re.Match[str]]:
@@ -97,7 +120,7 @@ def dates_an_event(text: str, start: int) -> bool:
     if _BUILDING.search(before):
         return True
     preposition = _PREPOSITION.search(before)
-    return preposition is not None and _DATING.search(before[: preposition.start()]) is not None
+    return preposition is not None and _DATES_AN_EVENT.search(before[: preposition.start()]) is not None
 
 
 def find_open_dates(text: str, today: str) -> tuple[list[str], list[str]]:
@@ -114,43 +137,64 @@ def find_open_dates(text: str, today: str) -> tuple[list[str], list[str]]:
     return unreadable, ahead
 
 
-def _mentioned_time(sentences: Sequence[str], today: str) -> Time | None:
+def _find_past_time(sentences: Sequence[str], today: str) -> Time | None:
     """Return the only past date or month that is mentioned, if the question asks whether something was supported."""
-    mentions = [
-        when
-        for sentence in sentences
-        for when in _MENTIONED.finditer(sentence)
-        if not _is_version(when)
-        if when["date"] or (when["month"] and when["year"]) or re.fullmatch(r"(?i)(?:back )?in 20\d\d,", sentence[: when.end() + 1])
-    ]
-    if len(sentences) == 1 and not _THEN.match(sentences[0]):
-        mentions = [match for match in mentions if not _DATING.search(match.string, 0, match.start())]
+    mentions: list[re.Match[str]] = []
+    for sentence in sentences:
+        mentions += filter(_is_clearly_a_time, _ANY_TIME.finditer(sentence))
+    if len(sentences) == 1 and not _PAST_TENSE.match(sentences[0]):
+        mentions = [match for match in mentions if not _DATES_AN_EVENT.search(match.string, 0, match.start())]
+    if len(mentions) != 1:
+        return None
     with suppress(ValueError):
-        if len(mentions) == 1 and (day := _period(mentions[0], date.fromisoformat(today))[1].isoformat()) <= today:
-            return Time(mentions[0][0], day)
+        _, last = _read_period(mentions[0], date.fromisoformat(today))
+        if last.isoformat() <= today:
+            return Time(mentions[0][0], last.isoformat())
     return None
 
 
-def _named(found: re.Match[str], today: date, *, before: str) -> date | None:
-    how, (first, last) = (found["how"] or "in").casefold(), _period(found, today)
-    if found["year_only"] and (how in ("on", "at") and not found["end"]):
-        return None
+def _is_clearly_a_time(found: re.Match[str]) -> bool:
+    """Return whether a match is a whole date, a month with its year, or the opening "In 2019," of a sentence."""
+    if _is_version(found):
+        return False
+    if found["date"] or (found["month"] and found["year"]):
+        return True
+    return re.fullmatch(r"(?i)(?:back )?in 20\d\d,", found.string[: found.end() + 1]) is not None
+
+
+def _read_named_time(found: re.Match[str], today: date, *, before: str) -> date | None:
+    """Return the day to check for a named period, or `None` if it is not the time asked about. `before` is its sentence so far."""
+    preposition = (found["how"] or "in").casefold()
+    first, last = _read_period(found, today)
+    if found["year_only"] and preposition in ("on", "at") and not found["end"]:
+        return None  # "Supported on 2022" names a release.
     if found["month"] and not found["year"] and not re.search(r"(?i)\bwill\b", before):
         return None
     if last < today:
-        last_words = not found["year_only"] and not found.string[found.end() :].strip("?. ") and not _OF_TODAY.search(before)
-        is_on_that_day = found["date"] and _OF_SUPPORT.search(before)
-        of_the_past = is_on_that_day or how == "as of" or found["back"] or last_words or _OF_THE_PAST.search(before)
-        # A year alone is a time only where a release was named before it.
-        if not of_the_past or how in ("after", "beyond", "past") or (found["year_only"] and not re.search(r"\d", before)):
-            return None
-        return last
-    if how in ("after", "beyond", "past"):
+        return last if _asks_about_the_past(found, preposition, before) else None
+    if preposition in _AFTER_THE_PERIOD:
         return last + timedelta(days=1)
-    return today if first <= today and how in ("in", "during", "as of") else last
+    has_begun = first <= today
+    return today if has_begun and preposition in ("in", "during", "as of") else last
 
 
-def _period(found: re.Match[str], today: date) -> tuple[date, date]:
+def _asks_about_the_past(found: re.Match[str], preposition: str, before: str) -> bool:
+    """Return whether a period that is over is the time asked about."""
+    if preposition in _AFTER_THE_PERIOD:
+        return False
+    # A year alone is a time only where a release was named before it.
+    if found["year_only"] and not re.search(r"\d", before):
+        return False
+    if preposition == "as of" or found["back"] or _OF_THE_PAST.search(before):
+        return True
+    if found["date"] and _OF_SUPPORT.search(before):
+        return True
+    ends_the_sentence = not found.string[found.end() :].strip("?. ")
+    return ends_the_sentence and not found["year_only"] and not _OF_TODAY.search(before)
+
+
+def _read_period(found: re.Match[str], today: date) -> tuple[date, date]:
+    """Return the first and the last day of a match of `_PERIOD`. A month without a year is this one, or the next to come."""
     if found["date"]:
         whole = date.fromisoformat(iso_date(found["date"]))
         return whole, whole
@@ -158,25 +202,34 @@ def _period(found: re.Match[str], today: date) -> tuple[date, date]:
         return date(int(found["year_only"]), 1, 1), date(int(found["year_only"]), 12, 31)
     if found["quarter"]:
         year, month = int(found["of"]), 3 * int(found["quarter"])
-        return date(year, month - 2, 1), _last(year, month)
+        return date(year, month - 2, 1), _last_day_of(year, month)
     month = [month[:3].casefold() for month in MONTHS].index(found["month"][:3].casefold()) + 1
-    year = int(found["year"]) if (found["year"] or "").isdecimal() else today.year + bool(found["year"] or month < today.month)
-    day = found["day"] or found["later"]
-    return (date(year, month, int(day)),) * 2 if day else (date(year, month, 1), _last(year, month))
+    if (found["year"] or "").isdecimal():
+        year = int(found["year"])
+    elif found["year"] or month < today.month:  # Here, the group can only be "next year".
+        year = today.year + 1
+    else:
+        year = today.year
+    if day := found["day"] or found["later"]:
+        whole = date(year, month, int(day))
+        return whole, whole
+    return date(year, month, 1), _last_day_of(year, month)
 
 
-def _future_date(found: re.Match[str], today: date, *, before: str) -> date | None:
-    if not _OF_SUPPORT.search(before) or _MIXED.search(found.string):
+def _read_relative_time(found: re.Match[str], today: date, *, before: str) -> date | None:
+    """Return the day to check for "in two years" or "next month", if the words `before` it ask about support."""
+    if not _OF_SUPPORT.search(before) or _OF_MIXED_RELEASES.search(found.string):
         return None
     unit, count = (found["next"] or found["unit"]).casefold(), (found["count"] or "a").casefold()
     if found["next"] and unit == "year":
         return date(today.year + 1, 12, 31)
     # "Next summer" is within a year, in either hemisphere.
-    months = (int(count) if count.isdecimal() else NUMBERS.get(count, 1)) * (1 if unit == "month" else 12)
+    number = int(count) if count.isdecimal() else NUMBERS.get(count, 1)
+    months = number if unit == "month" else 12 * number
     years, month = divmod(today.month - 1 + months, 12)
-    last = _last(today.year + years, month + 1)
+    last = _last_day_of(today.year + years, month + 1)
     return last if found["next"] else last.replace(day=min(today.day, last.day))
 
 
-def _last(year: int, month: int) -> date:
+def _last_day_of(year: int, month: int) -> date:
     return date(year, 12, 31) if month == 12 else date(year, month + 1, 1) - timedelta(days=1)

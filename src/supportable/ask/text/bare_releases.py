@@ -1,4 +1,9 @@
-"""Adds the name of its family before each bare release in a question."""
+"""Writes out the releases that a question gives as a bare number, so that they can be read like any other name.
+
+"Is SQL Server 2019 supported on 2022?" becomes "Is SQL Server 2019 supported on Windows Server 2022?".
+A *family* is the releases of one product. The packs' *phrases* (patterns of words) mark a number as a release with `release_of`.
+A *place* is the index of a token.
+"""
 
 from __future__ import annotations
 
@@ -28,30 +33,50 @@ def with_family_names(words: str, text: Text, phrases: Sequence[Phrase]) -> str:
     A phrase may specify the family. A `weak` phrase only marks the release, and families named in the question take precedence.
     """
     context = Context(text, named_in(text), clustered=False)
-    marked: dict[int, Phrase] = {}
-    for phrase in sorted((phrase for phrase in phrases if phrase.release_of), key=lambda phrase: phrase.weak):
-        for place in (match.taken[0] for match in context.matches(phrase)):
-            if phrase.weak or (phrase.release_of and _has(phrase.release_of, text.tokens[place])):
-                marked.setdefault(place, phrase)
+    marked = _mark_releases(text, context, phrases)
     dates = find_dates(words) if marked else []
+    # From the end, so that an insertion moves none of the tokens that are still to come.
     for place, phrase in sorted(marked.items(), reverse=True):
         token, name = text.tokens[place], text.name_at.get(place)
-        if phrase.release_of is None or (name is not None and (name.first < place or phrase.weak)):
+        is_in_name = name is not None and (name.first < place or phrase.weak)
+        if phrase.release_of is None or is_in_name:
             continue
         if any(day.start() <= token.start < day.end() for day in dates):
             continue
         if words[: token.start].rstrip(": ").casefold().endswith(label(HYPERVISOR_VERSION)):
             continue
-        if phrase.weak and dates_an_event(words, token.start):
-            continue
-        if phrase.weak and place and _is_another_product(words, text, place - 1):
-            continue
-        if phrase.weak and _is_year_of_application(text, place, phrase.release_of):
-            continue
-        families = [*(_named_families(text, context, place) if phrase.weak else ()), phrase.release_of]
-        if family := next((family for family in families if _has(family, token)), None):
-            words = f"{words[: token.start]}{family_name(*family)} {words[token.start :]}"
+        families = [phrase.release_of]
+        if phrase.weak:
+            if _means_something_else(words, text, place, phrase.release_of):
+                continue
+            families = [*_list_named_families(text, context, place), phrase.release_of]
+        for family in families:
+            if _has_release(family, token):
+                words = f"{words[: token.start]}{family_name(*family)} {words[token.start :]}"
+                break
     return words
+
+
+def _mark_releases(text: Text, context: Context, phrases: Sequence[Phrase]) -> dict[int, Phrase]:
+    """Return the phrase that marks each place as a release. A weak one counts only if no other does."""
+    marked: dict[int, Phrase] = {}
+    for phrase in sorted(phrases, key=lambda phrase: phrase.weak):
+        if not phrase.release_of:
+            continue
+        for match in context.matches(phrase):
+            place = match.taken[0]
+            if phrase.weak or _has_release(phrase.release_of, text.tokens[place]):
+                marked.setdefault(place, phrase)
+    return marked
+
+
+def _means_something_else(words: str, text: Text, place: int, family: Family) -> bool:
+    """Return whether a number dates an event ("built in 2022"), or is the release of a product whose releases are not known."""
+    if dates_an_event(words, text.tokens[place].start):
+        return True
+    if place > 0 and _is_another_product(words, text, place - 1):
+        return True
+    return _is_year_of_application(text, place, family)
 
 
 def family_name(field: str, family: str) -> str:
@@ -64,31 +89,37 @@ def family_name(field: str, family: str) -> str:
     return name.rpartition(" ")[0] or name
 
 
-def _has(family: Family, token: Token) -> bool:
-    return family[0] in understand(f"{family_name(*family)} {token.text}").fields
+def _has_release(family: Family, token: Token) -> bool:
+    field, _ = family
+    return field in understand(f"{family_name(*family)} {token.text}").fields
 
 
 def _is_another_product(words: str, text: Text, place: int) -> bool:
+    """Return whether a token is an unknown word with a capital, other than the text's first."""
     token = text.tokens[place]
-    return place not in text.name_at and words[token.start].isupper() and token.start > 0 and not is_plain(token.text)
+    is_capitalised = token.start > 0 and words[token.start].isupper()
+    return is_capitalised and place not in text.name_at and not is_plain(token.text)
 
 
 def _is_year_of_application(text: Text, place: int, family: Family) -> bool:
     """Return whether a year follows an application without known releases, in a text whose only systems are of another family."""
-    before, (field, name) = text.name_at.get(place - 1), family
+    field, name = family
+    before = text.name_at.get(place - 1)
     product = before.meanings[0].get("workload.product") if before else None
-    named = {family_of(other.meanings[-1][field], field) for other in text.names if field in other.meanings[-1]}
-    has_releases = product in FIELDS[_RELEASES[0]].family_names
-    return product not in (None, *FIELDS["nodes.hypervisor"].values) and not has_releases and bool(named) and name not in named
+    named_families = {family_of(other.meanings[-1][field], field) for other in text.names if field in other.meanings[-1]}
+    is_application = product not in (None, *FIELDS["nodes.hypervisor"].values)
+    has_releases = product in FIELDS["workload.release"].family_names
+    names_only_others = bool(named_families) and name not in named_families
+    return is_application and not has_releases and names_only_others
 
 
-def _named_families(text: Text, context: Context, place: int) -> Iterator[Family]:
+def _list_named_families(text: Text, context: Context, place: int) -> Iterator[Family]:
     """Yield the named families: the nearest before a token first, then the product's family."""
     before = [name for name in text.names if name.first < place]
     for name in sorted(before, key=lambda name: -name.first):
         yield from ((field, family_of(name.meanings[-1][field], field)) for field in _RELEASES if field in name.meanings[-1])
-        if (product := name.meanings[-1].get("workload.product")) in FIELDS[_RELEASES[0]].family_names:
-            yield _RELEASES[0], str(product)
+        if (product := name.meanings[-1].get("workload.product")) in FIELDS["workload.release"].family_names:
+            yield "workload.release", str(product)
     product = context.variants[0]["workload.product"]
-    if product in FIELDS[_RELEASES[0]].family_names:
-        yield _RELEASES[0], str(product)
+    if product in FIELDS["workload.release"].family_names:
+        yield "workload.release", str(product)

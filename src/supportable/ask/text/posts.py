@@ -1,4 +1,7 @@
-"""Cleans a forum post or email of addresses, tags, greetings, and the names of people and machines."""
+"""Cleans a forum post or email of addresses, tags, greetings, and the names of people and machines, and splits it into sentences.
+
+Left in, a host called "SQL01" or a link that ends in "sql-2016" could be read as a product. `clean_post` has examples.
+"""
 
 from __future__ import annotations
 
@@ -10,12 +13,17 @@ from supportable.facts.written_dates import WRITTEN_DATE
 _PERSON = r"(?-i:[A-Z][a-zäöüé]+)"
 _HOST = r"(?!CU|SP|RU|SU|DC|Win|WS)[a-z][a-z-]{1,12}0[1-46-79]|(?:node|srv|host|mbx)[1-9a-d]"
 """`SQL01`, `node2`; a release has no leading zero."""
-_AROUND = lazy_pattern(
+_NOISE = lazy_pattern(
+    # A link or an email address.
     r"(?i)<?\b(?:https?://|www\.)[^\s>)]*[^\s>).,?!]>?|(?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+"
+    # "[solved]", "Re:"
     r"|\[(?:solved|resolved|closed|duplicate|question|help|gelöst)\]|^(?:(?:re|fwd?|aw|wg|q|subject|solved): ?)+"
+    # "Hi Anna,"
     rf"|^(?:hi|hello|hey|dear|hallo) {_PERSON}[,!]"
+    # "Kind regards, Anna" at the end.
     r"|(?<=[.?!] )(?:(?:best|kind|warm|many|viele) )?(?:regards|thanks(?: in advance)?|thank you|cheers|sincerely|grüße|gruß|danke)"
     rf"[,!.]? {_PERSON}(?: {_PERSON})?\.?$"
+    # A host's name, and marks of emphasis or quotation.
     rf"|(?<![\w.-])(?:{_HOST})(?![\w-]|\.\w)"
     r"|[*`\"“”]"
 )
@@ -25,9 +33,9 @@ _ONE_NODE = lazy_pattern(r"(?i)(?<![\w.-])(?<!and )node[1-9a-d](?= (?:runs|is|ha
 _NEGATIVE_QUESTION = lazy_pattern(r"(?i)(?:^|(?<=[.?!] ))(is|are)n't(?=(?:[^,;.?]|\.\d){1,200}\?)")
 _QUESTION_TAG = lazy_pattern(r"(?i), (?:is|are|does|do|ca|wo)n't (?:it|they|we)(?=\?)")
 _WRITTEN_OUT = {"w/o": "without", "w/": "with ", "b/c": "because", "b/w": "between", "y/n": ""}
-_SHORT = lazy_pattern(r"(?i)(?<![\w/])(?:(?:w/o|b/c|b/w|y/n)(?![\w/])|w/)")
+_ABBREVIATION = lazy_pattern(r"(?i)(?<![\w/])(?:(?:w/o|b/c|b/w|y/n)(?![\w/])|w/)")
 _ON_A_DATE = lazy_pattern(rf"(?i)\b(?:on|of|by|until|till|after|through|am|bis) {WRITTEN_DATE}")
-_END = lazy_pattern(r"(?<=[.?!])(?<!e\.g\.)(?<!i\.e\.)(?<!\bvs\.)(?<!\betc\.)(?<!\bmax\.) ")
+_SENTENCE_END = lazy_pattern(r"(?<=[.?!])(?<!e\.g\.)(?<!i\.e\.)(?<!\bvs\.)(?<!\betc\.)(?<!\bmax\.) ")
 _ASKING = lazy_pattern(r"(?i)\?\W*$|\b(?:know|confirm|wonder\w*|ask\w*|sure|tell me|check|clarify|advise|question is),? (?:if|whether)\b")
 POINTING_BACK = (
     r"this|(?:is|for|with|do|does|will|would|supports?|allows?|about|like|on|in) (?:that|it(?! (?:\w+ ){1,3}(?:to|on|with|under|for)\b))"
@@ -45,9 +53,13 @@ def clean_post(text: str) -> str:
     >>> clean_post("node1 Acme 8, node2 Acme 9. Isn't that allowed?")
     'one node Acme 8 and the other node Acme 9. Is that allowed?'
     """
-    text = _SHORT.sub(lambda word: _WRITTEN_OUT[word[0].casefold()], " ".join(text.replace("\u2019", "'").split()))
-    text = _ON_A_DATE.sub(_remove_full_stops, _QUESTION_TAG.sub("", text))
-    return " ".join(_AROUND.sub(" ", _with_numbered_nodes(_NEGATIVE_QUESTION.sub(r"\1", text))).split())
+    text = " ".join(text.replace("\u2019", "'").split())
+    text = _ABBREVIATION.sub(lambda word: _WRITTEN_OUT[word[0].casefold()], text)
+    text = _QUESTION_TAG.sub("", text)  # ", isn't it?" and "Isn't ...?" negate nothing.
+    text = _ON_A_DATE.sub(_remove_full_stops, text)
+    text = _NEGATIVE_QUESTION.sub(r"\1", text)
+    text = _with_numbered_nodes(text)  # Before their names are removed as noise.
+    return " ".join(_NOISE.sub(" ", text).split())
 
 
 def is_host_name(word: str) -> bool:
@@ -62,21 +74,23 @@ def _remove_full_stops(day: re.Match[str]) -> str:
 
 def _with_numbered_nodes(text: str) -> str:
     """Replace numbered nodes that the text describes with "one node" and "the other node"."""
-    text = _TWO_NODES.sub(
-        lambda nodes: f"one node{nodes['description']} and the other node" if re.search(r"\d|\w\.\w", nodes["description"]) else nodes[0],
-        text,
-    )
+
+    def reword(nodes: re.Match[str]) -> str:
+        has_number_or_dotted_name = re.search(r"\d|\w\.\w", nodes["description"])
+        return f"one node{nodes['description']} and the other node" if has_number_or_dotted_name else nodes[0]
+
+    text = _TWO_NODES.sub(reword, text)
     return _ONE_NODE.sub("one node", text) if len(_ONE_NODE.findall(text)) == 1 else text
 
 
 def sentences_of(text: str) -> list[str]:
     """Return the sentences of a text."""
-    return _END.split(text)
+    return _SENTENCE_END.split(text)
 
 
 def sentence_places(text: str) -> list[tuple[int, int]]:
     """Return the start and end offset of each sentence."""
-    ends = [match.start() for match in _END.finditer(text)]
+    ends = [match.start() for match in _SENTENCE_END.finditer(text)]
     return list(zip([0, *(end + 1 for end in ends)], [*ends, len(text)], strict=True))
 
 

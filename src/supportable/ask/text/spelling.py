@@ -21,7 +21,10 @@ def typos_in(text: str) -> dict[str, str]:
     >>> typos_in("is a Sever suported as a controlled, asynchronous replica")
     {'Sever': 'server', 'suported': 'supported'}
     """
-    typos = {word: meant for word in dict.fromkeys(_WORD.findall(text)) if (meant := _meant(word.lower()))}
+    typos = {}
+    for word in dict.fromkeys(_WORD.findall(text)):
+        if correction := _find_correction(word.lower()):
+            typos[word] = correction
     # A word of a known name is spelled as it should be, also in another language.
     names = [text[name.start : name.end] for name in mentions_in(text).mentions] if typos else []
     in_names = {word for name in names for word in _WORD.findall(name)}
@@ -35,11 +38,11 @@ def correct_typos(text: str) -> str:
 
 
 @lru_cache(maxsize=1024)
-def _meant(word: str) -> str | None:
+def _find_correction(word: str) -> str | None:
     if word in word_list("spelling") or word in word_list("not_mistakes") or is_plain(word):
         return None
     near = {candidate for candidate in word_list("spelling").intersection(typo_variants(word)) if candidate[0] == word[0]}
-    # Another ending makes another form of the word.
+    # A word that differs only by a final "s", "d" or "r" is another form, and no typo: "controlled" and "controller".
     if any(word[-1] in "sdr" and word[:-1] in (candidate, candidate[:-1]) for candidate in near):
         return None
     return min(near, key=lambda candidate: (len(candidate), candidate), default=None)

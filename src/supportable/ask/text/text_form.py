@@ -1,4 +1,8 @@
-"""Tells a description of a system, which is read as a file would be, from a question about one point."""
+"""Tells a description of a system, which is read as a file would be, from a question about one point.
+
+"RHEL 9 cluster with GFS2" is a description. "SQL Server 2019, Windows Server 2022, Veeam, Acme Agent" is an inventory.
+"Can RHEL 9 use GFS2?" is a question. The form decides how readily an unknown name is taken for a part of the system.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +14,7 @@ from supportable.facts.patterns import lazy_pattern
 
 _SENTENCES_MAX = 3
 _ABOUT_THE_WHOLE = lazy_pattern(r"(?i)(?:^|[,;:-] )(?:is|are) .*\bsupported(?: \w+)?\W*$|\W supported\W*$|^supported\W*$")
+"""Matches "Is it supported?" and "RHEL 9 cluster, supported?"."""
 _OPENS_A_QUESTION = lazy_pattern(r"(?i)(?:is|are|can|could|do|does|may|must|should|will|would|how|what|which|why|when)\b")
 _FOR_DETAILS = lazy_pattern(r"(?i)\W*(?:how(?! about)|why|what(?! about| if)|which|where)\b")
 _FOR_THE_STATUS = lazy_pattern(
