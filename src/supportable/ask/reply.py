@@ -141,10 +141,11 @@ def _describe_wording(frame: Frame, parsed: Parsed) -> Frame:
     sentences = sentences_of(parsed.text)
     is_question = any(map(asks, sentences))
     stray = [quotation for quotation in parsed.quotations if quotation.is_stray]
+    skipped_words = tuple(quotation.words for quotation in stray if not quotation.is_filler)
     return frame._replace(
         is_question=is_question,
         is_only_described=not is_question and not any(map(opens_a_question, sentences)),
-        skipped_words=tuple(quotation.words for quotation in stray if not quotation.is_filler),
+        skipped_words=skipped_words,
     )
 
 
@@ -300,12 +301,11 @@ def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], 
     if issuer_name(vendor).casefold() in searched.query.text.casefold():
         # But a question about this vendor's support is not answered with another's procedure.
         best = tuple(hit for hit in best if not _is_procedure_of_another(hit.rule, vendor))
-    hits = [hit for hit in searched.hits if hit in of_document or hit in best]
-    passages = _merge_passages([hit.rule for hit in hits])
+    passages = _merge_passages([hit.rule for hit in searched.hits if hit in (*of_document, *best)])
     further = rules_of_documents(asked.rule_index, (document,), searched.query, asked.question)
     if document not in searched.documents:
         # Only whoever names the document gets all its rules.
-        further = tuple(rule for rule in further if rule.stance == PROCESS)
+        further = [rule for rule in further if rule.stance == PROCESS]
     remaining = tuple(rule for rule in further if rule not in passages)
     shown = withhold_verdict(asked.decision, failures)
     if is_recognised:

@@ -11,16 +11,16 @@ features and ordinary parts that a file could list.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from supportable.ask.statements.feature_names import features_in, topics_by_id
+from supportable.ask.statements.feature_names import features_in, find_topics
 from supportable.ask.statements.labelled import Reply, labelled_values, replies_in
 from supportable.ask.statements.neighbours import doubt_bare_roles, find_bare_makers
 from supportable.ask.statements.ordinary_parts import find_parts
-from supportable.ask.statements.printed_names import find_printed_names
+from supportable.ask.statements.printed_names import find_printed_facts
 from supportable.ask.statements.remaining_names import read_remaining_names
-from supportable.ask.statements.software import purpose_of, software_in
+from supportable.ask.statements.software import find_products
 from supportable.ask.text.bare_releases import with_family_names
 from supportable.ask.text.text_form import Form, form_of
 from supportable.evidence.names.parsing import mentions_in
@@ -218,12 +218,12 @@ def _read_in_passes(typed: str, about: Fields) -> Statements:
     hidden = places_in(skipped)
 
     # 2. Topics, by their ids or as an answer prints them.
-    topics = _drop_hidden([*_find_topics(words, text, form, chosen), *_find_printed_facts(words, text, chosen)], hidden)
+    topics = _drop_hidden([*find_topics(words, text, form, chosen), *find_printed_facts(words, text, chosen)], hidden)
     cues = _cues_outside(cues, _positions_of(topics))
     hidden |= _positions_of(topics)
 
     # 3. Third parties and their products: "Veeam".
-    software = [statement for statement in _find_products(words, text, form, chosen) if not _overlapping(makers, *statement.span)]
+    software = [statement for statement in find_products(words, text, form, chosen) if not _overlapping(makers, *statement.span)]
     products = _drop_hidden([*makers, *software], hidden)
     hidden |= _positions_of(products)
 
@@ -342,29 +342,6 @@ def _is_small_talk(phrase: Phrase) -> bool:
     return states_nothing and phrase.when == ALWAYS and not phrase.near
 
 
-def _find_topics(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
-    """Yield the topics that a description names by their ids. A phrase for that very name is preferred, because it may imply more."""
-    if form is Form.QUESTION:
-        return
-    for first, last, value in topics_by_id(words, text):
-        positions = set(range(first, last))
-        phrased = [statement_of(phrase, match).fields for phrase, match in chosen if set(match.taken) == positions]
-        if value.stated not in phrased:
-            yield Statement(first, last, value.stated)
-
-
-def _find_printed_facts(words: str, text: Text, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
-    """Yield the facts that a question repeats from an answer, unless one phrase or name reads all their words."""
-    for first, last, value in find_printed_names(words, text):
-        positions = set(range(first, last))
-        is_name = any(name.first <= first and last <= name.last for name in text.names)
-        if is_name or any(positions <= set(match.taken) for _, match in chosen):
-            continue
-        phrased = (statement_of(phrase, match) for phrase, match in chosen if not positions.isdisjoint(match.taken))
-        if not any(value.stated.items() <= statement.fields.items() for statement in phrased):
-            yield Statement(first, last, value.stated)
-
-
 def _cues_outside(cues: Cues, positions: set[int]) -> Cues:
     outside = {}
     for cue, spans in cues.items():
@@ -372,31 +349,6 @@ def _cues_outside(cues: Cues, positions: set[int]) -> Cues:
         if kept:
             outside[cue] = kept
     return outside
-
-
-def _find_products(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
-    """Yield the third-party software that is named. A product that a fact stands for is left to a phrase about that fact."""
-    stating: set[int] = set()
-    for phrase, match in chosen:
-        if phrase.sets or phrase.differ or phrase.unknown:
-            stating.update(match.taken)
-    taken = _positions_taken(chosen)
-    for software in software_in(words, text, form, stating):
-        span, found = text.span(software.start, software.end), software.name.found
-        if span is None:
-            continue
-        in_phrases = taken.intersection(range(*span))
-        has_own_fact = found.product and found.product.fact
-        is_left_to_phrases = has_own_fact and (in_phrases or form is Form.QUESTION)
-        if not is_left_to_phrases:
-            yield Statement(*span, found.implies, component=software.name)
-        elif in_phrases and max(in_phrases) + 1 < span[1]:
-            # A phrase read the beginning of the name, so its rest is recognised too.
-            yield Statement(max(in_phrases) + 1, span[1], {})
-        for start, end in purpose_of(words, software):
-            purpose = text.span(start, end)
-            if purpose and stating.isdisjoint(range(*purpose)):
-                yield Statement(*purpose, {})
 
 
 def _with_features(read: Statements) -> Statements:

@@ -6,18 +6,21 @@ This is the fallback for items that no *phrase* (a pack's pattern of words) has 
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Set
+from collections.abc import Iterator, Sequence, Set
 from typing import NamedTuple
 
+from supportable.ask.text.text_form import Form
 from supportable.evidence.names import understand
 from supportable.evidence.names.features import feature_named
 from supportable.evidence.names.secondary import is_secondary
 from supportable.evidence.names.written import WrittenValue
+from supportable.evidence.phrases.choosing import Statement, statement_of
 from supportable.evidence.phrases.features import has_phrase
-from supportable.evidence.phrases.matching import Text
+from supportable.evidence.phrases.matching import Match, Text
 from supportable.facts.fields import FIELDS, TOPICS, USES
 from supportable.facts.named_components import named
 from supportable.facts.patterns import lazy_pattern
+from supportable.language.phrases import Phrase
 from supportable.language.tokens import COMMA, STOP
 
 _TOKENS_MAX = 10
@@ -65,6 +68,17 @@ def _find_feature_at(first: int, words: str, text: Text, unread: Set[int]) -> Fe
         if value.stated.keys() <= set(FIELDS["cluster.witness.kind"].or_else):
             return Feature(first, last + 1, value)
     return None
+
+
+def find_topics(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+    """Yield the topics that a description names by their ids. A phrase for that very name is preferred, because it may imply more."""
+    if form is Form.QUESTION:
+        return
+    for first, last, value in topics_by_id(words, text):
+        positions = set(range(first, last))
+        phrased = [statement_of(phrase, match).fields for phrase, match in chosen if set(match.taken) == positions]
+        if value.stated not in phrased:
+            yield Statement(first, last, value.stated)
 
 
 def topics_by_id(words: str, text: Text) -> Iterator[Feature]:

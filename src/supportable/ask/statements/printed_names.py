@@ -5,22 +5,36 @@ Such an item follows a comma. It is the name of a *topic* (a feature that packs 
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from supportable.ask.statements.feature_names import Feature
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import WrittenValue, read_value
-from supportable.evidence.phrases.matching import Text
+from supportable.evidence.phrases.choosing import Statement, statement_of
+from supportable.evidence.phrases.matching import Match, Text
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.patterns import lazy_pattern
 from supportable.facts.vocabulary import per_catalogue
+from supportable.language.phrases import Phrase
 from supportable.language.words import is_plain
 
 _ITEM = lazy_pattern(r", ((?:[^ ,;]{1,40} ){0,20}[^ ,;]{1,40}?)(?=[,;] |\.?$)")
 
 
+def find_printed_facts(words: str, text: Text, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+    """Yield the facts that a question repeats from an answer, unless one phrase or name reads all their words."""
+    for first, last, value in find_printed_names(words, text):
+        positions = set(range(first, last))
+        is_name = any(name.first <= first and last <= name.last for name in text.names)
+        if is_name or any(positions <= set(match.taken) for _, match in chosen):
+            continue
+        phrased = (statement_of(phrase, match) for phrase, match in chosen if not positions.isdisjoint(match.taken))
+        if not any(value.stated.items() <= statement.fields.items() for statement in phrased):
+            yield Statement(first, last, value.stated)
+
+
 def find_printed_names(words: str, text: Text) -> Iterator[Feature]:
-    """Yield each such item with its fact."""
+    """Yield each item that is worded as a printed fact."""
     for item in _ITEM.finditer(words):
         value, span = _read_item(item[1]), text.span(*item.span(1))
         if value is not None and span is not None:

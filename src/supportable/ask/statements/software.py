@@ -7,7 +7,8 @@ The more a text looks like a list of what is installed (its `Form`), the more is
 3. In an inventory or a description, kinds of product: "a backup agent".
 4. There too, unknown names that their words show to be programs: "Acme Agent", "monitored by Frobnix".
 
-`start` and `end` are character offsets, and a *place* is the index of a token.
+`start` and `end` are character offsets, and a *place* is the index of a token. A *statement* is a run of tokens with
+its facts, and a *phrase* is a pattern of words from a pack.
 """
 
 from __future__ import annotations
@@ -20,11 +21,13 @@ from supportable.ask.statements.feature_names import is_known
 from supportable.ask.statements.maker_names import products_named
 from supportable.ask.statements.named_kinds import kinds_in
 from supportable.ask.text.text_form import Form
-from supportable.evidence.phrases.matching import Text
+from supportable.evidence.phrases.choosing import Statement
+from supportable.evidence.phrases.matching import Match, Text
 from supportable.facts.component_tables import Trace, product_with
 from supportable.facts.installed_names import InstalledName, installed_name, near_miss, unknown_component
 from supportable.facts.named_components import of_product
 from supportable.facts.patterns import lazy_pattern
+from supportable.language.phrases import Phrase
 from supportable.language.words import is_part, is_plain, word_list
 
 _NEXT_WORD = lazy_pattern(r" (\w+(?:[-./]\w+)*)")
@@ -49,6 +52,31 @@ class Software(NamedTuple):
     start: int
     end: int
     name: InstalledName
+
+
+def find_products(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+    """Yield a statement for each program. A product that a fact stands for is left to the `chosen` phrase about that fact."""
+    stating: set[int] = set()
+    for phrase, match in chosen:
+        if phrase.sets or phrase.differ or phrase.unknown:
+            stating.update(match.taken)
+    taken = {place for _, match in chosen for place in match.taken}
+    for software in software_in(words, text, form, stating):
+        span, found = text.span(software.start, software.end), software.name.found
+        if span is None:
+            continue
+        in_phrases = taken.intersection(range(*span))
+        has_own_fact = found.product and found.product.fact
+        is_left_to_phrases = has_own_fact and (in_phrases or form is Form.QUESTION)
+        if not is_left_to_phrases:
+            yield Statement(*span, found.implies, component=software.name)
+        elif in_phrases and max(in_phrases) + 1 < span[1]:
+            # A phrase read the beginning of the name, so its rest is recognised too.
+            yield Statement(max(in_phrases) + 1, span[1], {})
+        for start, end in purpose_of(words, software):
+            purpose = text.span(start, end)
+            if purpose and stating.isdisjoint(range(*purpose)):
+                yield Statement(*purpose, {})
 
 
 def software_in(words: str, text: Text, form: Form, stating: Set[int]) -> list[Software]:
