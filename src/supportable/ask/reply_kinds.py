@@ -1,7 +1,7 @@
 """Chooses which kind of reply a question gets, once its system has been judged and its words have been searched for.
 
 The first that fits counts: a vendor's support procedure, the verdict, or the closest rules without a verdict.
-So "Is SQL Server 2019 supported on RHEL 8?" gets a verdict. This module may withhold a status, but never creates one.
+This module may withhold a status, but never creates one.
 
 A *pack* holds one vendor's (*issuer's*) rules, each a *clause* with an id. *Findings* are the rules that fail. The *frame* is what
 a reply shows around its decision, such as the *passages*: the quoted rules. *Rows* are the table of the system's parts and end dates.

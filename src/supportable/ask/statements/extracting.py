@@ -233,7 +233,7 @@ def _read_in_passes(typed: str, about: Fields) -> Statements:
     hidden |= _positions_taken(chosen)
     cues = turn_final_denials(words, text, cues, hidden)
 
-    # 5. Values after a label: "commit mode lazy", or a reply to one of our questions, "label: value".
+    # 5. Values after a label: "replication mode asynchronous", or a reply to one of our questions, "label: value".
     replies = list(replies_in(words, text))
     labelled = _read_labelled(words, text, replies, hidden)
     hidden |= _positions_of(labelled)

@@ -1,4 +1,4 @@
-"""Finds the facts that a question states as a field's label followed by a value, such as `commit mode lazy`.
+"""Finds the facts that a question states as a field's label followed by a value, such as `replication mode asynchronous`.
 
 A *label* is the field's name as answers print it. `labelled_values` reads those whose value is valid. `replies_in` finds each
 `label: value`, in which users reply to our questions, so that the caller can also report a value that was not understood.

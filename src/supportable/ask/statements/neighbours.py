@@ -1,7 +1,7 @@
 """Finds the names that may mean something beside the system, and not the system itself.
 
 - "SQL Server 2019 FCI with a domain controller" need not say that the nodes are domain controllers.
-- "SQL Server 2019 on Veritas" may mean that maker's cluster software, or another of its products.
+- "SQL Server 2019 FCI on Veritas" may mean that maker's cluster software, or another of its products.
 
 The *statement* (a run of tokens with its facts) of such a name has no facts, only those that it `might` mean.
 The answer asks about them if they would fail a rule. A *place* is the index of a token.
