@@ -18,8 +18,12 @@ def find_closest_rule(words: str, system: Deployment, index: Index, question: Po
     """Return the best rule of these vendors that has some of the words, and is not for another product."""
     products = product_names(system.node_views()[0])
     try:
+        # The products make the ranking better, but a rule that matches only them is of no use.
         with_words = {rule.clause for rule in search(index, words, question, limit=_CANDIDATES, issuers=issuers).rules}
         for_system = search(index, f"{words}, {products}", question, limit=_CANDIDATES, issuers=issuers).rules
     except NoFullTextSearchError:
         return None
-    return next((rule for rule in for_system if rule.clause in with_words and rule.applies is not False), None)
+    for rule in for_system:
+        if rule.clause in with_words and rule.applies is not False:
+            return rule
+    return None

@@ -1,8 +1,13 @@
-"""Builds the search index's entries: for each clause, the texts to search and the data to display."""
+"""Builds the search index's entries: for each clause (one cited rule of a vendor's document), the texts to search and the data to display.
+
+A clause's stance is the label that it is shown with, such as "required", "advice" or "process". Its scope is the products that it is
+for. A matrix is a table of a pack, such as that of the operating systems on which each release runs; its rows are stored in words.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from itertools import chain
 from typing import NamedTuple
 
 from supportable.answer.parts import Rule
@@ -67,12 +72,15 @@ def entries_of(packs: Iterable[Pack]) -> Iterator[tuple[Entry, Texts]]:
         documents = {document.id: document for document in pack.documents}
         sources = {clause.id: documents[clause.citation.document] for clause in pack.clauses}
         for clause in pack.clauses:
-            later = [sources[other.clause] for other in clause.yields_to if other.rule != "narrower-subject"]
-            overruled = min((source.published or source.not_before or "" for source in later), default=None)
-            entry = _entry(clause, pack, sources[clause.id], matrices)._replace(overruled_from=overruled)
+            overriding = [sources[other.clause] for other in clause.yields_to if other.rule != "narrower-subject"]
+            days = [_earliest_publication(source) or "" for source in overriding]
+            entry = _make_entry(clause, pack, sources[clause.id], matrices)._replace(overruled_from=min(days, default=None))
             details = (clause.failed, clause.fix, clause.citation.words, clause.citation.section, clause.id)
             title = f"{issuer_name(pack.issuer)} {entry.rule.document}"
-            yield entry, Texts(entry.rule.text, "\n".join(clause.asked), " ".join(details), title, " ".join(_names(clause, entry)))
+            yield (
+                entry,
+                Texts(entry.rule.text, "\n".join(clause.asked), " ".join(details), title, " ".join(_list_name_terms(clause, entry))),
+            )
 
 
 def stance_of(clause: Clause) -> str:
@@ -95,40 +103,46 @@ def rule_sentence(clause: Clause, pack: Pack) -> str:
     return f"{party} {clause.says.rstrip('.')}."
 
 
-def _entry(clause: Clause, pack: Pack, document: Document, matrices: Mapping[str, Matrix]) -> Entry:
+def _make_entry(clause: Clause, pack: Pack, document: Document, matrices: Mapping[str, Matrix]) -> Entry:
     scope = scope_of(clause.applies, matrices)
     features = tuple(features_of(clause.applies))
     vendor = issuer_name(pack.issuer)
-    text = rule_sentence(clause, pack)
+    quotation = "" if clause.citation.words.startswith("[") else clause.citation.words
+    source_date = document.last_current or None
     rule = Rule(
         issuer=pack.issuer,
         clause=clause.id,
-        text=text,
+        text=rule_sentence(clause, pack),
         document=document.title,
         address=document.address,
         author=document.author,
         stance=stance_of(clause),
         applies=None,
-        words="" if clause.citation.words.startswith("[") else clause.citation.words,
+        words=quotation,
         published=document.published,
-        source_date=document.last_current or None,
+        source_date=source_date,
         applies_to="; ".join(filter(None, (scope_in_words(scope), *features))),
         party=clause.party or None,
         modality=clause.modality or None,
-        conditions=_conditions(clause),
+        conditions=_describe_conditions(clause),
     )
     dates = Dates(
         since=max(filter(None, (document.effective_from, clause.dates.since)), default=None),
         until=min(filter(None, (document.effective_until, clause.dates.until)), default=None),
-        published=document.published or document.not_before,
+        published=_earliest_publication(document),
     )
-    rows = tuple(table_row(row) for name in matrices_read(clause) for row in matrices[name].rows if any(row.cells))
-    return Entry(
-        rule, clause.kind, document.id, document.procedure or f"What {vendor} support does: {document.title}", scope, features, dates, rows
-    )
+    all_rows = [row for name in matrices_read(clause) for row in matrices[name].rows]
+    rows = tuple(table_row(row) for row in all_rows if any(row.cells))
+    procedure = document.procedure or f"What {vendor} support does: {document.title}"
+    return Entry(rule, clause.kind, document.id, procedure, scope, features, dates, rows)
 
 
-def _conditions(clause: Clause) -> str | None:
+def _earliest_publication(document: Document) -> str | None:
+    return document.published or document.not_before
+
+
+def _describe_conditions(clause: Clause) -> str | None:
+    """Return when a duty holds during a support case, as "when ..., until ..."; `None` if it always does."""
     when = " and ".join(CASE_CONDITIONS[name] for name in clause.when if name not in _IMPLIED_CONDITIONS)
     until = " or ".join(CASE_CONDITIONS[name] for name in clause.until)
     conditions = ", ".join(f"{word} {text}" for word, text in (("when", when), ("until", until)) if text)
@@ -150,11 +164,16 @@ def table_row(row: Row) -> TableRow:
     return TableRow(": ".join(filter(None, (", ".join(named), outcome))), values, row.dates)
 
 
-def _names(clause: Clause, entry: Entry) -> list[str]:
+def _list_name_terms(clause: Clause, entry: Entry) -> list[str]:
     """Return one term for each value that a clause is about, so that any alias of the value finds it."""
-    named = {(field, value) for field, values in entry.scope.items() if is_specific(field, values) for value in values}
-    named |= {(field, value) for row in entry.rows for field, values in row.values.items() for value in values}
-    for test in (part for whole in (clause.applies, clause.requires) if whole is not None for part in walk(whole)):
+    named: set[tuple[str, str]] = set()
+    for field, values in entry.scope.items():
+        if is_specific(field, values):
+            named.update((field, value) for value in values)
+    for row in entry.rows:
+        named.update((field, value) for field, values in row.values.items() for value in values)
+    conditions = [condition for condition in (clause.applies, clause.requires) if condition is not None]
+    for test in chain.from_iterable(map(walk, conditions)):
         if isinstance(test, Is | Order) and test.field not in SCOPE_FIELDS and FIELDS[test.field].kind == "name":
-            named |= {(test.field, value) for value in values_of(test)}
+            named.update((test.field, value) for value in values_of(test))
     return [name_term(field, value) for field, value in sorted(named) if value != NONE]

@@ -1,7 +1,8 @@
 """The full-text index of all rules (SQLite FTS5), and its file in the cache.
 
-The index holds the rules of every date, so one file serves all days. A file that is missing, damaged, foreign or out of date is built
-again; where it cannot be written, the index lives in memory.
+Each rule has a number: `index.scores(["witness"])` returns the BM25 score of each rule with that word by its number, and
+`index.entries(numbers)` the rules themselves. The index holds the rules of every date, so one file serves all days. A file that is
+missing, damaged, foreign or out of date is built again; where it cannot be written, the index lives in memory.
 """
 
 from __future__ import annotations
@@ -79,14 +80,14 @@ class Index:
 
     def _scores_of(self, term: str, table: str) -> list[tuple[int, float]]:
         """Return the scores for one term. Those of frequent terms are kept: they cost the most, and most questions have them."""
-        rows = self._frequent.get((term, table)) or self._rows(_SCORES[table], kept_from_stemming(f'"{term}"'))
+        rows = self._frequent.get((term, table)) or self._fetch(_SCORES[table], kept_from_stemming(f'"{term}"'))
         if len(rows) >= FREQUENT_MIN and len(self._frequent) < FREQUENT_TERMS_MAX:
             self._frequent[term, table] = rows
         return rows
 
     def without_common(self, terms: Sequence[str]) -> list[str]:
         """Remove the terms that are so common that they cost the most time and distinguish the least."""
-        common = {word for (word,) in self._among("SELECT word FROM common WHERE word", terms)}
+        common = {word for (word,) in self._select_in("SELECT word FROM common WHERE word", terms)}
         return [term for term in terms if term not in common]
 
     def similarities(self, text: str, numbers: Iterable[int]) -> dict[int, float]:
@@ -98,24 +99,24 @@ class Index:
         query_vector = self._model.vector([text])
         return {
             number: similarity(query_vector, vector)
-            for number, vector in self._among("SELECT number, vector FROM rules WHERE number", numbers)
+            for number, vector in self._select_in("SELECT number, vector FROM rules WHERE number", numbers)
         }
 
     def entries(self, numbers: Iterable[int]) -> dict[int, Entry]:
         """Return the entries of some rules, by their numbers."""
-        return {number: loads(entry) for number, entry in self._among("SELECT number, entry FROM rules WHERE number", numbers)}  # noqa: S301
+        return {number: loads(entry) for number, entry in self._select_in("SELECT number, entry FROM rules WHERE number", numbers)}  # noqa: S301
 
     def numbers(self, clauses: Iterable[str]) -> list[int]:
         """Return the numbers of the rules with these clause ids."""
-        return [number for (number,) in self._among("SELECT number FROM rules WHERE clause", clauses)]
+        return [number for (number,) in self._select_in("SELECT number FROM rules WHERE clause", clauses)]
 
     def numbers_in(self, documents: Iterable[str]) -> list[int]:
         """Return the numbers of the rules of some documents, in order."""
-        return sorted(number for (number,) in self._among("SELECT number FROM rules WHERE document", documents))
+        return sorted(number for (number,) in self._select_in("SELECT number FROM rules WHERE document", documents))
 
     def documents(self, keys: Iterable[str]) -> list[tuple[str, str]]:
         """Return the keys that name a document, each with the id of that document."""
-        return sorted(self._among("SELECT key, document FROM documents WHERE key", keys))
+        return sorted(self._select_in("SELECT key, document FROM documents WHERE key", keys))
 
     @cached_property
     def _model(self) -> Model | None:
@@ -125,12 +126,14 @@ class Index:
 
         return Model(self._vectors)
 
-    def _among(self, select: str, values: Iterable[str | int]) -> list[Any]:
+    def _select_in(self, select: str, values: Iterable[str | int]) -> list[Any]:
+        """Return the rows of `select` + `IN (values)`, in batches, because SQLite limits the number of parameters."""
         wanted = list(values)
         parts = (wanted[start : start + 500] for start in range(0, len(wanted), 500))
-        return [row for part in parts for row in self._rows(f"{select} IN ({', '.join('?' * len(part))})", *part)]
+        return [row for part in parts for row in self._fetch(f"{select} IN ({', '.join('?' * len(part))})", *part)]
 
-    def _rows(self, statement: str, *parameters: object) -> list[Any]:
+    def _fetch(self, statement: str, *parameters: object) -> list[Any]:
+        """Run a statement. The database is opened on first use, and built again once if it turns out to be damaged."""
         with self._lock:
             try:
                 self._database = self._database or self._open(reuse=True)
@@ -150,7 +153,7 @@ class Index:
         if reuse and (file := entries.file(name)):
             database = sqlite3.connect(f"{file.absolute().as_uri()}?immutable=1", uri=True, check_same_thread=False)
         else:
-            database = _built(of_each(self._folders, self._cache.with_example_questions), model)
+            database = _build_database(of_each(self._folders, self._cache.with_example_questions), model)
             entries.write(name, database.serialize())
         # In a reference cycle, `__del__` could run after the connection has warned that it is open.
         closer = weakref.finalize(self, database.close)
@@ -167,7 +170,7 @@ def index_for(question: PolicyQuery, environment: Mapping[str, str], cache: Cach
     return Index(pack_folders(tuple(map(Path, question.packs))), cache or Cache(question.cache), Path(vectors) if vectors else None)
 
 
-def _built(packs: Sequence[Pack], model: Model | None) -> sqlite3.Connection:
+def _build_database(packs: Sequence[Pack], model: Model | None) -> sqlite3.Connection:
     database = sqlite3.connect(":memory:", check_same_thread=False)
     if ("ENABLE_FTS5",) not in database.execute("PRAGMA compile_options").fetchall():
         database.close()
@@ -175,6 +178,7 @@ def _built(packs: Sequence[Pack], model: Model | None) -> sqlite3.Connection:
     database.executescript(_SCHEMA)
     with database:
         entries = list(entries_of(packs))
+        # The last of a rule's texts is its names, which have a table of their own.
         rules_with = Counter(word for _, texts in entries for word in set(words_of(" ".join(texts[:-1]))))
         common = [(word,) for word, count in rules_with.items() if count > max(COMMON * len(entries), COMMON_MIN)]
         database.executemany("INSERT INTO common VALUES (?)", common)
@@ -184,7 +188,8 @@ def _built(packs: Sequence[Pack], model: Model | None) -> sqlite3.Connection:
             columns = map(kept_from_stemming, texts[:-1])
             database.execute("INSERT INTO texts (rowid, says, asked, details, title) VALUES (?, ?, ?, ?, ?)", (number, *columns))
             database.execute("INSERT INTO names (rowid, terms) VALUES (?, ?)", (number, texts.names))
-        keys = {(key, document.id) for pack in packs for document in pack.documents for key in keys_of(document)}
+        documents = [document for pack in packs for document in pack.documents]
+        keys = {(key, document.id) for document in documents for key in keys_of(document)}
         database.executemany("INSERT INTO documents VALUES (?, ?)", sorted(keys))
         database.execute("INSERT INTO texts (texts) VALUES ('optimize')")
     database.execute("VACUUM")

@@ -1,6 +1,7 @@
 """Turns any text into a query: its words, and the products and releases that it names.
 
-Terms contain only letters and digits, so user input never reaches FTS5 as an operator.
+"Is a NAS ok for the witness of our DAG?" has the words "nas" and "witness", the name word "dag", and synonyms such as "filer" and
+"database availability group". Terms contain only letters and digits, so user input never reaches FTS5 as an operator.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ SYNONYM_WORDS = 4
 _LISTS = "language/search.yaml"
 _WORD = re.compile(r"\d+(?:\.\d+)+|[^\W_]+")
 _DENIED = re.compile(r"(?i)\bnon-\w+")
-"""Such a word names no product, also not together with the next."""
+"""A word such as "non-Microsoft" names no product, also not together with the next word."""
 _ADDRESS = re.compile(r"https?://\S+")
 
 
@@ -110,27 +111,33 @@ def query_of(text: str, without: Collection[str] = ()) -> Query:
     every = words_of(prose)
     stop = word_list("stop").union(without)
     content = [word for word in dict.fromkeys(every) if word not in stop]
-    pairs = [" ".join(pair) for pair in pairwise(every) if stop.isdisjoint(pair) and not in_names.issuperset(pair)]
+    words = tuple(word for word in content if word not in in_names)
+    name_words = tuple(word for word in content if word in in_names)
+    adjacent = [pair for pair in pairwise(every) if stop.isdisjoint(pair)]
+    pairs = [" ".join(pair) for pair in adjacent if not in_names.issuperset(pair)]
     no_subject = in_products | word_list("verdict") | word_list("support") | word_list("intent")
+    subject = tuple(word for word in content if word not in no_subject)
 
     full_names = list(_words_of_full_names(understood, named))
     synonyms = [word for _, word in full_names] + _synonyms(every)
-    new_terms = [term for term in dict.fromkeys(synonyms) if term not in content and term not in stop]
+    taken = stop.union(content)
+    new_terms = [term for term in dict.fromkeys(synonyms) if term not in taken]
+    # A synonym is an alias if only a product's name brought it in, so find those that the text has without these names.
     # The empty word keeps the words on both sides of a name from forming a phrase.
     without_products = ["" if word in in_products else word for word in every]
     of_subject = {word for field, word in full_names if field not in SCOPE_FIELDS}
     of_subject.update(_synonyms(without_products))
     return Query(
         text=text,
-        words=tuple(word for word in content if word not in in_names),
-        name_words=tuple(word for word in content if word in in_names),
+        words=words,
+        name_words=name_words,
         synonyms=tuple(new_terms),
         pairs=tuple(dict.fromkeys(pairs)),
         named=named,
         names=tuple(name_terms),
         release_words=_words_naming((RELEASE, SYSTEM), names),
         aliases=frozenset(synonyms) - of_subject,
-        subject=tuple(word for word in content if word not in no_subject),
+        subject=subject,
     )
 
 
@@ -206,14 +213,14 @@ def _synonyms(words: Sequence[str]) -> list[str]:
             phrase = " ".join(words[start : start + length])
             phrases.update((phrase, phrase.removesuffix("s")))
     synonyms = []
-    for group in _groups():
+    for group in _list_synonym_groups():
         if not phrases.isdisjoint(group):
             synonyms += [term for term in group if term not in phrases]
     return synonyms
 
 
 @per_catalogue
-def _groups() -> list[list[str]]:
+def _list_synonym_groups() -> list[list[str]]:
     general = ((key, *line.split("; ")) for group, key, line in lines(_LISTS) if group == "synonyms")
     return [list(map(_as_words, group)) for group in (*general, *table("synonyms"))]
 

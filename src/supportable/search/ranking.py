@@ -1,12 +1,15 @@
-"""Ranks the rules for a text.
+"""Ranks the rules for a text such as "Is a NAS ok for the witness of our DAG?".
 
-The order is BM25 on the whole text, weighted by whether a rule is for the named products and in effect on the date. Rules for other
-products are demoted and marked, never hidden. Scores are not shown, because no score separates "there is no rule" from a hit.
+1. Each rule gets a BM25 score for the text's words, names and synonyms. The subject is the words that name no product: "nas", "witness".
+2. The best scores are weighted by whether a rule's scope (the products that it is for) fits the text, and whether it is in effect.
+3. With a model for sentence vectors, similarity in meaning reorders them.
+
+Rules for other products are demoted and marked, never hidden. Scores are not shown, because none separates "there is no rule" from a hit.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from heapq import nlargest
 from typing import NamedTuple
 
@@ -79,19 +82,25 @@ def search(index: Index, text: str, question: PolicyQuery, *, limit: int, issuer
     scores |= {number: (floor + scores.get(number, 0.0)) * NAMED_DOCUMENT for number in index.numbers_in(documents)}
     best = nlargest(len(scores) if issuers else limit + CANDIDATES, scores, key=lambda number: (scores[number], -number))
     has_terms = bool(query.words or query.name_words)
-    hits = [
-        Hit(entry.rule, entry, number, scores[number] * (_weight(entry, query, question) if has_terms else 1.0))
-        for number, entry in index.entries(best).items()
-        if _is_known(entry, question) and (not issuers or entry.rule.issuer in issuers)
-    ]
-    top = max((hit.score for hit in hits), default=0.0)
-    close = index.similarities(query.text, (hit.number for hit in hits)) if hits and not documents else {}
-    # Revisions of a document repeat its sentences.
-    distinct: dict[str, Hit] = {}
-    for hit in sorted(hits, key=lambda hit: (-hit.score - MEANING * top * close.get(hit.number, 0.0), hit.number)):
-        distinct.setdefault(hit.rule.text, hit)
-    shown = (hit._replace(rule=as_shown(hit.entry, query, question)) for hit in list(distinct.values())[:limit])
+    hits = []
+    for number, entry in index.entries(best).items():
+        if _is_known(entry, question) and (not issuers or entry.rule.issuer in issuers):
+            weight = _weight(entry, query, question) if has_terms else 1.0
+            hits.append(Hit(entry.rule, entry, number, scores[number] * weight))
+    similarities: dict[int, float] = {}
+    if hits and not documents:
+        similarities = index.similarities(query.text, (hit.number for hit in hits))
+    shown = (hit._replace(rule=as_shown(hit.entry, query, question)) for hit in _rank(hits, similarities)[:limit])
     return Found(query, tuple(shown), documents)
+
+
+def _rank(hits: Sequence[Hit], similarities: Mapping[int, float]) -> list[Hit]:
+    """Return the hits, best first. Each sentence is kept once, because revisions of a document repeat it."""
+    top = max((hit.score for hit in hits), default=0.0)
+    distinct: dict[str, Hit] = {}
+    for hit in sorted(hits, key=lambda hit: (-hit.score - MEANING * top * similarities.get(hit.number, 0.0), hit.number)):
+        distinct.setdefault(hit.rule.text, hit)
+    return list(distinct.values())
 
 
 def rules_of_documents(index: Index, documents: Collection[str], query: Query, question: PolicyQuery) -> list[Rule]:
@@ -103,12 +112,14 @@ def rules_of_documents(index: Index, documents: Collection[str], query: Query, q
 def as_shown(entry: Entry, query: Query, question: PolicyQuery) -> Rule:
     """Complete a rule for a query and date: whether it applies, why it may not, and its matching rows."""
     fit = fit_of(entry.scope, query.named)
-    rows = [row.text for row in entry.rows if row.dates.known_on(question.known) and _is_named(row.values, query.named)]
+    known_rows = (row for row in entry.rows if row.dates.known_on(question.known))
+    rows = [row.text for row in known_rows if _is_named(row.values, query.named)]
     more = [f"and {len(rows) - ROWS_MAX} more rows"] if len(rows) > ROWS_MAX + 1 else rows[ROWS_MAX:]
-    return entry.rule._replace(applies=fit.applies, notes=tuple(_notes(entry, fit, question.as_of)), rows=(*rows[:ROWS_MAX], *more))
+    return entry.rule._replace(applies=fit.applies, notes=tuple(_list_notes(entry, fit, question.as_of)), rows=(*rows[:ROWS_MAX], *more))
 
 
 def _scores(index: Index, query: Query) -> dict[int, float]:
+    """Return the keyword score of each matching rule, by its number. Very common words count only if the text has no others."""
     words, name_words = index.without_common(query.words), index.without_common(query.name_words)
     scores = index.scores(words if words or name_words else (*query.words, *query.name_words))
     synonyms = index.without_common(query.synonyms)
@@ -116,11 +127,14 @@ def _scores(index: Index, query: Query) -> dict[int, float]:
     # Most words of a long post are not its subject.
     has_subject = bool(query.subject) and not query.is_long_post
     release_weight = NAME_WORDS * BESIDE_SUBJECT if has_subject else NAME_WORDS
+    product_words = [word for word in name_words if word not in query.release_words]
+    release_words = [word for word in name_words if word in query.release_words]
+    aliases = [term for term in synonyms if term in query.aliases]
     for weight, terms, table in (
-        (NAME_WORDS, [word for word in name_words if word not in query.release_words], "texts"),
-        (release_weight, [word for word in name_words if word in query.release_words], "texts"),
+        (NAME_WORDS, product_words, "texts"),
+        (release_weight, release_words, "texts"),
         (SYNONYMS, other_terms, "texts"),
-        (ALIASES, [term for term in synonyms if term in query.aliases], "texts"),
+        (ALIASES, aliases, "texts"),
         (PAIRS, query.pairs, "texts"),
         (NAMES, query.names, "names"),
     ):
@@ -133,6 +147,7 @@ def _scores(index: Index, query: Query) -> dict[int, float]:
 
 
 def _weight(entry: Entry, query: Query, question: PolicyQuery) -> float:
+    """Return the factor on a rule's score: 1, and less for each sign that the text is not about this rule."""
     fit = fit_of(entry.scope, query.named)
     weight = 1.0
     if fit.other_product:
@@ -143,14 +158,19 @@ def _weight(entry: Entry, query: Query, question: PolicyQuery) -> float:
         weight *= UNNAMED_SUBJECT if field in SUBJECTS else UNNAMED_DETAIL
     # The text names products, and the rule is for none of them. One that excludes them is already demoted for that.
     is_unrelated = fit.unnamed and not fit.matched and not query.named.keys().isdisjoint(SCOPE_FIELDS)
-    weight *= UNRELATED if is_unrelated and not fit.other_product else 1.0
+    if is_unrelated and not fit.other_product:
+        weight *= UNRELATED
     if entry.features:
         terms = set(words_of(" ".join((*query.words, *query.name_words, *query.synonyms))))
-        weight *= UNNAMED_FEATURE if any(terms.isdisjoint(words_of(feature)) for feature in entry.features) else 1.0
-    # Procedures are asked about in everyday words, and every story has those.
-    weight *= PROCESS_IN_LONG_POST if query.is_long_post and entry.rule.stance == PROCESS and not fit.applies else 1.0
-    weight *= POINTER if entry.kind == "include" else 1.0
-    weight *= OVERRULED if _is_overruled(entry, question.as_of) else 1.0
+        if any(terms.isdisjoint(words_of(feature)) for feature in entry.features):
+            weight *= UNNAMED_FEATURE
+    # Support procedures are asked about in everyday words, and every long post has those.
+    if query.is_long_post and entry.rule.stance == PROCESS and not fit.applies:
+        weight *= PROCESS_IN_LONG_POST
+    if entry.kind == "include":  # Such a rule only points to another document.
+        weight *= POINTER
+    if _is_overruled(entry, question.as_of):
+        weight *= OVERRULED
     in_force = entry.dates.begun_by(question.as_of) and not entry.dates.over_by(question.as_of)
     return weight if in_force else weight * NOT_IN_FORCE
 
@@ -165,11 +185,17 @@ def _is_known(entry: Entry, question: PolicyQuery) -> bool:
 
 def _is_named(row: Values, named: Values) -> bool:
     """Whether a row is about a named value, and about no other in the columns that were named."""
-    fits = [any(value in values for value in named[field]) for field, values in row.items() if field in named]
-    return bool(fits) and all(fits)
+    has_named_column = False
+    for field, values in row.items():
+        if field in named:
+            if not any(value in values for value in named[field]):
+                return False
+            has_named_column = True
+    return has_named_column
 
 
-def _notes(entry: Entry, fit: Fit, as_of: str) -> Iterator[str]:
+def _list_notes(entry: Entry, fit: Fit, as_of: str) -> Iterator[str]:
+    """Yield the reasons why a rule may not hold for the named products or on the date."""
     if excluded := fit.other_product or fit.other_release:
         field = excluded[0][0]
         yield f"does not apply to {values_in_words(field, [value for name, value in excluded if name == field])}"

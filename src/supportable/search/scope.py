@@ -1,7 +1,8 @@
-"""Which products a rule is for, read from its `applies` condition, and how that compares with the products a text names.
+"""Which products a rule is for, read from its `applies` condition, and how that compares with the products that a text names.
 
-A scope is wider than the condition: it keeps the possible values of each field and forgets how they combine. So it can show that a rule
-is for something else, and never that the engine would apply it.
+A rule that applies to "MariaDB or MySQL, but not MySQL" has the scope `{"workload.product": ["mariadb"]}`. A scope is wider than the
+condition: it keeps the possible values of each field and forgets how they combine. So it can show that a rule is for something else,
+and never that the engine would apply it. A family is all releases of one product, oldest first.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
-from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Some, holds
+from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some, holds
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
 from supportable.facts.fields import FIELDS
@@ -54,36 +55,66 @@ def scope_of(condition: Condition, matrices: Mapping[str, Matrix]) -> dict[str, 
     >>> scope_of(All((Is(PRODUCT, ("mariadb", "mysql")), Not(Is(PRODUCT, ("mysql",))))), {})
     {'workload.product': ['mariadb']}
     """
-    possible = _possible(condition, matrices, wanted=True)
-    ordered = {field: [value for value in (*FIELDS[field].values, NONE) if value in values] for field, values in possible.items()}
-    return {field: ordered[field] for field in SCOPE_FIELDS if 0 < len(ordered.get(field, ())) <= len(FIELDS[field].values)}
+    possible = _find_possible_values(condition, matrices, wanted=True)
+    scope = {}
+    for field in SCOPE_FIELDS:
+        if field not in possible:
+            continue
+        all_values = (*FIELDS[field].values, NONE)
+        values = [value for value in all_values if value in possible[field]]
+        if 0 < len(values) < len(all_values):
+            scope[field] = values
+    return scope
 
 
 def values_of(test: Is | Order | Present, *, wanted: bool = True) -> set[str]:
     """Return the named values of a field for which a test evaluates to `wanted`."""
     candidates: tuple[Value | Absence, ...] = (*FIELDS[test.field].values, ABSENT)
-    return {NONE if value is ABSENT else str(value) for value in candidates if (holds(test, value) is TRUE) == wanted}
+    matching = [value for value in candidates if (holds(test, value) is TRUE) == wanted]
+    return {NONE if value is ABSENT else str(value) for value in matching}
 
 
-def _possible(condition: Condition, matrices: Mapping[str, Matrix], *, wanted: bool) -> dict[str, set[str]]:
+def _find_possible_values(condition: Condition, matrices: Mapping[str, Matrix], *, wanted: bool) -> dict[str, set[str]]:
+    """Return the values of each field with which a condition can evaluate to `wanted`. A field that is missing may have any value."""
     match condition:
         case Is() | Order() | Present() if condition.field in SCOPE_FIELDS:
             return {condition.field: values_of(condition, wanted=wanted)}
         case Not(part):
-            return _possible(part, matrices, wanted=not wanted)
+            return _find_possible_values(part, matrices, wanted=not wanted)
         case Every() | Some():
-            return _possible(condition.part, matrices, wanted=wanted)
+            return _find_possible_values(condition.part, matrices, wanted=wanted)
         case InMatrix(name) if wanted and matrices[name].unlisted is FALSE:
-            rows = tuple(All(tuple(cell for cell in row.cells if cell is not None)) for row in matrices[name].rows if row.listed)
-            return _possible(Any(rows), matrices, wanted=True)
+            # A table that rules out whatever it does not list is the same as "one of its rows holds".
+            rows = tuple(_as_condition(row) for row in matrices[name].rows if row.listed)
+            return _find_possible_values(Any(rows), matrices, wanted=True)
         case All(parts) | Any(parts):
-            per_part = [_possible(part, matrices, wanted=wanted) for part in parts]
-            fields = {field for part in per_part for field in part}
-            if isinstance(condition, All) == wanted:
-                return {field: set.intersection(*(part[field] for part in per_part if field in part)) for field in fields}
-            return {field: set.union(*(part[field] for part in per_part)) for field in fields if all(field in part for part in per_part)}
+            per_part = [_find_possible_values(part, matrices, wanted=wanted) for part in parts]
+            # Every part must comply to make "all" true or "any" false. Otherwise one part is enough.
+            needs_every_part = isinstance(condition, All) == wanted
+            return _intersect(per_part) if needs_every_part else _unite(per_part)
         case _:
             return {}
+
+
+def _as_condition(row: Row) -> All:
+    return All(tuple(cell for cell in row.cells if cell is not None))
+
+
+def _intersect(per_part: Sequence[dict[str, set[str]]]) -> dict[str, set[str]]:
+    possible: dict[str, set[str]] = {}
+    for part in per_part:
+        for field, values in part.items():
+            possible[field] = possible.get(field, values) & values
+    return possible
+
+
+def _unite(per_part: Sequence[dict[str, set[str]]]) -> dict[str, set[str]]:
+    """Return the values that any part allows. A field stays narrowed only if every part narrows it."""
+    possible = {}
+    for field in {field for part in per_part for field in part}:
+        if all(field in part for part in per_part):
+            possible[field] = set.union(*(part[field] for part in per_part))
+    return possible
 
 
 def is_specific(field: str, values: Collection[str]) -> bool:
@@ -99,19 +130,25 @@ def fit_of(scope: Values, named: Values) -> Fit:
     for field, allowed in scope.items():
         values = named.get(field, ())
         if not values:
-            unnamed += [field] if is_specific(field, allowed) else []
+            if is_specific(field, allowed):
+                unnamed.append(field)
         elif any(value in allowed for value in values):
-            matched += [field] if is_specific(field, allowed) else []
+            if is_specific(field, allowed):
+                matched.append(field)
+        elif FIELDS[field].ordered and _families_of(field, values) & _families_of(field, allowed):
+            other_release += [(field, value) for value in values]
         else:
-            same_series = FIELDS[field].ordered and {_family(field, value) for value in values} & {
-                _family(field, candidate) for candidate in allowed
-            }
-            (other_release if same_series else other_product).extend((field, value) for value in values)
+            other_product += [(field, value) for value in values]
     return Fit(tuple(other_product), tuple(other_release), tuple(matched), tuple(unnamed))
 
 
-def _family(field: str, value: str) -> int:
-    return next((number for number, family in enumerate(FIELDS[field].families) if value in family), -1)
+def _families_of(field: str, values: Collection[str]) -> set[int]:
+    """Return the positions of the families that some values belong to, with -1 for a value that has none."""
+    families = FIELDS[field].families
+    positions = set()
+    for value in values:
+        positions.add(next((position for position, family in enumerate(families) if value in family), -1))
+    return positions
 
 
 def features_of(condition: Condition) -> list[str]:
@@ -142,7 +179,8 @@ def scope_in_words(scope: Values) -> str:
     specific = {field: values for field, values in scope.items() if is_specific(field, values)}
     if RELEASE in specific:
         specific.pop(PRODUCT, None)
-    if PRODUCT in scope and "workload.topology" in specific and "cluster.service" in specific and SYSTEM not in specific:
+    has_topology_and_service = "workload.topology" in specific and "cluster.service" in specific
+    if has_topology_and_service and PRODUCT in scope and SYSTEM not in specific:
         del specific["cluster.service"]
     return "; ".join(values_in_words(field, values) for field, values in specific.items())
 
@@ -151,17 +189,22 @@ def values_in_words(field: str, values: Collection[str]) -> str:
     """Return the names of some values of a field, with each run of releases as a range."""
     if not FIELDS[field].ordered:
         return joined([name_of(field, value) for value in FIELDS[field].values if value in values], "or")
-    runs = [(list(run), family) for family in FIELDS[field].families for inside, run in groupby(family, values.__contains__) if inside]
-    return ", ".join(_range(field, run, family) for run, family in runs)
+    ranges = []
+    for family in FIELDS[field].families:
+        for is_included, run in groupby(family, values.__contains__):
+            if is_included:
+                ranges.append(_describe_range(field, list(run), family))
+    return ", ".join(ranges)
 
 
-def _range(field: str, run: Sequence[str], family: Sequence[str]) -> str:
+def _describe_range(field: str, run: Sequence[str], family: Sequence[str]) -> str:
+    """Describe consecutive releases of a family: "RHEL 8 or later", or just "RHEL" for all of them."""
     first, last = name_of(field, run[0]), name_of(field, run[-1])
     if len(run) == 1:
         return first
     if len(run) == len(family):
-        shared = [word for word in first.split() if word in last.split() and word.isalpha()]
-        return " ".join(shared) or f"{first} to {last}"
+        shared = [word for word in first.split() if word in last.split()]
+        return " ".join(filter(str.isalpha, shared)) or f"{first} to {last}"
     if run[-1] == family[-1]:
         return f"{first} or later"
     if run[0] == family[0]:

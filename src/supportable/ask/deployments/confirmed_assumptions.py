@@ -1,6 +1,7 @@
-"""Finds the words of an answer's conditions and assumptions in a question, so that repeating them confirms them.
+"""Finds the places where a question repeats a condition of an earlier answer, and so confirms it.
 
-They count only as a whole clause after the first. A word before them, such as "not", may turn their meaning around.
+An answer may end with "if fencing is enabled". The user then asks "RHEL 9 cluster, fencing is enabled", and these words must give the
+fact that the answer had assumed. They count only as a whole clause after the first, because a "not" before them may turn them around.
 """
 
 from __future__ import annotations
@@ -15,12 +16,13 @@ from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.tables.defaults import Default, defaults, traps
 
 _CLAUSE = lazy_pattern(r"(?i)[,;.?] +(?:and )?(?:that )?(?=((?:[^,;.?]|\.(?=\S))+)(?:[,;.]|$))")
+"""A separator, and in group 1 the clause after it: ", and fencing is enabled". A dot within a number ends no clause."""
 _CLAUSES_MAX = 12
-"""Each one that is found costs another reading of the text."""
+"""Each clause that is found costs another reading of the text."""
 
 
 class OwnWords(NamedTuple):
-    """Words of an answer, their place in a text with the separator before them, and the facts that they state."""
+    """A clause in our own wording that a question repeats, and the facts that it states. `start` includes the separator before it."""
 
     words: str
     start: int
@@ -48,7 +50,10 @@ def without(text: str, clauses: Sequence[OwnWords]) -> str:
 
 @per_catalogue
 def _facts_by_words() -> dict[str, Fields]:
-    """Return what each text states. Where defaults with the same words differ, it states only what they agree on."""
+    """Return the facts for each wording that an answer can print.
+
+    These are the wordings of defaults (usual values that stand in for missing facts) and of traps (common faults), which state no fact.
+    """
     by_words: dict[str, list[tuple[Default, Iterable[str]]]] = {}
     for entry in defaults():
         if entry.question and entry.values:
@@ -60,12 +65,15 @@ def _facts_by_words() -> dict[str, Fields]:
 
 
 def _agree_on_facts(entries: Sequence[tuple[Default, Iterable[str]]]) -> Fields:
+    """Return the facts on which defaults with the same wording agree. Each default comes with the fields that the wording is about."""
     facts = {}
     for field in dict.fromkeys(field for _, fields in entries for field in fields):
-        usual, *others = {entry.usual(field) for entry, _ in entries if field in entry.values}
+        usual_values, *differing = {entry.usual(field) for entry, _ in entries if field in entry.values}
+        if differing or len(usual_values) != 1:
+            continue
         # A usual number is only an example.
-        if len(usual) == 1 and not others and field in FIELDS and FIELDS[field].kind != "integer":
-            facts[field] = usual[0]
+        if field in FIELDS and FIELDS[field].kind != "integer":
+            facts[field] = usual_values[0]
     return facts
 
 

@@ -1,4 +1,8 @@
-"""Counts the nodes of the system that a question describes."""
+"""Counts the nodes of the system that a question describes: 3 for "3 node RHEL 9 cluster".
+
+The input is the question's statements, each a run of words with the facts that it gives. The count is the last number that is given
+for the final size, or else the first number for the present size plus all nodes that are added.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,7 @@ NODES_MAX = 200
 
 
 class NodeCount(NamedTuple):
-    """The number of nodes, the statement that gives it, and the spans of the counts that were not used."""
+    """The number of nodes and the statement that gives it. `unused` are the places of counts that contradict it or cannot be used."""
 
     number: int | None = None
     statement: Statement | None = None
@@ -23,10 +27,7 @@ class NodeCount(NamedTuple):
 
 def count_nodes(found: Sequence[Statement]) -> NodeCount:
     """Count the nodes that the system has after any additions."""
-    # In "one node A, two nodes B", the number between the kinds of node counts only one of them.
-    mixes = [statement for statement in found if statement.differ and statement.phrase is None]
-    of_all = [statement for statement in found if not any(mix.first < statement.first < mix.last for mix in mixes)]
-    now = _find_numbers(of_all, NODES)
+    now = _find_numbers(_outside_mixes(found), NODES)
     added = _find_numbers(found, NODES_ADDED)
     final = _find_numbers(found, NODES_IN_THE_END)
     unused = []
@@ -41,6 +42,16 @@ def count_nodes(found: Sequence[Statement]) -> NodeCount:
     if not 0 < total <= NODES_MAX:
         return NodeCount(unused=[statement.span])
     return NodeCount(total, statement, unused)
+
+
+def _outside_mixes(found: Sequence[Statement]) -> list[Statement]:
+    """Leave out the statements between two kinds of node. In "one node A, two nodes B", the "two" does not count all nodes."""
+    mixes = [statement for statement in found if statement.differ and statement.phrase is None]
+    outside = []
+    for statement in found:
+        if not any(mix.first < statement.first < mix.last for mix in mixes):
+            outside.append(statement)
+    return outside
 
 
 def _find_numbers(found: Sequence[Statement], key: str) -> list[tuple[int, Statement]]:

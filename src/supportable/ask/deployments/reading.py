@@ -1,4 +1,13 @@
-"""Parses typed text into the systems it describes and the words that were not recognised."""
+"""Parses typed text into the systems that it describes and the words that were not recognised.
+
+"3 node RHEL 9 cluster without fencing" gives one deployment (all facts about a system) with three nodes, RHEL 9, Pacemaker and no
+fencing. "SQL Server 2022 on RHEL 8 or RHEL 9" gives two. `_parse` does this in four steps:
+
+1. It cleans the text, corrects typos, and takes out the date that is asked about.
+2. It finds the statements: runs of words that give facts, such as "without fencing".
+3. It sorts the statements into systems, and builds a deployment for each.
+4. It records what was not read, so that the reply can quote it.
+"""
 
 from __future__ import annotations
 
@@ -42,9 +51,11 @@ from supportable.search.query import TEXT_MAX
 
 
 class Parsed(NamedTuple):
-    """A parsed question. `passed_over` are surrounding words that need not be recognised; `remarks` explain the parsing to the user.
+    """A parsed question, with one system for each alternative that it names.
 
-    `day` is the date that the text asks about, if that is not today.
+    `cues` are the marks of phrases that give no fact, such as `WHICH` or `END_OF_SUPPORT`. `passed_over` are surrounding words that need
+    not be recognised, and `left_out` words about another system. `remarks` explain the parsing to the user. `day` is the date that the
+    text asks about, if that is not today.
     """
 
     text: str
@@ -92,10 +103,11 @@ def parse(words: str, today: str = "", *, unreleased: Collection[str] = (), abou
     words = redact_typed(words)
     read = partial(_parse_once, today=today, unreleased=frozenset(unreleased), about=tuple((about or {}).items()))
     parsed = read(words)
+    # The text may repeat a condition of an earlier answer. If ordinary parsing gets that wrong, take it out and add its facts directly.
     misread = []
     for own in find_own_words(words):
         rest = read(without(words, [own]))
-        if not _has_read(own, parsed, rest):
+        if not _was_read_correctly(own, parsed, rest):
             misread.append(own)
     if not misread:
         return parsed
@@ -109,8 +121,8 @@ def _parse_once(words: str, *, today: str, unreleased: frozenset[str], about: tu
     return _parse(words, (), today=today, unreleased=unreleased, about=dict(about))
 
 
-def _has_read(own: OwnWords, parsed: Parsed, rest: Parsed) -> bool:
-    """Return whether the phrases read an answer's own words as facts, and as nothing else. `rest` is the text without them."""
+def _was_read_correctly(own: OwnWords, parsed: Parsed, rest: Parsed) -> bool:
+    """Return whether ordinary parsing read a repeated condition as its facts, and as nothing else. `rest` is the text without it."""
     stated = stated_facts(parsed.deployment)
     adds_facts = stated != stated_facts(rest.deployment) and own.facts.keys() <= stated.keys()
     asks_more = not (parsed.cues - rest.cues).isdisjoint((END_OF_SUPPORT, WHICH))
@@ -140,15 +152,15 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
         text = _remove_present_dates(text, this_year=today[:4])
 
     cut = (f"everything after {TEXT_MAX:,} characters",) if words[TEXT_MAX:].strip() else ()
-    unreadable, ahead = find_open_dates(text, today) if today else ([], [])
-    unread = (*cut, *unreadable, *ahead)
+    unreadable, dates_ahead = find_open_dates(text, today) if today else ([], [])
+    unread = (*cut, *unreadable, *dates_ahead)
 
     read, asides = _read_without_asides(text, about)
     resolver = _make_resolver(read)
     resolved = [with_grammar(read, system) for system in resolver.systems()]
     systems = []
     for system in resolved:
-        for narrowed, labelled in _by_family(read, system):
+        for narrowed, labelled in _split_by_family(read, system):
             systems.append(build_system(narrowed, labelled, unread, unreleased, repeated))
 
     # What is said about the text itself is taken from its first system.
@@ -156,7 +168,7 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
     _, unrecognised = systems[0]
     left_out = asides + [read.written(*span) for span in (*read.skipped, *first.left_out)]
     passed_over = tuple(words for words in unrecognised.passed_over if words not in unread)
-    mixed = tuple(read.written(*said.span) for said in first.found if _is_inferred_mix(said, read))
+    mixed = tuple(read.written(*statement.span) for statement in first.found if _is_inferred_mix(statement, read))
     remarks += _explain_reading(read, first, left_out)
     as_typed = " ".join(words[:TEXT_MAX].split())
     quotations = find_quotations(as_typed, read, first, unrecognised, asides)
@@ -165,6 +177,7 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
     if len(systems) == 1 and first.has_moved and not is_move_finished(read.words):
         before = with_grammar(read, resolver.find_system_before(first))
         before_move, _ = build_system(read, before, unread, unreleased, repeated)
+    day = time.day if time and time.day != today else ""
     return Parsed(
         text=read.words,
         systems=tuple(system._replace(deployment=system.deployment.with_unchecked(unchecked)) for system, _ in systems),
@@ -172,7 +185,7 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
         passed_over=passed_over,
         left_out=tuple(left_out),
         remarks=tuple(remarks),
-        day=time.day if time and time.day != today else "",
+        day=day,
         form=read.form,
         mixed=mixed,
         unreadable_dates=tuple(unreadable),
@@ -197,6 +210,7 @@ def _remove_present_dates(text: str, *, this_year: str) -> str:
 
 
 def _make_resolver(read: Statements) -> Resolver:
+    """Return the resolver that sorts statements into systems. It needs to know what they imply, and which sentences are questions."""
     asking = [(start, end) for start, end in sentence_places(read.words) if asks(read.words[start:end])]
 
     def is_asked(position: int) -> bool:
@@ -236,10 +250,10 @@ def deployment_of_words(words: str) -> Deployment:
     return parse(words).deployment
 
 
-def _by_family(read: Statements, system: Resolved) -> Iterator[tuple[Statements, Resolved]]:
-    """Yield a system for each of several operating systems that are named without a release, so that each gets its answer."""
+def _split_by_family(read: Statements, system: Resolved) -> Iterator[tuple[Statements, Resolved]]:
+    """Yield the system once for each operating system that is named without a release: twice for "SQL Server 2022 on RHEL or SLES"."""
     families = read.families.get(SYSTEM, ())
-    named = (facts for said in system.found for facts in (said.all_facts, *said.differ))
+    named = (facts for statement in system.found for facts in (statement.all_facts, *statement.differ))
     if len(families) < 2 or any(SYSTEM in facts for facts in named):
         yield read, system
         return
@@ -253,7 +267,8 @@ def stated_facts(deployment: Deployment) -> Mapping[str, object]:
     return {field: value for words in deployment.words for field, value in words.fields}
 
 
-def _is_inferred_mix(said: Statement, read: Statements) -> bool:
-    # "From one to the other" is said of one thing.
-    is_move = any(said.first < last < said.last for _, last in read.cues.get(TOWARDS, ()))
-    return bool(said.differ) and said.phrase is None and not is_move
+def _is_inferred_mix(statement: Statement, read: Statements) -> bool:
+    """Return whether a statement says that the nodes differ only because it has two values for one field."""
+    # "From A to B" describes a move of one system, not two kinds of node.
+    is_move = any(statement.first < last < statement.last for _, last in read.cues.get(TOWARDS, ()))
+    return bool(statement.differ) and statement.phrase is None and not is_move

@@ -1,4 +1,9 @@
-"""Builds the deployment of one system from the statements of a question and from what they imply."""
+"""Builds the deployment of one system from the statements of a question and from what they imply.
+
+A statement is a run of words with the facts that it gives. In "3 node RHEL 9 cluster without fencing", statements give the node count,
+the operating system and the lack of fencing; Pacemaker is implied. Each fact becomes an observation, as if a file had stated it, and
+the observations are assembled into a deployment. A "mix" is a statement that gives different nodes different values.
+"""
 
 from __future__ import annotations
 
@@ -36,10 +41,10 @@ _ReadItem = Observation | Listed | Interpretation | Unsettled
 
 
 class System(NamedTuple):
-    """One system that a question is about; `label` distinguishes it from the alternatives.
+    """One system that a question is about. `label` tells it from the alternatives: "RHEL 8" in "SQL Server 2022 on RHEL 8 or RHEL 9".
 
     `candidates` are the values to try for unstated fields, and `conditions` the implied facts that a "supported" answer must name. `alone`
-    is set if the question may be about one product by itself, and holds the clauses for that product.
+    is set if the question may be about one product by itself, and holds the ids of the rules for that product.
     """
 
     deployment: Deployment
@@ -85,19 +90,19 @@ def build_system(
     sourced = [_Sourced(read.written(*statement.span), facts) for statement, facts in stated]
     sourced += confirmed + inferred
 
-    seen: list[_ReadItem] = list(_list_nodes(read, nodes, count, sourced))
+    read_items: list[_ReadItem] = list(_list_nodes(read, nodes, count, sourced))
     for entry in sourced:
-        seen += _observe(entry.words, entry.facts, nodes, implied=entry in inferred)
+        read_items += _observe(entry.words, entry.facts, nodes, implied=entry in inferred)
     for statement in mixes:
-        seen += _observe_kinds(read.written(*statement.span), statement.differ, nodes)
-    seen = _with_components(seen, read, system.found)
+        read_items += _observe_kinds(read.written(*statement.span), statement.differ, nodes)
+    read_items = _with_components(read_items, read, system.found)
 
     unrecognised = _find_unrecognised(read, system, implied, count)
-    seen += _record_unrecognised(read, [*unread, *unrecognised.words], named)
-    seen += _list_doubts(read, system, sourced, confirmed)
+    read_items += _record_unrecognised(read, [*unread, *unrecognised.words], named)
+    read_items += _list_doubts(read, system, sourced, confirmed)
 
     described = System(
-        deployment=assemble(QUESTION, seen)._replace(from_question=True),
+        deployment=assemble(QUESTION, read_items)._replace(from_question=True),
         label=_join_label(system.label),
         candidates=implied.candidates,
         conditions=(*_assume_implied_version(stated), *_assume_provisos(implied)),
@@ -107,7 +112,10 @@ def build_system(
 
 
 def _list_stated(found: Sequence[Statement], about: Fields) -> Iterator[_Stated]:
-    """Yield the facts of each statement, phrases first. Stated facts override implied ones."""
+    """Yield each statement with the facts that it is the first to give. Phrases of the vocabulary come before other statements.
+
+    What a statement only implies is dropped if any statement gives that field explicitly. Node counts are left to `count_nodes`.
+    """
     explicit = set(about)
     for statement in found:
         explicit.update(statement.fields, *statement.differ)
@@ -115,7 +123,8 @@ def _list_stated(found: Sequence[Statement], about: Fields) -> Iterator[_Stated]
     for statement in sorted(found, key=lambda statement: statement.phrase is None):
         facts = {field: value for field, value in statement.implied.items() if field not in explicit}
         facts.update(statement.fields)
-        if new := {field: value for field, value in facts.items() if field not in taken}:
+        new = {field: value for field, value in facts.items() if field not in taken}
+        if new:
             taken |= new.keys() - {ORDINARY_PARTS}
             yield _Stated(statement, new)
 
@@ -129,6 +138,7 @@ def _list_named_facts(stated: Sequence[_Stated], mixes: Sequence[Statement], con
 
 
 def _infer(read: Statements, system: Resolved, named: Sequence[Fields], count: NodeCount, unreleased: Collection[str]) -> Implied:
+    """Return what the vocabulary infers from the named facts, such as Pacemaker for a cluster on RHEL."""
     known = {field for facts in named for field in facts}
     open_families = {field: families for field, families in read.families.items() if field not in known}
     nodes = count.number
@@ -179,20 +189,23 @@ def _list_nodes(read: Statements, nodes: tuple[str, ...], count: NodeCount, sour
 
 
 def _observe(words: str, facts: Fields, nodes: Sequence[str], *, implied: bool) -> Iterator[_ReadItem]:
+    """Yield an observation for each fact, on every node if it is a fact of nodes, and then a record of how the words were read."""
     source = Source(USER_INPUT, None, words)
     for field, value in facts.items():
-        yield from (Observation(field, value, source, item) for item in _items(field, nodes))
+        yield from (Observation(field, value, source, item) for item in _list_owners(field, nodes))
     yield Interpretation(words, describe_values(facts), tuple(facts.items()), source, implied)
 
 
 def _observe_kinds(words: str, kinds: Sequence[Fields], nodes: Sequence[str]) -> Iterator[_ReadItem]:
+    """Like `_observe`, for a mix: the nodes take its kinds in turn."""
     source = Source(USER_INPUT, None, words)
     for node, kind in zip(nodes, cycle(kinds), strict=False):
         yield from (Observation(field, value, source, node) for field, value in kind.items() if FIELDS[field].listing)
     yield Interpretation(words, " and ".join(map(describe_values, kinds)), tuple(kinds[0].items()), source)
 
 
-def _items(field: str, nodes: Sequence[str]) -> Sequence[str | None]:
+def _list_owners(field: str, nodes: Sequence[str]) -> Sequence[str | None]:
+    """Return who gets a fact: the system itself (`None`), every node, or the first item of another list."""
     listing = FIELDS[field].listing
     if listing is None:
         return (None,)
@@ -201,10 +214,14 @@ def _items(field: str, nodes: Sequence[str]) -> Sequence[str | None]:
     return (f"{listing.removesuffix('s')} 1",)
 
 
-def _with_components(seen: Sequence[_ReadItem], read: Statements, found: Sequence[Statement]) -> list[_ReadItem]:
+def _with_components(read_items: Sequence[_ReadItem], read: Statements, found: Sequence[Statement]) -> list[_ReadItem]:
     """Add the third-party components to the observations, described by their kind instead of the facts they imply."""
-    components = {read.written(*said.span): said.component for said in found if said.component}
-    kept = [part for part in seen if not (isinstance(part, Interpretation) and part.words in components)]
+    components = {read.written(*statement.span): statement.component for statement in found if statement.component}
+    kept: list[_ReadItem] = []
+    for item in read_items:
+        is_replaced = isinstance(item, Interpretation) and item.words in components
+        if not is_replaced:
+            kept.append(item)
     for words, entry in components.items():
         source = Source(USER_INPUT, None, words)
         kept += [*entry.found.observations(source), entry.interpretation(words, source)]
@@ -250,7 +267,7 @@ def _are_of_one_family(read: Statements, named: Sequence[Fields]) -> bool:
 
 
 def _list_doubts(read: Statements, system: Resolved, sourced: Sequence[_Sourced], confirmed: Sequence[_Sourced]) -> Iterator[Unsettled]:
-    """Yield a record for the words that were only half read, unless the question confirms one of their fields."""
+    """Yield a doubt for words that were only half read, with the facts that they `might` state, unless one of these is confirmed."""
     confirmed_fields = {field for entry in confirmed for field in entry.facts}
     for span, might, reason in find_half_read(read, system.found):
         if confirmed_fields.isdisjoint(might):
@@ -267,7 +284,7 @@ def _join_label(parts: Sequence[str]) -> str:
 
 
 def _assume_implied_version(stated: Sequence[_Stated]) -> Iterator[Assumption]:
-    """Yield the hosts' version as a condition if a phrase only suggests it, as that of their management server does."""
+    """Yield the hosts' version as a condition if a phrase only suggests it: "vCenter 8" gives "the hosts also run version 8"."""
     for statement, facts in stated:
         if HYPERVISOR_VERSION in facts and HYPERVISOR_VERSION not in statement.fields:
             text = f"the hosts also run version {facts[HYPERVISOR_VERSION]}"
@@ -275,6 +292,7 @@ def _assume_implied_version(stated: Sequence[_Stated]) -> Iterator[Assumption]:
 
 
 def _assume_provisos(implied: Implied) -> Iterator[Assumption]:
+    """Yield a condition for each inference that the vocabulary makes only `provided` that something is true."""
     for entry, facts in implied.entries:
         if entry.provided:
             yield condition(entry.provided, why="The question does not say so.", fields=tuple(facts))

@@ -1,4 +1,8 @@
-"""Words the condition for a release that a question does not name, where some releases have ended."""
+"""Writes the condition of an answer whose question names a product, but not its release.
+
+Some releases may have ended, so "supported" needs a condition such as "it is Proxmox VE 9" or "it is a release of ... in support".
+A family is all releases of one product, oldest first.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +24,7 @@ from supportable.upgrades.successors import is_in_support, successors_of
 
 
 def choose_release(field: str, text: str) -> Assumption:
-    """Return a condition that leads the headline, and keeps the answer out of the group "fine"."""
+    """Return a condition on the release. It comes first in the headline, and the system does not count as "fine" while it is open."""
     return condition(text, why="The question does not say so.", fields=(field,))._replace(is_release_choice=True)
 
 
@@ -58,11 +62,15 @@ def assume_current_release(deployment: Deployment, as_of: str) -> Iterator[Assum
             yield choose_release(RELEASE, f"it is {describe_any_release(RELEASE, product)}")
         return
     has_guests = any(known.get(field, ABSENT) is not ABSENT for field in (PRODUCT, SERVICE))
-    if not has_guests and HYPERVISOR_VERSION not in known and (names := _list_current_versions(known, as_of)):
+    if has_guests or HYPERVISOR_VERSION in known:
+        return
+    names = _list_current_versions(known, as_of)
+    if names:
         yield choose_release(HYPERVISOR_VERSION, f"it is {join_releases(names)}")
 
 
 def _list_current_versions(known: Known, as_of: str) -> list[str]:
+    """Return the names of the hypervisor's versions that are in support on a day."""
     numbered = releases_for(HYPERVISOR_VERSION, known)
     if numbered is None:
         return []

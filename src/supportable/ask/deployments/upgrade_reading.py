@@ -1,9 +1,14 @@
-"""Reads "Can I upgrade Acme 8 to 9?" as the same system before and after."""
+"""Reads "Can I upgrade SLES 15 SP5 to SP7?" as the same system before and after.
+
+The grammar is stripped, which leaves "SLES 15 SP5 to SP7". The first half is parsed as the old system. The second half is then put in
+place of each product's release in turn, until the text parses as a later release of that product: "SLES 15 SP7".
+"""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from itertools import chain
 from typing import NamedTuple
 
 from supportable.ask.deployments.reading import Parsed, parse
@@ -16,7 +21,7 @@ from supportable.facts.scopes import Known
 from supportable.upgrades.releases import is_later
 
 LENGTH_MAX = 160
-"""A longer text tells more than two releases."""
+"""A longer text says more than which two releases are meant."""
 _LEVELS = (
     (SYSTEM, "nodes.os.service_pack", MINOR),
     (RELEASE, "workload.service_pack", "workload.cumulative_update"),
@@ -31,8 +36,11 @@ _GRAMMAR = lazy_pattern(
     rf"(?i)^(?:(?:can|could|may|how|do|does|should|is|it|there|what|what's|whats|to|an?|the|i|we|you|possible|ok|okay) )+|{_MOVING}"
     r"|\b(?:in[- ]?place|direct(?:ly)?|straight|path|be|from|of|my|our|supported|possible|allowed)\b|[?.!]+$"
 )
+"""The words around the two releases: the start of a question ("can I"), the verb, and fillers such as "in place"."""
 _PARTS = lazy_pattern(r"(?i)(?P<old>.+?) (?:to|->) (?P<new>.+?)(?P<rest>,? (?:on|with|in|for|under) .+)?")
+"""Matches "SQL Server 2019 to 2022 on RHEL 8"."""
 _TARGET_FIRST = lazy_pattern(r"(?i)^(?P<start>.*?) to (?P<new>.+?) from (?P<old>.+?)[?.!]*$")
+"""Matches "upgrade to RHEL 9 from RHEL 8"."""
 
 
 class AskedUpgrade(NamedTuple):
@@ -52,12 +60,12 @@ def read_upgrade(text: str, today: str) -> AskedUpgrade | None:
     if parts is None:
         return None
     before = parse(parts["old"] + (parts["rest"] or ""), today)
-    if not _is_whole(before):
+    if not _is_fully_read(before):
         return None
     upgrades = []
     for levels in _LEVELS:
         readings = (parse(words, today) for words in _propose_targets(before, levels, parts["new"]))
-        for after in filter(_is_whole, readings):
+        for after in filter(_is_fully_read, readings):
             if change := _find_change(view_of(before), view_of(after), levels):
                 upgrades.append(AskedUpgrade(before, after, change))
                 break
@@ -65,10 +73,11 @@ def read_upgrade(text: str, today: str) -> AskedUpgrade | None:
     return upgrades[0] if len(upgrades) == 1 else None
 
 
-def _is_whole(parsed: Parsed) -> bool:
+def _is_fully_read(parsed: Parsed) -> bool:
     """Return whether a text is one system on the day of asking, and all its words gave facts."""
-    is_read = all(words.fields for words in parsed.deployment.words)
-    return is_read and len(parsed.systems) == 1 and not (parsed.day or parsed.left_out or parsed.passed_over)
+    if parsed.day or parsed.left_out or parsed.passed_over:
+        return False
+    return len(parsed.systems) == 1 and all(words.fields for words in parsed.deployment.words)
 
 
 def view_of(parsed: Parsed) -> Values:
@@ -77,12 +86,21 @@ def view_of(parsed: Parsed) -> Values:
 
 
 def _propose_targets(before: Parsed, levels: tuple[str, ...], target: str) -> Iterator[str]:
-    """Yield the text with the target in place of a part's release. It may lack the first words of that: `Acme 15 SP5 to SP7`."""
-    names = [entry.words for entry in before.deployment.words if not entry.implied and not dict(entry.fields).keys().isdisjoint(levels)]
-    places = [found.span() for name in names if (found := re.search(rf"(?<!\w){re.escape(name)}(?!\w)", before.text))]
+    """Yield the old text with the target in place of one part's release.
+
+    The target may lack the first words of the release, so more and more of them are kept: "SP7", "SLES SP7", "SLES 15 SP7".
+    """
+    places = []
+    for phrase in before.deployment.words:
+        if phrase.implied or dict(phrase.fields).keys().isdisjoint(levels):
+            continue
+        found = re.search(rf"(?<!\w){re.escape(phrase.words)}(?!\w)", before.text)
+        if found:
+            places.append(found)
     if not places:
         return
-    start, end = min(place[0] for place in places), max(place[1] for place in places)
+    start, end = min(place.start() for place in places), max(place.end() for place in places)
+    # "RHEL8" is two words, and "SP5" is one.
     words = re.split(r" |(?<=[a-zA-Z]{3})(?=\d)", before.text[start:end])
     for kept in range(len(words) + 1):
         yield " ".join((before.text[:start], *words[:kept], target, before.text[end:])).strip()
@@ -90,11 +108,13 @@ def _propose_targets(before: Parsed, levels: tuple[str, ...], target: str) -> It
 
 def _find_change(old: Values, new: Values, levels: tuple[str, ...]) -> Known:
     """Return the new values of a part, if it moves to a later release or update and the products stay the same."""
-    others = [field for part in _LEVELS if part != levels for field in part]
-    if any(old.get(field) != new.get(field) for field in (PRODUCT, SERVICE, HYPERVISOR, *others)):
+    other_parts = [part for part in _LEVELS if part != levels]
+    if any(old.get(field) != new.get(field) for field in chain((PRODUCT, SERVICE, HYPERVISOR), *other_parts)):
         return {}
     field = next((field for field in levels if old.get(field) != new.get(field)), None)
-    if field is None or field not in old or field not in new or not is_later(field, old[field], new[field]):
+    if field is None or field not in old or field not in new:
+        return {}
+    if not is_later(field, old[field], new[field]):
         return {}
     if field == SYSTEM and family_of(old[field]) != family_of(new[field]):
         return {}

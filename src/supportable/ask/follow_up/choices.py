@@ -1,4 +1,8 @@
-"""The choices offered for a question, from the `choices` table of the vocabularies."""
+"""Lists the choices that are offered with a question about a field, such as "yes" and "no", or the releases of an operating system.
+
+They come from the packs' `choices` tables, whose entries hold only `when` certain facts are known. Without an entry, all values of the
+field are offered. A family is all releases of one product.
+"""
 
 from __future__ import annotations
 
@@ -30,11 +34,14 @@ def choices_for(field: str, known: Known) -> tuple[Choice, ...]:
         return entry.options
     if FIELDS[field].kind == "boolean":
         return Choice("yes", {field: True}), Choice("no", {field: False})
-    if entry is None and field == TOPOLOGY and PRODUCT not in known and (fitting := _list_topologies(known)):
-        return fitting
-    if entry is None:
-        return _name_choices(field, _list_values(field, (), known))
-    return _name_choices(field, entry.values or _list_values(field, entry.families, known), text_of_none=entry.none)
+    if entry is not None:
+        values = entry.values or _list_values(field, entry.families, known)
+        return _name_choices(field, values, text_of_none=entry.none)
+    if field == TOPOLOGY and PRODUCT not in known:
+        topologies = _list_topologies(known)
+        if topologies:
+            return topologies
+    return _name_choices(field, _list_values(field, (), known))
 
 
 def has_options(field: str) -> bool:

@@ -1,4 +1,8 @@
-"""Reads the output of a question's "To find out" command as the reply. The readers of evidence know the formats."""
+"""Reads pasted output of a command as the reply to a question.
+
+A question comes with a hint, `how`, that names commands in backticks: "To find out: `uname -m`". If the user pastes "x86_64", the
+readers of evidence files turn that into the answer `nodes.os.architecture: x64`.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +27,10 @@ _VERSION = re.compile(r"(?<![\w.-])[0-9]{1,6}(?:\.[0-9]{1,12}){1,5}")
 
 
 class Shown(NamedTuple):
-    """The facts of some output as answers. It `has_more` than these can hold if it shows nodes that differ, other software, or a doubt."""
+    """The facts that some output shows, as answers by field.
+
+    `has_more` is set if it also shows what answers cannot hold: nodes that differ, other software, or a doubt.
+    """
 
     answers: dict[str, Value]
     has_more: bool = False
@@ -48,6 +55,7 @@ def takes_output(field: str, how: str) -> bool:
     if any("Get-" in command for command in commands) and field in (NODES, *YIELDED):
         # PowerShell's objects are recognised by their properties, so `FORMATS` lists no cmdlets.
         return True
+    # A sign is a name in evidence that shows a fact, such as that of a package or a service.
     by_signs = [name for sign in table("signs") for name, _ in (*sign.shows, *sign.numbers)]
     return field in (*YIELDED, *by_signs) and any(map(_has_reader, commands))
 
@@ -82,6 +90,7 @@ def read_output(output: str, field: str, how: str) -> Shown:
         has_other_items = any(listing.items for name, listing in shown.listings.items() if name != NODES)
         nodes_differ = any(answers != by_node[0] for answers in by_node)
         return Shown(by_node[0], has_more=has_other_items or nodes_differ or bool(list_unsettled(shown)))
+    # No reader found the field. Output of an unknown format still answers a question about a version, if it has exactly one.
     versions = set(_VERSION.findall(output))
     if _is_version(field) and len(versions) == 1 and not is_known_format:
         return Shown({field: versions.pop()})
@@ -97,7 +106,8 @@ def _list_answers_by_node(shown: Deployment, asked: str) -> list[dict[str, Value
 
     def keep(facts: Mapping[str, Fact]) -> Values:
         stated = stated_facts(facts)
-        return {field: value for field, value in values_of(facts).items() if field in stated or field == asked}
+        wanted = {*stated, asked}
+        return {field: value for field, value in values_of(facts).items() if field in wanted}
 
     shared = keep(shown.facts) | {entry.field: entry.value for entry in shown.unattributed}
     if shown.node_list.complete:

@@ -1,6 +1,10 @@
-"""Chooses the most useful remaining question and its choices, and turns the user's reply into facts.
+"""Chooses the questions to ask after an answer, the most useful first, and turns the user's reply into facts.
 
-An answer of `None` means "don't know", and that question is never asked again.
+`questions_left` yields a `NextQuestion` with its text and choices. For a question about fencing, `read("yes")` then returns
+`{"cluster.fencing_enabled": True}`. A value of `None` means "don't know", and that question is never asked again.
+
+Three names recur: `answer` is our result so far, `judgement` has the facts and each vendor's verdict behind it, and `answers` are the
+user's replies so far. A trap is a common fault that the answer assumes to be absent.
 """
 
 from __future__ import annotations
@@ -26,7 +30,7 @@ from supportable.evidence.names.descriptions import describe_choices
 from supportable.evidence.plain_values import Answers
 from supportable.facts.conditions import Count, walk
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import EDITION, HYPERVISOR, MINOR, NODES, PRODUCT, SERVICE, SYSTEM
+from supportable.facts.field_names import EDITION, HYPERVISOR, MINOR, NODES, PRODUCT, RELEASE, SERVICE, SYSTEM
 from supportable.facts.fields import FIELDS, written_question
 from supportable.facts.patterns import lazy_pattern
 from supportable.facts.scopes import fits
@@ -37,14 +41,17 @@ from supportable.facts.vocabulary import Vocabulary, use_only
 from supportable.policy.engine.clauses import fields_in
 from supportable.policy.tables.choices import Choice, asked_first, asked_last
 from supportable.verdict.explain import Explainer
+from supportable.verdict.judge import Finding
 
 AS_HOSTS: Answers = {"nodes.hypervisor_host": True, "nodes.virtual": False, SYSTEM: "none"}
+"""The answers which say that the nodes are a hypervisor's hosts, not its guests."""
 _IDENTITY = tuple(identity.field for identity in IDENTITY)
 
 _YES = ("yes", "y")
 _YES_OR_NO = (*_YES, "no", "n")
 _YEAR = lazy_pattern(r"\d{4}(?: r2)?")
 _NAME = lazy_pattern(r"[A-Za-z][\w.+-]{1,30}(?: [\w.+-]{1,30}){0,2}")
+"""Up to three words that could be the name of an application."""
 
 DONT_KNOW = ("", "?", "don't know", "dont know", "do not know", "unknown", "nobody knows", "weiß nicht")
 
@@ -92,34 +99,36 @@ class NextQuestion(NamedTuple):
             return self._read(said.text if isinstance(said, Choice) else said, any_application)
 
     def _read(self, said: Value | None, any_application: bool) -> dict[str, Value | None]:
-        nothing: dict[str, Value | None] = dict.fromkeys(self.fields)
+        """Try in this order: "don't know", a choice, output of several lines, words, output of one line."""
+        unanswered: dict[str, Value | None] = dict.fromkeys(self.fields)
         if isinstance(said, bool):
             said = "yes" if said else "no"
         text = "" if said is None else str(said).strip()
         if text.casefold() in DONT_KNOW:
-            return nothing
+            return unanswered
         if self.takes_several:
-            return nothing | {field: value for choice in pick_choices(text, self.choices) for field, value in choice.facts.items()}
+            return unanswered | {field: value for choice in pick_choices(text, self.choices) for field, value in choice.facts.items()}
         chosen = self._choose(text.casefold())
         if chosen is not None:
-            return {**nothing, **chosen.facts}
+            return {**unanswered, **chosen.facts}
         if "\n" in text and (shown := read_output(str(said), self.field, self.how).require_answers()):
-            return {**nothing, **shown}
+            return {**unanswered, **shown}
         try:
             return self._read_words(text, any_application)
         except UsageError:
             if shown := read_output(str(said), self.field, self.how).require_answers():
-                return {**nothing, **shown}
+                return {**unanswered, **shown}
             raise
 
     def _read_words(self, text: str, any_application: bool) -> dict[str, Value | None]:
-        nothing: dict[str, Value | None] = dict.fromkeys(self.fields)
-        beside = {name: value for name, value in self.known.items() if not isinstance(value, Absence)}
-        understood = understand(text, field=self.field if self.field in FIELDS else None, known=beside)
+        """Try in this order: a node count ("3"), a minor release ("9.4"), names ("RHEL 9"), a sentence, an unknown application."""
+        unanswered: dict[str, Value | None] = dict.fromkeys(self.fields)
+        known_values = {name: value for name, value in self.known.items() if not isinstance(value, Absence)}
+        understood = understand(text, field=self.field if self.field in FIELDS else None, known=known_values)
         if understood.questions:
             raise UsageError(f"`{text}` may mean {describe_choices(understood.questions[0].meanings)}", None, "specify which one")
         if self.field == "nodes" and text.isdecimal():
-            return {**nothing, "nodes": int(text)}
+            return {**unanswered, "nodes": int(text)}
         major, _, minor = text.partition(".")
         if self.field == MINOR and str(self.known.get(SYSTEM)).endswith(f"-{major}") and minor.isdecimal():
             return {MINOR: int(minor)}
@@ -127,13 +136,14 @@ class NextQuestion(NamedTuple):
             runs_hypervisor = self.field in (PRODUCT, SYSTEM, SERVICE) and HYPERVISOR in understood.fields
             if runs_hypervisor and _names_hosts({**self.known, **understood.fields}):
                 return {**_as_answers(understood.fields), **AS_HOSTS}
-            return {**nothing, **_as_answers(understood.fields)}
-        if stated := _read_sentence(text, beside):
+            return {**unanswered, **_as_answers(understood.fields)}
+        if stated := _read_sentence(text, known_values):
             # A sentence about other facts leaves the question open.
-            return {**nothing, **stated} if self.field in stated else stated
+            return {**unanswered, **stated} if self.field in stated else stated
         is_name = _NAME.fullmatch(text) is not None and text.casefold() not in _YES_OR_NO
-        if any_application and self.field == PRODUCT and is_name and not understood.fields:
-            return {**nothing, PRODUCT: text}
+        takes_any_name = any_application and self.field == PRODUCT
+        if takes_any_name and is_name and not understood.fields:
+            return {**unanswered, PRODUCT: text}
         raise UsageError(f"`{text}` was not recognised", None, self._hint())
 
     def _choose(self, text: str) -> Choice | None:
@@ -142,7 +152,7 @@ class NextQuestion(NamedTuple):
         if not meant and _YEAR.fullmatch(text):
             meant = [choice for choice in self.choices if choice.text.casefold().endswith(f" {text}")]
         if not meant and text in _YES and len(self.fields) > 1:
-            meant = [choice for choice in self.choices if all(choice.facts.get(field) for field in self.fields)]
+            meant = [choice for choice in self.choices if all(map(choice.facts.get, self.fields))]
         return meant[0] if len(meant) == 1 else None
 
     def _hint(self) -> str:
@@ -159,41 +169,60 @@ def _as_answers(facts: Mapping[str, Value | Absence]) -> dict[str, Value | None]
 
 
 def _read_sentence(text: str, known: Mapping[str, Value]) -> dict[str, Value | None]:
-    """Return the facts that `ask` reads in a text; nothing unless it reads all of the text as one system with nodes that are alike."""
+    """Return the facts that `ask` reads in a text; none unless it reads all of the text as one system with nodes that are alike."""
     # Imported lazily for fast startup: most replies are choices.
     from supportable.ask.deployments.reading import parse
 
     parsed = parse(text, about=known)
-    said = parsed.deployment
-    stated = {field: value for phrase in said.words if not phrase.implied for field, value in phrase.fields}
-    are_alike = all(node.values == said.nodes[0].values for node in said.nodes)
-    is_left_over = parsed.passed_over or parsed.left_out or not all(phrase.fields for phrase in said.words)
-    if is_left_over or len(parsed.systems) > 1 or not are_alike or said.listings.keys() - {NODES}:
+    deployment = parsed.deployment
+    if parsed.passed_over or parsed.left_out or len(parsed.systems) > 1:
         return {}
-    is_counted = said.node_list.complete and len(said.nodes) > 1
-    return _as_answers({**stated, NODES: len(said.nodes)} if is_counted else stated)
+    is_fully_read = all(phrase.fields for phrase in deployment.words)
+    are_alike = all(node.values == deployment.nodes[0].values for node in deployment.nodes)
+    has_other_lists = bool(deployment.listings.keys() - {NODES})
+    if not is_fully_read or not are_alike or has_other_lists:
+        return {}
+    typed = [phrase for phrase in deployment.words if not phrase.implied]
+    facts = {field: value for phrase in typed for field, value in phrase.fields}
+    if deployment.node_list.complete and len(deployment.nodes) > 1:
+        facts[NODES] = len(deployment.nodes)
+    return _as_answers(facts)
 
 
 def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> Iterator[NextQuestion]:
-    """Yield the remaining questions that could change the result, the most useful first."""
-    known = _known(judgement)
+    """Yield the remaining questions that could change the result, the most useful first.
+
+    The order is: values that were not recognised, doubts about one node, the answer's own questions, the design, the node count, the traps.
+    """
+    known = _find_known_values(judgement)
     remaining = list(_remaining_questions(answer, known, answers))
-    asked = {field for _, field in remaining}
-    for field in _list_unread_fields(answer, judgement):
-        if field not in asked and field not in answers:
-            yield _question(OpenQuestion(question_of(field), (field,), ""), field, known, answer, judgement)
-    yield from (question for question in _ask_about_exceptions(known, answer, judgement) if question.field not in {*asked, *answers})
+    covered_fields = {field for _, field in remaining}
+
+    def is_new(field: str) -> bool:
+        return field not in covered_fields and field not in answers
+
+    for field in filter(is_new, _list_unread_fields(answer, judgement)):
+        yield _ask_for_field(field, known, answer, judgement)
+    yield from (question for question in _ask_about_exceptions(known, answer, judgement) if is_new(question.field))
     for question, field in remaining:
-        yield _question(question, field, known, answer, judgement)
+        yield _complete_question(question, field, known, answer, judgement)
+
     is_whole_system = answer.kind == VERDICT and answer.about != POINT and answer.only_rule is None
     if is_whole_system and answer.status in (SUPPORTED, NOT_COVERED):
-        yield from (question for question in _ask_about_design(known, answer, judgement) if question.field not in {*asked, *answers})
-    if answer.status == OPEN and not answer.traps and (remaining or not answers):
-        return  # The faults depend on the replies to the questions above.
-    if answers and NODES not in answers and (_depends_on_node_count(answer, judgement) or has_fault_of_pairs(answer, judgement, answers)):
-        yield _question(OpenQuestion(question_of(NODES), (NODES,), ""), NODES, known, answer, judgement)
+        yield from (question for question in _ask_about_design(known, answer, judgement) if is_new(question.field))
+
+    needs_replies = bool(remaining) or not answers
+    if answer.status == OPEN and not answer.traps and needs_replies:
+        return  # Which traps matter depends on the replies to the questions above.
+    may_ask_for_count = bool(answers) and NODES not in answers
+    if may_ask_for_count and (_depends_on_node_count(answer, judgement) or has_fault_of_pairs(answer, judgement, answers)):
+        yield _ask_for_field(NODES, known, answer, judgement)
     if is_whole_system and (faults := list_faults(answer, judgement, answers)):
         yield _ask_about_traps(faults)
+
+
+def _ask_for_field(field: str, known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement) -> NextQuestion:
+    return _complete_question(OpenQuestion(question_of(field), (field,), ""), field, known, answer, judgement)
 
 
 def _names_hosts(values: Mapping[str, Value | Absence]) -> bool:
@@ -205,7 +234,7 @@ def _ask_about_design(known: Mapping[str, Value | Absence], answer: Answer, judg
     """Yield the questions that no rule waits for, but that select the traps."""
     for entry in asked_last():
         if entry.field not in known and fits(entry.when, known):
-            question = _question(OpenQuestion(entry.text, (entry.field,), ""), entry.field, known, answer, judgement)
+            question = _complete_question(OpenQuestion(entry.text, (entry.field,), ""), entry.field, known, answer, judgement)
             yield question._replace(text=entry.text, why="")
 
 
@@ -220,28 +249,32 @@ def _list_unread_fields(answer: Answer, judgement: Judgement) -> list[str]:
     if answer.status != OPEN:
         return []
     deployment = judgement.deployment
-    unread = [words.field for words in deployment.words if not words.fields and not can_accept(words, deployment)]
-    return [field for field in dict.fromkeys(unread) if field in FIELDS and FIELDS[field].listing in (None, NODES)]
+    fields = []
+    for words in deployment.words:
+        if words.fields or can_accept(words, deployment):
+            continue
+        if words.field in FIELDS and FIELDS[words.field].listing in (None, NODES):
+            fields.append(words.field)
+    return list(dict.fromkeys(fields))
 
 
 def _ask_about_exceptions(known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement) -> Iterator[NextQuestion]:
-    """Yield a question for each doubt about one node. No added line settles it, but a reply does, because it replaces the words."""
+    """Yield a question for each field that is in doubt on one node. The reply replaces the doubtful words, for all nodes."""
     if answer.status != OPEN:
         return
     for field, doubt in find_doubted(judgement.deployment).items():
         if doubt.item is not None:
-            question = _question(OpenQuestion(question_of(field), (field,), ""), field, known, answer, judgement)
+            question = _ask_for_field(field, known, answer, judgement)
             yield question._replace(text=f"{question.text} Answer only if it is the same on all nodes.")
 
 
 def _depends_on_node_count(answer: Answer, judgement: Judgement) -> bool:
-    """Return whether a yes rests on the two nodes that stand in for a cluster, and a rule may allow no third."""
+    """Return whether "supported" may be wrong with three nodes. Until the nodes are counted, two stand in for the cluster."""
     if answer.status != SUPPORTED or not has_uncounted_nodes(judgement.deployment):
         return False
-    waiting = [finding for verdict in judgement.verdicts if verdict.issuer in answer.involved for finding in verdict.open]
     nodes = judgement.deployment.nodes
     with_third = judgement.deployment.with_all_nodes((*nodes, nodes[0]._replace(name="node 3")))
-    for finding in waiting:
+    for finding in _list_undecided_rules(judgement, answer.involved):
         requirement = finding.clause.requires
         if requirement is not None and Count(NODES, "at_most", 2) in walk(requirement):
             applies, requires = Explainer(with_third, finding.pack.matrices).evaluate_clause(finding.clause)
@@ -254,77 +287,90 @@ def _depends_on_node_count(answer: Answer, judgement: Judgement) -> bool:
 
 def fields_left(answer: Answer, judgement: Judgement) -> list[OpenQuestion]:
     """Return only the text and the field of each of `questions_left`, which takes far less work."""
-    return [OpenQuestion(_text(question, field), (field,), "") for question, field in _remaining_questions(answer, _known(judgement), {})]
+    return [
+        OpenQuestion(_choose_text(question, field), (field,), "")
+        for question, field in _remaining_questions(answer, _find_known_values(judgement), {})
+    ]
 
 
-def _known(judgement: Judgement) -> dict[str, Value | Absence]:
-    """Return the values that need no question. One that rests on words in doubt does."""
+def _find_known_values(judgement: Judgement) -> dict[str, Value | Absence]:
+    """Return the values that need no question: those of the first node and the system, unless the words that gave them are in doubt."""
     doubted = find_doubted(judgement.deployment)
     return {field: value for field, value in judgement.deployment.node_views()[0].items() if field not in doubted}
 
 
-def _text(question: OpenQuestion, field: str) -> str:
+def _choose_text(question: OpenQuestion, field: str) -> str:
     return question.text if has_options(field) else written_question(field) or question.text
 
 
 def _remaining_questions(answer: Answer, known: Mapping[str, Value | Absence], answers: Answers) -> Iterator[tuple[OpenQuestion, str]]:
-    for question in (*_leading(answer, known), *answer.questions):
-        # Split a question about several facts, keeping only the fields that can be asked on their own.
-        fields = (
-            [field for field in question.fields if has_options(field) or written_question(field)]
-            if len(question.fields) > 1
-            else question.fields
-        )
-        left = [field for field in fields if field not in answers and field not in known]
-        if left:
-            # Leave out the fields already known, so that "don't know" does not erase them.
-            open_fields = tuple(field for field in question.fields if field not in answers and field not in known)
-            yield question._replace(fields=open_fields), left[0]
+    """Yield each of the answer's questions that is still open, with the field to ask for."""
+
+    def is_open(field: str) -> bool:
+        return field not in answers and field not in known
+
+    for question in (*_list_opening_questions(answer, known), *answer.questions):
+        # Leave out the fields already known, so that "don't know" does not erase them.
+        open_fields = list(filter(is_open, question.fields))
+        askable = open_fields
+        if len(question.fields) > 1:
+            # A question about several facts is split, and only some fields can be asked for on their own.
+            askable = [field for field in open_fields if has_options(field) or written_question(field)]
+        if askable:
+            yield question._replace(fields=tuple(open_fields)), askable[0]
 
 
-def _leading(answer: Answer, known: Mapping[str, Value | Absence]) -> Iterator[OpenQuestion]:
+def _list_opening_questions(answer: Answer, known: Mapping[str, Value | Absence]) -> Iterator[OpenQuestion]:
     """Yield the questions to ask before the operating system and cluster software, because they narrow those down."""
     if answer.only_rule is None and any(question.fields[0] in _IDENTITY for question in answer.questions):
         yield from (OpenQuestion(entry.text, (entry.field,), "") for entry in asked_first() if fits(entry.when, known))
 
 
 def rule_waiting_for(judgement: Judgement, field: str, involved: Collection[str]) -> str:
-    """Return the vendor and text of the most severe rule of these vendors that needs a fact."""
-    waiting = [
-        finding
-        for verdict in judgement.verdicts
-        if verdict.issuer in involved
-        for finding in verdict.open
-        if any(read.field == field for read in finding.missing)
-    ]
+    """Return the vendor and text of the most severe rule of these vendors that needs a fact. It tells the user why we ask."""
+    waiting = [finding for finding in _list_undecided_rules(judgement, involved) if field in _missing_fields(finding)]
     # A rule that requires the fact is more informative than one that reads it only in `applies`.
-    waiting = [finding for finding in waiting if field in fields_required(finding.clause, finding.pack)] or waiting
-    # A rule that would apply only through unstated facts is about another system.
-    waiting = [
-        finding
-        for finding in waiting
-        if ({read.field for read in finding.missing} & set(fields_in(finding.clause.applies, finding.pack.matrices))) <= {field, "nodes"}
-    ]
-    # What a product asks of the system is the point of a question about the two.
-    waiting = [
-        finding for finding in waiting if {"workload.release", "nodes.os.release"} <= set(fields_required(finding.clause, finding.pack))
-    ] or waiting
-    worst = min(waiting, key=lambda finding: finding.pack.tier(finding.clause.caps or "").level, default=None)
-    return f"{issuer_name(worst.pack.issuer)}: {worst.clause.says}" if worst is not None else ""
+    requiring = [finding for finding in waiting if field in fields_required(finding.clause, finding.pack)]
+    relevant = []
+    for finding in requiring or waiting:
+        # A rule that would apply only through other unstated facts is about another system.
+        missing_to_apply = _missing_fields(finding).intersection(fields_in(finding.clause.applies, finding.pack.matrices))
+        if missing_to_apply <= {field, NODES}:
+            relevant.append(finding)
+    if not relevant:
+        return ""
+    # A question that names an application and an operating system is mostly about whether they fit.
+    pairing = [finding for finding in relevant if {RELEASE, SYSTEM} <= set(fields_required(finding.clause, finding.pack))]
+    candidates = pairing or relevant
+    worst = min(candidates, key=lambda finding: finding.pack.tier(finding.clause.caps or "").level)
+    return f"{issuer_name(worst.pack.issuer)}: {worst.clause.says}"
 
 
-def _question(
+def _list_undecided_rules(judgement: Judgement, issuers: Collection[str]) -> list[Finding]:
+    verdicts = [verdict for verdict in judgement.verdicts if verdict.issuer in issuers]
+    return [finding for verdict in verdicts for finding in verdict.open]
+
+
+def _missing_fields(finding: Finding) -> set[str]:
+    return {read.field for read in finding.missing}
+
+
+def _complete_question(
     question: OpenQuestion, field: str, known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement
 ) -> NextQuestion:
+    """Complete a question with its choices, its hint and its reason."""
+    fields = question.fields if has_options(field) else (field,)
+    # Users need no hint to find out which application they run.
+    how = "" if field == PRODUCT else how_to_find(field, judgement.deployment)
+    why = "" if answer.only_rule else rule_waiting_for(judgement, field, answer.involved)
     return NextQuestion(
-        text=_text(question, field),
+        text=_choose_text(question, field),
         field=field,
-        fields=question.fields if has_options(field) else (field,),
-        # Users need no hint to find out which application they run.
-        how="" if field == "workload.product" else how_to_find(field, judgement.deployment),
-        kind=FIELDS[field].kind if field in FIELDS else "integer",
+        fields=fields,
+        how=how,
+        kind=FIELDS[field].kind if field in FIELDS else "integer",  # The node count is no field.
         choices=choices_for(field, known),
-        why="" if answer.only_rule else rule_waiting_for(judgement, field, answer.involved),
+        why=why,
         known=known,
         vocabularies=judgement.vocabularies,
     )

@@ -1,4 +1,8 @@
-"""Finds what "supported" says about the point of a question, as opposed to the rest of the system."""
+"""Puts first what a "supported" answer says about the point of a question.
+
+The point is what a question states besides its products and platform: BitLocker in "Does Exchange SE support BitLocker?". If the vendor
+advises against it, or allows it only under a condition, the headline must say that before anything else.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +24,8 @@ _PLATFORM_FIELDS = frozenset({"cluster.service", "nodes.hypervisor", "nodes.hype
 
 def point_of(deployment: Deployment) -> set[str]:
     """Return the fields that a question states beyond the products and their releases."""
-    stated = {field for words in deployment.words if not words.implied for field, _ in words.fields}
+    typed = [words for words in deployment.words if not words.implied]
+    stated = {field for words in typed for field, _ in words.fields}
     return stated - SUBJECT_FIELDS - _PLATFORM_FIELDS
 
 
@@ -39,8 +44,11 @@ def put_point_first(decision: Decision, deployment: Deployment, packs: Sequence[
 
 
 def _advice_about(point: set[str], decision: Decision, deployment: Deployment, packs: Sequence[Compiled]) -> Passage | None:
+    """Return the first recommendation that the system does not follow, and that reads a field of the point."""
     unmet = {advice.clause: advice for advice in decision.details.advice}
-    for compiled in for_topics(packs, deployment) if unmet else ():
+    if not unmet:
+        return None
+    for compiled in for_topics(packs, deployment):
         for clause in compiled.pack.clauses:
             if clause.id in unmet and not point.isdisjoint(fields_read(clause, compiled.pack.matrices)):
                 return unmet[clause.id]
@@ -48,8 +56,10 @@ def _advice_about(point: set[str], decision: Decision, deployment: Deployment, p
 
 
 def _is_condition_on(point: set[str], assumption: Assumption) -> bool:
-    """Return whether a condition is there only because of the point: a topic's own, or a default that the point brings in."""
+    """Return whether an assumption is a condition of the headline (it has `if_so`), and is there only because of the point."""
     if not assumption.if_so:
         return False
+    if not assumption.fields:
+        return True  # The rule for a topic, such as BitLocker, states this condition itself.
     entries = (entry for entry in defaults() if entry.if_so == assumption.if_so)
-    return not assumption.fields or any(atom.field in point for entry in entries for atom in atoms_of(entry.when))
+    return any(atom.field in point for entry in entries for atom in atoms_of(entry.when))

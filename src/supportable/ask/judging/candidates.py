@@ -1,4 +1,8 @@
-"""Decides for a question that leaves a release or a product open, from the decisions on the values that it may mean."""
+"""Combines the decisions on several tried values into one, for a question that leaves a release or a product open.
+
+"Is SQL Server 2022 supported on RHEL?" is decided for each release of RHEL (its "family") that is in support. The combined decision is
+"supported, if it runs on RHEL 8 or 9". A decision's `findings` are its problems, and `assumed` holds its conditions.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +36,8 @@ def name_families(decision: Decision, releases: Sequence[str]) -> Decision:
 def combine_values(field: str, by_name: Mapping[str, Decision], unanswered: Decision, *, values: Mapping[str, str]) -> Decision:
     """Combine the decisions for the usual values of an unstated field. "Supported" names the values that it holds for.
 
-    `values` has the value of each name that is not that of a family.
+    `by_name` has a decision for each value or family, by its name, and `values` the value behind each name that is not a family's.
+    `unanswered` is the decision without any value.
     """
     if any(decision.status in REFUSED for decision in by_name.values()):
         whole = one_of(by_name)
@@ -46,12 +51,13 @@ def combine_values(field: str, by_name: Mapping[str, Decision], unanswered: Deci
         return unanswered._replace(doubts=tuple(dict.fromkeys(doubts)))
     whole = one_of(good)
     # If the only supported family already has a condition on its releases, add no second one.
-    is_stated = len(good) == 1 and any(assumed.ask and field in assumed.fields for assumed in whole.assumed)
+    has_condition = any(assumed.ask and field in assumed.fields for assumed in whole.assumed)
+    if len(good) == 1 and has_condition:
+        return whole._replace(questions=unanswered.questions)
     names = joined([_with_article(name) for name in good], "or")
     name, first = next(iter(good.items()))
     example = values.get(name) or _example_in(first, field)
-    only = () if is_stated else (_release_assumption(field, names, example),)
-    return whole._replace(assumed=(*only, *whole.assumed), questions=unanswered.questions)
+    return whole._replace(assumed=(_release_assumption(field, names, example), *whole.assumed), questions=unanswered.questions)
 
 
 def combine_releases(field: str, by_release: Mapping[str, Decision], *, in_support: int, may_have_ended: bool) -> Decision:
@@ -67,13 +73,15 @@ def combine_releases(field: str, by_release: Mapping[str, Decision], *, in_suppo
 
     good = {release: decision for release, decision in by_release.items() if decision.status == SUPPORTED}
     if 0 < len(good) < in_support:
+        # Only some releases are supported, so name them.
         supported = list(good.values())
         whole = keep_shared(supported[-1], supported)
         only = _release_assumption(field, join_releases([name_of(field, release) for release in good]), list(good)[-1])
         return whole._replace(assumed=(only._replace(is_release_choice=may_have_ended), *whole.assumed))
 
-    # A release that no document covers yet says nothing about the others.
-    newest = min(reversed(list(by_release)), key=lambda release: len(by_release[release].gaps) + len(by_release[release].unchecked))
+    # Let the newest of the best-covered releases speak for all: one that no document covers yet says nothing about the others.
+    gap_counts = {release: len(decision.gaps) + len(decision.unchecked) for release, decision in by_release.items()}
+    newest = min(reversed(gap_counts), key=lambda release: gap_counts[release])
     whole = keep_shared(by_release[newest], list(by_release.values()))
     if len(by_release) == in_support > 1 and len(statuses) == 1:
         whole = _widen_to_family(whole, field, newest)
@@ -87,10 +95,10 @@ def combine_releases(field: str, by_release: Mapping[str, Decision], *, in_suppo
 
 def _choose_commonest_problem(field: str, by_release: Mapping[str, Decision], *, in_support: int) -> Decision:
     """Return the decision for the newest release whose first problem most releases share."""
-    faults: Counter[str] = Counter()
+    releases_with_problem: Counter[str] = Counter()
     for decision in by_release.values():
-        faults.update({finding.clause for finding in decision.findings})
-    sharing = {release: faults[decision.findings[0].clause] for release, decision in by_release.items()}
+        releases_with_problem.update({finding.clause for finding in decision.findings})
+    sharing = {release: releases_with_problem[decision.findings[0].clause] for release, decision in by_release.items()}
     release = max(reversed(sharing), key=lambda release: sharing[release])
     whole = keep_shared(by_release[release], list(by_release.values()))
     return _widen_to_family(whole, field, release) if sharing[release] == in_support > 1 else whole
@@ -133,14 +141,16 @@ def _release_assumption(field: str, names: str, example: Value | None) -> Assump
 
 def _example_in(decision: Decision, field: str) -> Value | None:
     """Return a release with which a decision for a family holds."""
-    return next((assumed.example for assumed in decision.assumed if field in assumed.fields and assumed.example), None)
+    for assumed in decision.assumed:
+        if field in assumed.fields and assumed.example:
+            return assumed.example
+    return None
 
 
 def _widen_to_family(decision: Decision, field: str, release: str) -> Decision:
-    """Name the family in the packs' sentences on problems and gaps, where all its releases have them."""
+    """Write "RHEL" for "RHEL 9" in the problems and gaps. This is for a decision that all releases share."""
     name, family = name_of(field, release), family_name(field, family_of(release, field))
-    return decision._replace(
-        findings=tuple(finding._replace(text=finding.text.replace(name, family)) for finding in decision.findings),
-        gaps=tuple(gap.replace(name, family) for gap in decision.gaps),
-        unchecked=tuple(row._replace(product=family) if row.product == name else row for row in decision.unchecked),
-    )
+    findings = tuple(finding._replace(text=finding.text.replace(name, family)) for finding in decision.findings)
+    gaps = tuple(gap.replace(name, family) for gap in decision.gaps)
+    unchecked = tuple(row._replace(product=family) if row.product == name else row for row in decision.unchecked)
+    return decision._replace(findings=findings, gaps=gaps, unchecked=unchecked)

@@ -1,4 +1,8 @@
-"""Answers "Which SQL Server runs on Windows Server 2025?" with the releases that vendors' tables list or rule out."""
+"""Answers "Which SQL Server runs on Windows Server 2025?" with the releases that vendors' tables list or rule out.
+
+A pair is a release of an application with a release of an operating system. The question names one half. Each release of the other
+half is tried on a single node, and only the rules about pairs count. A rule's outcome has the `code` true, false or unknown.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,7 @@ from supportable.answer.status import NOT_COVERED, POINT, SUPPORTED
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import Known, Source, Unknown
-from supportable.facts.field_names import SYSTEM_EDITION
+from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM, SYSTEM_EDITION
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.short_term import long_term_only
 from supportable.policy.engine.clauses import matrices_read
@@ -28,6 +32,7 @@ from supportable.policy.engine.life_cycle_rules import life_cycle_parts
 from supportable.policy.tables.required_questions import RequiredQuestion, required_questions
 
 _OF_A_PAIR = ("product", "release", "service_pack", "cumulative_update", "workload.version", "topology", "cluster.service")
+"""The endings of the fields that describe a pair."""
 _QUESTION_SOURCE = Source("(asked)")
 
 
@@ -39,48 +44,70 @@ def product_on_system() -> RequiredQuestion:
 def compatible_releases(
     deployment: Deployment, packs: Sequence[Compiled], *, as_of: str, systems: Sequence[tuple[str, ...]] = ()
 ) -> Decision | None:
-    """Return the releases that are compatible with the one named. `systems` are the families that are asked for, if not all."""
-    product = deployment.values.get("workload.product")
-    nodes = deployment.nodes
-    system = next((node.values["nodes.os.release"] for node in nodes if "nodes.os.release" in node.values), None)
-    release = deployment.values.get("workload.release")
-    if product not in FIELDS["workload.release"].family_names or (release is None and system is None):
+    """Return the releases that are compatible with the one named; `None` if the question is not only about a pair.
+
+    `systems` are the families of operating systems that are asked for, if not all.
+    """
+    product = deployment.values.get(PRODUCT)
+    release = deployment.values.get(RELEASE)
+    system = next((node.values[SYSTEM] for node in deployment.nodes if SYSTEM in node.values), None)
+    if product not in FIELDS[RELEASE].family_names or (release is None and system is None):
         return None
     rows = _list_rows(deployment, packs)
     if release and system and not rows:
         return None
-    of_a_pair = (*_OF_A_PAIR, "edition") if rows else _OF_A_PAIR
-    # The tables only list pairs; with more facts, each release needs a full check.
-    stated = [words for words in deployment.words if not words.implied]
-    if any(not words.fields or not all(name.endswith(of_a_pair) for name, _ in words.fields) for words in stated):
+    if not _states_only_a_pair(deployment, may_state_edition=bool(rows)):
         return None
-    asked_field = "workload.release" if release is None else "nodes.os.release"
-    families = systems or FIELDS[asked_field].families
+
+    asked_field = RELEASE if release is None else SYSTEM
     if release is None:
-        families = [FIELDS[asked_field].family(str(product))]
-    families = [tuple(long_term_only(asked_field, family)) for family in families]
-    if release and system:
+        to_try = list(long_term_only(RELEASE, FIELDS[RELEASE].family(str(product))))
+    elif release and system:
         # Only the edition or the service pack is left to ask for.
-        families = [(str(system),)]
+        to_try = [str(system)]
+    else:
+        families = systems or FIELDS[SYSTEM].families
+        to_try = [value for family in families for value in long_term_only(SYSTEM, family)]
+    named_half = {PRODUCT: str(product)}
+    if system:
+        named_half[SYSTEM] = str(system)
+    candidates = {value: _on_one_node(deployment, {asked_field: value, **named_half}) for value in to_try}
+    by_release, editions = _judge_pairs(asked_field, candidates, packs)
+
+    listed = [value for value, outcome in by_release.items() if outcome.code == CODE_TRUE]
+    ended = {value for value in listed if _has_ended(asked_field, _on_one_node(deployment, {asked_field: value}), packs)}
+    beside = name_of(RELEASE, release) if release else name_of(SYSTEM, system or "")
+    return _decide(asked_field, beside, by_release, ended=ended, editions={} if rows else editions, rows=rows, as_of=as_of)
+
+
+def _states_only_a_pair(deployment: Deployment, *, may_state_edition: bool) -> bool:
+    """Return whether all typed words describe the pair. With more facts, each release needs a full check."""
+    endings = (*_OF_A_PAIR, "edition") if may_state_edition else _OF_A_PAIR
+    for words in deployment.words:
+        if words.implied:
+            continue
+        if not words.fields or not all(name.endswith(endings) for name, _ in words.fields):
+            return False
+    return True
+
+
+def _judge_pairs(
+    asked_field: str, candidates: Mapping[str, Deployment], packs: Sequence[Compiled]
+) -> tuple[dict[str, ClauseOutcome], dict[str, tuple[str, ...]]]:
+    """Return the deciding rule for each release that has one, and the editions for each release that is listed only in some."""
     by_release: dict[str, ClauseOutcome] = {}
     editions: dict[str, tuple[str, ...]] = {}
-    for value in (value for family in families for value in family):
-        candidate = _with(
-            deployment, {asked_field: value, "workload.product": str(product), **({"nodes.os.release": str(system)} if system else {})}
-        )
-        answered = _answered(candidate, packs)
-        if answered is None and (by_edition := _by_edition(candidate, packs)):
-            answered = next(iter(by_edition.values()))
+    for value, candidate in candidates.items():
+        outcome = _find_deciding_rule(candidate, packs)
+        if outcome is None:
+            by_edition = _judge_editions(candidate, packs)
+            if not by_edition:
+                continue
+            outcome = next(iter(by_edition.values()))
             editions[value] = tuple(name_of(SYSTEM_EDITION, edition) for edition in by_edition)
-        if answered is not None and (answered.code == CODE_TRUE or not _is_unreleased(asked_field, candidate, packs)):
-            by_release[value] = answered
-    over = {
-        value
-        for value, judged in by_release.items()
-        if judged.code == CODE_TRUE and _has_ended(asked_field, _with(deployment, {asked_field: value}), packs)
-    }
-    beside = name_of("workload.release", release) if release else name_of("nodes.os.release", system or "")
-    return _decide(asked_field, beside, by_release, over=over, editions={} if rows else editions, rows=rows, as_of=as_of)
+        if outcome.code == CODE_TRUE or not _is_unreleased(asked_field, candidate, packs):
+            by_release[value] = outcome
+    return by_release, editions
 
 
 def _list_rows(deployment: Deployment, packs: Sequence[Compiled]) -> tuple[str, ...]:
@@ -91,31 +118,33 @@ def _list_rows(deployment: Deployment, packs: Sequence[Compiled]) -> tuple[str, 
     return tuple(describe_pairs(pair for pair in pairs if not pair.differences(values)))
 
 
-def _with(deployment: Deployment, values: Mapping[str, str]) -> Deployment:
+def _on_one_node(deployment: Deployment, values: Mapping[str, str]) -> Deployment:
     """Return the deployment of one node with these values and the question's other facts."""
     facts = {name: Known(value, (_QUESTION_SOURCE,)) for name, value in values.items()}
     return deployment.with_all_nodes([item_of("a node", {})]).with_facts(facts)
 
 
-def _answered(deployment: Deployment, packs: Iterable[Compiled]) -> ClauseOutcome | None:
-    """Return the clause that decides, with defaults, whether the pair is compatible; an exclusion takes precedence."""
+def _find_deciding_rule(deployment: Deployment, packs: Iterable[Compiled]) -> ClauseOutcome | None:
+    """Return the rule that decides whether the pair is compatible. An exclusion comes first; then missing facts get usual values."""
     context = _context_for(deployment, packs)
-    ruled_out = [
-        judged
-        for judged in context.run(deployment)
-        if judged.code == CODE_FALSE and can_answer(product_on_system(), judged.clause, judged.pack)
-    ]
-    if ruled_out:
-        return ruled_out[0]
+    for outcome in context.run(deployment):
+        if outcome.code == CODE_FALSE and _is_about_pairs(outcome):
+            return outcome
     settled = apply_defaults(context)
-    answering = [judged for judged in settled.judged if can_answer(product_on_system(), judged.clause, judged.pack)]
-    if any(predates_a_release(judged, settled.deployment) for judged in answering if judged.code != CODE_TRUE):
+    about_pairs = list(filter(_is_about_pairs, settled.judged))
+    if any(predates_a_release(outcome, settled.deployment) for outcome in about_pairs if outcome.code != CODE_TRUE):
         return None
     # A rule that merely reads both releases does not outweigh a table that may rule them out.
-    tables = [judged for judged in answering if matrices_read(judged.clause) or product_on_system().id in judged.clause.answers]
-    # If only an unstated update is undecided, the table still lists the pair.
-    listed = [judged for judged in tables or answering if judged.code == CODE_TRUE or _waits_for_update(judged, settled)]
-    return listed[0]._replace(code=CODE_TRUE) if listed else None
+    tables = [outcome for outcome in about_pairs if matrices_read(outcome.clause) or product_on_system().id in outcome.clause.answers]
+    for outcome in tables or about_pairs:
+        # If only an unstated update is undecided, the table still lists the pair.
+        if outcome.code == CODE_TRUE or _waits_for_update(outcome, settled):
+            return outcome._replace(code=CODE_TRUE)
+    return None
+
+
+def _is_about_pairs(outcome: ClauseOutcome) -> bool:
+    return can_answer(product_on_system(), outcome.clause, outcome.pack)
 
 
 def _waits_for_update(judged: ClauseOutcome, settled: WithDefaults) -> bool:
@@ -125,19 +154,18 @@ def _waits_for_update(judged: ClauseOutcome, settled: WithDefaults) -> bool:
     return any(isinstance(read.fact, Unknown) for result in settled.evaluator.at(judged) for read in result.reads)
 
 
-def _by_edition(deployment: Deployment, packs: Sequence[Compiled]) -> dict[str, ClauseOutcome]:
+def _judge_editions(deployment: Deployment, packs: Sequence[Compiled]) -> dict[str, ClauseOutcome]:
     """Return the editions of the system in which a pair is listed, where the tables wait for an edition because none is usual."""
     context = _context_for(deployment, packs)
-    waiting = (
-        missing for judged, missing in apply_defaults(context).undecided() if can_answer(product_on_system(), judged.clause, judged.pack)
-    )
+    waiting = (missing for outcome, missing in apply_defaults(context).undecided() if _is_about_pairs(outcome))
     if all(read.field != SYSTEM_EDITION for missing in waiting for read in missing):
         return {}
-    by_edition = {
-        edition: _answered(supposing(deployment, {SYSTEM_EDITION: edition}, source=_QUESTION_SOURCE), packs)
-        for edition in FIELDS[SYSTEM_EDITION].values
-    }
-    return {edition: judged for edition, judged in by_edition.items() if judged and judged.code == CODE_TRUE}
+    by_edition = {}
+    for edition in FIELDS[SYSTEM_EDITION].values:
+        outcome = _find_deciding_rule(supposing(deployment, {SYSTEM_EDITION: edition}, source=_QUESTION_SOURCE), packs)
+        if outcome and outcome.code == CODE_TRUE:
+            by_edition[edition] = outcome
+    return by_edition
 
 
 def _is_unreleased(field: str, deployment: Deployment, packs: Sequence[Compiled]) -> bool:
@@ -151,10 +179,8 @@ def _context_for(deployment: Deployment, packs: Iterable[Compiled]) -> Context:
 def _has_ended(field: str, deployment: Deployment, packs: Iterable[Compiled]) -> bool:
     """Whether the release in this field is past its life cycle."""
     context = _context_for(deployment, life_cycle_parts(packs))
-    return any(
-        judged.code == CODE_FALSE and judged.can_lower_status and field in fields_required(judged.clause, judged.pack)
-        for judged in context.run(deployment)
-    )
+    failed = (outcome for outcome in context.run(deployment) if outcome.code == CODE_FALSE and outcome.can_lower_status)
+    return any(field in fields_required(outcome.clause, outcome.pack) for outcome in failed)
 
 
 def _decide(
@@ -162,17 +188,21 @@ def _decide(
     beside: str,
     found: Mapping[str, ClauseOutcome],
     *,
-    over: set[str],
+    ended: set[str],
     editions: Mapping[str, tuple[str, ...]],
     rows: tuple[str, ...],
     as_of: str,
 ) -> Decision:
+    """Return the list of releases as a decision. `beside` is the name of the half of the pair that the question gave.
+
+    A release that is ruled out is mentioned only if another of its family is listed.
+    """
     families = {family_of(value, field) for value, judged in found.items() if judged.code == CODE_TRUE}
     listed, ruled_out, passed = [], [], []
     for value, (clause, pack, code) in found.items():
         name = name_of(field, value)
         if code == CODE_TRUE:
-            listed.append(ListedRelease(name, editions.get(value, ()), has_ended=value in over))
+            listed.append(ListedRelease(name, editions.get(value, ()), has_ended=value in ended))
             passed.append(PassedCheck(pack.issuer, clause.id, f"{name}: listed in {pack.document(clause.citation.document).title}."))
         elif code == CODE_FALSE and family_of(value, field) in families:
             ruled_out.append(name)

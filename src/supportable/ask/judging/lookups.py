@@ -1,8 +1,13 @@
-"""Answers questions about a single point: the maximum number of nodes, and a vendor's position on its product alone."""
+"""Answers two kinds of question that are not about a whole system.
+
+`most_nodes` answers "How many nodes can a RHEL 9 cluster have?" with "Up to 32 nodes". `product_alone` gives a vendor's position on
+its product where the question names no operating system. A clause is one rule of a vendor; its outcome is true, false or unknown.
+"""
 
 from __future__ import annotations
 
 from bisect import bisect_left
+from collections.abc import Iterable
 from functools import cache
 
 from supportable.answer.assuming.consistent_defaults import apply_defaults
@@ -24,7 +29,7 @@ from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import ABSENT, Known
 from supportable.facts.fields import USES
-from supportable.policy.engine.clauses import fields_read
+from supportable.policy.engine.clauses import Clause, fields_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 from supportable.policy.engine.topics import topics_of
 
@@ -35,24 +40,37 @@ _OF_RELEASES = ("workload.version", "cluster.version", "nodes.hypervisor_version
 def most_nodes(system: System, engine: Engine) -> Decision | None:
     """Return the largest supported node count and the rule that limits it; `None` if no limit is found."""
     clauses = {clause.id: clause for compiled in engine.packs for clause in compiled.pack.clauses}
-    conditions = (part for clause in clauses.values() if clause.requires is not None for part in walk(clause.requires))
-    bounds = sorted({part.bound for part in conditions if isinstance(part, Count) and part.operator == "at_most" and part.bound > 1})
+    bounds = _list_upper_bounds(clauses.values())
 
     @cache
     def of_size(nodes: int) -> Decision:
         return engine.decide_as_meant(_with_nodes(system.deployment, nodes), system.candidates)
 
+    # Find the smallest bound at which one more node is no longer supported.
     place = bisect_left(bounds, True, key=lambda bound: of_size(bound + 1).status != SUPPORTED)
     if place == len(bounds):
         return None
     within, beyond = of_size(bounds[place]), of_size(bounds[place] + 1)
     if (within.status, beyond.status) == (SUPPORTED, NOT_COVERED):
+        # No rule forbids more nodes, but no document covers them either.
         return beyond._replace(point=NodeLimit(bounds[place], is_stated=False), fine=within.fine, stack=(), about=POINT)
     if within.status != SUPPORTED or beyond.status not in REFUSED or beyond.findings[0].clause not in clauses:
         return None
     rule = beyond.findings[0]
     limit = PassedCheck(rule.issuer, rule.clause, f"{clauses[rule.clause].says} ({rule.document})")
     return within._replace(point=NodeLimit(bounds[place], is_stated=True), fine=(limit, *within.fine), about=POINT)
+
+
+def _list_upper_bounds(clauses: Iterable[Clause]) -> list[int]:
+    """Return the numbers above 1 in all requirements of the form "at most N", in ascending order."""
+    bounds = set()
+    for clause in clauses:
+        if clause.requires is None:
+            continue
+        for part in walk(clause.requires):
+            if isinstance(part, Count) and part.operator == "at_most" and part.bound > 1:
+                bounds.add(part.bound)
+    return sorted(bounds)
 
 
 def _with_nodes(deployment: Deployment, count: int) -> Deployment:
@@ -63,32 +81,37 @@ def _with_nodes(deployment: Deployment, count: int) -> Deployment:
 
 
 def product_alone(system: System, unanswered: Decision, engine: Engine) -> Decision | None:
-    """Return "supported" for a question about one product; `None` unless its clauses read and allow everything stated."""
+    """Return "supported" for a question about one product; `None` unless its clauses read and allow everything stated.
+
+    `unanswered` is the ordinary decision, which is open because it lacks the platform.
+    """
     judgement = engine.judged(system.deployment)
     context = context_of(judgement)
     settled = apply_defaults(context)
-    packs = tuple(pack for verdict in judgement.verdicts for pack in verdict.packs if pack.skipped is None)
-    every = Context(known=settled.deployment, involved=(), packs=packs, waived={}).run(settled.deployment)
-    applicable = [judged for judged in every if judged.clause.part_of or judged.clause.id in (system.alone or ())]
-    holding = sorted((judged for judged in applicable if judged.code == CODE_TRUE), key=lambda judged: not judged.clause.part_of)
-    read = {
-        field
-        for judged in (*holding, *settled.judged)
-        if judged.code == CODE_TRUE
-        for field in fields_read(judged.clause, judged.pack.matrices)
-    }
-    stated = {field for field, value in stated_facts(system.deployment).items() if value is not ABSENT and not field.startswith(USES)}
+    all_packs = [pack for verdict in judgement.verdicts for pack in verdict.packs]
+    packs = tuple(pack for pack in all_packs if pack.skipped is None)
+    outcomes = Context(known=settled.deployment, involved=(), packs=packs, waived={}).run(settled.deployment)
+    # A clause that is `part_of` another is the rule for one topic, such as BitLocker. These come first.
+    product_clauses = system.alone or ()
+    applicable = [outcome for outcome in outcomes if outcome.clause.part_of or outcome.clause.id in product_clauses]
+    holding = [outcome for outcome in applicable if outcome.code == CODE_TRUE]
+    holding.sort(key=lambda outcome: not outcome.clause.part_of)
+    if not holding or unanswered.words.not_understood:
+        return None
+    if product_clauses and not any(outcome.clause.id in product_clauses for outcome in holding):
+        return None
+
+    passed = holding + [outcome for outcome in settled.judged if outcome.code == CODE_TRUE]
+    checked = {field for outcome in passed for field in fields_read(outcome.clause, outcome.pack.matrices)}
+    present = [field for field, value in stated_facts(system.deployment).items() if value is not ABSENT]
+    stated = {field for field in present if not field.startswith(USES)}
     stated |= topics_of(system.deployment)
-    if (
-        not holding
-        or unanswered.words.not_understood
-        or not stated <= {*read, *IDENTIFYING_FIELDS, *_OF_RELEASES}
-        or any(_rules_out(judged, stated) for judged in (*applicable, *settled.judged))
-    ):
+    if not stated <= {*checked, *IDENTIFYING_FIELDS, *_OF_RELEASES}:
         return None
-    if system.alone and not any(judged.clause.id in system.alone for judged in holding):
+    if any(_rules_out(outcome, stated) for outcome in (*applicable, *settled.judged)):
         return None
-    issuers = tuple(sorted({judged.pack.issuer for judged in (*holding, *settled.judged) if judged.code == CODE_TRUE}))
+
+    issuers = tuple(sorted({outcome.pack.issuer for outcome in passed}))
     return Decision(
         status=SUPPORTED,
         as_of=unanswered.as_of,
@@ -106,11 +129,13 @@ def product_alone(system: System, unanswered: Decision, engine: Engine) -> Decis
     )
 
 
-def _rules_out(judged: ClauseOutcome, stated: set[str]) -> bool:
+def _rules_out(outcome: ClauseOutcome, stated: set[str]) -> bool:
     """Return whether a requirement fails, or a life cycle does not know a release that is stated."""
-    if judged.clause.stance == "allowed" and leaves_full_support(judged):
+    if outcome.clause.stance == "allowed" and leaves_full_support(outcome):
         return False
-    if judged.clause.kind != "requirement" or judged.code != CODE_UNKNOWN:
-        return judged.clause.kind == "requirement" and judged.code == CODE_FALSE
-    read = stated.intersection(fields_read(judged.clause, judged.pack.matrices))
-    return judged.clause.life_cycle and any(field.endswith(("release", "version")) for field in read)
+    if outcome.clause.kind != "requirement":
+        return False
+    if outcome.code != CODE_UNKNOWN:
+        return outcome.code == CODE_FALSE
+    read = stated.intersection(fields_read(outcome.clause, outcome.pack.matrices))
+    return outcome.clause.life_cycle and any(field.endswith(("release", "version")) for field in read)

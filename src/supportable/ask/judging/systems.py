@@ -1,6 +1,14 @@
 """Decides on one system of a question, trying the possible values of whatever the question leaves out.
 
-"May a cluster run on domain controllers?" means any supported release, at any cluster size.
+"May a cluster run on domain controllers?" means any supported release, at any cluster size. `Engine.decide_as_meant` fills one gap
+with each possible value, calls itself for the remaining gaps, and combines the decisions. It takes the gaps in this order:
+
+1. the application's release;
+2. the application: if an ordinary one already fails, that is the answer;
+3. a field with `candidates`, which are the values that the words suggest, such as the releases of RHEL for "on RHEL";
+4. the number of nodes.
+
+A decision's `findings` are its problems, and `fine` its passed checks. A family is all releases of one product, oldest first.
 """
 
 from __future__ import annotations
@@ -65,7 +73,7 @@ class Engine:
         self._memory = SharedCache()
 
     def judged(self, deployment: Deployment) -> Judgement:
-        """Return the strict verdicts."""
+        """Return each vendor's strict verdict, in which an unknown fact counts neither way."""
         return make_judgement(deployment, self.packs, as_of=self.question.as_of, known=self.question.known)
 
     def assess(self, judgement: Judgement) -> Assessment:
@@ -90,9 +98,10 @@ class Engine:
     def pairings(self) -> frozenset[str]:
         """The clauses that define which product releases are compatible with which operating systems."""
         needed = product_on_system()
-        return frozenset(
-            clause.id for compiled in self.packs for clause in compiled.pack.clauses if can_answer(needed, clause, compiled.pack)
-        )
+        clauses: set[str] = set()
+        for compiled in self.packs:
+            clauses.update(clause.id for clause in compiled.pack.clauses if can_answer(needed, clause, compiled.pack))
+        return frozenset(clauses)
 
     def decide_as_meant(self, deployment: Deployment, candidates: Candidates) -> Decision:
         """Return the decision for a deployment; if that is open, combine those for everything it may mean."""
@@ -110,7 +119,8 @@ class Engine:
             tried = self._try_value(deployment, PRODUCT, ANY_APPLICATION, candidates)
             if tried.status in REFUSED:
                 return tried._replace(assumed=(*tried.assumed, NO_APPLICATION))
-        unknown = [field for field in candidates if field in waiting and not is_known(field, deployment)]
+        askable = [field for field in candidates if field in waiting]
+        unknown = [field for field in askable if not is_known(field, deployment)]
         if decision.status == OPEN and unknown:
             return self._try_usual_values(deployment, unknown[0], candidates, decision)
         return self._try_sizes(deployment, decision) if "nodes" in waiting else decision
@@ -152,23 +162,28 @@ class Engine:
         may_have_ended = is_supported and self._fits_ended_application(deployment, field, older)
         whole = combine_releases(field, fitting or by_release, in_support=len(by_release), may_have_ended=may_have_ended)
         is_paired = any(check.clause in self.pairings for decision in by_release.values() for check in decision.fine)
-        if whole.status == NOT_COVERED and field == SYSTEM and RELEASE in deployment.values and not is_paired:
+        lacks_pairing = field == SYSTEM and RELEASE in deployment.values and not is_paired
+        if whole.status == NOT_COVERED and lacks_pairing:
             # The gap is about the systems that were tried, which nobody named.
             whole = whole._replace(questions=(OpenQuestion(question_of(field), (field,), ""),))
         if len(by_release) > 1:
+            # That one of the tried releases is still in support says nothing about the user's.
             whole = whole._replace(fine=tuple(check for check in whole.fine if field not in self.life_cycles.get(check.clause, ())))
         return whole
 
     def _fits_ended_application(self, deployment: Deployment, field: str, releases: Sequence[str]) -> bool:
-        """Return whether the newest of these releases that has ended is one of the application, and fits the stated system."""
+        """Return whether the user may be running a release of the application that has ended.
+
+        That is so if the newest of `releases` that has ended also fits the stated operating system.
+        """
         for release in reversed(releases):
             supposed = supposing(deployment, {field: release}, source=TRIED)
-            # The release of a role is that of its operating system.
+            # An operating system's release counts only if the application ships with it, and so has the same release.
             if field != RELEASE and PRODUCT not in shipped_with_system(derive(supposed, for_answer=True)):
                 return False
             problems = decide(self.assess(self.judged(supposed)), as_of=self.question.as_of).findings
             if any(field in self.life_cycles.get(problem.clause, ()) for problem in problems):
-                # A pair that was listed until some day did fit.
+                # A pairing that fails with a last day was listed until then, so it did fit.
                 return all(problem.last_day for problem in problems if problem.clause in self.pairings)
         return False
 
@@ -210,7 +225,8 @@ class Engine:
             by_size.append(self.decide(_with_size(deployment, size)))
             if by_size[-1].status not in REFUSED:
                 return unanswered
-        shared = set.intersection(*({finding.clause for finding in sized.findings if finding.unless is None} for sized in by_size))
+        certain_by_size = map(_list_certain_problems, by_size)
+        shared = set.intersection(*certain_by_size)
         if by_size[0].findings[0].clause not in shared:
             return unanswered
         findings = tuple(finding for finding in by_size[0].findings if finding.clause in shared)
@@ -225,10 +241,15 @@ class Engine:
         return Comparison(tuple(by_name.items())) if SUPPORTED in statuses and statuses & REFUSED else None
 
 
+def _list_certain_problems(decision: Decision) -> set[str]:
+    return {finding.clause for finding in decision.findings if finding.unless is None}
+
+
 def _list_dated_fields(clause: Clause, pack: Pack) -> list[str]:
-    """Return what a life cycle is about. One for a range of versions has that range in its scope."""
-    scope = fields_in(clause.applies, pack.matrices)
-    return [*fields_required(clause, pack), *(field for field in scope if field in FIELDS and FIELDS[field].kind == "version")]
+    """Return the fields that a life-cycle rule is about. A rule for a range of versions names their field only in `applies`."""
+    scope = [field for field in fields_in(clause.applies, pack.matrices) if field in FIELDS]
+    versions = [field for field in scope if FIELDS[field].kind == "version"]
+    return [*fields_required(clause, pack), *versions]
 
 
 def _with_size(deployment: Deployment, size: int) -> Deployment:

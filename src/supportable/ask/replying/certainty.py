@@ -1,4 +1,12 @@
-"""Decides whether the engine's answer addresses what a text asks, and which findings remain valid if it does not."""
+"""Decides whether the engine's answer addresses what a text asks, and which findings remain valid if it does not.
+
+The engine judges whatever system it can read in a text. For "How do I install a RHEL 9 cluster?" it finds a supported cluster, but that
+is not what was asked: `doubt_about` returns `Doubt.OTHER_POINT`, and the user gets the closest rules instead of a verdict.
+
+The closest rules are the best hits of a full-text search for the same text; they show what the text is about. In a decision, `findings`
+are the problems, `fine` the passed checks, and `stack` the table of products with their end dates. Unread words are those that gave no
+fact. A system's identity is its operating system and cluster software. A topic is something that it uses, such as BitLocker.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +45,7 @@ from supportable.search.query import Query, word_list, words_of
 from supportable.search.ranking import Found, Hit
 
 CLOSEST = 5
+"""This many hits of the search count as the closest rules."""
 BEYOND = 0.4
 """The share of a rule's score that must come from unrecognised words for the rule to be the question's real subject."""
 
@@ -60,11 +69,15 @@ class Doubt(Enum):
     """Why the engine's answer may not be about what a text asks."""
 
     UNREAD_WORDS = auto()
+    """A word or a date was not understood, and could change the result."""
     OTHER_POINT = auto()
     """The text describes no system, or asks something else than whether it is supported."""
     NOT_JUDGED = auto()
+    """The answer is "supported", but no rule looked at a feature that the text mentions."""
     UNASKED_GAP = auto()
+    """The answer is "not covered", but only for operating systems that the text does not name."""
     LATER_SOURCE = auto()
+    """The answer is "supported" for a day before the closest rule was published."""
 
 
 def doubt_about(asked: Asked) -> Doubt | None:
@@ -101,8 +114,10 @@ def is_about_system(asked: Asked) -> bool:
     parsed = asked.parsed
     if _has_other_point(asked) or _yes_misses_the_question(asked.decision, parsed):
         return False
-    if not any(row.until for row in asked.decision.stack) and not any(name.has_release for name in text_of(parsed.text).names):
+    has_end_date = any(row.until for row in asked.decision.stack)
+    if not has_end_date and not any(name.has_release for name in text_of(parsed.text).names):
         return False
+    # These are the unread parts of the text that keep the verdict back. `is_asked` marks those within a question.
     withholding = [quotation for quotation in parsed.quotations if quotation.withholds]
     if not any(quotation.is_asked for quotation in withholding):
         return bool(withholding)
@@ -126,39 +141,54 @@ def _list_closest(asked: Asked) -> list[Hit]:
 def _has_most_terms(hit: Hit, unread: Sequence[str], asked: Asked) -> bool:
     """Return whether a rule has most of those unread words that occur in any rule."""
     searched = (*asked.found.query.words, *asked.found.query.name_words)
-    terms = [word for word in words_of(" ".join(unread)) if word in searched and word not in NUMBERS and not word.isdigit()]
-    rules_by_term = [rules for term in terms if (rules := asked.rule_index.scores((term,)))]
+    unread_words = [word for word in words_of(" ".join(unread)) if word in searched]
+    rules_by_term = []
+    for word in unread_words:
+        if word in NUMBERS or word.isdigit():
+            continue
+        rules = asked.rule_index.scores((word,))
+        if rules:
+            rules_by_term.append(rules)
     matching = sum(hit.number in rules for rules in rules_by_term)
     return 2 * matching > len(rules_by_term)
 
 
 def _has_other_point(asked: Asked) -> bool:
+    """Return whether a text asks something else than the engine answered. The first test that decides counts."""
     decision, parsed = asked.decision, asked.parsed
+    is_long_post = asked.found.query.is_long_post
     # "AIX 7.2" alone asks for its support, like any other release.
     is_only_release = [release.words for release in decision.caveats.open_releases] == [parsed.text.strip(" ?.")]
     is_about_end = is_only_release or END_OF_SUPPORT in parsed.cues
-    if is_about_end and not asked.found.query.is_long_post and find_system_without_release(parsed.deployment):
+    if is_about_end and not is_long_post and find_system_without_release(parsed.deployment):
         return False
-    stated = [words.words for words in parsed.deployment.words if words.fields and words.words in parsed.text]
-    if not (stated or decision.findings or decision.fine):
+    phrases_with_facts = [words.words for words in parsed.deployment.words if words.fields]
+    typed_phrases = [words for words in phrases_with_facts if words in parsed.text]
+    describes_a_system = typed_phrases or decision.findings or decision.fine
+    if not describes_a_system:
         return True
     if any(_is_misread(finding, asked) for finding in decision.findings):
         return True
     if decision.status == SUPPORTED and _yes_misses_the_question(decision, parsed):
         return True
-    asking = _asking_sentences(parsed)
-    is_long_post = asked.found.query.is_long_post
-    # A bare description may be asked which system it runs on. A question may not: that is rarely its point.
     if decision.status == OPEN and _asks_for_identity(decision) and not decision.doubts:
-        if is_long_post or (parsed.passed_over and not decision.stack):
-            return True
-        # An end of support answers a question that names nothing but the release.
-        asks_for_support = END_OF_SUPPORT in parsed.cues or all(map(asks_if_supported, asking))
-        is_answered = asks_for_support and decision.depends_on_purchase and not point_of(parsed.deployment)
-        return bool(asking) and not is_answered
+        return _is_identity_beside_the_point(asked)
     # "Is that supported?" may refer to any word of the surrounding text, so none may have been ignored.
     has_ignored_words = is_long_post and bool(parsed.passed_over) and not parsed.only_remarks_unread
-    return has_ignored_words and not any(_occurs_in(words, asking) for words in stated)
+    asking = _asking_sentences(parsed)
+    return has_ignored_words and not any(_occurs_in(words, asking) for words in typed_phrases)
+
+
+def _is_identity_beside_the_point(asked: Asked) -> bool:
+    """Return whether "Which operating system?" would be a poor reply. It suits a bare description, but rarely a question."""
+    decision, parsed = asked.decision, asked.parsed
+    if asked.found.query.is_long_post or (parsed.passed_over and not decision.stack):
+        return True
+    asking = _asking_sentences(parsed)
+    # An end of support answers a question that names nothing but the release.
+    asks_for_support = END_OF_SUPPORT in parsed.cues or all(map(asks_if_supported, asking))
+    is_answered = asks_for_support and decision.depends_on_purchase and not point_of(parsed.deployment)
+    return bool(asking) and not is_answered
 
 
 def _yes_misses_the_question(decision: Decision, parsed: Parsed) -> bool:
@@ -199,7 +229,9 @@ def _is_ruled_out_by_closest_rule(asked: Asked) -> bool:
         return False
     topics = topics_of(asked.parsed.deployment)
     rules = (rule for compiled in asked.compiled for rule in compiled.pack.topic_rules)
-    return any(rule.part_of == best.rule.clause and rule.caps and topics.issuperset(rule.uses) for rule in rules)
+    parts_of_best = (rule for rule in rules if rule.part_of == best.rule.clause)
+    # A rule that `caps` lowers the level of support.
+    return any(rule.caps and topics.issuperset(rule.uses) for rule in parts_of_best)
 
 
 def _rests_on_later_source(asked: Asked) -> bool:
@@ -260,8 +292,8 @@ def _restricted_topics(judgement: Judgement) -> set[str]:
 
 
 def _states_a_feature(words: Interpretation, stated: Mapping[str, object]) -> bool:
-    present = [field for field, value in words.fields if stated.get(field) and value is not ABSENT]
-    return any(FIELDS[field].feature for field in present)
+    present = [field for field, value in words.fields if value is not ABSENT]
+    return any(stated.get(field) and FIELDS[field].feature for field in present)
 
 
 def _checked_fields(decision: Decision, judgement: Judgement) -> set[str]:
@@ -290,8 +322,8 @@ def unused_rule_asked(asked: Asked) -> Rule | None:
         return None
     interpreted = " ".join(words.words for words in parsed.deployment.words)
     accounted = set(words_of(interpreted)) | word_list("verdict")
-    typed = words_of(parsed.text)
-    other_words = [word for word in searched.query.words if word in typed and word not in accounted]
+    unaccounted = set(words_of(parsed.text)) - accounted
+    other_words = [word for word in searched.query.words if word in unaccounted]
     score = index.scores(other_words).get(best.number, 0.0)
     return best.rule if score > BEYOND * best.score else None
 
@@ -342,11 +374,18 @@ def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
 def _may_be_of_two_things(finding: Problem, asked: Asked) -> bool:
     """Return whether a finding rests on nodes that differ, although one of the two values may belong to words that were not read."""
     text = asked.parsed.text
-    for mixed in (place.words for place in finding.where if place.words and place.words in asked.parsed.mixed):
+    for mixed in _list_cited_words(finding):
+        if mixed not in asked.parsed.mixed:
+            continue
         clause_before = _CLAUSE_END.split(text.partition(mixed)[0])[-1]
         if any(words in clause_before + mixed for words in asked.decision.words.not_understood):
             return True
     return False
+
+
+def _list_cited_words(finding: Problem) -> list[str]:
+    """Return the phrases that gave the facts on which a finding rests."""
+    return [place.words for place in finding.where if place.words]
 
 
 def _is_described(finding: Problem, clause: Clause, pack: Pack, parsed: Parsed, query: Query, unread: set[str]) -> bool:
@@ -362,7 +401,7 @@ def _is_described(finding: Problem, clause: Clause, pack: Pack, parsed: Parsed, 
         is_about_own_system = not word_list("own").isdisjoint(words_of(sentence))
         if is_fully_read or is_about_own_system:
             describing.append(sentence)
-    written = [place.words for place in finding.where if place.words and place.words in parsed.text]
+    written = [words for words in _list_cited_words(finding) if words in parsed.text]
     return bool(written) and all(_occurs_in(words, describing) for words in written)
 
 
@@ -381,7 +420,8 @@ def _is_misread(finding: Problem, asked: Asked) -> bool:
     rules_by_term = {term: asked.rule_index.scores((term,)).keys() for term in terms}
     own_rules = asked.rule_index.numbers((finding.rule,))
     closest_rules = {hit.number for hit in closest}
-    if not any(rules >= closest_rules and rules.isdisjoint(own_rules) for rules in rules_by_term.values()):
+    share_other_subject = any(rules >= closest_rules and rules.isdisjoint(own_rules) for rules in rules_by_term.values())
+    if not share_other_subject:
         return False
     rules_with_noun = rules_by_term.get(noun, ())
     return any(hit.rule.applies and hit.number in rules_with_noun for hit in closest[:2])
@@ -393,7 +433,7 @@ def _find_only_cause(finding: Problem, parsed: Parsed) -> str | None:
     for words in parsed.deployment.words:
         if any(field in IDENTIFYING_FIELDS for field, _ in words.fields):
             names.add(words.words)
-    cited = [place.words or "" for place in finding.where if place.words not in names]
+    cited = [words for words in _list_cited_words(finding) if words not in names]
     causes = set(words_of(" ".join(cited))) - word_list("stop")
     if len(causes) != 1:
         return None

@@ -1,6 +1,9 @@
-"""Checks a single rule, asking only for the facts that it reads.
+"""Checks a single rule that the user has picked, asking only for the facts that it reads.
 
-The only assumption is that all nodes are alike. For rules without a condition (statements, duties) the result is only whether they apply.
+A rule's id (its clause) and the question go in; out comes a reply such as "Your system meets this rule of Microsoft; other rules were
+not checked". The only assumption is that all nodes are alike. For a rule without a condition, the result is only whether it applies.
+
+`with_asked_rule` serves an ordinary verdict instead: it moves the rule that is closest to the question to the top of the passed checks.
 """
 
 from __future__ import annotations
@@ -50,8 +53,9 @@ def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple
     `kind` is that of the reply to the text alone, and `passages` has the rule if search knows it.
     """
     question = asked.question
-    pack, clause = _find(clause_id, asked.compiled, passages, question.as_of)
-    stated = with_answers(_stated(asked.parsed, asked.found.query if kind != VERDICT else None), given)
+    pack, clause = _find_clause(clause_id, asked.compiled, passages, question.as_of)
+    query = asked.found.query if kind != VERDICT else None
+    stated = with_answers(_keep_stated_facts(asked.parsed, query), given)
     deployment = stated if _counts_nodes(clause, pack) else _with_all_nodes(stated)
     judged = Context(known=deployment, involved=(), packs=(pack,), waived={}).run(deployment)
     outcome = next((outcome for outcome in judged if outcome.clause is clause), None)
@@ -59,10 +63,11 @@ def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple
 
     read = set(fields_read(clause, pack.pack.matrices))
     from_the_text = read.difference(given)
+    understood = tuple(part for part in asked.decision.words.understood if not from_the_text.isdisjoint(part.fields))
     assumed = (_ONLY_THIS, _IDENTICAL_NODES) if NODES in read else (_ONLY_THIS,)
     decision = decision._replace(
         involved=(pack.pack.issuer,),
-        words=TypedWords(tuple(part for part in asked.decision.words.understood if not from_the_text.isdisjoint(part.fields))),
+        words=TypedWords(understood),
         assumed=assumed if decision.status == SUPPORTED else (),
         knowledge=Knowledge(read_on=pack.pack.document(clause.citation.document).retrieved),
     )
@@ -78,21 +83,7 @@ def with_asked_rule(verdict: Reply) -> Reply:
     if not frame.passages or any(finding.rule == frame.passages[0].clause for finding in decision.findings):
         return verdict
     rule = frame.passages[0]
-    stated = {field for words in judgement.deployment.words for field, _ in words.fields if field not in IDENTIFYING_FIELDS}
-    passed = [check for check in decision.fine if check.clause == rule.clause]
-    if (stated and not passed) or (passed and decision.findings):
-        context = context_of(judgement)
-        met = [
-            outcome for outcome in context.run(_with_all_nodes(context.known)) if outcome.clause.id == rule.clause and outcome.clause.judged
-        ]
-        # A requirement on products and releases alone is met by most systems, and is not what a question is about.
-        matching = [
-            outcome for outcome in met if outcome.code == CODE_TRUE and not stated.isdisjoint(fields_required(outcome.clause, outcome.pack))
-        ]
-        if matching and not passed:
-            passed = [PassedCheck(rule.issuer, rule.clause, rule.text)]
-        elif met and not matching:
-            passed = []
+    passed = _list_passed_checks(rule, verdict)
     if not passed:
         return verdict
     # Without findings, the passed checks come first anyway.
@@ -101,7 +92,29 @@ def with_asked_rule(verdict: Reply) -> Reply:
     return Reply(judgement, decision._replace(fine=fine), frame._replace(asked_about=asked_about))
 
 
-def _find(clause_id: str, compiled: Sequence[Compiled], passages: Sequence[Rule], as_of: str) -> tuple[Compiled, Clause]:
+def _list_passed_checks(rule: Rule, verdict: Reply) -> list[PassedCheck]:
+    """Return the passed checks to show for the closest rule. The rule is run again where the decision does not settle that."""
+    judgement, decision = verdict.judgement, verdict.decision
+    stated = {field for words in judgement.deployment.words for field, _ in words.fields}.difference(IDENTIFYING_FIELDS)
+    passed = [check for check in decision.fine if check.clause == rule.clause]
+    may_be_missing = stated and not passed
+    would_precede_problems = passed and decision.findings
+    if not (may_be_missing or would_precede_problems):
+        return passed
+
+    context = context_of(judgement)
+    all_outcomes = context.run(_with_all_nodes(context.known))
+    outcomes = [outcome for outcome in all_outcomes if outcome.clause.id == rule.clause and outcome.clause.judged]
+    if not outcomes:
+        return passed
+    for outcome in outcomes:
+        # A requirement on products and releases alone is met by most systems, and is not what a question is about.
+        if outcome.code == CODE_TRUE and not stated.isdisjoint(fields_required(outcome.clause, outcome.pack)):
+            return passed or [PassedCheck(rule.issuer, rule.clause, rule.text)]
+    return []
+
+
+def _find_clause(clause_id: str, compiled: Sequence[Compiled], passages: Sequence[Rule], as_of: str) -> tuple[Compiled, Clause]:
     clauses = {clause.id: (pack, clause) for pack in compiled for clause in pack.pack.clauses}
     if clause_id in clauses:
         return clauses[clause_id]
@@ -111,25 +124,25 @@ def _find(clause_id: str, compiled: Sequence[Compiled], passages: Sequence[Rule]
     raise UsageError(f"unknown rule `{clause_id}`", None, f"did you mean `{near}`?" if near else "give its number in the reply, or its id")
 
 
-def _stated(parsed: Parsed, query: Query | None) -> Deployment:
+def _keep_stated_facts(parsed: Parsed, query: Query | None) -> Deployment:
     """Return the facts that the text states, and the products that follow from them.
 
     With a query, the facts for which it names several values are left out.
     """
     is_one_system = query is None or all(map(query.is_certain, IDENTIFYING_FIELDS))
 
-    def written(sources: Sequence[Source]) -> bool:
+    def is_in_text(sources: Sequence[Source]) -> bool:
         return any(source.place and source.place in parsed.text for source in sources)
 
     def is_stated(field: str, fact: Fact) -> bool:
-        if written(fact.sources):
+        if is_in_text(fact.sources):
             return query is None or query.is_certain(field)
         # That the text names no cluster does not say that there is none.
         return is_one_system and field in IDENTIFYING_FIELDS and isinstance(fact, Known)
 
     # One rule is asked about, so the other words of the text do not count.
     stated = parsed.deployment.keeping(is_stated)._replace(words=())
-    if not written(stated.node_list.sources):
+    if not is_in_text(stated.node_list.sources):
         stated = stated.with_listing(NODES, Listing(stated.nodes))
     return derive(stated)
 
@@ -150,7 +163,7 @@ def _decide_rule(
         return Decision(NOT_COVERED, as_of), "This rule does not apply to your system"
     clause, pack, code = outcome
     if code == CODE_UNKNOWN:
-        questions = _questions(outcome, deployment)
+        questions = _list_questions(outcome, deployment)
         if not questions:
             return Decision(NOT_COVERED, as_of), "This rule does not say whether your system is supported"
         return Decision(OPEN, as_of, questions=questions), f"To check this rule: {questions[0].text}"
@@ -173,7 +186,8 @@ def _decide_rule(
     return Decision(finding.status if failure.is_certain else OPEN, as_of, findings=(finding,)), ""
 
 
-def _questions(outcome: ClauseOutcome, deployment: Deployment) -> tuple[OpenQuestion, ...]:
+def _list_questions(outcome: ClauseOutcome, deployment: Deployment) -> tuple[OpenQuestion, ...]:
+    """Return the questions for the facts that a rule still lacks."""
     matrices = {matrix.id: matrix for matrix in outcome.pack.matrices}
     conditions = (part for part in (outcome.clause.applies, outcome.clause.requires) if part is not None)
     fields = list(dict.fromkeys(read.field for part in conditions for read in evaluate(part, deployment, matrices).missing))

@@ -1,4 +1,8 @@
-"""Keeps the verdict on a pending upgrade apart from the system that runs today."""
+"""Keeps the verdict on a pending upgrade apart from the system that runs today.
+
+A text that describes a move is judged as the system after it. That alone can mislead: the target may be supported while today's release
+has ended, or a mere proposal may fail while today's system is fine. The reply then gets a note on today's system.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +19,7 @@ _PROPOSING = lazy_pattern(
     r"(?i)\b(?:can|could|may|should|will|would|if|to|plan\w*|consider\w*)\b(?:[^.?!]|\.\d){0,60}"
     r"\b(?:upgrad|updat|migrat|mov|switch|go)(?:e|ing)?\b"
 )
+"""Matches "can we upgrade" and "planning to migrate"."""
 _OWNING = lazy_pattern(r"(?i)\b(?:our|my)\b")
 
 
@@ -32,8 +37,9 @@ def add_present_system(verdict: Reply, text: str, present: Decision) -> Reply:
         misleads = decision.group != verdict.decision.group
     if not misleads:
         return verdict
-    first = [step.product for step in decision.next_steps if step.targets and step.targets[0].fixes_problem]
-    note = describe_present_system(present, first, is_after_move=is_move and not decision.needs_action)
+    steps = [step for step in decision.next_steps if step.targets]
+    products_to_fix = [step.product for step in steps if step.targets[0].fixes_problem]
+    note = describe_present_system(present, products_to_fix, is_after_move=is_move and not decision.needs_action)
     return Reply(judgement, decision._replace(about=POINT, next_steps=()), frame._replace(notes=(*frame.notes, note)))
 
 

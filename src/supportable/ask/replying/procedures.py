@@ -1,8 +1,13 @@
-"""Decides from the search results whether a question is about a vendor's support procedure."""
+"""Decides from the search results whether a question is about a vendor's support procedure, and finds that document.
+
+A procedure says what a vendor's support does in a case, such as with third-party software. Its rules have the stance `PROCESS`. A
+question is about one if it names the document, or if it has words about dealing with support and such rules are among the best hits.
+"""
 
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 
 from supportable.answer.status import PROCESS
 from supportable.ask.demands.kinds import is_about_demands
@@ -17,6 +22,7 @@ from supportable.evidence.names import issuer_called
 from supportable.evidence.names.table import table
 from supportable.pages.words import shortened
 from supportable.search.query import word_list, words_of
+from supportable.search.ranking import Found, Hit
 
 LEADING = 3
 """This many top matches determine what a question is about."""
@@ -56,38 +62,60 @@ def describe_unknown_names(asked: Asked) -> tuple[str, ...]:
 
 
 def procedure_asked(asked: Asked, *, recognised: bool) -> str | None:
-    """Return the document whose support procedure a question is about, `None` where it is about something else."""
-    found = asked.found
-    hits = found.hits
-    named = [hit.entry.document for hit in hits if hit.entry.document in found.documents and hit.rule.stance == PROCESS]
+    """Return the id of the document whose support procedure a question is about; `None` if it is about something else.
+
+    `recognised` says that the engine has an answer to the question, so that it takes more to show a procedure instead.
+    """
+    found, hits = asked.found, asked.found.hits
+    in_named_documents = [hit for hit in hits if hit.entry.document in found.documents]
+    named = [hit.entry.document for hit in in_named_documents if hit.rule.stance == PROCESS]
     if len(named) > 1 and hits[0].entry.document == named[0] and not found.query.is_long_post:
         return named[0]
+
     leading = [hit for hit in hits[:LEADING] if hit.rule.stance == PROCESS]
-    cues = word_list("support") if recognised else word_list("support") | word_list("parties")
-    asking = list(filter(asks, sentences_of(asked.parsed.text)))
-    if (asking or recognised) and all(map(asks_if_supported, asking)):
-        # A vendor's name within that of its product says nothing about dealings with its support.
-        cues -= set(words_of(" ".join(said.words for said in asked.parsed.deployment.words if said.fields and not said.implied)))
-    if not leading or cues.isdisjoint(words_of(found.query.text)):
+    if not leading or not _mentions_support(asked, recognised=recognised):
         return None
     # Whether an unknown product is supported is no question about a procedure.
     unknown = set(words_of(" ".join(find_unknown_names(asked))))
     if unknown and unknown.issuperset(found.query.subject):
         return None
-    # Where the engine has an answer, or the text is a story, one good match is too little.
-    is_clear = hits[0] in leading and (
-        len(hits) < 2 or hits[0].score > CLEAR_LEAD * hits[1].score or not (recognised or found.query.is_long_post)
-    )
-    is_about_step = hits[0] in leading and point_asked(found.query.text) is not None
-    if len(leading) < 2 and not (is_clear or is_about_step):
+    is_best_a_procedure = hits[0] in leading
+    if len(leading) < 2 and not (is_best_a_procedure and _is_one_hit_enough(found, recognised=recognised)):
         return None
-    # A document with several good matches beats one with a single slightly better match.
-    seen: Counter[str] = Counter()
+    document = _choose_document(leading, found)
+    return document if is_best_a_procedure or hits[0].entry.document == document else None
+
+
+def _mentions_support(asked: Asked, *, recognised: bool) -> bool:
+    """Return whether a text has a word about dealing with a vendor's support."""
+    cues = word_list("support") if recognised else word_list("support") | word_list("parties")
+    asking = list(filter(asks, sentences_of(asked.parsed.text)))
+    if (asking or recognised) and all(map(asks_if_supported, asking)):
+        # A vendor's name within that of its product says nothing about dealings with its support.
+        typed = [phrase for phrase in asked.parsed.deployment.words if not phrase.implied]
+        cues -= set(words_of(" ".join(phrase.words for phrase in typed if phrase.fields)))
+    return not cues.isdisjoint(words_of(asked.found.query.text))
+
+
+def _is_one_hit_enough(found: Found, *, recognised: bool) -> bool:
+    """Return whether the best hit alone shows that a text is about a procedure."""
+    # Where the engine has an answer, or the text is a long story, one good match is usually too little.
+    if not recognised and not found.query.is_long_post:
+        return True
+    has_clear_lead = len(found.hits) < 2 or found.hits[0].score > CLEAR_LEAD * found.hits[1].score
+    return has_clear_lead or point_asked(found.query.text) is not None
+
+
+def _choose_document(leading: Sequence[Hit], found: Found) -> str:
+    """Return the best document among the leading hits, preferring those of the vendor that is asked about."""
     vendor = vendor_asked(found.query.text)
     candidates = [hit for hit in leading if hit.rule.issuer == vendor] or leading
     scores = dict.fromkeys((hit.entry.document for hit in candidates), 0.0)
-    for hit in (hit for hit in hits if hit.entry.document in scores):
-        scores[hit.entry.document] += hit.score / 4 ** seen[hit.entry.document]
-        seen[hit.entry.document] += 1
-    document = max(scores, key=scores.__getitem__)
-    return document if hits[0] in leading or hits[0].entry.document == document else None
+    earlier_hits: Counter[str] = Counter()
+    for hit in found.hits:
+        document = hit.entry.document
+        if document in scores:
+            # Further hits count less and less, but several good matches still beat a single slightly better one.
+            scores[document] += hit.score / 4 ** earlier_hits[document]
+            earlier_hits[document] += 1
+    return max(scores, key=scores.__getitem__)

@@ -1,4 +1,8 @@
-"""The reply to a question before it is put into words, and what remains of a verdict that is withheld."""
+"""The reply to a question before it is put into words, and what remains of a verdict that is withheld.
+
+A verdict is withheld if it may not answer the question, for example because a word was not recognised. The user then gets "Closest
+rules for your question (not a verdict)" and a reason. Below, `withheld` is the engine's decision, and `shown` what is left of it.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +47,7 @@ class Reply(NamedTuple):
 
 
 def withhold_verdict(decision: Decision, failures: Sequence[Problem]) -> Decision:
-    """Return how the words were read, and the failures that are certain anyway."""
+    """Return what may be shown of a decision: how the words were read, and the `failures` that hold anyway."""
     certain = {finding.status for finding in failures if finding.unless is None}
     return Decision(
         status=next((status for status in (NOT_SUPPORTED, LIMITED) if status in certain), OPEN),
@@ -79,14 +83,15 @@ def explain_missing_verdict(withheld: Decision, shown: Decision, doubt: Doubt | 
         return (_REASONS[doubt],) if doubt in _REASONS else ()
     if parsed.is_cut:
         return (f"No verdict: the question is too long. Shorten it to {TEXT_MAX:,} characters.",)
-    known = withheld.words.ambiguous
+    # These name a known product or feature, but gave no fact.
+    unclear = withheld.words.ambiguous
     dates = list(filter(is_ambiguous, withheld.words.not_understood))
-    unknown = [words for words in withheld.words.not_understood if words not in (*known, *dates)]
+    unknown = [words for words in withheld.words.not_understood if words not in (*unclear, *dates)]
     reasons = [f"`{day}` is ambiguous: write {iso_date(day, 'dmy')} or {iso_date(day, 'mdy')}" for day in dates]
     if unknown:
-        reasons.append(f"{_quoted(unknown)} {'was' if len(unknown) == 1 else 'were'} not recognised")
-    if known:
-        reasons.append(f"it is not clear how {_quoted(known)} {'relates' if len(known) == 1 else 'relate'} to the system")
+        reasons.append(f"{_quote(unknown)} {'was' if len(unknown) == 1 else 'were'} not recognised")
+    if unclear:
+        reasons.append(f"it is not clear how {_quote(unclear)} {'relates' if len(unclear) == 1 else 'relate'} to the system")
     return (f"No verdict: {'; '.join(reasons)}. {_advise(unknown, parsed)}".rstrip(), *describe_unknown_cluster(withheld))
 
 
@@ -94,12 +99,12 @@ def _advise(unknown: Sequence[str], parsed: Parsed) -> str:
     """Say how to ask again. Leaving out a word that negates would turn the question around."""
     if not unknown:
         return ""
-    is_undone = not parsed.cues.isdisjoint((UNDOES_NEXT, UNDOES_PREVIOUS)) or parsed.deployment.unsettled
-    if is_undone or any(map(must_stay, unknown)):
+    has_negation = not parsed.cues.isdisjoint((UNDOES_NEXT, UNDOES_PREVIOUS)) or parsed.deployment.unsettled
+    if has_negation or any(map(must_stay, unknown)):
         return "Ask again, and say what the system has today as `with ...`, and what it lacks as `without ...`."
     them, say = ("it", "it says") if len(unknown) == 1 else ("them", "they say")
     return f"Ask again with another name for {them}, or without {them} if {say} nothing about the system."
 
 
-def _quoted(texts: Sequence[str]) -> str:
+def _quote(texts: Sequence[str]) -> str:
     return joined(shortened([f"`{text}`" for text in texts], WORDS_MAX))

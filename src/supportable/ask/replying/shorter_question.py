@@ -1,4 +1,8 @@
-"""Writes a question without the words that withhold its verdict, where the user may be offered that."""
+"""Writes a question without the unrecognised words that keep it from getting a verdict, so that the user can ask that instead.
+
+"Is RHEL 9 for our ERP supported?" becomes "Is RHEL 9 supported?". The unread parts are the parsed text's `quotations`. Nothing is
+offered if they may matter, if the sentence would break without them, or if the shorter text parses differently.
+"""
 
 from __future__ import annotations
 
@@ -14,15 +18,19 @@ from supportable.facts.patterns import lazy_pattern
 from supportable.language.words import is_plain
 
 _COUNT = lazy_pattern(r"(?:^|\b[a-z]+ )\d|(?i:\b(?:one|half|dozen|(?:seven|eigh|nine)ty)\b)")
-"""A number after a name is part of that name."""
+"""A count, as in "with 3" or "half". A number after a capitalised name is part of that name."""
 _SAFEGUARD = lazy_pattern(rf"(?i)\b(?:{'|'.join(PARTS_OF_SAFEGUARDS)}|stonith|validat|subscription|support)")
 _LEADS_IN = lazy_pattern(
     r"(?i)(?:\b(?:and|but|so|because|if|that|which) )?(?:\b(?:is|are|used|runs|running|hosting|using) )?"
     r"(?:\b(?:for|with|on|by|in|at|as|from|of|to|over|via|under) )?(?:\b(?:an?|the|our|my) )?$"
 )
+"""The words that lead up to a phrase, and go with it: "for our " before "ERP"."""
 _BEFORE_OBJECT = lazy_pattern(r"(?i)(?:\b(?:i|we|you|to) \w+|\b(?:is|are|does|can|support|allow|need|require)) (?:(?:an?|the|our|my) )?$")
+"""The end of a text after which the object of a verb follows: "can I use the "."""
 _BEFORE_ADJECTIVE = lazy_pattern(r"(?i)(?:^|(?:[,;:.?!]|\b(?:an?|the|our|my|on|with|is)) )$")
+"""The end of a text after which an adjective can follow, but no verb: "on our "."""
 _ENDS_PHRASE = lazy_pattern(r"$|[,;:.?!)]| (?:[-(]|(?:on|with|in|and|but|so|for|runs?|is|still|supported|ok)\b)")
+"""What follows a complete phrase: " supported" after "our ERP"."""
 
 
 def leave_out_unread(parsed: Parsed, today: str) -> str:
@@ -32,7 +40,9 @@ def leave_out_unread(parsed: Parsed, today: str) -> str:
     'Is RHEL 9 supported?'
     """
     withholding = [quotation for quotation in parsed.quotations if quotation.withholds]
-    if not withholding or parsed.deployment.unsettled or any(must_stay(quotation.words) for quotation in withholding):
+    if not withholding or parsed.deployment.unsettled:
+        return ""
+    if any(must_stay(quotation.words) for quotation in withholding):
         return ""
     text = parsed.typed
     if other_systems(parsed.deployment) or any(_is_needed(quotation, text) for quotation in withholding):
@@ -74,4 +84,5 @@ def _cut(text: str, quotation: Quotation) -> str:
 
 
 def _describe(parsed: Parsed) -> object:
+    """Return what must be the same in both questions: the day, and each system's facts and number of nodes."""
     return parsed.day, [(stated_facts(system.deployment), len(system.deployment.nodes)) for system in parsed.systems]

@@ -1,4 +1,8 @@
-"""Answers a question about an upgrade with the way between its two releases, and the status of the system afterwards."""
+"""Answers a question about an upgrade with the way between its two releases, and the status of the system afterwards.
+
+"Can I upgrade RHEL 8 to 9?" gets "Yes. RHEL 8 to RHEL 9: in place. Afterwards: RHEL 9 is in support until 31 May 2032". The way comes
+from the packs' procedures, and may lead `through` other releases, which are its stops. A `node` here is the values of one machine.
+"""
 
 from __future__ import annotations
 
@@ -86,7 +90,9 @@ def _is_allowed(route: Route) -> bool | None:
         obstacles.append(procedure.source)
     if any(source.vendor for source in obstacles):
         return False
-    if obstacles or procedure is None or not procedure.source.vendor or procedure.beside or route.skips:
+    if obstacles or route.skips:
+        return None
+    if procedure is None or not procedure.source.vendor or procedure.beside:
         return None
     return True
 

@@ -1,4 +1,14 @@
-"""Runs the engine on a parsed question. `reply` decides whether its decision is shown."""
+"""Runs the engine on a parsed question, and returns its decision with notes. `ask/reply.py` decides whether that is shown.
+
+Each system of the question is decided in the first of these ways that fits:
+
+1. a look-up: "Which SQL Server runs on Windows Server 2025?", "When does RHEL 9 end?", "How many nodes can a RHEL 9 cluster have?";
+2. the ordinary check, which tries the values that the question leaves out: "Is SQL Server 2022 supported on RHEL?";
+3. if that only asks for the operating system or cluster software (the "identity"), a decision on the product or release alone.
+
+The decisions on several systems are then combined. In a decision, `findings` are the problems, `fine` the passed checks, `involved`
+the vendors whose rules count, and `stack` the table of products.
+"""
 
 from __future__ import annotations
 
@@ -65,19 +75,18 @@ def judge_question(parsed: Parsed, engine: Engine, given: Answers) -> Reply:
     deployment = systems[0].deployment
     if NO_APPLICATION in decision.assumed:
         deployment = without_special_application(deployment)
+    # These gave no fact, although they name a known product or feature.
+    ambiguous = tuple(text for text in decision.words.not_understood if text in decision.words.ambiguous or is_known(text))
     # A decision on a single point has no record of the words.
-    words = add_clauses(decision.words, deployment)._replace(
-        understood=(*decision.words.understood, *parsed.remarks),
-        # These gave no fact, although they name a known product or feature.
-        ambiguous=tuple(text for text in decision.words.not_understood if text in decision.words.ambiguous or is_known(text)),
-    )
+    words = add_clauses(decision.words, deployment)._replace(understood=(*decision.words.understood, *parsed.remarks), ambiguous=ambiguous)
     opening = f"As of {day_in_words(parsed.day)}: " if parsed.day else ""
     return Reply(engine.judged(deployment), decision._replace(words=words), Frame(opening=opening, notes=tuple(notes)))
 
 
 def _describe_unread(parsed: Parsed) -> Iterator[str]:
-    """Say how a yes read the safeguards beside unread words."""
-    safeguards = [words for words in parsed.deployment.words if not words.implied and find_absence(dict(words.fields))]
+    """Name the safeguards, such as fencing, that "supported" took to be in place, if the text also has unread words."""
+    typed = [words for words in parsed.deployment.words if not words.implied]
+    safeguards = [words for words in typed if find_absence(dict(words.fields))]
     if parsed.deployment.unchecked and safeguards:
         yield f"Read as in place today: {joined([_quote(words.words) for words in safeguards])}."
 
@@ -113,14 +122,16 @@ def _ask_the_named_vendor(of_all: Decision, systems: Sequence[System], parsed: P
     def decide_for(vendor: str) -> Decision:
         return _decide_systems(systems, parsed, Engine(of_issuers(engine.packs, (vendor,)), engine.question))
 
-    if of_all.status == NOT_COVERED and len(of_all.involved) > 1 and (vendor := _addressed(parsed.text, of_all.involved)):
+    has_shared_gap = of_all.status == NOT_COVERED and len(of_all.involved) > 1
+    if has_shared_gap and (vendor := _find_addressed_vendor(parsed.text, of_all.involved)):
         # The gap may be another vendor's only. A failure by that vendor would already have counted.
         of_vendor = decide_for(vendor)
         if of_vendor.status in REFUSED or (of_vendor.status == SUPPORTED and _affirms_the_software(of_vendor)):
             note = f"Not covered by the other vendors' documents: {describe_gaps(of_all)[0]}"
             return of_vendor._replace(about=POINT, stack=()), [note]
-    has_no_objection = of_all.status in (SUPPORTED, OPEN) and not of_all.findings
-    if has_no_objection and of_all.involved and (vendor := _uninvolved_vendor(parsed.text, of_all, engine.packs)):
+    others_accept = of_all.status in (SUPPORTED, OPEN) and not of_all.findings and bool(of_all.involved)
+    if others_accept and (vendor := _find_uninvolved_vendor(parsed.text, of_all, engine.packs)):
+        # The other vendors' yes must not pass for that of the vendor who was asked.
         of_vendor = decide_for(vendor)
         if of_vendor.status == NOT_COVERED:
             others = joined([issuer_name(issuer) for issuer in of_all.involved])
@@ -132,7 +143,8 @@ def _ask_the_named_vendor(of_all: Decision, systems: Sequence[System], parsed: P
 def _affirms_the_software(decision: Decision) -> bool:
     """Return whether one vendor's yes covers the application and cluster software, apart from what the system's vendor makes."""
     of_system = {row.vendor for row in decision.stack if row.layer is Layer.OPERATING_SYSTEM}
-    unchecked = [row for row in decision.stack if row.status is RowStatus.NOT_CHECKED and row.layer.is_essential]
+    essential = [row for row in decision.stack if row.layer.is_essential]
+    unchecked = [row for row in essential if row.status is RowStatus.NOT_CHECKED]
     return all(row.layer is not Layer.APPLICATION and row.vendor in of_system for row in unchecked)
 
 
@@ -146,15 +158,15 @@ def unreleased_systems(parsed: Parsed, packs: Sequence[Compiled], question: Poli
     return not_out
 
 
-def _addressed(text: str, vendors: Iterable[str]) -> str | None:
+def _find_addressed_vendor(text: str, vendors: Iterable[str]) -> str | None:
     """Return the vendor that a question addresses, if it is exactly one of these."""
     addressed = set(vendors_addressed(text).values()).intersection(vendors)
     return addressed.pop() if len(addressed) == 1 else None
 
 
-def _uninvolved_vendor(text: str, decision: Decision, packs: Sequence[Compiled]) -> str | None:
+def _find_uninvolved_vendor(text: str, decision: Decision, packs: Sequence[Compiled]) -> str | None:
     """Return the vendor that a question addresses, if it has no part in the answer."""
-    vendor = _addressed(text, (compiled.pack.issuer for compiled in packs))
+    vendor = _find_addressed_vendor(text, (compiled.pack.issuer for compiled in packs))
     return None if vendor in decision.involved else vendor
 
 
@@ -211,7 +223,9 @@ def _look_up(system: System, parsed: Parsed, engine: Engine) -> Decision | None:
 
 def _add_reason(decision: Decision, system: System, engine: Engine) -> Decision:
     """Add to an open decision the rule behind its first question, which is often all that the user wants to know."""
-    if decision.status != OPEN or decision.findings or decision.words.not_understood or not decision.questions:
+    if decision.status != OPEN or not decision.questions:
+        return decision
+    if decision.findings or decision.words.not_understood:
         return decision
     field = decision.questions[0].fields[0]
     if field == ROLLING and decision.caveats.unfinished_upgrade:

@@ -1,4 +1,11 @@
-"""Decides whether the reply to "Can I ...?" or "Is ... required?" begins with yes or no."""
+"""Decides whether the reply to "Can I ...?" or "Is ... required?" begins with yes or no.
+
+A reply goes in, and comes out with that first word, but only where a rule decides: "can i run sql 2025 on windows 2016" gets "No, that
+is not supported by Microsoft: ...". A question about a need has been judged as its opposite, the system that lacks the thing. So
+"is fencing required on sles 15 sp7" gets "Yes. Without it, the system is not supported by SUSE".
+
+In a decision, `findings` are the problems, and `stack` is the table with a row for each product.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +45,10 @@ class Asks(Enum):
 
 
 class Need(NamedTuple):
-    """The `words` that ask whether something is required, and the `fields` in which the system was therefore read as its `opposite`."""
+    """The `words` that ask whether something is required, such as "do i need a witness".
+
+    Because of them, the system was read as its `opposite` in these `fields`.
+    """
 
     opposite: Opposite
     words: str
@@ -46,48 +56,78 @@ class Need(NamedTuple):
 
 
 _OPPOSITES = {"without": Opposite.WITHOUT, "different": Opposite.DIFFERENT}
-"""By the word that a phrase's `reads_as` puts in place of the idiom."""
+"""By the word that a phrase's `reads_as` puts in place of an idiom such as "do I need"."""
+
 _START = r"(?:^|[,;:-] )"
+_IS = rf"{_START}(?:is|are) .*\b"
+_DOES = rf"{_START}(?:do|does|will|would) .*\b"
 _FINE = r"(?:supported|allowed|permitted|possible|ok|okay|fine|compatible|certified|in support)"
 _FORMS = (
-    (Asks.OPTIONAL, lazy_pattern(rf"{_START}(?:is|are) .*\boptional\b")),
-    (Asks.REQUIRED, lazy_pattern(rf"{_START}(?:is|are) .*\b(?:required|mandatory|necessary|needed)\b|{_START}must\b")),
-    (Asks.REQUIRED, lazy_pattern(rf"{_START}(?:do|does|will|would) .*\b(?:need|require|have to)\b")),
-    (Asks.ALLOWED, lazy_pattern(rf"{_START}(?:can|could|may) (?!you\b)|{_START}(?:is|are|am) .*\b{_FINE}\b|\b{_FINE} ?\?$")),
-    (Asks.ALLOWED, lazy_pattern(rf"{_START}(?:do|does|will|would) .*\b(?:support|supported|allow|run|work)\b")),
+    # "is fencing optional on rhel 9"
+    (Asks.OPTIONAL, lazy_pattern(rf"{_IS}optional\b")),
+    # "is sbd required on sles 15", "must i use fencing on rhel 9"
+    (Asks.REQUIRED, lazy_pattern(rf"{_IS}(?:required|mandatory|necessary|needed)\b")),
+    (Asks.REQUIRED, lazy_pattern(rf"{_START}must\b")),
+    # "do i need fencing"
+    (Asks.REQUIRED, lazy_pattern(rf"{_DOES}(?:need|require|have to)\b")),
+    # "can i use gfs2 without fencing", but not "can you help"
+    (Asks.ALLOWED, lazy_pattern(rf"{_START}(?:can|could|may) (?!you\b)")),
+    # "is esxi 8 supported", "esxi 8 supported?"
+    (Asks.ALLOWED, lazy_pattern(rf"{_START}(?:is|are|am) .*\b{_FINE}\b|\b{_FINE} ?\?$")),
+    # "does exchange 2019 support windows server 2025"
+    (Asks.ALLOWED, lazy_pattern(rf"{_DOES}(?:support|supported|allow|run|work)\b")),
 )
+"""The forms of a question in lower case. The first that matches counts."""
+
 _NO_PLAIN_ANSWER = lazy_pattern(
-    r"n't\b|\b(?:not|cannot|cant|dont|isnt|doesnt|never|no longer|unsupported|only|or|eol|end|ends|out of|lose|break|void|affect"
-    r"|how|what|which|why|when|who|where|and (?:is|are|can|do|does|must))\b"
+    r"n't\b|\b(?:not|cannot|cant|dont|isnt|doesnt|never|no longer|unsupported"  # A negation.
+    r"|only|or"  # A choice.
+    r"|eol|end|ends|out of|lose|break|void|affect"  # The loss of support.
+    r"|how|what|which|why|when|who|where|and (?:is|are|can|do|does|must))\b"  # Another question.
 )
-"""A yes would be ambiguous after a negation, a choice, a second question, or a question about the loss of support."""
+"""The words after which a yes would be ambiguous."""
 
 
 def find_what_is_asked(text: str) -> Asks | None:
     """Return what a yes would mean, if a text has one question and that takes a yes or no.
 
-    >>> find_what_is_asked("Is fencing required?").name, find_what_is_asked("Is fencing not required?")
-    ('REQUIRED', None)
+    >>> find_what_is_asked("Is fencing required?").name
+    'REQUIRED'
+    >>> find_what_is_asked("Is fencing not required?") is None
+    True
     """
     text = text.casefold()
-    questions = [sentence for sentence in sentences_of(text) if asks(sentence) or opens_a_question(sentence)] or [text]
-    after_colon = questions[0].rpartition(": ")[2]
-    question = after_colon if opens_a_question(after_colon) else questions[0]
-    if len(questions) > 1 or _NO_PLAIN_ANSWER.search(question):
+    questions = [part for part in sentences_of(text) if asks(part) or opens_a_question(part)]
+    if len(questions) > 1:
         return None
-    return next((meaning for meaning, form in _FORMS if form.search(question)), None)
+    question = questions[0] if questions else text
+    # "SQL 2022: can it run on windows 2025": the question begins after the colon.
+    after_colon = question.rpartition(": ")[2]
+    if opens_a_question(after_colon):
+        question = after_colon
+    if _NO_PLAIN_ANSWER.search(question):
+        return None
+    for meaning, form in _FORMS:
+        if form.search(question):
+            return meaning
+    return None
 
 
 def add_yes_or_no(verdict: Reply, asked: Asked) -> Reply:
     """Return a verdict that begins with its direct answer, if the question takes one."""
     judgement, decision, frame = verdict
     direct = _decide_directly(verdict, asked)
+
+    # "No, that is not supported by Microsoft": the no and the status make one sentence.
+    is_plain_no = direct == DirectAnswer(is_yes=False)
     begins_with_status = decision.point is None and not frame.opening and not frame.headline
-    if direct == DirectAnswer(is_yes=False) and decision.status == NOT_SUPPORTED and begins_with_status:
+    if is_plain_no and decision.status == NOT_SUPPORTED and begins_with_status:
         return Reply(judgement, decision, frame._replace(opening=PLAIN_NO, runs_on=True))
+
     frame = frame._replace(opening=write_opening(direct, frame.opening))
     if direct.problems:
-        # That system is nobody's own, so it has no rows, and nothing more needs to be known about it.
+        # "is fencing required on sles 15 sp7": the system without fencing is nobody's own, so it
+        # has no rows, and nothing more needs to be known about it.
         decision = decision._replace(about=POINT, stack=(), questions=(), assumed=())
         frame = frame._replace(
             headline=describe_requirement(direct), notes=(*frame.notes, describe_checked_system(direct)), asked_about=None
@@ -96,19 +136,26 @@ def add_yes_or_no(verdict: Reply, asked: Asked) -> Reply:
 
 
 def _decide_directly(verdict: Reply, asked: Asked) -> DirectAnswer:
+    """Return yes, no, or the empty answer that says neither."""
     decision = verdict.decision
     meaning = find_what_is_asked(asked.parsed.text)
     if meaning is None or asked.found.query.is_long_post or decision.words.not_understood:
         return DirectAnswer()
-    need = _find_need(asked.parsed.text)
+
     # The words must have been read as what the question's form says.
-    if (need is None) != (meaning is Asks.ALLOWED):
+    need = _find_need(asked.parsed.text)
+    asks_for_need = meaning is not Asks.ALLOWED
+    was_read_as_need = need is not None
+    if asks_for_need != was_read_as_need:
         return DirectAnswer()
+
     if need is not None:
         return _decide_need(verdict, need, meaning)
     if _is_confirmed(verdict):
         return DirectAnswer(is_yes=True)
-    return DirectAnswer(is_yes=False) if _is_refused(decision, asked) else DirectAnswer()
+    if _is_refused(decision, asked):
+        return DirectAnswer(is_yes=False)
+    return DirectAnswer()
 
 
 def _find_need(text: str) -> Need | None:
@@ -116,37 +163,55 @@ def _find_need(text: str) -> Need | None:
     read = statements_in(text)
     needs = []
     for place, token in enumerate(read.text.tokens):
-        if token.text not in _OPPOSITES or read.written(place, place + 1).casefold() == token.text:
+        if token.text not in _OPPOSITES:
             continue
-        said = next((said for said in read.found if said.first <= place < said.last), Statement(place, place + 1, {}))
-        fields = frozenset(field for facts in (said.fields, *said.differ) for field in facts)
-        needs.append(Need(_OPPOSITES[token.text], read.written(said.first, said.last), fields))
+        # "can i use gfs2 without fencing": the user typed the word, so it replaces no idiom.
+        if read.written(place, place + 1).casefold() == token.text:
+            continue
+        around = [said for said in read.found if said.first <= place < said.last]
+        # "do i need shared storage for sql 2022 always on": the idiom may be in no statement.
+        statement = around[0] if around else Statement(place, place + 1, {})
+        words = read.written(statement.first, statement.last)
+        fields = frozenset(statement.fields).union(*statement.differ)
+        needs.append(Need(_OPPOSITES[token.text], words, fields))
     return needs[0] if len(needs) == 1 else None
 
 
 def _decide_need(verdict: Reply, need: Need, meaning: Asks) -> DirectAnswer:
     """Answer "Is it required?" from the decision on the system that lacks it."""
     decision = verdict.decision
-    problems = tuple(problem for problem in _list_refusals(decision.findings) if _is_about(problem, need))
+    refusals = _list_refusals(decision.findings)
+    problems = tuple(problem for problem in refusals if _is_about(problem, need))
     if problems and decision.status in REFUSED:
-        return DirectAnswer(meaning is Asks.REQUIRED, need.opposite, problems)
+        is_yes = meaning is Asks.REQUIRED
+        return DirectAnswer(is_yes=is_yes, opposite=need.opposite, problems=problems)
+
+    # "do i need a witness on windows 2022" compares 2 nodes with 3, and still gets "Without it:".
     if decision.status != SUPPORTED and not isinstance(decision.point, Comparison):
         return DirectAnswer()
-    # A condition on the point may be the very thing that is asked about.
-    if not decision.asks_about_condition and _is_confirmed(verdict) and _is_judged(need, verdict):
-        return DirectAnswer(meaning is Asks.OPTIONAL, need.opposite)
+    # "do i need a qdevice for 2 node proxmox": the support has a condition, and that may be the
+    # very thing that is asked about.
+    if decision.asks_about_condition:
+        return DirectAnswer(opposite=need.opposite)
+    if _is_confirmed(verdict) and _is_judged(need, verdict):
+        return DirectAnswer(is_yes=meaning is Asks.OPTIONAL, opposite=need.opposite)
     return DirectAnswer(opposite=need.opposite)
 
 
+def _list_refusals(problems: Sequence[Problem]) -> list[Problem]:
+    """Return the problems that mean no. A lower grade of support does not."""
+    refusals = []
+    for problem in problems:
+        is_certain = problem.unless is None
+        means_no = problem.status == NOT_SUPPORTED or problem.basis is Basis.REQUIREMENT
+        if is_certain and means_no:
+            refusals.append(problem)
+    return refusals
+
+
 def _is_about(problem: Problem, need: Need) -> bool:
-    return not need.fields.isdisjoint(problem.fields) or any(place.words == need.words for place in problem.where)
-
-
-def _is_judged(need: Need, verdict: Reply) -> bool:
-    """Return whether a rule that may apply reads the thing. The silence of the documents is no "no"."""
-    context = context_of(verdict.judgement)
-    reads = reads_of(context, apply_defaults(context).judged)
-    return any(judged.code in (CODE_TRUE, CODE_UNKNOWN) and not need.fields.isdisjoint(fields) for judged, fields in reads)
+    shares_field = not need.fields.isdisjoint(problem.fields)
+    return shares_field or any(place.words == need.words for place in problem.where)
 
 
 def _is_confirmed(verdict: Reply) -> bool:
@@ -154,29 +219,42 @@ def _is_confirmed(verdict: Reply) -> bool:
     decision = verdict.decision
     if decision.status != SUPPORTED or not isinstance(decision.point, LifeCycle | None):
         return False
-    if decision.point and (decision.point.phases[0].until or decision.as_of) < decision.as_of:
+    last_day = decision.point.phases[0].until if decision.point else None
+    if last_day and last_day < decision.as_of:
         # Only our margin keeps the status, and the headline says that the end has passed.
         return False
     if decision.words.quoted or verdict.frame.asked_about:
         return False
     if decision.forbidden_elsewhere or decision.asked_advice:
         return False
-    unread = {field for field in decision.details.not_judged if not field.startswith(OF_THE_SYSTEM)}
-    has_unread_words = any(words.fields and unread.issuperset(words.fields) for words in decision.words.understood)
-    return not has_unread_words and all(row.status is not RowStatus.NOT_CHECKED for row in decision.stack)
+
+    # A yes would also cover the words that were understood, but that no rule reads.
+    not_judged = decision.details.not_judged
+    unread = {field for field in not_judged if not field.startswith(OF_THE_SYSTEM)}
+    if any(words.fields and unread.issuperset(words.fields) for words in decision.words.understood):
+        return False
+    # "is sql 2022 supported on nutanix ahv": SQL Server is, but the platform was not checked.
+    return all(row.status is not RowStatus.NOT_CHECKED for row in decision.stack)
+
+
+def _is_judged(need: Need, verdict: Reply) -> bool:
+    """Return whether a rule that may apply reads the thing. The documents' silence is no "no"."""
+    context = context_of(verdict.judgement)
+    for rule, fields in reads_of(context, apply_defaults(context).judged):
+        may_apply = rule.code in (CODE_TRUE, CODE_UNKNOWN)
+        if may_apply and not need.fields.isdisjoint(fields):
+            return True
+    return False
 
 
 def _is_refused(decision: Decision, asked: Asked) -> bool:
-    """Return whether a rule forbids what the question names. An end of support says no only to a question about that release."""
+    """Return whether a rule forbids what the question names."""
     refusals = _list_refusals(decision.findings)
     if decision.status not in REFUSED or not refusals:
         return False
     if not all(is_end_of_support(problem, asked.compiled) for problem in refusals):
         return True
-    return not point_of(asked.parsed.deployment) and all(row.ended for row in decision.stack)
-
-
-def _list_refusals(problems: Sequence[Problem]) -> list[Problem]:
-    """Return the problems that mean no. A lower grade of support does not."""
-    certain = [problem for problem in problems if problem.unless is None]
-    return [problem for problem in certain if problem.status == NOT_SUPPORTED or problem.basis is Basis.REQUIREMENT]
+    # An end of support says no only to a question about that release: to "is exchange 2019
+    # supported", but not to "does exchange 2019 support windows server 2025".
+    asks_only_about_releases = not point_of(asked.parsed.deployment)
+    return asks_only_about_releases and all(row.ended for row in decision.stack)

@@ -1,4 +1,8 @@
-"""Writes fields as the YAML lines of a starter file. An unknown field is commented out, with a sample value and its question."""
+"""Writes fields as the YAML lines of a starter file. An unknown field is commented out, with a sample value and its question.
+
+`build_tree` nests the fields of a group, such as `cluster`, by the parts of their names, and `write_tree` prints that. For the short
+form of a file, the tree is first flattened and given everyday keys: `nodes.os.release` becomes `os: RHEL 9`.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,7 @@ WIDTH = 34
 """The column of the questions, where there is room."""
 
 _PLAIN = lazy_pattern(r"[A-Za-z][A-Za-z0-9 ./()-]*[A-Za-z0-9)]|[A-Za-z]")
-_WORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
+_YAML_KEYWORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
 _SHORT_KEYS = {
     PRODUCT: "application",
     TOPOLOGY: "topology",
@@ -75,11 +79,14 @@ def build_tree(group: str, values: Mapping[str, Value | Absence], prompts: Promp
 
 def _in_one_line(group: str, os: Tree, values: Mapping[str, Value | Absence]) -> Leaf | Tree:
     """Return `RHEL 9.4` or `SLES 15 SP7` for a release and its update, where that is read as the same."""
-    stated = {field: values[field] for field in (f"{group}.os.{key}" for key in os) if field in values}
-    for sign, update in ((".", "minor_release"), (" SP", "service_pack")):
+    fields = [f"{group}.os.{key}" for key in os]
+    stated = {field: values[field] for field in fields if field in values}
+    release = f"{group}.os.release"
+    for separator, update in ((".", "minor_release"), (" SP", "service_pack")):
         if set(os) == {"release", update} and len(stated) == len(os):
-            text = f"{name_of(f'{group}.os.release', stated[f'{group}.os.release'])}{sign}{stated[f'{group}.os.{update}']}"
-            if understand(text, field=f"{group}.os.release").fields == stated:
+            number = stated[f"{group}.os.{update}"]
+            text = f"{name_of(release, stated[release])}{separator}{number}"
+            if understand(text, field=release).fields == stated:
                 return Leaf(write_text(text))
     return os
 
@@ -138,12 +145,14 @@ def write_value(field: str, value: Value | Absence) -> str:
     """Return a value by the name that people use, where that name is read as the same value."""
     if value is ABSENT:
         return absent_text(field) or "null"
-    if isinstance(value, bool | int):
-        return {True: "yes", False: "no"}[value] if isinstance(value, bool) else str(value)
+    if isinstance(value, bool):
+        return "yes" if value else "no"
+    if isinstance(value, int):
+        return str(value)
     name = name_of(field, value)
     return write_text(name if understand(name, field=field).fields.get(field) == value else str(value))
 
 
 def write_text(text: str) -> str:
     """Return a text, in quotes if YAML might read it as something else."""
-    return text if _PLAIN.fullmatch(text) and text.lower() not in _WORDS else json.dumps(text, ensure_ascii=False)
+    return text if _PLAIN.fullmatch(text) and text.lower() not in _YAML_KEYWORDS else json.dumps(text, ensure_ascii=False)

@@ -1,4 +1,7 @@
-"""Chooses what a new deployment file starts from: the cluster that some words name, and the facts that people state first."""
+"""Chooses what `supportable init` starts a new deployment file from: the system that some words name, the first questions, and samples.
+
+A file takes less for granted than a question. "SQL Server 2022 on RHEL" as a question means a single server; here it means a cluster.
+"""
 
 from __future__ import annotations
 
@@ -34,14 +37,16 @@ def system_to_start_from(words: str) -> System:
     deployment = _without_guesses(system.deployment)
     nodes = deployment.nodes
     has_software = SYSTEM in system.candidates or any(field in deployment.values for field in ALWAYS_WRITTEN)
-    if nodes and not has_software and all("nodes.hypervisor" in node.values and SYSTEM not in node.values for node in nodes):
+    names_only_hypervisor = all("nodes.hypervisor" in node.values and SYSTEM not in node.values for node in nodes)
+    if nodes and names_only_hypervisor and not has_software:
         deployment = with_answers(deployment, AS_HOSTS)
     return system._replace(deployment=deployment)
 
 
 def _without_guesses(deployment: Deployment) -> Deployment:
     """Remove what a question would take for granted. Only the products stay, which a file needs to ask anything."""
-    guesses = [phrase for phrase in deployment.words if phrase.implied and not any(name in ALWAYS_WRITTEN for name, _ in phrase.fields)]
+    inferred = [phrase for phrase in deployment.words if phrase.implied]
+    guesses = [phrase for phrase in inferred if dict(phrase.fields).keys().isdisjoint(ALWAYS_WRITTEN)]
     guessed = {name for phrase in guesses for name, _ in phrase.fields}
     words = tuple(phrase for phrase in deployment.words if phrase not in guesses)
     return deployment.keeping(lambda field, _: field not in guessed)._replace(words=words)
@@ -53,7 +58,10 @@ def stated_first(deployment: Deployment, examples: Mapping[str, Value]) -> Itera
         return
     nodes = deployment.nodes
     known = {**examples, **deployment.values, **(nodes[0].values if nodes else {})}
-    fields = [field for field in _OF_SOME_CLUSTERS if any(fits(entry.when, known) for entry in choices_of(field))]
+    fields = []
+    for field in _OF_SOME_CLUSTERS:
+        if any(fits(entry.when, known) for entry in choices_of(field)):
+            fields.append(field)
     if FIELDS["workload.release"].family(str(known.get("workload.product"))):
         fields.append("workload.release")
     if are_hosts(deployment):
@@ -68,4 +76,7 @@ def newest_versions(deployment: Deployment) -> dict[str, Value]:
     known = {**deployment.values, **(nodes[0].values if nodes else {})}
     numbered = (*numbered_releases("cluster.version"), *numbered_releases("nodes.hypervisor_version"))
     newest: dict[str, Value] = {entry.field: entry.releases[-1].value for entry in numbered if fits(entry.when, known)}
-    return newest | {entry.fields[0]: entry.newest for entry in table("known_releases") if entry.newest and fits(entry.when, known)}
+    for known_releases in table("known_releases"):
+        if known_releases.newest and fits(known_releases.when, known):
+            newest[known_releases.fields[0]] = known_releases.newest
+    return newest

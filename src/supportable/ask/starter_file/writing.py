@@ -1,6 +1,15 @@
 """Writes a starter deployment file from the known facts and the answer's questions.
 
-Values use product names. Each relevant unknown fact is a comment with its question, so it reads back as unknown.
+Below its head, the file for "3 node RHEL 9 cluster without fencing" has:
+
+    # Inferred from the question (a cluster on RHEL or SLES): Pacemaker.
+    os: RHEL 9
+    cluster: Pacemaker
+    cluster.fencing_enabled: no
+    nodes: 3                          # how many there are
+
+That is the short form, for nodes that are alike; otherwise each node gets an entry. Each relevant unknown fact is a comment with its
+question, so it reads back as unknown. Assumptions and unclear words get sections, so that a check of the file gives the same answer.
 """
 
 from __future__ import annotations
@@ -39,6 +48,9 @@ from supportable.pages.words import printable
 from supportable.policy.tables.choices import Choice
 from supportable.policy.tables.defaults import fewest_nodes
 
+ALWAYS_WRITTEN = ("workload.product", "cluster.service")
+"""These are written even if they follow from other facts."""
+
 HEAD = """\
 # An omitted field is unknown; `none` means known to be absent. Use the usual names of products and releases.
 # Uncomment and fill in the lines you can answer, then run: supportable check {file}
@@ -61,11 +73,12 @@ def start_file(
     """
     filled = _place_loose_facts(deployment)
     whole = filled.deployment
-    assumed = _assumed(whole, conditions)
+    assumed = _find_assumed_facts(whole, conditions)
     doubts = [record for record in list_unsettled(whole) if record.might]
-    half_read = [field for record in doubts if record.item is None for field in record.fields]
+    doubts_about_system = [record for record in doubts if record.item is None]
+    half_read = [field for record in doubts_about_system for field in record.fields]
     # Assumed and half-read facts have sections of their own.
-    stated = _without_what_follows(whole).without([*assumed, *half_read])
+    stated = _without_derived_facts(whole).without([*assumed, *half_read])
     nodes = _choose_nodes(stated, partial=partial)
     prompts = _make_prompts(questions, examples or {}, known={**stated.values, **nodes[0].values})
 
@@ -87,7 +100,7 @@ def start_file(
 
 
 def write_faults(faults: Sequence[Choice], written: Collection[str]) -> str:
-    """Return the faults of the traps as commented lines. The fields that are `written` have their line already."""
+    """Return common faults as commented lines, for the user to uncomment if true. The fields that are `written` have their line already."""
     lines = []
     for fault in faults:
         comment = printable(fault.text)
@@ -111,9 +124,15 @@ def _choose_nodes(deployment: Deployment, *, partial: bool) -> tuple[Item, ...]:
 
 def _make_prompts(questions: Sequence[OpenQuestion], examples: Mapping[str, Value], *, known: Mapping[str, Value | Absence]) -> Prompts:
     """Return the first question about each field. A field without an example gets a value that fits the known facts."""
-    texts = {field: question.text for question in reversed(questions) for field in question.fields if field in FIELDS}
-    likely = {field: value for field in texts for value in _likely(field, known)}
-    return Prompts(texts, {**likely, **examples})
+    texts: dict[str, str] = {}
+    for question in reversed(questions):
+        texts |= {field: question.text for field in question.fields if field in FIELDS}
+    samples: dict[str, Value] = {}
+    for field in texts:
+        sample = _choose_sample(field, known)
+        if sample is not None:
+            samples[field] = sample
+    return Prompts(texts, {**samples, **examples})
 
 
 def _write_comments(filled: FilledNodes, assumed: Mapping[str, Value | Absence]) -> Iterator[str]:
@@ -165,11 +184,16 @@ def _write_topics(deployment: Deployment) -> Iterator[str]:
 
 def _write_components(deployment: Deployment) -> Iterator[str]:
     """Yield the section `third_party`."""
-    components = [entry for item in deployment.listing(THIRD_PARTY).items if (entry := listed(item.facts))]
+    components = _list_components(deployment)
     if components:
         yield f"{THIRD_PARTY}:"
     for entry in components:
-        yield f"  - {_component(entry)}"
+        yield f"  - {_write_component(entry)}"
+
+
+def _list_components(deployment: Deployment) -> list[Found]:
+    components = (listed(item.facts) for item in deployment.listing(THIRD_PARTY).items)
+    return [component for component in components if component]
 
 
 def _write_assumed(assumed: Mapping[str, Value | Absence]) -> Iterator[str]:
@@ -220,12 +244,20 @@ def _place_loose_facts(deployment: Deployment) -> FilledNodes:
     return fill_missing_nodes(deployment) if deployment.unattributed else FilledNodes(deployment)
 
 
-def _assumed(deployment: Deployment, conditions: Sequence[Assumption]) -> dict[str, Value | Absence]:
+def _find_assumed_facts(deployment: Deployment, conditions: Sequence[Assumption]) -> dict[str, Value | Absence]:
     """Return the inferred facts that are conditions of the answer, or were read from `assumed`, and that nothing has replaced."""
-    conditional = {field for condition in conditions if condition.if_so for field in condition.fields}
+    in_headline = [condition for condition in conditions if condition.if_so]
+    conditional = {field for condition in in_headline for field in condition.fields}
     values = {**deployment.values, **(deployment.nodes[0].values if deployment.nodes else {})}
-    inferred = [(field, value, words) for words in deployment.words if words.implied for field, value in words.fields]
-    return {field: value for field, value, words in inferred if (field in conditional or words.warning) and values.get(field) == value}
+    assumed = {}
+    for words in deployment.words:
+        if not words.implied:
+            continue
+        for field, value in words.fields:
+            is_assumption = field in conditional or words.warning
+            if is_assumption and values.get(field) == value:
+                assumed[field] = value
+    return assumed
 
 
 def is_saved_as_unknown(words: Interpretation) -> bool:
@@ -251,7 +283,7 @@ def _write_doubt(record: Unsettled, deployment: Deployment) -> Iterator[str]:
             yield f"    {key}: {{{', '.join(pairs)}}}"
 
 
-def _component(found: Found) -> str:
+def _write_component(found: Found) -> str:
     """Return an item of `third_party`: its name alone where that says everything."""
     if named(found.item) == found:
         return write_text(found.item)
@@ -259,13 +291,11 @@ def _component(found: Found) -> str:
     return "{" + ", ".join(f"{key}: {write_text(text)}" for key, text in parts.items() if text) + "}"
 
 
-ALWAYS_WRITTEN = ("workload.product", "cluster.service")
-
-
-def _without_what_follows(deployment: Deployment) -> Deployment:
+def _without_derived_facts(deployment: Deployment) -> Deployment:
     """Remove the facts that are derived again when the file is read, except those in `ALWAYS_WRITTEN`."""
     facts, nodes = dict(deployment.facts), [dict(node.facts) for node in deployment.nodes]
-    for field in dict.fromkeys(rule.field for rule in rules() if not rule.usual and rule.field not in ALWAYS_WRITTEN):
+    certain_rules = [rule for rule in rules() if not rule.usual]
+    for field in dict.fromkeys(rule.field for rule in certain_rules if rule.field not in ALWAYS_WRITTEN):
         is_of_nodes = FIELDS[field].listing is not None
         for index, owner in enumerate(nodes if is_of_nodes else [facts]):
             if field not in owner:
@@ -277,10 +307,12 @@ def _without_what_follows(deployment: Deployment) -> Deployment:
             again = derived_nodes[index].get(field) if is_of_nodes else derived.get(field)
             if again is None or values_of({field: again}) != values_of({field: fact}):
                 owner[field] = fact
-    components = [entry for item in deployment.listing(THIRD_PARTY).items if (entry := listed(item.facts)) and not entry.kind.single]
+    # The facts that a listed third-party component implies come back with it.
+    components = [entry for entry in _list_components(deployment) if not entry.kind.single]
     for field, value in {pair for entry in components for pair in entry.implies.items()}:
-        for owner in (owner for owner in (facts, *nodes) if values_of(owner).get(field) == value):
-            del owner[field]
+        for owner in (facts, *nodes):
+            if values_of(owner).get(field) == value:
+                del owner[field]
     return deployment.with_own_facts(facts).with_node_facts(nodes)
 
 
@@ -293,6 +325,10 @@ def questions_for_file(judgement: Judgement) -> list[OpenQuestion]:
     return [*first, *fields_left(judgement.answer, judgement)]
 
 
-def _likely(field: str, known: Mapping[str, Value | Absence]) -> Sequence[Value]:
+def _choose_sample(field: str, known: Mapping[str, Value | Absence]) -> Value | None:
     """Return the first choice for a field other than `none`."""
-    return [value for choice in choices_for(field, known) for value in [choice.facts.get(field)] if value not in (None, "none")][:1]
+    for choice in choices_for(field, known):
+        value = choice.facts.get(field)
+        if value not in (None, "none"):
+            return value
+    return None
