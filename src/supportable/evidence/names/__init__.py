@@ -1,6 +1,7 @@
-"""Converts between field values and the names that people use for them.
+"""Converts between field values and the names that people use for them: `rhel-9` is "RHEL 9", and the other way round.
 
-The names come from the pack vocabularies. Identifiers (`rhel-9`) are for files and programs; text for people uses names.
+Identifiers (`rhel-9`) are for files and programs; text for people uses names. The names come from the packs, the folders that hold each
+vendor's rules and vocabulary. An *issuer* is the vendor that published a policy.
 """
 
 from __future__ import annotations
@@ -24,6 +25,7 @@ _NUMBERED = {
     "nodes.os.service_pack": ("SP", "Service Pack "),
     "nodes.os.minor_release": ("minor release ", "minor release "),
 }
+"""The short and the full words before the number of these fields."""
 _NONE_OF = {"SP": "no service pack", "CU": "no cumulative update", "RU": "no update rollup"}
 _UNITS = {"_ms": " ms", "_percent": " %"}
 
@@ -34,7 +36,7 @@ def name_of(field: str, value: Value | Absence) -> str:
     >>> name_of("nodes.os.release", "rhel-9"), name_of("workload.cumulative_update", 15), name_of("nodes.virtual", True)
     ('RHEL 9', 'CU15', 'yes')
     """
-    return _named(field, value, full=False)
+    return _write_name(field, value, full=False)
 
 
 def full_name_of(field: str, value: Value | Absence) -> str:
@@ -43,7 +45,7 @@ def full_name_of(field: str, value: Value | Absence) -> str:
     >>> full_name_of("nodes.os.release", "rhel-9"), full_name_of("nodes.os.minor_release", 4)
     ('Red Hat Enterprise Linux 9', 'minor release 4')
     """
-    return _named(field, value, full=True)
+    return _write_name(field, value, full=True)
 
 
 def name_service_pack(known: Mapping[str, Value | Absence]) -> str:
@@ -66,11 +68,9 @@ def issuer_name(issuer: str) -> str:
     """
     from supportable.evidence.names.table import names_of, table
 
-    return (
-        names_of("issuer", issuer).short
-        if issuer in table()["issuer"]
-        else " ".join(word[:1].upper() + word[1:] for word in issuer.split("-"))
-    )
+    if issuer in table()["issuer"]:
+        return names_of("issuer", issuer).short
+    return " ".join(word[:1].upper() + word[1:] for word in issuer.split("-"))
 
 
 def issuer_called(text: str) -> str:
@@ -84,20 +84,27 @@ def issuer_called(text: str) -> str:
 
     issuers, together = table()["issuer"], joined(text.strip().rstrip("."))
     named = (issuer for issuer, name in issuers.items() if together in map(joined, (issuer, *name.spellings)))
-    return text.strip() if text in issuers or not together else next(named, text.strip())
+    if text in issuers or not together:
+        return text.strip()
+    return next(named, text.strip())
 
 
-def _named(field: str, value: Value | Absence, *, full: bool) -> str:
-    field = TOPICS[field].like or field if field in TOPICS else field
+def _write_name(field: str, value: Value | Absence, *, full: bool) -> str:
+    if field in TOPICS:
+        field = TOPICS[field].like or field
     if value is ABSENT or isinstance(value, Absence):
         return "none"
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, int):
         words = _NUMBERED.get(OF_CLUSTER.get(field, field))
-        if words is not None:
-            return f"{words[full]}{value}" if value or words[0] not in _NONE_OF else _NONE_OF[words[0]]
-        return f"{value}{next((unit for ending, unit in _UNITS.items() if field.endswith(ending)), '')}"
+        if words is None:
+            unit = next((unit for ending, unit in _UNITS.items() if field.endswith(ending)), "")
+            return f"{value}{unit}"
+        short_words, full_words = words
+        if value == 0 and short_words in _NONE_OF:
+            return _NONE_OF[short_words]
+        return f"{full_words}{value}" if full else f"{short_words}{value}"
     # Imported lazily for fast startup: many runs print no name.
     from supportable.evidence.names.table import names_of
 

@@ -1,4 +1,11 @@
-"""Says what `accept_unchecked` can accept, and by which name."""
+"""Says what a user may list under `accept_unchecked`, and by which name.
+
+Words that gave no fact, such as an unknown product `Acme`, cannot be checked. The user accepts that by listing their name. Only details
+can be accepted, and never a *safeguard*, such as fencing or a witness.
+
+An `Interpretation` (here `words`) records some written words, the `field` that they were written for, and the facts (`fields`) they gave.
+A *topic* is something that a system uses, such as BitLocker.
+"""
 
 from __future__ import annotations
 
@@ -45,9 +52,13 @@ def can_accept(words: Interpretation, deployment: Deployment) -> bool:
 
 def list_accepted_words(deployment: Deployment) -> list[Interpretation]:
     """Return the unread statements that the user has accepted."""
-    acceptable = [words for words in deployment.words if can_accept(words, deployment)]
-    names = deployment.accepted
-    return [words for words in acceptable if is_among(words.words, names) or is_among(name_statement(words, deployment), names)]
+    accepted = []
+    for words in deployment.words:
+        if not can_accept(words, deployment):
+            continue
+        if is_among(words.words, deployment.accepted) or is_among(name_statement(words, deployment), deployment.accepted):
+            accepted.append(words)
+    return accepted
 
 
 def name_statement(words: Interpretation, deployment: Deployment) -> str:

@@ -1,4 +1,8 @@
-"""Looks up the keys that people guess (`database`, `type`, `esxi`), and lets a value choose among the fields of its key."""
+"""Looks up the keys that people guess in a deployment file (`database`, `type`, `esxi`), which `names/keys.yaml` lists as aliases.
+
+An alias may stand for several fields, and then its value chooses: `ESXi 8` is a hypervisor, and `RHEL` an operating system.
+A key may also be the name of a product, such as `sql_server`.
+"""
 
 from __future__ import annotations
 
@@ -21,6 +25,7 @@ PRODUCT_KINDS = (PRODUCT, TOPOLOGY, SERVICE, SYSTEM, HYPERVISOR, "nodes.cloud")
 _BETWEEN_WORDS = re.compile(r"[\s_-]+|(?<=[a-z]{2})(?=[A-Z][a-z])")
 _STORE = "cluster.configuration_store"
 _ANY_BOOLEAN = "cluster.failback"
+"""Stands for any yes/no field, because a value can only be read for a field."""
 _KEY_MAX = 60
 
 
@@ -79,16 +84,18 @@ def closest_alias(key: str) -> str | None:
     >>> closest_alias("databse"), closest_alias("colour")
     ('database', None)
     """
-    keys = [key for group, keys, _ in lines("names/keys.yaml") if group in ("anywhere", "top") for key in keys.split("; ")]
+    key_lists = [keys for group, keys, _ in lines("names/keys.yaml") if group in ("anywhere", "top")]
+    keys = [key for key_list in key_lists for key in key_list.split("; ")]
     others = [other for other in (*keys, "nodes", "hosts") if letters_of(other) != letters_of(key)]
     return nearest(" ".join(words_of(key)).casefold(), others, 0.8)
 
 
 def list_stating_aliases() -> list[str]:
     """Return the aliases that are meant to state a fact."""
-    stating = [
-        keys for group, keys, meanings in lines("names/keys.yaml") if group == "anywhere" and meanings not in ("description", "notes")
-    ]
+    stating = []
+    for group, keys, meanings in lines("names/keys.yaml"):
+        if group == "anywhere" and meanings not in ("description", "notes"):
+            stating.append(keys)
     return "; ".join(stating).split("; ")
 
 
@@ -114,9 +121,12 @@ def choose_field(text: str, fields: Sequence[str]) -> str | None:
 
 def names_a_value(value: WrittenValue, field: str) -> bool:
     """Return whether a value is one of this field, even if it lacks its release."""
-    named = {*value.stated, *(name for unread in value.unread for meaning in unread.meanings for name in meaning)}
-    if field == PRODUCT:
-        named.update(value.implied if "workload.release" in named else ())
+    named = set(value.stated)
+    for unread in value.unread:
+        named.update(*unread.meanings)
+    if field == PRODUCT and "workload.release" in named:
+        # A release only implies its product.
+        named.update(value.implied)
     return not value.has_typo and not named.isdisjoint((field, *FIELDS[field].or_else))
 
 
@@ -129,6 +139,8 @@ def is_read_whole(text: str, field: str) -> bool:
 @partial(per_catalogue, maxsize=1024)
 def truth_of(text: str) -> bool | None:
     """Return what a word for yes or no says; `None` for any other text."""
-    value = read_value(text, _ANY_BOOLEAN) if 0 < len(text) <= _KEY_MAX and not text.isdecimal() else None
-    truth = value.stated.get(_ANY_BOOLEAN) if value and not value.unread else None
+    if not text or len(text) > _KEY_MAX or text.isdecimal():
+        return None
+    value = read_value(text, _ANY_BOOLEAN)
+    truth = None if value.unread else value.stated.get(_ANY_BOOLEAN)
     return truth if isinstance(truth, bool) else None

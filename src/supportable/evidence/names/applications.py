@@ -1,7 +1,8 @@
 """Reads the names of applications where a system has several, and chooses the main one.
 
 The main application gets the facts of the deployment, and the rules on its cluster. Each other release is kept by its name
-(`facts.instances.further_application`), and `answer/further_applications.py` judges it. Every way in makes the same choice:
+(`facts.instances.further_application`), and `answer/further_applications.py` judges it. All kinds of input make the same choice.
+The cluster's *design* is its topology and cluster software, and *packs* hold the vendors' rules and dates:
 
 >>> names = split_applications("PostgreSQL 16, SQL Server 2014, Standard Edition")
 >>> names
@@ -85,7 +86,9 @@ def read_undated_product(name: str) -> Facts:
     """
     value = read_value(name[:_NAME_LENGTH_MAX], PRODUCT)
     product = value.stated.get(PRODUCT, OTHER)
-    if value.unread or value.has_typo or product == OTHER or FIELDS[RELEASE].family(str(product)):
+    if value.unread or value.has_typo or product == OTHER:
+        return {}
+    if FIELDS[RELEASE].family(str(product)):
         return {}
     return value.facts
 
@@ -110,7 +113,7 @@ def find_product(value: Value | Absence) -> Value | Absence:
 
 
 def can_run_beside(facts: Facts) -> bool:
-    """Return whether these are the facts of a release that say nothing about the machine, as `PostgreSQL 12 on RHEL 8` does."""
+    """Return whether there are facts, and none is about the machine. `PostgreSQL 12 on RHEL 8` has one that is."""
     return bool(facts) and not any(FIELDS[field].listing for field in facts)
 
 
@@ -194,7 +197,7 @@ def order_application(facts: Facts, design: Facts) -> tuple[object, ...]:
 
 
 def rate_as_main(facts: Facts, design: Facts) -> tuple[int, ...]:
-    """Return the reasons for which a cluster would be about another application, the weightiest first."""
+    """Return the reasons against taking this application as the main one, the weightiest first. The lowest tuple wins."""
     return (
         not _fits_design(facts[PRODUCT], design),
         # `Oracle 19c RAC` names the design itself.

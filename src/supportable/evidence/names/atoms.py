@@ -51,7 +51,7 @@ def atoms(text: str) -> list[Atom]:
     ['w', '2012', 'r', '2', 'sles', '15.5']
     """
     plain = _SILENT.sub(lambda silent: " " * len(silent[0]), text)
-    found = [Atom(_folded(match[0]), match.start(), match.end()) for match in _ATOM.finditer(plain)]
+    found = [Atom(_normalise(match[0]), match.start(), match.end()) for match in _ATOM.finditer(plain)]
     return _join_aix_levels(plain, found) if "aix" in plain.lower() else found
 
 
@@ -68,11 +68,14 @@ def _join_aix_levels(text: str, found: list[Atom]) -> list[Atom]:
         level = match["of_oslevel"] or match["level"] or match["third"]
         start, end = match.span("all")
         number = Atom(f"{version}.{int(level)}" if level else version, start, end)
-        found = [*(atom for atom in found if atom.end <= start), number, *(atom for atom in found if atom.start >= end)]
+        before = [atom for atom in found if atom.end <= start]
+        after = [atom for atom in found if atom.start >= end]
+        found = [*before, number, *after]
     return found
 
 
-def _folded(text: str) -> str:
+def _normalise(text: str) -> str:
+    """Return an atom as names are compared: in lower case, and with `2K12` as `2012`."""
     if text[:2] in ("2k", "2K"):
         return f"20{text[2:]:0>2}"
     return text.lower() if text.isascii() else plain(text)

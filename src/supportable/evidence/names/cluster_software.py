@@ -1,4 +1,8 @@
-"""Tells what a value that names no known cluster software may be: a third party's, or the cluster's own name."""
+"""Tells what a value that names no known cluster software may be: a third party's product, or the cluster's own name.
+
+`Acme (third-party)` says which it is. A plain `Acme` is probably a product, and `sql-prod01` is the name of the cluster.
+`Deployment.words` records each written phrase, with the `field` that it was written for and the facts (`fields`) that it gave.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +18,7 @@ _THIRD_PARTY = lazy_pattern(
 )
 _BEFORE_REMARK = lazy_pattern(r"[,:()]")
 _HOST_NAME = lazy_pattern(r"(?!.* ).*(?:[\d_.]|[a-z]-[a-z]).*")
+"""One word with a digit, an underscore, a dot or a hyphen in it."""
 _NO_NAME = lazy_pattern(r"(?i)\W*|unknown|unbekannt|tb[acd]|todo|n/?a|(?:no|not|without) .*")
 
 
@@ -48,7 +53,10 @@ def find_mentioned_software(deployment: Deployment) -> str:
 
 
 def _find_product_name(deployment: Deployment, field: str) -> str:
-    unknown = {words.words for words in deployment.words if words.field == field and not (words.fields or words.text)}
+    """Return the only unknown name written for `field` (empty: for no field), if it may be cluster software; otherwise nothing."""
+    of_field = [words for words in deployment.words if words.field == field]
+    # Words with a `text` have known meanings, among which the user must choose.
+    unknown = {words.words for words in of_field if not (words.fields or words.text)}
     if len(unknown) != 1 or not is_service_open(deployment):
         return ""
     (name,) = unknown

@@ -13,7 +13,6 @@ from supportable.facts.fact import Absence, Interpretation, Value
 from supportable.facts.fields import FIELDS, USES
 
 _FEW = 3
-_RELEASES = {"workload.product": "workload.release"}
 
 
 def describe_values(fields: Mapping[str, Value | Absence]) -> str:
@@ -23,16 +22,19 @@ def describe_values(fields: Mapping[str, Value | Absence]) -> str:
     'Red Hat Enterprise Linux 9, minor release 4'
     """
     # A release implies its product, and a hypervisor implies a virtual machine, so those are omitted.
-    silent = {field for field, better in _RELEASES.items() if better in fields} | (
-        {"nodes.virtual"} if "nodes.hypervisor" in fields else set()
-    )
+    omitted: set[str] = set()
+    if "workload.release" in fields:
+        omitted.add("workload.product")
+    if "nodes.hypervisor" in fields:
+        omitted.add("nodes.virtual")
     if SUITE_VERSIONS.keys() & fields.keys():
-        silent |= {"nodes.hypervisor", "nodes.hypervisor_version"}
+        omitted |= {"nodes.hypervisor", "nodes.hypervisor_version"}
     if "cluster.storage_spaces_direct" in fields:
-        silent |= {"cluster.storage_spaces", "cluster.shared_volumes"}
+        omitted |= {"cluster.storage_spaces", "cluster.shared_volumes"}
     if next(iter(fields), None) == "workload.service_pack" and "workload.release" in fields:
+        # The release comes before its service pack.
         fields = {"workload.release": fields["workload.release"], **fields}
-    return ", ".join(_describe_value(field, value) for field, value in fields.items() if field not in silent)
+    return ", ".join(_describe_value(field, value) for field, value in fields.items() if field not in omitted)
 
 
 def describe_choices(meanings: Sequence[Mapping[str, Value | Absence]]) -> str:
@@ -46,7 +48,8 @@ def describe_choices(meanings: Sequence[Mapping[str, Value | Absence]]) -> str:
 def adds_information(words: Interpretation) -> bool:
     """Return whether the interpretation adds anything to the typed words. It does not for `Pacemaker`, for example."""
     names = [joined(names_of(field, value).short) for field, value in words.fields if isinstance(value, str)]
-    names += [joined(label(field)) for field, value in words.fields if value is True or isinstance(value, str)]
+    labels = [label(field) for field, value in words.fields if value is True or isinstance(value, str)]
+    names += map(joined, labels)
     typed = joined(words.words).replace("edition", "")
     for name in sorted(names, key=len, reverse=True):
         typed = typed.replace(name, "", 1)

@@ -1,4 +1,7 @@
-"""Reads the name of a feature that stands without a key: in the list `uses` of a file, or in a sentence that describes a system."""
+"""Reads the name of a feature that stands without a key: in the list `uses` of a file, or in a sentence that describes a system.
+
+The name is tried as the value of a few keys in turn, and then as the name of a yes/no field or of a *topic* (something that a system uses).
+"""
 
 from __future__ import annotations
 
@@ -32,7 +35,8 @@ def feature_named(text: str) -> WrittenValue | None:
         is_of_key = not value.stated.keys().isdisjoint({key, *FIELDS[key].or_else} - _NEED_THEIR_KEY)
         # Without the key, `Azure` is the cloud and `SCSI` a bus.
         is_ambiguous = "cluster.fence_agent" in value.stated and not _names_a_fence_agent(text)
-        if is_of_key and not (value.unread or value.has_typo or is_ambiguous):
+        is_exact = not value.unread and not value.has_typo
+        if is_of_key and is_exact and not is_ambiguous:
             return value
     field = feature_called(text)
     return WrittenValue({field: True}) if field and FIELDS[field].kind == "boolean" else None

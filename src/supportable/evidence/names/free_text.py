@@ -20,6 +20,9 @@ def list_named_releases(text: str) -> list[tuple[str, Value]]:
     releases: list[tuple[str, Value]] = []
     for name in mentions_in(text).mentions:
         # A year alone may be a date.
-        if any(map(str.isalpha, text[name.start : name.end])):
-            releases += [(field, value) for field, value in name.fields.items() if field in (RELEASE, SYSTEM) and isinstance(value, str)]
+        if not any(map(str.isalpha, text[name.start : name.end])):
+            continue
+        for field, value in name.fields.items():
+            if field in (RELEASE, SYSTEM) and isinstance(value, str):
+                releases.append((field, value))
     return list(dict.fromkeys(releases))

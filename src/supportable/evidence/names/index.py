@@ -1,9 +1,13 @@
-"""The cached lookup index from normalised names to field values.
+"""The cached lookup index from names, in lower case and without spaces, to field values.
 
-A name can belong to several fields (`Enterprise` is an edition of both Windows and SQL Server). The context decides between them.
+>>> index().values["enterprise"]
+(('workload.edition', 'enterprise'), ('nodes.os.edition', 'enterprise'))
+
+Each such pair is a *sense*; the parser chooses among them. A *series* is the releases of one product (`rhel-*`), and its *head* is the name
+before their numbers (`rhel`). The names come from the *packs*, which hold each vendor's rules and vocabulary. Users can add their own.
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.names.atoms import joined
@@ -18,23 +22,26 @@ Sense = tuple[str, str]
 
 
 class Index(NamedTuple):
-    """The lookup tables for parsing names.
-
-    `values` maps names to values, and `heads` maps the text before a release number to its series. `releases` maps the text after a head to
-    a release. `also` holds the facts that a value implies, `words` the keyword lists by group, and `same` the fields that share another
-    field's names. `earlier` maps the numbers of the releases before a series to the value that stands for them. `secondary` has the
-    products, series and releases that packs mark so, and `listed_in` the user's file with the releases of a series.
-    """
+    """The lookup tables for parsing names."""
 
     values: Mapping[str, tuple[Sense, ...]]
+    """The values that each name may stand for."""
     heads: Mapping[str, tuple[Sense, ...]]
+    """The series that each head may begin."""
     releases: Mapping[Sense, Mapping[str, str]]
+    """For each series, its releases by the text after the head: `{"9": "rhel-9"}`."""
     also: Mapping[Sense, tuple[tuple[str, str], ...]]
+    """The facts that a value or series implies. A value `*` or `**` stands for a part of the written number."""
     words: Mapping[str, Mapping[str, str]]
+    """For each group of `names/words.yaml`, the key under which a word is listed: `words["truth"]["ja"]` is `yes`."""
     same: Mapping[str, str]
+    """For each field that borrows its names, the field that has them."""
     earlier: Mapping[Sense, Mapping[str, str]]
+    """For each series, the value for the releases before it, by their numbers: `{"4": "rhel-4-or-earlier"}`."""
     secondary: frozenset[str]
+    """The products, series and releases of which only end dates are known."""
     listed_in: Mapping[Sense, str]
+    """The user's file that lists the releases of a series."""
 
 
 @per_catalogue
@@ -52,7 +59,8 @@ def _build_index() -> Index:
     names: dict[Sense, list[str]] = {}
     same = {field.name: field.like for field in (*FIELDS.values(), *TOPICS.values()) if field.like}
     # For each name, meanings of named values come before those of Boolean fields.
-    for field in sorted((field for field in FIELDS if field in table()), key=lambda field: FIELDS[field].kind == "boolean"):
+    fields_with_names = [field for field in FIELDS if field in table()]
+    for field in sorted(fields_with_names, key=lambda field: FIELDS[field].kind == "boolean"):
         for value, named in table()[field].items():
             sense = (field, value)
             names[sense] = written = joined(";".join(named.spellings)).split(";")
@@ -61,9 +69,14 @@ def _build_index() -> Index:
             into, ending = (heads, SERIES) if value.endswith(SERIES) else (values, "")
             for name in written:
                 plain = name.replace(ending, "") if ending else name
-                if plain:
-                    into[plain] = (*into[plain], sense) if plain in into and sense not in into[plain] else into.get(plain, (sense,))
-    releases = _releases(values, heads, names, also)
+                if plain and sense not in into.get(plain, ()):
+                    into[plain] = (*into.get(plain, ()), sense)
+
+    # These steps complete `also`, `heads` and `values` in place, and each needs the one before.
+    all_series = [sense for sense in names if sense[1].endswith(SERIES)]
+    all_series.sort(key=lambda sense: -len(sense[1]))
+    releases = _assign_releases(all_series, values, names, also)
+    _add_product_heads(all_series, heads, names, also)
     if added_vocabularies():
         _prefer_added_values(values, heads, also, releases)
     words: dict[str, dict[str, str]] = {}
@@ -77,7 +90,7 @@ def _build_index() -> Index:
         also=also,
         words=words,
         same=same,
-        earlier=_earlier(releases),
+        earlier=_map_earlier_releases(releases),
         secondary=_list_secondary(releases, also),
         listed_in={series: file for series, file in files.items() if file},
     )
@@ -85,7 +98,8 @@ def _build_index() -> Index:
 
 def _list_secondary(releases: Mapping[Sense, Mapping[str, str]], also: Mapping[Sense, tuple[tuple[str, str], ...]]) -> frozenset[str]:
     """Return what is marked as secondary. The mark of a product or a series holds for both, and for their releases."""
-    marked = {name.value for field in (PRODUCT, RELEASE, SYSTEM) for name in table()[field].values() if name.secondary}
+    entries = (name for field in (PRODUCT, RELEASE, SYSTEM) for name in table()[field].values())
+    marked = {name.value for name in entries if name.secondary}
     for sense, of_series in releases.items():
         products = [value for field, value in also.get(sense, ()) if field == PRODUCT]
         owners = {sense[1], *products}
@@ -103,7 +117,8 @@ def _prefer_added_values(
     """Give a name to the user's value where a built-in value of the same field has it too, so that a new product breaks no pack."""
     own_packs = {vocabulary.pack for vocabulary in added_vocabularies()} - {vocabulary.pack for vocabulary in SHIPPED}
     for name, of_head in heads.items():
-        if own := [series for series in of_head if _is_series_of(series, own_packs)]:
+        own = [series for series in of_head if _is_series_of(series, own_packs)]
+        if own:
             heads[name] = tuple(own)
             replaced = [series for series in of_head if series not in own]
             _hide_releases(values, name, {(series[0], value) for series in replaced for value in releases[series].values()})
@@ -117,14 +132,19 @@ def _prefer_added_values(
             continue
         values[name] = tuple(sense for sense in senses if sense not in hidden)
         # The releases of a hidden product are hidden with it.
-        if kept := tuple(series for series in heads.pop(name, ()) if hidden.isdisjoint(also.get(series, ()))):
+        kept = tuple(series for series in heads.pop(name, ()) if hidden.isdisjoint(also.get(series, ())))
+        if kept:
             heads[name] = kept
 
 
 def _hide_releases(values: dict[str, tuple[Sense, ...]], head: str, hidden: Collection[Sense]) -> None:
     """Remove the names of these releases that begin with the head of a user's series, such as `AIX 7.2 TL5`."""
-    for name in [name for name in values if name.startswith(head)] if hidden else ():
-        if kept := tuple(sense for sense in values.pop(name) if sense not in hidden):
+    if not hidden:
+        return
+    with_head = [name for name in values if name.startswith(head)]
+    for name in with_head:
+        kept = tuple(sense for sense in values.pop(name) if sense not in hidden)
+        if kept:
             values[name] = kept
 
 
@@ -135,41 +155,56 @@ def _is_series_of(series: Sense, packs: Collection[str]) -> bool:
     return first is not None and owner_of(field, first) in packs
 
 
-def _earlier(series: Iterable[Sense]) -> dict[Sense, dict[str, str]]:
-    """Return, for each series, the values with `numbers` whose identifier has its prefix and no longer one, by number."""
+def _map_earlier_releases(series: Iterable[Sense]) -> dict[Sense, dict[str, str]]:
+    """Return `Index.earlier`. A value such as `rhel-4-or-earlier` goes to the series with the longest prefix that it has."""
     earlier: dict[Sense, dict[str, str]] = {sense: {} for sense in series}
     for field in dict.fromkeys(field for field, _ in earlier):
-        for name in (name for name in table()[field].values() if name.numbers):
-            patterns = [pattern for owner, pattern in earlier if owner == field and name.value.startswith(pattern.removesuffix(SERIES))]
+        of_field = [pattern for owner, pattern in earlier if owner == field]
+        for name in table()[field].values():
+            if not name.numbers:
+                continue
+            patterns = [pattern for pattern in of_field if name.value.startswith(pattern.removesuffix(SERIES))]
             if patterns:
                 earlier[field, max(patterns, key=len)].update((joined(number), name.value) for number in name.numbers)
     return earlier
 
 
-def _releases(
+def _assign_releases(
+    all_series: Sequence[Sense],
     values: Mapping[str, tuple[Sense, ...]],
-    heads: dict[str, tuple[Sense, ...]],
     names: Mapping[Sense, list[str]],
     also: dict[Sense, tuple[tuple[str, str], ...]],
 ) -> dict[Sense, dict[str, str]]:
-    """Return the releases that can follow each series' head, and add the names of the series' product as heads."""
-    series = sorted((sense for sense in names if sense[1].endswith(SERIES)), key=lambda sense: -len(sense[1]))
-    releases: dict[Sense, dict[str, str]] = {sense: {} for sense in series}
-    for field in dict.fromkeys(field for field, _ in series):
+    """Return `Index.releases`, and let each release in `also` imply what its series does. `all_series` has the longest prefix first."""
+    releases: dict[Sense, dict[str, str]] = {series: {} for series in all_series}
+    for field in dict.fromkeys(field for field, _ in all_series):
+        prefixes = [pattern.removesuffix(SERIES) for owner, pattern in all_series if owner == field]
         # A value for the releases before a series has its prefix, but is none of its releases.
         earlier = {name.value for name in table()[field].values() if name.numbers}
-        for value in (value for value in FIELDS[field].values if value not in earlier):
-            its_series = next((candidate for candidate in series if candidate[0] == field and value.startswith(candidate[1][:-1])), None)
-            if its_series is not None:
-                releases[its_series][value[len(its_series[1]) - 1 :].replace("-", "")] = value
-                also.setdefault((field, value), tuple(pair for pair in also.get(its_series, ()) if pair[1][0] != SERIES))
-                releases[its_series].update((name, value) for name in names.get((field, value), ()) if len(values.get(name, ())) == 1)
-    for sense in series:
-        for owner in also.get(sense, ()):
-            for name in names.get(owner, ()):
-                if name and sense not in heads.get(name, ()):
-                    heads[name] = (*heads.get(name, ()), sense)
+        for value in FIELDS[field].values:
+            prefix = next(filter(value.startswith, prefixes), None)
+            if prefix is None or value in earlier:
+                continue
+            series, release = (field, prefix + SERIES), (field, value)
+            releases[series][value.removeprefix(prefix).replace("-", "")] = value
+            also.setdefault(release, tuple(pair for pair in also.get(series, ()) if pair[1][0] != SERIES))
+            # A release's own names may follow the head too, unless they mean something else as well.
+            releases[series].update((name, value) for name in names.get(release, ()) if len(values.get(name, ())) == 1)
     return releases
+
+
+def _add_product_heads(
+    all_series: Sequence[Sense],
+    heads: dict[str, tuple[Sense, ...]],
+    names: Mapping[Sense, list[str]],
+    also: Mapping[Sense, tuple[tuple[str, str], ...]],
+) -> None:
+    """Add each name of the product that a series implies to the heads of that series."""
+    for series in all_series:
+        for product in also.get(series, ()):
+            for name in names.get(product, ()):
+                if name and series not in heads.get(name, ()):
+                    heads[name] = (*heads.get(name, ()), series)
 
 
 def ways_to_write(field: str, value: str) -> Iterator[str]:

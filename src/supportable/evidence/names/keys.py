@@ -1,5 +1,6 @@
 """Resolves the keys that users write (`domain role`, `stonith`, `Betriebssystem`) to field names, and fields to display labels.
 
+A field's name is a path through *groups*: `cluster.witness.kind`. `prefix` is the group in which a key stands, with its final dot.
 A key in the wrong group is accepted if it is unambiguous, unless that group describes something other than the cluster: the domain of a
 witness is not the domain of the nodes.
 """
@@ -25,14 +26,17 @@ def _groups() -> dict[str, tuple[str, ...]]:
 
 
 @per_catalogue
-def _meant() -> dict[str, list[str]]:
+def _map_aliases() -> dict[str, list[str]]:
     """Return the groups and fields that each key may mean."""
-    fields = {name: (field.label, *field.keys) for name, field in FIELDS.items() if field.label or field.keys}
-    meant: dict[str, list[str]] = {}
+    fields: dict[str, tuple[str, ...]] = {}
+    for name, field in FIELDS.items():
+        if field.label or field.keys:
+            fields[name] = (field.label, *field.keys)
+    by_alias: dict[str, list[str]] = {}
     for name, keys in (_groups() | fields).items():
         for key in dict.fromkeys(joined("\n".join(filter(None, keys))).splitlines()):
-            meant.setdefault(key, []).append(name)
-    return meant
+            by_alias.setdefault(key, []).append(name)
+    return by_alias
 
 
 def field_called(prefix: str, key: str) -> str | None:
@@ -41,7 +45,7 @@ def field_called(prefix: str, key: str) -> str | None:
     >>> field_called("nodes.", "Domain Role"), field_called("cluster.", "stonith"), field_called("cluster.", "servise")
     ('nodes.domain_role', 'cluster.fencing_enabled', None)
     """
-    name = _called(prefix, key)
+    name = _look_up(prefix, key)
     return None if name is None or _is_elsewhere(name, prefix) else name
 
 
@@ -52,7 +56,8 @@ def feature_called(text: str) -> str | None:
     ('nodes.live_migration', 'nodes.dynamic_memory', None)
     """
     field = FIELDS.get(field_called("", text) or "")
-    return topic_called(text) or (field.name if field is not None and field.kind == "boolean" else None)
+    yes_no_field = field.name if field is not None and field.kind == "boolean" else None
+    return topic_called(text) or yes_no_field
 
 
 def misplaced(prefix: str, key: str) -> str | None:
@@ -61,34 +66,52 @@ def misplaced(prefix: str, key: str) -> str | None:
     >>> misplaced("cluster.witness.", "domain"), misplaced("cluster.witness.", "virtual"), misplaced("cluster.", "virtual")
     ('cluster.witness.in_domain', 'nodes.virtual', None)
     """
-    name = _called(prefix, key)
+    name = _look_up(prefix, key)
     if name is None or not _is_elsewhere(name, prefix):
         return None
-    return next((field for field in FIELDS if field.startswith(prefix) and joined(key) in joined(field[len(prefix) :])), name)
+    in_group = (field for field in FIELDS if field.startswith(prefix))
+    return next((field for field in in_group if joined(key) in joined(field.removeprefix(prefix))), name)
 
 
 def _is_elsewhere(name: str, prefix: str) -> bool:
+    """Return whether the key stands in a group about another thing, such as the witness, and its field lies outside that group."""
     # The quorum model is the same fact whether it is written under the witness or under the cluster.
-    return name != "cluster.quorum" and any(prefix.startswith(group) and not name.startswith(group) for group in _OF_OTHER_THINGS)
+    if name == "cluster.quorum":
+        return False
+    return any(prefix.startswith(group) and not name.startswith(group) for group in _OF_OTHER_THINGS)
 
 
 @partial(per_catalogue, maxsize=4096)
-def _called(prefix: str, key: str) -> str | None:
+def _look_up(prefix: str, key: str) -> str | None:
+    """Return what a key stands for in any group. The first of these steps that finds anything decides:
+
+    1. The key spells the rest of a name after `prefix`.
+    2. It is an alias of something directly under `prefix`.
+    3. It is an alias of something deeper under `prefix`.
+    4. It is the last part of any field's name.
+    5. It is an alias of anything else.
+
+    If a step finds several, one of them must cover all the others.
+    """
     together = joined(key).replace(".", "")
     known: list[str] = [*FIELDS, *field_groups(), *(LISTINGS if not prefix else ())]
     for name in known:
         if name.startswith(prefix) and name[len(prefix) :].replace("_", "").replace(".", "") == together:
             return name
-    meant = _meant().get(together, [])
-    inside = [name for name in meant if name.startswith(prefix)]
-    # A bare `product` is the workload's.
-    ending = [name for name in FIELDS if name.rpartition(".")[2].replace("_", "") == together and not name.startswith(_ITEMS)]
-    candidates: list[str] = [name for name in inside if name.count(".") == prefix.count(".")] or inside or ending or meant
-    return next((name for name in candidates if all(_stands_for(name, other) for other in candidates)), None)
+    by_alias = _map_aliases().get(together, [])
+    inside = [name for name in by_alias if name.startswith(prefix)]
+    directly_inside = [name for name in inside if name.count(".") == prefix.count(".")]
+    outside_lists = (name for name in FIELDS if not name.startswith(_ITEMS))
+    by_last_part = [name for name in outside_lists if name.rpartition(".")[2].replace("_", "") == together]
+    candidates: list[str] = directly_inside or inside or by_last_part or by_alias
+    for name in candidates:
+        if all(_covers(name, other) for other in candidates):
+            return name
+    return None
 
 
-def _stands_for(name: str, other: str) -> bool:
-    """Return whether a key for `name` also reaches `other`: `os` is the group with its fields, and a field passes values on."""
+def _covers(name: str, other: str) -> bool:
+    """Return whether `name` covers `other`: it is a group that contains it, or a field that passes values on to it (`or_else`)."""
     return other.startswith(name) or (name in FIELDS and other in FIELDS[name].or_else)
 
 
@@ -96,8 +119,9 @@ def _stands_for(name: str, other: str) -> bool:
 def list_keys(prefix: str) -> dict[str, str]:
     """Return the short keys of the fields and groups under `prefix`, each with a full name."""
     keys = {field.rpartition(".")[2]: field for field in reversed(list(FIELDS)) if field.startswith(prefix)}
-    for alias, names in _meant().items():
-        if inside := [name for name in names if name.startswith(prefix)]:
+    for alias, names in _map_aliases().items():
+        inside = [name for name in names if name.startswith(prefix)]
+        if inside:
             keys[alias] = inside[0]
     return keys
 

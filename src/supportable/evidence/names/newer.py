@@ -1,4 +1,8 @@
-"""Recognises the name of a release that is newer than the packs, or missing from a user's list, and says so in one wording."""
+"""Recognises the name of a release that is newer than the packs (the vendors' rules and dates), or missing from a user's list.
+
+If the packs end with RHEL 10, `RHEL 14` gives a `NewerRelease`, whose `sentence` tells the user to update them.
+A *series* is the releases of one product (`rhel-*`), and its *head* is the name before their numbers (`rhel`).
+"""
 
 from __future__ import annotations
 
@@ -62,7 +66,8 @@ def newer_releases_in(text: str, *, anywhere: bool = False) -> Iterator[NewerRel
         if not found[place].number or _is_count(words, place):
             continue
         starts = range(max(0, place - _NAME_ATOMS_MAX), place)
-        heads = (head for start in starts if anywhere or start == 0 for head in _list_heads(words[start:place], names))
+        allowed_starts = [start for start in starts if anywhere or start == 0]
+        heads = (head for start in allowed_starts for head in _list_heads(words[start:place], names))
         head = next(heads, "")
         # "Server 2030" alone may be anybody's, and "CentOS 9" is the name of a release in another series.
         if len(head) < 2 or head in names.words["silent"] or head + number.partition(".")[0] in names.values:
@@ -121,8 +126,8 @@ def _find_in_series(field: str, series: str, version: str) -> NewerRelease | Non
     newest = _find_newest(field, series)
     if not newest:
         return None
-    numbers = _numbers(version)
-    known = _numbers(newest.removeprefix(prefix)) or _find_year(field, newest)
+    numbers = _parse_numbers(version)
+    known = _parse_numbers(newest.removeprefix(prefix)) or _find_year(field, newest)
     if is_ahead(numbers[: len(known)], known):
         parts = len(known)
     elif _is_later_build(numbers, newest):
@@ -136,22 +141,29 @@ def _find_in_series(field: str, series: str, version: str) -> NewerRelease | Non
 def _find_newest(field: str, series: str) -> str:
     prefix = series.removesuffix(SERIES)
     if not prefix:
+        # The releases of Exchange are bare years, so only their product tells them apart.
         product = dict(table()[field][series].implies).get(PRODUCT, "")
         return next(reversed(FIELDS[field].family(product)), "")
     last_releases = (family[-1] for family in FIELDS[field].families if family[-1].startswith(prefix))
-    return max(last_releases, key=lambda release: _numbers(release.removeprefix(prefix)), default="")
+    return max(last_releases, key=lambda release: _parse_numbers(release.removeprefix(prefix)), default="")
 
 
 def _find_year(field: str, release: str) -> tuple[int, ...]:
     """Return the year in which a release without a number came out. A successor may be named after a later one."""
-    entries = (entry for entries in release_date_tables() for entry in entries)
-    return next((_numbers(entry.out) for entry in entries if (entry.field, entry.value) == (field, release) and entry.out), ())
+    for entries in release_date_tables():
+        for entry in entries:
+            if (entry.field, entry.value) == (field, release) and entry.out:
+                return _parse_numbers(entry.out)
+    return ()
 
 
 def _is_later_build(numbers: tuple[int, ...], newest: str) -> bool:
     """Return whether a build, such as 18.0.1000.7, begins a line after that of the newest release."""
     builds = builds_by_release().get(newest)
-    return builds is not None and len(numbers) > 2 and numbers[1] == 0 and is_ahead(numbers[:1], builds.builds[-1].numbers[:1])
+    is_build = len(numbers) > 2 and numbers[1] == 0
+    if builds is None or not is_build:
+        return False
+    return is_ahead(numbers[:1], builds.builds[-1].numbers[:1])
 
 
 def is_ahead(stated: tuple[int, ...], newest: tuple[int, ...]) -> bool:
@@ -162,6 +174,6 @@ def is_ahead(stated: tuple[int, ...], newest: tuple[int, ...]) -> bool:
     return stated[0] <= newest[0] + AHEAD_MAX or is_year_and_month
 
 
-def _numbers(version: str) -> tuple[int, ...]:
+def _parse_numbers(version: str) -> tuple[int, ...]:
     found = _NUMBER.match(version)
     return tuple(map(int, found[0].split("."))) if found else ()

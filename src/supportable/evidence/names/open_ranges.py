@@ -34,6 +34,7 @@ def open_range(text: str, field: str) -> OpenRange | None:
             return None
         family = next(family for family in FIELDS[field].families if release in family)
         place = family.index(release)
+        # This list has only the words that point back, such as `earlier` and `older`.
         if second.text in lists["direction"]:
             return OpenRange(family[: place + 1], includes_later=False)
         return OpenRange(family[place:], includes_later=True) if len(family) > 1 else None

@@ -1,6 +1,6 @@
 """Finds the names that an organisation gave its machines, clusters, domains, sites and shares, where they state no fact.
 
-No rule reads them. They are kept so that a packet can replace them in free text.
+No rule reads them. They are kept so that they can be replaced in free text before it is handed to someone else.
 """
 
 from __future__ import annotations
@@ -39,18 +39,22 @@ _NO_NAMES = frozenset({"yes", "no", "true", "false", "on", "off", "none", "null"
 
 _HOST = r"[^\W_](?:[\w.-]{0,200}[^\W_])?"
 _NAME = lazy_pattern(rf"(?=.*[^\W\d_]){_HOST}|(?!0\.|127\.)\d{{1,3}}(?:\.\d{{1,3}}){{3}}")
+"""A host name with at least one letter, or an IPv4 address that does not begin with 0 or 127."""
 _BETWEEN_NAMES = lazy_pattern(r"\s*[,;\\]\s*")
 _PORT = lazy_pattern(r"(?::\d+|/\d+|\$)$")
 _SHARE = lazy_pattern(rf"(?<![^\s\"'=>(`])(?:\\{{2,4}}|//)({_HOST})(?:(?:\\{{1,2}}|/)({_HOST}))?")
+"""The server and share of `//fs7/votes`, also with backslashes."""
 _EXPORT = lazy_pattern(rf"(?<![^\s\"'=>(`])({_HOST}):/(?:[\w.-]{{1,80}}/){{0,9}}({_HOST})(?![\w:])")
+"""The server and last folder of `nas2:/vol/mail`."""
 _URL = lazy_pattern(rf"\w+://({_HOST})(?:[:/].*)?")
 _KEY = "|".join(sorted((*_KIND_BY_ENDING, "cluster_name"), key=len, reverse=True))
 _VALUE_AFTER_KEY = lazy_pattern(
     rf"""({_KEY})(?:"?[ \t]*[:=][ \t]*["{{]?|" value="|">|" refid="\d+">(?s:.{{0,600}}?)<tostring>)"""
     rf"""({_HOST})(?=[ \t]*(?:[\r\n"<,;}}]|:\d|$)| \w+=)"""
 )
+"""A key and its value in lower case: `domain: corp.example`, `host=sql01`, or the same in XML."""
 _RULE_AND_ROWS = lazy_pattern(r"\n *--[- \r]*\n((?:(?!.*[#$>] ) *\S.*\n?){1,200})")
-"""A table ends at an empty line or a prompt."""
+"""A line of dashes and the rows below it. A table ends at an empty line or a prompt."""
 _HEADER_MAX = 400
 _KEY_MAX = 40
 _WORD = lazy_pattern(r"(?<!\S)\S+")
@@ -62,36 +66,58 @@ def names_in_paths(text: str) -> Iterator[Named]:
     >>> list(names_in_paths(r"see \\fs7\votes$ and nas2:/vol/mail, not https://example.org/a"))
     [('node', 'fs7'), ('share', 'votes'), ('node', 'nas2'), ('share', 'mail')]
     """
-    for pattern, marks in ((_SHARE, ("\\\\", "//")), (_EXPORT, (":/",))):
-        lines = [line for line in text.splitlines() if marks[0] in line or marks[-1] in line]
+    for pattern, mark, other_mark in ((_SHARE, "\\\\", "//"), (_EXPORT, ":/", ":/")):
+        lines = [line for line in text.splitlines() if mark in line or other_mark in line]
         if not lines:
             continue
         for path in pattern.finditer("\n".join(lines)):
-            yield from ((kind, name) for kind, name in zip(("node", "share"), path.groups(), strict=True) if name and _is_name(name))
+            server, share = path.groups()
+            if _is_name(server):
+                yield "node", server
+            if share and _is_name(share):
+                yield "share", share
 
 
 def names_in_output(data: bytes, groups: Iterable[str] = ()) -> list[Named]:
     """Return the names in the output of a command or in a configuration file: in paths, after keys and below column headers.
 
     `groups` are the availability groups that its reader found.
+
+    >>> names_in_output(b"Domain: corp.example")
+    [('domain', 'corp.example')]
     """
     text = data[:SCANNED_BYTES_MAX].decode("utf-8", "replace")
     # A search that ignores case is much slower. Lowering the bytes keeps every offset.
     lowered = data[:SCANNED_BYTES_MAX].lower().decode("utf-8", "replace")
     keyed = [(found[1], text[slice(*found.span(2))]) for found in _VALUE_AFTER_KEY.finditer(lowered)]
-    for table in _RULE_AND_ROWS.finditer(text):
-        for header in _WORD.finditer(text[text.rfind("\n", 0, table.start()) + 1 : table.start()][:_HEADER_MAX]):
-            cells = (_WORD.match(row, header.start()) for row in table[1].splitlines() if _ending_of(header[0], _KIND_BY_ENDING))
-            keyed += [(header[0], cell[0]) for cell in cells if cell]
-    named = [(_KIND_BY_ENDING[ending], name) for key, name in keyed if (ending := _ending_of(key, _KIND_BY_ENDING)) and _is_name(name)]
+    keyed += _list_table_cells(text)
+    named = []
+    for key, name in keyed:
+        ending = _ending_of(key, _KIND_BY_ENDING)
+        if ending and _is_name(name):
+            named.append((_KIND_BY_ENDING[ending], name))
     named += [("cluster", name) for name in groups if _is_name(name.replace(" ", ""))]
     return list(dict.fromkeys((*named, *names_in_paths(text))))
+
+
+def _list_table_cells(text: str) -> Iterator[tuple[str, str]]:
+    """Yield the header and the first word of each cell, for the columns whose header takes a name."""
+    for table in _RULE_AND_ROWS.finditer(text):
+        header_start = text.rfind("\n", 0, table.start()) + 1
+        header_line = text[header_start : table.start()][:_HEADER_MAX]
+        for header in _WORD.finditer(header_line):
+            if not _ending_of(header[0], _KIND_BY_ENDING):
+                continue
+            for row in table[1].splitlines():
+                if cell := _WORD.match(row, header.start()):
+                    yield header[0], cell[0]
 
 
 def with_other_names(deployment: Deployment, found: Iterable[Named]) -> Deployment:
     """Return the deployment with those of the names that it does not have already."""
     known = {deployment.name, *(node.name for node in deployment.nodes)}
-    known.update(str(view[field]) for view in deployment.node_views() for field in _NAMING if field in view)
+    for view in deployment.node_views():
+        known.update(str(view[field]) for field in _NAMING if field in view)
     folded = {name.casefold() for name in known}
     return deployment._replace(other_names=tuple(dict.fromkeys(named for named in found if named[1].casefold() not in folded)))
 
@@ -113,7 +139,8 @@ def _names_in_value(value: Scalar, key: str, *, is_product: bool) -> Iterator[Na
     ending = _ending_of(key, _IN_FILES)
     if not ending or (is_product and _IN_FILES[ending] == "deployment"):
         return
-    kind, url = _IN_FILES[ending], _URL.fullmatch(value.text) if "://" in value.text else None
+    kind = _IN_FILES[ending]
+    url = _URL.fullmatch(value.text) if "://" in value.text else None
     for part in _BETWEEN_NAMES.split(url[1] if url else value.text):
         # Only a site has spaces in its name. After any other name, they start a remark: `fs01 (in Hamburg)`.
         first, _, rest = part.strip().partition(" ")
@@ -124,6 +151,7 @@ def _names_in_value(value: Scalar, key: str, *, is_product: bool) -> Iterator[Na
 
 
 def _ending_of(key: str, endings: dict[str, str]) -> str:
+    """Return the longest of the endings with which the letters of a key end; empty if there is none."""
     letters = "".join(filter(str.isalpha, key[-_KEY_MAX:].casefold()))
     return next((letters[start:] for start in range(len(letters)) if letters[start:] in endings), "")
 
@@ -133,6 +161,7 @@ def _is_name(text: str) -> bool:
 
 
 def _is_value(text: str, field: str | None) -> bool:
+    """Return whether a text is a value of the field, and so nobody's own name: `disk` under the key `witness`."""
     is_dns_name = "." in text and text.rpartition(".")[2].isalpha()
     if field is None or is_dns_name:
         return False

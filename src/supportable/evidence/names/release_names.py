@@ -5,6 +5,13 @@ A name is that of a product, a number, and what follows to make it exact. No oth
 >>> text = "HR system on SQL Server 2016 SP2, 2 hosts with ESXi 6.7"
 >>> [text[start:end] for start, end in locate_releases(text)]
 ['SQL Server 2016 SP2', 'ESXi 6.7']
+
+Reading a name is slow, and an inventory has many cells, so cheap tests come first. At each word, `locate_releases`:
+
+1. looks for a product and a number with which one of its releases begins (`_find_last_atom`; an *atom* is a run of letters, or a number);
+2. skips serial numbers and addresses, such as `sql2016-4711` (`_may_be_release`);
+3. adds words as long as they make the name more exact, such as `SP2` (`_find_end`);
+4. skips hosts and counts, such as `esx7` and `Proxmox 3` (`_is_host_or_count`).
 """
 
 from __future__ import annotations
@@ -39,16 +46,16 @@ _PART_OF_IDENTIFIER = "-_./\\@="
 
 
 class _Names(NamedTuple):
-    """In lower case and without spaces: the names that a number follows, those that need none, and the beginnings of both.
-
-    `numbered` has the numbers with which each product's releases begin, such as `5` and `8` for MySQL.
-    """
+    """The names of products, in lower case and without spaces."""
 
     numbered: Mapping[str, Collection[str]]
+    """The names that a number follows, with the numbers that begin their releases, such as `5` and `8` for MySQL."""
     complete: frozenset[str]
+    """The names that need no number, such as `Debian stretch`."""
     between: frozenset[str]
     """The words that may stand before the number, as in `SQL Express 2012`."""
     beginnings: frozenset[str]
+    """Each prefix of a name in `numbered` or `complete`, so that a search can stop early."""
 
 
 @partial(per_catalogue, maxsize=16384)
@@ -68,6 +75,7 @@ def read_release_name(name: str) -> tuple[Facts, ...]:
 
 
 def _list_releases(value: WrittenValue) -> tuple[Facts, ...]:
+    """Return the facts of each release that a value may stand for; none if it has other words."""
     unread = "".join(part.words for part in value.unread)
     if _has_release(value.stated):
         return () if unread else (value.facts,)
@@ -157,8 +165,10 @@ def _find_end(text: str, start: int, last: Atom) -> int | None:
         longer = read_release_name(text[start : word.end()])
         if longer and longer != releases:
             end, releases = word.end(), longer
-        position = word.end() + text.startswith(" ", word.end())
-    # No host has a dotted number in its name, but the package `mysql-server-5.7.44-1.el7` has. Nor is `SQL 2014/SSRS` one.
+        position = word.end()
+        if text.startswith(" ", position):
+            position += 1
+    # The name may end inside a word if that cannot be a host's name: `mysql-server-5.7.44-1.el7`, `SQL 2014/SSRS`.
     is_no_host = "." in last.text or text.startswith("/", last.end)
     if end is None and is_no_host and read_release_name(text[start : last.end]):
         return last.end
@@ -174,7 +184,8 @@ def is_only_release(text: str, name: str) -> bool:
     if len(text) > _LETTERS_AT_MOST:
         return False
     others = _WORD.findall(text.replace(name, " ", 1))
-    return all(word.endswith("bit") or _may_be_detail(word, "") for word in others) and bool(read_release_name(text))
+    has_only_details = all(word.endswith("bit") or _may_be_detail(word, "") for word in others)
+    return has_only_details and bool(read_release_name(text))
 
 
 def _may_be_detail(word: str, before: str) -> bool:
@@ -186,7 +197,9 @@ def _may_be_detail(word: str, before: str) -> bool:
         return len(word) <= 2 and before.rstrip()[-1:].isalpha()
     letters = re.sub(r"\d\d?$", "", word).lower()
     is_short = len(letters) <= 3 and letters.isalpha()
-    return is_short or letters in index().values or any(letters in words for words in index().words.values())
+    if is_short or letters in index().values:
+        return True
+    return any(letters in words for words in index().words.values())
 
 
 def _is_host_or_count(name: str) -> bool:
@@ -233,7 +246,8 @@ def _list_names() -> _Names:
 
 
 def _list_first_numbers(releases: Iterable[str]) -> set[str]:
-    return {match[0] for release in releases if (match := re.match(r"\d+", release))}
+    matches = (re.match(r"\d+", release) for release in releases)
+    return {match[0] for match in matches if match}
 
 
 @per_catalogue

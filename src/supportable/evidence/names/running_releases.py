@@ -22,8 +22,11 @@ _TOO_SHORT = lazy_pattern(r"(?i)[a-z]{1,2}[ _-]?\d\d?$")
 _ANY_SERVER, _NAME_BEFORE = lazy_pattern(r"(?i)server\b"), lazy_pattern(r"\b[A-Z]\w* $")
 """`Server 2016` is Windows, but not in `BizTalk Server 2016`."""
 _FORMERLY = lazy_pattern(r"(?i)\b(?:was|replaces|formerly|(?<!be )(?<!being )(?<!not )(?:migrated|upgraded|moved) from)(?: on| an?)?:? *$")
+"""Before a name: `was `, `migrated from `, but not `will be migrated from `."""
 _PART_FOR = lazy_pattern(r"(?i)\b(?:clients?|drivers?|tools?|updates?|hotfix|service pack|setup)\b.{0,20}\bfor *$")
+"""Before a name: `ODBC driver for `."""
 _PART = lazy_pattern(r"(?i)[ _-]*(?:\w+[ _-])?(?:clients?|drivers?|tools?|odbc|jdbc|connector|libs|library|setup|installer)\b")
+"""After a name: ` Native Client`."""
 _NEXT_SUBJECT = lazy_pattern(r"(?i) *\b(?:with|and|for|plus|on|as)\b.*")
 """`SQL Server 2014 with client` names the server."""
 
@@ -58,7 +61,9 @@ def list_running(text: str) -> Iterator[Found]:
         for start, end in locate_releases(piece):
             name, before = piece[start:end], piece[max(start - 80, 0) : start]
             following = _NEXT_SUBJECT.sub("", piece[end : end + 40])
-            if _CODE.fullmatch(name) or _FORMERLY.search(before) or _PART_FOR.search(before) or _PART.match(following):
+            if _CODE.fullmatch(name) or _FORMERLY.search(before):
+                continue
+            if _PART_FOR.search(before) or _PART.match(following):
                 continue
             is_alone = is_only_release(piece, name)
             is_vague = _TOO_SHORT.match(name) or (_ANY_SERVER.match(name) and _NAME_BEFORE.search(before))

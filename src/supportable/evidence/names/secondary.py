@@ -1,6 +1,9 @@
-"""Decides whether the name of a product that has only end dates is that of the system itself.
+"""Decides whether a *secondary* product is the system that a text describes, or only stands beside it.
 
-Such names often stand beside another product: `SQL Server 2022 for SharePoint 2019`, `Windows 7 guests on Hyper-V`.
+Secondary products are those of which only end dates are known, such as SharePoint or Windows for desktops. `SharePoint 2019` alone is the
+system. In `SQL Server 2022 for SharePoint 2019` or `Windows 7 guests on Hyper-V`, the secondary name gives no fact.
+
+A `Piece` is a few words of the text that belong together; `first` and `last` index its *atoms* (words and numbers).
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,7 +20,7 @@ _VENDOR = ("microsoft", "ms")
 
 
 def is_secondary(facts: Mapping[str, object]) -> bool:
-    """Return whether these facts are those of such a name."""
+    """Return whether these facts name a secondary product."""
     return bool(_find_group(facts, index()))
 
 
@@ -27,16 +30,16 @@ def is_desktop(facts: Mapping[str, object]) -> bool:
 
 
 def drop_secondary_names(text: str, pieces: list[Piece], atoms: Sequence[Atom], names: Index, *, is_value: bool) -> list[Piece]:
-    """Return the pieces with such a name unrecognised, unless it is the subject. `is_value`: the text was written for one field."""
+    """Mark each secondary name that is not the system as `elsewhere`, which stays unread. `is_value`: the text is one field's value."""
     secondary = [piece for piece in pieces if _find_group(_facts_of(piece), names)]
     if not secondary:
         return pieces
     others = [piece for piece in pieces if piece not in secondary]
     dropped = []
     for piece in secondary:
-        if not _is_the_subject(_extend_to_product(piece, secondary[0]), others, atoms, text, is_value=is_value):
+        is_subject = _is_the_subject(_extend_to_product(piece, secondary[0]), others, atoms, text, is_value=is_value)
+        if not is_subject or _names_a_part(piece, atoms, names) or _was_left_behind(piece, atoms, text):
             dropped.append(piece)
-    dropped += [piece for piece in secondary if _names_a_part(piece, atoms, names) or _was_left_behind(piece, atoms, text)]
     return [Piece("elsewhere", piece.first, piece.last) if piece in dropped else piece for piece in pieces]
 
 
@@ -88,6 +91,7 @@ def _precedes_count(piece: Piece, atoms: Sequence[Atom], text: str) -> bool:
 
 
 def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom], text: str, *, is_value: bool) -> bool:
+    """Return whether none of the `others`, which are not secondary, has a better claim to be the system."""
     facts = _facts_of(piece)
     named = {field for other in others for field in _facts_of(other)}
     unread = [other for other in others if other.kind in ("unknown", "elsewhere")]
@@ -98,8 +102,10 @@ def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom]
     if not is_desktop(facts):
         return SYSTEM not in named
     # `Windows 7/10` also names a release that may be in support, and `Windows 8 node cluster` names none.
-    following = [atoms[other.first] for other in others if other.first == piece.last and other.kind != "name"]
-    is_doubtful = any(atom.text.isdecimal() or atom.text in COUNTED for atom in following) and not _precedes_count(piece, atoms, text)
+    next_pieces = [other for other in others if other.first == piece.last]
+    following = [atoms[other.first].text for other in next_pieces if other.kind != "name"]
+    is_before_number_or_noun = any(word.isdecimal() or word in COUNTED for word in following)
+    is_doubtful = is_before_number_or_noun and not _precedes_count(piece, atoms, text)
     if is_doubtful or any(other.kind == "elsewhere" for other in others):
         return False
     return named.isdisjoint({SYSTEM} if is_value else _OF_A_SERVER)

@@ -1,4 +1,7 @@
-"""Spells out an operating system as inventories write it: `Ubuntu 22`, `RHEL7/64`, or a name followed by its kernel."""
+"""Spells out an operating system as inventories write it: `Ubuntu 22`, `RHEL7/64`, or a name followed by its kernel.
+
+`Ubuntu 22` becomes `Ubuntu 22.04`, with a note of that assumption. The caller passes in `read`, with which each guess is tested.
+"""
 
 from __future__ import annotations
 
@@ -15,9 +18,11 @@ KERNEL = "nodes.os.kernel"
 MINOR = "nodes.os.minor_release"
 _BITS = re.compile(r"(?<=\d)/(32|64)$")
 _KERNEL = re.compile(r"(?i)(?:\bkernel:? )?(?<![\w.])(?P<version>[2-7]\.\d{1,2}\.\d{1,3}-\d+(?:\.\d+)*)(?P<suffix>[\w.+-]*)")
+"""`4.18.0-513.5.1` as the version, and `.el8_9.x86_64` as the suffix."""
 _RELEASE_IN_KERNEL = re.compile(r"(?<=\.)el(?P<major>\d{1,2})(?:_(?P<minor>\d{1,2}))?")
 _ARCHITECTURE_IN_KERNEL = re.compile(r"(?:x86_64|amd64|aarch64|arm64|ppc64le|ppc64|s390x|i686)$")
 _YEAR = re.compile(r"(?<![\d.])(?P<year>\d\d)(?P<month>\d\d)?(?:\.[xX]\b)?(?![\d.]|[- ]?(?i:node|knoten|servers))")
+"""The number in `Ubuntu 22`, `Ubuntu 2204` or `Ubuntu 22.x`, but not in `22 nodes`."""
 
 _Read = Callable[[str], Mapping[str, object]]
 """Returns the facts that an ordinary name states, or none unless all of it is recognised."""
@@ -63,7 +68,8 @@ def _list_releases_of(year: str) -> list[tuple[str, str]]:
     """Return the number and the identifier of each release that is numbered by this year and a month."""
     names = index()
     series = [{**names.earlier[sense], **releases} for sense, releases in names.releases.items() if sense[0] == SYSTEM]
-    return [(number, release) for releases in series for number, release in releases.items() if re.fullmatch(rf"{year}\.\d\d", number)]
+    numbered = (pair for releases in series for pair in releases.items())
+    return [(number, release) for number, release in numbered if re.fullmatch(rf"{year}\.\d\d", number)]
 
 
 def _split_kernel(kernel: re.Match[str], read: _Read) -> FullName | None:

@@ -2,6 +2,8 @@
 
 One with rules of its own comes first, then one that has only end dates, then one that ends with the operating system. The others run beside
 it and contradict nothing: SQL Server, SharePoint and IIS often share a machine.
+
+An `Observation` is what one source says about a field. An `Interpretation` records written words, and the facts that they gave.
 """
 
 from collections.abc import Collection, Sequence
@@ -24,17 +26,22 @@ def describes_application(field: str) -> bool:
 
 def find_side_applications(observations: Collection[Observation]) -> list[Observation]:
     """Return the observations that name an application which only runs beside another."""
-    named = [entry for entry in observations if entry.field in NAMING_FIELDS and isinstance(entry.value, str)]
+    of_naming_fields = (entry for entry in observations if entry.field in NAMING_FIELDS)
+    named = [entry for entry in of_naming_fields if isinstance(entry.value, str)]
     if len({find_product(entry.value) for entry in named}) < 2:
         return []
-    # A plain `other` says that it is none of the known products, and does contradict them.
-    named = [entry for entry in named if entry.value != OTHER or is_system_role(entry.written or "")]
+    named = [entry for entry in named if not _is_plain_other(entry)]
     highest = max((rank_application(entry.value) for entry in named), default=Rank.NOTHING)
     return [entry for entry in named if rank_application(entry.value) < highest]
 
 
+def _is_plain_other(entry: Observation) -> bool:
+    """Return whether an observation says "none of the known products". That does contradict them, unlike a role such as IIS."""
+    return entry.value == OTHER and not is_system_role(entry.written or "")
+
+
 def set_aside(entries: Sequence[_Entry], side: Collection[Observation]) -> list[_Entry | Interpretation]:
-    """Return the entries with the words for these applications in place of their facts."""
+    """Remove the facts of the `side` applications from the entries, and add a record of each one's name instead."""
     origins = {(entry.source, entry.written) for entry in side}
     # The words for a role stay, because the operating system may not include it.
     named = {(entry.field, entry.value) for entry in side if entry.value != OTHER}
@@ -44,9 +51,9 @@ def set_aside(entries: Sequence[_Entry], side: Collection[Observation]) -> list[
             continue
         if not (isinstance(entry, Interpretation) and named.intersection(entry.fields)):
             kept.append(entry)
-    released = {find_product(entry.value) for entry in side if entry.field != PRODUCT}
+    products_with_release = {find_product(entry.value) for entry in side if entry.field != PRODUCT}
     for application in side:
-        is_named_by_release = application.field == PRODUCT and application.value in released
+        is_named_by_release = application.field == PRODUCT and application.value in products_with_release
         if application.value != OTHER and not is_named_by_release:
             words = application.written or name_of(application.field, application.value)
             kept.append(name_further(words, application.source))

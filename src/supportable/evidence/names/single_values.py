@@ -1,4 +1,10 @@
-"""Parses text that consists of exactly one value of a given field: yes or no, a number, a date, or one of its names."""
+"""Parses text that consists of exactly one value of a given field: yes or no, a number, a date, or one of its names.
+
+>>> single_value("ja", FIELDS["cluster.fencing_enabled"], index())
+(True, {})
+
+Words are compared in lower case and without spaces (`together`). `names.words` has the lists of `names/words.yaml`.
+"""
 
 from __future__ import annotations
 
@@ -27,13 +33,18 @@ def single_value(text: str, field: Field, names: Index) -> SingleValue | None:
     written = text.strip()
     together = joined(written)
     if field.kind == "boolean":
-        named = _own_name(together, field, names)
+        named = _look_up_name(together, field, names)
         truth = "no" if names.words["absent"].get(together) == "none" else names.words["truth"].get(together)
-        return named or (None if truth is None else (truth == "yes", {}))
+        if named or truth is None:
+            return named
+        return truth == "yes", {}
     if field.kind == "name" and IN_PROGRESS in field.values and together in names.words["truth"]:
         return (IN_PROGRESS if names.words["truth"][together] == "yes" else ABSENT), {}
     if field.kind == "name":
-        return _own_name(together, field, names) or ((ABSENT, {}) if names.words["absent"].get(together) == "none" else None)
+        named = _look_up_name(together, field, names)
+        if named is None and names.words["absent"].get(together) == "none":
+            return ABSENT, {}
+        return named
     if together in names.words["absent"] and field.kind != "text":
         return (ABSENT if field.none_is is None else field.none_is), {}
     if field.kind == "integer":
@@ -41,7 +52,8 @@ def single_value(text: str, field: Field, names: Index) -> SingleValue | None:
         written = written.removesuffix(unit).rstrip()
         # `ping` prints three decimals, and no cluster has a latency of thousands of milliseconds. A timeout may be that long.
         is_latency = field.name.endswith("round_trip_ms")
-        if unit and _FRACTION.fullmatch(written) and (is_latency or not explain_ambiguous_number(written)):
+        is_fraction = unit and _FRACTION.fullmatch(written)
+        if is_fraction and (is_latency or not explain_ambiguous_number(written)):
             return field.round_fraction(float(written)), {}
         # A count that can be `none` answers a yes/no question too: `quorum device: yes`.
         truth = names.words["truth"].get(together) if field.none_is == 0 and field.name.endswith("_devices") else None
@@ -49,6 +61,7 @@ def single_value(text: str, field: Field, names: Index) -> SingleValue | None:
     if field.kind == "version":
         update = _UPDATE.fullmatch(written) if field.name == "nodes.hypervisor_version" else None
         if update:
+            # `7 U3` is 7.0.3.
             release = update[1] if "." in update[1] else f"{update[1]}.0"
             written = f"{release}.{update[2]}"
         if not re.fullmatch(r"[0-9][^\s]*", written):
@@ -79,14 +92,18 @@ def is_truth_word(text: str) -> bool:
     return joined(text) in words["truth"] or joined(text) in words["absent"]
 
 
-def _own_name(together: str, field: Field, names: Index) -> SingleValue | None:
+def _look_up_name(together: str, field: Field, names: Index) -> SingleValue | None:
+    """Look a text up among the names of a field's values, and then among their identifiers."""
     base = names.same.get(field.name, field.name)
     of_field = [sense for sense in names.values.get(together, ()) if sense[0] in (base, field.name)]
-    senses = [sense for sense in of_field if field.kind == "boolean" or sense[1] in (*field.values, "none")]
+    senses = of_field
+    if field.kind != "boolean":
+        senses = [sense for sense in of_field if sense[1] in (*field.values, "none")]
     if len({value for _, value in senses}) > 1:
         # Several releases share the name.
         return None
-    for sense in senses:
+    if senses:
+        sense = senses[0]
         return field.parse(sense[1]), {name: table_value(name, text) for name, text in names.also.get(sense, ()) if text[0] != SERIES}
     value = _by_joined_text(field.values).get(together)
     return None if value is None or _names_another_release(together, field, value, names) else (value, {})

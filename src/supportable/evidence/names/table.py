@@ -1,5 +1,7 @@
 """Provides the names of field values from the pack vocabularies, and reads the bundled word lists.
 
+A pack holds one vendor's rules and names. A *series* names all releases of a product at once: `ubuntu-*` is `Ubuntu *`.
+
 The word lists are simple YAML and are read line by line. Compared with importing PyYAML and using its
 C parser, that saves 7 % of the instructions of `ask`. A test compares the result with PyYAML's.
 """
@@ -30,7 +32,7 @@ def list_text(file: str) -> str:
 
 def lines(file: str) -> Iterator[tuple[str, str, str]]:
     """Yield group, key and value of each line of a word list."""
-    return (line[:3] for line in _numbered(list_text(file)))
+    return (line[:3] for line in _parse_lines(list_text(file)))
 
 
 def lines_joined(file: str) -> Iterator[tuple[str, str, str, str]]:
@@ -40,11 +42,11 @@ def lines_joined(file: str) -> Iterator[tuple[str, str, str, str]]:
 
     text = list_text(file)
     together = joined(text).split("\n")
-    for group, key, value, number in _numbered(text):
+    for group, key, value, number in _parse_lines(text):
         yield group, key, value, together[number].partition(":")[2]
 
 
-def _numbered(text: str) -> Iterator[tuple[str, str, str, int]]:
+def _parse_lines(text: str) -> Iterator[tuple[str, str, str, int]]:
     group = ""
     for number, line in enumerate(text.split("\n")):
         if line.lstrip().startswith("#"):
@@ -88,7 +90,8 @@ def names_of(field: str, value: str) -> Names:
     by_value = names_in(field)
     if value in by_value:
         return Names(by_value[value].short, by_value[value].full)
-    series = [key for key in by_value if key.endswith(SERIES) and value.startswith(key[:-1])]
+    all_series = (key for key in by_value if key.endswith(SERIES))
+    series = [key for key in all_series if value.startswith(key.removesuffix(SERIES))]
     if series:
         return Names(*by_value[max(series, key=len)].of_release(value))
     plain = value.replace("-", " ") if field in FIELDS and FIELDS[field].kind == "name" else value

@@ -26,5 +26,7 @@ def _states_fact(text: str, length: int) -> bool:
     parsed = understand(text)
     names = [(name.start, name.end) for name in parsed.mentions]
     names += [(name.start, name.end) for name in parsed.questions]
-    words = re.finditer(r"\S+", text[:length])
-    return any(start <= word.start() and word.end() <= end for word in words for start, end in names)
+    for word in re.finditer(r"\S+", text[:length]):
+        if any(start <= word.start() and word.end() <= end for start, end in names):
+            return True
+    return False

@@ -1,4 +1,4 @@
-"""Corrects typos in unrecognised words.
+"""Corrects typos in unrecognised words: `SQL Sevrer` becomes `SQL Server`.
 
 Only long words are corrected, by one inserted, deleted, replaced or swapped letter, and only if exactly one known word matches.
 """
@@ -18,10 +18,11 @@ _LONGEST = 40
 """No known word is longer, and generating a word's variants takes quadratic time."""
 _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 _LONG, _SWAPPED_ONLY = 5, 4
+"""A word of five letters or more may have any typo, and one of four only two swapped letters."""
 
 
 def correct_typos(found: Sequence[Atom], left: Sequence[tuple[int, int]]) -> Iterator[tuple[tuple[tuple[str, str], ...], Sequence[Atom]]]:
-    """Yield the corrections and the corrected atoms, if any unrecognised word can be corrected."""
+    """Yield at most once: each typo with its correction, and the corrected words. `left` has the offsets of the unrecognised ones."""
     changed: list[tuple[str, str]] = []
     atoms = list(found)
     for number, atom in enumerate(found):
@@ -43,7 +44,10 @@ def _nearest(text: str) -> str | None:
     names = index()
     # A word with another first letter is more often another name than a mistake.
     variants = (variant for variant in typo_variants(text) if variant[0] == text[0])
-    near = {variant for variant in variants if variant in _vocabulary() or variant in names.heads or variant in names.values}
+    near = set()
+    for variant in variants:
+        if variant in _vocabulary() or variant in names.heads or variant in names.values:
+            near.add(variant)
     return near.pop() if len(near) == 1 else None
 
 

@@ -1,6 +1,27 @@
 """The one way from a written value to facts, for files, plain values, answers, inventory cells and tools.
 
-A value sets the field that it was written for, and what that implies. What is left of it is returned as unread, never dropped.
+A value sets the field that it was written for, and what that implies. What is left of it is returned as unread, never dropped:
+
+>>> value = read_value("RHEL 9.4 Acme", "nodes.os.release")
+>>> value.stated, value.unread
+({'nodes.os.release': 'rhel-9', 'nodes.os.minor_release': 4}, (UnreadWords(words='Acme', meanings=()),))
+
+`read_value` tries these readings in order:
+
+1. An identifier: `rhel-9`.
+2. A node's release with its update: `SQL Server 2019 CU15`.
+3. Names, for the field or for one of its `or_else` fields. Those take the values that people also write under its key: `RHEL 9.4 EUS`.
+
+Only if words stay unread, it goes on:
+
+4. An application that ends with its operating system (`IIS 10.0`), or another one without rules (`nginx 1.22`).
+5. A third party's cluster software: `Acme (third-party)`.
+6. A range of operating systems: `Windows Server 2016 or later`.
+7. A release with a decoration: `RHEL 9.x`.
+8. An operating system in short: `Ubuntu 22`.
+9. A list of values: `IPMI, SBD`.
+
+Imports inside functions keep the start fast: a file of identifiers needs none of them.
 """
 
 from __future__ import annotations
@@ -10,16 +31,17 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.evidence.names import name_of, understand
+from supportable.evidence.names.combining import combine_facts
 from supportable.evidence.names.host_versions import SUITE_VERSIONS
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE, VERSION_ON_NODE
 from supportable.facts.fields import FIELDS, NOT_SET
 from supportable.facts.patterns import lazy_pattern
 from supportable.facts.system_roles import find_roles
-from supportable.facts.topic_fields import Setting, definitions
 
 if TYPE_CHECKING:
-    from supportable.evidence.names.parsing import NameMention, ParsedText
+    from supportable.evidence.names.mentions import NameMention
+    from supportable.evidence.names.parsing import ParsedText
 
 Facts = Mapping[str, Value | Absence]
 
@@ -30,14 +52,10 @@ PRODUCT_FIELDS = frozenset({
 """Fields that name a product. No list of their values is complete, and people describe a whole system in them."""
 
 OTHER = "other"
+"""The value for a product that has no identifier of its own."""
 _PLATFORM = ("nodes.hypervisor", "nodes.cloud", "nodes.virtual")
 _RUNS_ON_A_MACHINE = ("nodes.os.release", "workload.product", "cluster.service")
 """Written for one of these fields, the name of a hypervisor describes a host."""
-_TAKE_SEVERAL = ("cluster.storage", "cluster.shared_storage_system", "cluster.fence_agent")
-"""Rules read the values of these fields as topics, so they also see a second value."""
-_FILE_SYSTEM = "workload.file_system"
-_WINDOWS_FILE_SYSTEMS = ("refs", "ntfs")
-"""Wherever ReFS is allowed, NTFS is too, so the field gets ReFS."""
 BETWEEN_PARTS = lazy_pattern(r"[,;+()]| (?:and|with|on|via|over|plus|und|mit) ")
 _DETACHED_R2 = lazy_pattern(r"\b(20[01][0-9])((?: [A-Za-z]+){1,3}) [Rr]2\b")
 """`2012 Datacenter R2` is a later release than 2012."""
@@ -45,6 +63,7 @@ _AGENT_CLASS = "stonith:"
 """Cluster configurations write this before the name of a fence agent."""
 _WITH_RELEASES = ("nodes.os.release", "workload.product", "workload.release")
 _DECORATION = lazy_pattern(r"(?<=[0-9])\.[xX]\b| \((?!Beta|Preview|Planned|Unknown)[A-Z][a-z]+(?: [A-Z][a-z]+){0,2}\)$")
+"""The `.x` of `9.x`, or a code name at the end, such as ` (Blue Onyx)`."""
 _WITH_VERSION = lazy_pattern(r"(.+?) v?([0-9][0-9.]*)")
 
 
@@ -83,7 +102,8 @@ def identifier_value(text: str, field: str) -> Value | Absence:
     if text == NOT_SET and (definition.defaulted or definition.kind == "boolean"):
         return ABSENT
     # Any text can be ordered as a version, but only the firmware of a listed component is ever written without a number.
-    if definition.kind == "version" and text != "none" and definition.listing != "components" and not any(map(str.isdigit, text)):
+    needs_digit = definition.kind == "version" and definition.listing != "components"
+    if needs_digit and text != "none" and not any(map(str.isdigit, text)):
         raise ValueError(f"`{text}` is not a version")
     return definition.parse(text)
 
@@ -111,22 +131,30 @@ def read_value(text: str, field: str, known: Mapping[str, Value] | None = None) 
             pass
     if field == NODE_RELEASE and (with_update := _read_with_update(text, known)):
         return with_update
-    whole = _with_product_of_release(_for_first_that_fits(text, field, known or {}))
-    if whole.unread and field == PRODUCT and is_system_role(text):
+    whole = _with_product_of_release(_read_for_first_fitting_field(text, field, known or {}))
+    if not whole.unread:
+        return whole
+    return _read_unusual_value(text, field, known or {}, whole)
+
+
+def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], whole: WrittenValue) -> WrittenValue:
+    """Try readings 4 to 9 of the module's list. `whole` is the result of reading 3, which stands if none of them fits."""
+    if field == PRODUCT and is_system_role(text):
         return WrittenValue({PRODUCT: OTHER})
-    if whole.unread and whole.stated == {PRODUCT: OTHER}:
-        # The name is all that says what was not checked: `nginx 1.22`, and not `1.22`.
+    if whole.stated == {PRODUCT: OTHER}:
+        # The answer must name what was not checked: `nginx 1.22`, and not `1.22`.
         return whole._replace(unread=(UnreadWords(text),))
-    if whole.unread and field == "cluster.service" and (third_party := _as_third_party(text, field)):
+    if field == "cluster.service" and (third_party := _read_third_party(text, field)):
         return third_party
-    if whole.unread and field == "nodes.os.release" and field not in whole.facts and (releases := _in_open_range(text, field)):
+    lacks_system = field == "nodes.os.release" and field not in whole.facts
+    if lacks_system and (releases := _list_open_range(text, field)):
         return whole._replace(unread=(UnreadWords(text, releases),))
-    if whole.unread and field in _WITH_RELEASES and (plain := _without_decoration(text, field, known or {}, whole)):
+    if field in _WITH_RELEASES and (plain := _read_without_decoration(text, field, known, whole)):
         return plain
-    if whole.unread and field == "nodes.os.release" and (spelled_out := _as_short_release(text, field, known or {})):
+    if field == "nodes.os.release" and (spelled_out := _read_short_release(text, field, known)):
         return spelled_out
     parts = [part.strip() for part in BETWEEN_PARTS.split(text) if part.strip()]
-    if whole.unread and len(parts) > 1 and FIELDS[field].or_else and field not in PRODUCT_FIELDS:
+    if len(parts) > 1 and FIELDS[field].or_else and field not in PRODUCT_FIELDS:
         return read_values(parts, field)
     return whole
 
@@ -143,9 +171,11 @@ def is_system_role(text: str) -> bool:
 def _read_with_update(text: str, known: Mapping[str, Value] | None) -> WrittenValue | None:
     """Read a node's release that is followed by its update or build, which are then the node's too."""
     value = read_value(text, RELEASE, known)
-    if value.unread or not (VERSION_ON_NODE.keys() - {RELEASE}) & value.stated.keys():
+    update_fields = VERSION_ON_NODE.keys() - {RELEASE}
+    if value.unread or update_fields.isdisjoint(value.stated):
         return None
-    stated, implied = ({VERSION_ON_NODE.get(name, name): fact for name, fact in facts.items()} for facts in (value.stated, value.implied))
+    stated = {VERSION_ON_NODE.get(name, name): fact for name, fact in value.stated.items()}
+    implied = {VERSION_ON_NODE.get(name, name): fact for name, fact in value.implied.items()}
     return value._replace(stated=stated, implied=implied)
 
 
@@ -159,39 +189,40 @@ def _with_product_of_release(value: WrittenValue) -> WrittenValue:
     return value._replace(stated={**value.stated, "workload.product": owner})
 
 
-def _as_third_party(text: str, field: str) -> WrittenValue | None:
+def _read_third_party(text: str, field: str) -> WrittenValue | None:
     """Read cluster software that is called a third party's, with or without its name."""
     from supportable.evidence.names.cluster_software import name_beside_third_party
 
     name = name_beside_third_party(text)
     if name is None:
         return None
-    named = _for_field(name, field, {}) if name else WrittenValue({})
+    named = _read_for_field(name, field, {}) if name else WrittenValue({})
     if not named.facts:
         return WrittenValue({field: "other"})
     # Beside Microsoft's own service, the words are about something else, such as replication.
     return named if named.stated.get(field, "mscs") != "mscs" else None
 
 
-def _without_decoration(text: str, field: str, known: Mapping[str, Value], whole: WrittenValue) -> WrittenValue | None:
+def _read_without_decoration(text: str, field: str, known: Mapping[str, Value], whole: WrittenValue) -> WrittenValue | None:
     """Read a release without its code name, as in `9.4 (Blue Onyx)`, or the `.x` that stands for any minor release."""
     shorter = _DECORATION.sub("", text)
     if shorter == text:
         return None
-    plain = _for_first_that_fits(shorter, field, known)
+    plain = _read_for_first_fitting_field(shorter, field, known)
     has_release = "nodes.os.release" in plain.stated or "workload.release" in plain.stated
     is_complete = not plain.unread and whole.stated.keys() <= plain.stated.keys()
     return plain if has_release and is_complete else None
 
 
-def _as_short_release(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
+def _read_short_release(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
+    """Read an operating system as inventories shorten it (`Ubuntu 22`), or one that is followed by its kernel."""
     if not any(map(str.isdigit, text)):
         return None
     from supportable.evidence.names.short_releases import KERNEL, MINOR, spell_out
 
     def read(name: str) -> WrittenValue:
-        whole = _for_first_that_fits(name, field, known)
-        plain = _without_decoration(name, field, known, whole) or whole
+        whole = _read_for_first_fitting_field(name, field, known)
+        plain = _read_without_decoration(name, field, known, whole) or whole
         return WrittenValue({}) if plain.unread or plain.has_typo else plain
 
     full = spell_out(text, lambda name: read(name).stated)
@@ -203,7 +234,7 @@ def _as_short_release(text: str, field: str, known: Mapping[str, Value]) -> Writ
     return WrittenValue(stated, implied, assumption=full.assumption)
 
 
-def _in_open_range(text: str, field: str) -> tuple[Facts, ...]:
+def _list_open_range(text: str, field: str) -> tuple[Facts, ...]:
     from supportable.evidence.names.open_ranges import open_range
 
     included = open_range(text, field)
@@ -218,7 +249,7 @@ def read_values(texts: Sequence[str], field: str) -> WrittenValue:
     has_typo = False
     for text in texts:
         value = read_value(text, field)
-        combined = _combined(stated, value.stated)
+        combined = combine_facts(stated, value.stated)
         if combined is None:
             unread.append(UnreadWords(text))
             continue
@@ -229,62 +260,26 @@ def read_values(texts: Sequence[str], field: str) -> WrittenValue:
     return WrittenValue(stated, _without(implied, stated), tuple(unread), has_typo)
 
 
-def _combined(earlier: Facts, later: Facts) -> dict[str, Value | Absence] | None:
-    """Return the facts of two names together, or `None` if they contradict each other."""
-    combined = dict(earlier)
-    for field, value in later.items():
-        both = _both_values(field, earlier.get(field, value), value)
-        if both is None:
-            return None
-        combined |= both
-    return combined
-
-
-def _both_values(field: str, one: Value | Absence, other: Value | Absence) -> Facts | None:
-    """Return facts that state two values of a field, whichever was written first, or `None` if no facts can.
-
-    >>> _both_values("cluster.storage", "san", "iscsi")
-    {'cluster.storage': 'iscsi', 'uses.san': True}
-    """
-    definition = FIELDS[field]
-    if one == other or (one, other) in definition.built_on:
-        return {field: one}
-    if (other, one) in definition.built_on:
-        return {field: other}
-    if field == _FILE_SYSTEM and {one, other} == set(_WINDOWS_FILE_SYSTEMS):
-        orders = [_WINDOWS_FILE_SYSTEMS]
-    elif field in _TAKE_SEVERAL and ABSENT not in (one, other):
-        first, second = sorted((str(one), str(other)), key=definition.values.index)
-        orders = [(first, second), (second, first)]
-    else:
-        return None
-    for in_field, as_topic in orders:
-        for topic, meaning in definitions().items():
-            if (Setting(field, as_topic),) in meaning.cases:
-                return {field: in_field, topic: True}
-    return None
-
-
-def _for_first_that_fits(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue:
+def _read_for_first_fitting_field(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue:
     """Read a text for the field, or else for the first of its `or_else` fields that accounts for all of it."""
-    direct = _for_field(text, field, known)
+    direct = _read_for_field(text, field, known)
     # Another field's whole name is better than a part: a vSAN is no SAN.
     is_named_elsewhere = not _is_whole_value(text, field) and any(_is_whole_value(text, other) for other in FIELDS[field].or_else)
     if not direct.unread and not direct.has_typo and not is_named_elsewhere:
         return direct
     if field == "workload.product" and not direct.facts:
         # As the application, a protocol means the server for it: "NFS". In a sentence it is more often the storage.
-        served = _for_field(f"{text} server", field, known)
+        served = _read_for_field(f"{text} server", field, known)
         if field in served.stated and not served.unread and not served.has_typo:
             return served
     for other in FIELDS[field].or_else:
-        value = _for_other_field(text, other)
+        value = _read_for_other_field(text, other)
         if other in value.facts and not value.unread and not value.has_typo:
             return value
-    return _with_last_word(text, field, known) or direct
+    return _read_with_last_word(text, field, known) or direct
 
 
-def _with_last_word(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
+def _read_with_last_word(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
     """Read a product's name that is followed by a value of an `or_else` field, as in `RHEL 9.4 EUS`."""
     name, _, last_word = text.rpartition(" ")
     last_word = last_word.strip("()")
@@ -292,14 +287,14 @@ def _with_last_word(text: str, field: str, known: Mapping[str, Value]) -> Writte
     # After anything but a release's number, the word may be denied or only planned.
     if other is None or field not in PRODUCT_FIELDS or not name[-1:].isdigit():
         return None
-    product, addition = _for_field(name, field, known), _for_other_field(last_word, other)
-    stated = _combined(product.stated, addition.stated)
+    product, addition = _read_for_field(name, field, known), _read_for_other_field(last_word, other)
+    stated = combine_facts(product.stated, addition.stated)
     if stated is None or field not in stated or other not in stated:
         return None
     return product._replace(stated=stated)
 
 
-def _for_other_field(text: str, field: str) -> WrittenValue:
+def _read_for_other_field(text: str, field: str) -> WrittenValue:
     """Read a text for a field that its key does not name. Only a name can do that: "yes" would fit any yes/no field."""
     from supportable.evidence.names.single_values import is_truth_word
 
@@ -307,11 +302,12 @@ def _for_other_field(text: str, field: str) -> WrittenValue:
     if definition.kind in ("boolean", "integer") and _is_name_of(field, text):
         return WrittenValue({field: True if definition.kind == "boolean" else 1})
     if definition.kind in ("boolean", "name") and not is_truth_word(text):
-        return _for_field(text, field, {})
+        return _read_for_field(text, field, {})
     return WrittenValue({})
 
 
 def _is_whole_value(text: str, field: str) -> bool:
+    """Return whether all of a text is one of a field's named values."""
     from supportable.evidence.names.index import index
     from supportable.evidence.names.single_values import single_value
 
@@ -319,6 +315,7 @@ def _is_whole_value(text: str, field: str) -> bool:
 
 
 def _is_name_of(field: str, text: str) -> bool:
+    """Return whether a text names the field itself, by its label or one of its keys."""
     from supportable.evidence.names.atoms import joined
     from supportable.evidence.names.keys import label
 
@@ -326,7 +323,8 @@ def _is_name_of(field: str, text: str) -> bool:
     return joined(text) in map(joined, (label(field), field.rpartition(".")[2], *definition.keys, *definition.formerly))
 
 
-def _for_field(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue:
+def _read_for_field(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue:
+    """Read a text for this one field, without its `or_else` fields."""
     from supportable.evidence.names.single_values import is_truth_word
 
     if FIELDS[field].kind == "integer" and text[:1].isalpha():
@@ -337,8 +335,9 @@ def _for_field(text: str, field: str, known: Mapping[str, Value]) -> WrittenValu
             return WrittenValue({field: number})
     versioned = _WITH_VERSION.fullmatch(text)
     if versioned and f"{field}_version" in FIELDS and field not in PRODUCT_FIELDS:
-        name = _for_field(versioned[1], field, known)
-        version = _for_field(versioned[2], f"{field}_version", known)
+        # The number after the name has a field of its own.
+        name = _read_for_field(versioned[1], field, known)
+        version = _read_for_field(versioned[2], f"{field}_version", known)
         if name.stated and not name.unread and not version.unread:
             return name._replace(stated={**name.stated, **version.stated})
     parsed = understand(text, field=field, known=known)
@@ -347,21 +346,30 @@ def _for_field(text: str, field: str, known: Mapping[str, Value]) -> WrittenValu
     if parsed.left and any(is_truth_word(parsed.text[mention.start : mention.end]) for mention in parsed.mentions):
         # "No idea" does not say that there is none.
         return WrittenValue({}, unread=(UnreadWords(text),))
-    kept, foreign = _sorted_by_subject(parsed, field)
+    return _collect_facts(text, parsed, field)
+
+
+def _collect_facts(text: str, parsed: ParsedText, field: str) -> WrittenValue:
+    """Return the facts of the names that count for a field. All other words are unread."""
+    kept, foreign = _split_by_subject(parsed, field)
     stated = {name: value for mention in kept for name, value in mention.fields.items()}
-    stated |= {name: True for mention in kept for name in _special_cases(mention, parsed)}
+    stated |= {name: True for mention in kept for name in _list_special_cases(mention, parsed)}
     implied = {name: value for mention in reversed(kept) for name, value in mention.implied.items()}
     if field in _RUNS_ON_A_MACHINE and _is_only_a_hypervisor(parsed):
         implied |= {"nodes.hypervisor_host": True, "nodes.virtual": False}
     questions = tuple(UnreadWords(text[question.start : question.end], question.meanings) for question in parsed.questions)
-    if not stated and not implied and (parsed.left or foreign or not questions):
-        if field == "nodes.os.release" and not parsed.left and not foreign:
+
+    has_other_words = bool(parsed.left or foreign)
+    is_only_ambiguous = bool(questions) and not has_other_words
+    if not stated and not implied and not is_only_ambiguous:
+        if field == "nodes.os.release" and not has_other_words:
             # "Linux" is recognised, although it names no release.
             return WrittenValue({})
         # A machine on a platform that nobody here knows is still not physical.
         is_platform = field in ("nodes.hypervisor", "nodes.cloud")
         return WrittenValue({}, {"nodes.virtual": True} if is_platform else {}, (UnreadWords(text),), bool(parsed.corrections))
-    if field == "nodes.os.release" and parsed.left and field not in stated and _names_newer_release(text):
+    lacks_system = field == "nodes.os.release" and field not in stated
+    if lacks_system and parsed.left and _names_newer_release(text):
         # Its number means nothing without the product's name.
         return WrittenValue(stated, _without(implied, stated), (UnreadWords(text),))
     left = sorted([*parsed.left, *((mention.start, mention.end) for mention in foreign)])
@@ -375,28 +383,37 @@ def _names_newer_release(text: str) -> bool:
     return any(newer_releases_in(text))
 
 
-def _special_cases(mention: NameMention, parsed: ParsedText) -> list[str]:
+def _list_special_cases(mention: NameMention, parsed: ParsedText) -> list[str]:
     """Return the yes/no fields that a name also states: a "basic availability group" is an availability group, and more."""
     words = parsed.text[mention.start : mention.end]
     others = (other for field in mention.fields for other in FIELDS[field].or_else)
-    return [other for other in others if FIELDS[other].kind == "boolean" and _is_name_of(other, words)]
+    yes_no_fields = (other for other in others if FIELDS[other].kind == "boolean")
+    return [other for other in yes_no_fields if _is_name_of(other, words)]
 
 
-def _sorted_by_subject(parsed: ParsedText, field: str) -> tuple[list[NameMention], list[NameMention]]:
+def _split_by_subject(parsed: ParsedText, field: str) -> tuple[list[NameMention], list[NameMention]]:
     """Return the names in a text that count, and those that are about something else than the field."""
-    subject = _subject(field)
-    on_subject = [mention for mention in parsed.mentions if any(_subject(name) == subject for name in (*mention.fields, *mention.implied))]
-    on_subject += [mention for mention in parsed.mentions if not mention.fields and not mention.implied]
+    subject = _find_subject(field)
+    on_subject, without_facts = [], []
+    for mention in parsed.mentions:
+        its_fields = (*mention.fields, *mention.implied)
+        if not its_fields:
+            without_facts.append(mention)
+        elif subject in map(_find_subject, its_fields):
+            on_subject.append(mention)
+    on_subject += without_facts
     others = [mention for mention in parsed.mentions if mention not in on_subject]
     if field in PRODUCT_FIELDS and not parsed.left and not field.startswith(_PLATFORM):
         # "SQL Server 2022 on RHEL 9" is a description, and every word of it is accounted for. "KVM on RHEL 7" is not: it names the host.
         return list(parsed.mentions), []
-    if field in PRODUCT_FIELDS or any(field in mention.fields or field in mention.implied for mention in on_subject):
+    if field in PRODUCT_FIELDS:
+        return on_subject, others
+    if any(field in mention.fields or field in mention.implied for mention in on_subject):
         return on_subject, others
     return [], list(parsed.mentions)
 
 
-def _subject(field: str) -> str:
+def _find_subject(field: str) -> str:
     """Return what a field describes: the platform, the operating system, the application or the cluster software."""
     if field.startswith(_PLATFORM) or field in SUITE_VERSIONS:
         return "platform"
@@ -420,7 +437,7 @@ def _is_only_a_hypervisor(parsed: ParsedText) -> bool:
     rest = parsed.text
     for part in parsed.mentions:
         rest = rest.replace(parsed.text[part.start : part.end], "", 1)
-    is_platform = all(_subject(name) == "platform" for name in parsed.fields)
+    is_platform = all(_find_subject(name) == "platform" for name in parsed.fields)
     return not rest.strip() and is_platform and "nodes.hypervisor" in parsed.fields
 
 

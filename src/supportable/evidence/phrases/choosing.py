@@ -1,4 +1,18 @@
-"""Chooses the phrases that read a text. If two match the same word, the longer wins."""
+"""Chooses the phrases that read a text. If two match the same word, the longer wins.
+
+A *phrase* is an entry in a vendor's vocabulary: templates for some words, and the facts that they state. In "two nodes with dynamic
+memory", one phrase takes tokens 0 and 1 and sets the number of nodes, and another takes 3 and 4 and sets `nodes.dynamic_memory`.
+A *cue* marks words that affect the reading of others: "nodes" shows that this is a cluster, and "without" denies what follows.
+A *name* is a product or value that was recognised before, such as `RHEL 9`. `docs/packs/phrases.md` explains the keys of a phrase.
+
+Each round of `choose_phrases`:
+
+1. collects the facts so far, because a phrase may apply only to some products;
+2. finds all matches that break no name apart;
+3. sorts them, the best first;
+4. drops those that the words of their own sentence contradict;
+5. gives each word to the best match that is left.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +38,7 @@ ROUNDS_MAX = 3
 
 Span = tuple[int, int]
 Cues = dict[str, list[Span]]
+"""Where each kind of cue stands."""
 
 
 class Statement(NamedTuple):
@@ -62,15 +77,19 @@ def is_clustered(found: Sequence[Statement], cues: Cues, about: Fields | None = 
     """Return whether a question is about a cluster: it says so, counts nodes, or names a part of one."""
     stated = [(field, value) for statement in found for field, value in statement.fields.items()]
     stated += (about or {}).items()
-    return CLUSTER in cues or any(statement.differ for statement in found) or any(_is_of_a_cluster(*pair) for pair in stated)
+    if CLUSTER in cues or any(statement.differ for statement in found):
+        return True
+    return any(_is_of_a_cluster(field, value) for field, value in stated)
 
 
 def _is_of_a_cluster(field: str, value: Value | Absence) -> bool:
-    return (field in COUNTS and value != 1) or (field.startswith(("cluster.", TOPOLOGY)) and value is not ABSENT)
+    if field in COUNTS and value != 1:
+        return True
+    return field.startswith(("cluster.", TOPOLOGY)) and value is not ABSENT
 
 
 def choose_phrases(text: Text, phrases: Sequence[Phrase], about: Fields) -> tuple[list[tuple[Phrase, Match]], Cues, Context]:
-    """Return the chosen phrases with their positions, the cues, and the context in which they were chosen."""
+    """Return the chosen phrases with their positions, the cues, and the context in which they were chosen. `about` has known facts."""
     entries, named = phrases_for("implied", text.stems), list(named_in(text))
     chosen: list[tuple[Phrase, Match]] = []
     cues: Cues = {}
@@ -79,31 +98,48 @@ def choose_phrases(text: Text, phrases: Sequence[Phrase], about: Fields) -> tupl
         facts = [*(statement.fields for statement in stated), *named, about, *(statement.implied for statement in stated)]
         clustered = is_clustered(stated, cues, about) or any(TOPOLOGY in name for name in named)
         context = implied_by(text, facts, {}, entries=entries, clustered=clustered).context
-        matches = [(phrase, match) for phrase in phrases for match in context.matches(phrase) if _may_take(phrase, match, text)]
-        matches.sort(key=lambda pair: (-len(pair[1].taken), pair[0].weak, not pair[0].near, pair[0].when == ALWAYS))
-        matches = _drop_overruled(matches, text)
-        before, taken, chosen, cues = (chosen, cues), set[int](), [], {}
-        for phrase, match in matches:
-            is_kept = phrase.cue in (CLUSTER, OTHER_THING) and _is_cue(phrase) and _states_facts(match, chosen)
-            if not taken.isdisjoint(match.taken) and not is_kept:
-                continue
-            if phrase.cue:
-                cues.setdefault(phrase.cue, []).append((match.taken[0], match.taken[-1] + 1))
-            if not _is_cue(phrase):
-                chosen.append((phrase, match))
-                taken.update(match.taken)
-        if (chosen, cues) == before:
+        all_matches = ((phrase, match) for phrase in phrases for match in context.matches(phrase))
+        matches = [(phrase, match) for phrase, match in all_matches if _may_take(phrase, match, text)]
+        matches.sort(key=_rank)
+        previous_round = chosen, cues
+        chosen, cues = _assign_words(_drop_overruled(matches, text))
+        if (chosen, cues) == previous_round:
             break
     return chosen, cues, context
 
 
+def _rank(candidate: tuple[Phrase, Match]) -> tuple[int, bool, bool, bool]:
+    """Sort the longest match first; then a phrase that is not weak, one that needs words nearby, and one for certain products."""
+    phrase, match = candidate
+    return -len(match.taken), phrase.weak, not phrase.near, phrase.when == ALWAYS
+
+
+def _assign_words(matches: Iterable[tuple[Phrase, Match]]) -> tuple[list[tuple[Phrase, Match]], Cues]:
+    """Go through the matches in order, and keep each whose words are still free."""
+    chosen: list[tuple[Phrase, Match]] = []
+    cues: Cues = {}
+    taken: set[int] = set()
+    for phrase, match in matches:
+        # In "two nodes", the word "nodes" is part of the count, and still shows a cluster.
+        may_share_words = phrase.cue in (CLUSTER, OTHER_THING) and _is_cue(phrase) and _states_facts(match, chosen)
+        if not taken.isdisjoint(match.taken) and not may_share_words:
+            continue
+        if phrase.cue:
+            cues.setdefault(phrase.cue, []).append((match.taken[0], match.taken[-1] + 1))
+        if not _is_cue(phrase):
+            chosen.append((phrase, match))
+            taken.update(match.taken)
+    return chosen, cues
+
+
 def _drop_overruled(matches: Sequence[tuple[Phrase, Match]], text: Text) -> list[tuple[Phrase, Match]]:
     """Drop each match that needs words of another sentence, if its own sentence gives the same words another value."""
-    with_near = [(phrase, match) for phrase, match in matches if phrase.near and phrase.sets]
-    plain = [(phrase, match) for phrase, match in with_near if _is_within_sentence(phrase, match, text)]
+    setting_facts = [(phrase, match) for phrase, match in matches if phrase.sets]
+    with_near = [(phrase, match) for phrase, match in setting_facts if phrase.near]
+    within_sentence = [(phrase, match) for phrase, match in with_near if _is_within_sentence(phrase, match, text)]
     overruled = []
     for phrase, match in with_near:
-        rivals = [other for other, its_match in plain if its_match.taken == match.taken]
+        rivals = [other for other, its_match in within_sentence if its_match.taken == match.taken]
         if phrase not in rivals and any(_disagree(phrase, other) for other in rivals):
             overruled.append((phrase, match))
     return [pair for pair in matches if pair not in overruled]
@@ -121,13 +157,19 @@ def _disagree(one: Phrase, other: Phrase) -> bool:
 
 def _is_cue(phrase: Phrase) -> bool:
     """Return whether a phrase only marks words without consuming them."""
-    return bool(phrase.cue) and phrase.sets is None and not (phrase.implies or phrase.differ)
+    has_facts = phrase.sets is not None or phrase.implies or phrase.differ
+    return bool(phrase.cue) and not has_facts
 
 
 def _states_facts(match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
     """Return whether the phrases that took some words state something about a cluster, and do not just hide them."""
     matching_phrases = [phrase for phrase, other in chosen if not set(other.taken).isdisjoint(match.taken)]
-    return all(phrase.sets != () and ("cluster.service", ABSENT) not in (phrase.sets or ()) for phrase in matching_phrases)
+    for phrase in matching_phrases:
+        only_hides_words = phrase.sets == ()
+        denies_cluster = ("cluster.service", ABSENT) in (phrase.sets or ())
+        if only_hides_words or denies_cluster:
+            return False
+    return True
 
 
 def _may_take(phrase: Phrase, match: Match, text: Text) -> bool:
@@ -139,16 +181,18 @@ def _may_take(phrase: Phrase, match: Match, text: Text) -> bool:
         return False  # One value stands for all these releases.
     if _is_cue(phrase):
         return True
-    names = [name for name in text.names if any(name.first <= place < name.last for place in match.taken)]
+    taken = set(match.taken)
+    names = [name for name in text.names if not taken.isdisjoint(range(name.first, name.last))]
     if phrase.sets == ():
-        # It may hide a product, but not break its name into words that mean something else.
-        return not any(is_of_a_product(name) and set(match.taken) < set(range(name.first, name.last)) for name in names)
+        # A phrase that sets nothing only hides words. It may hide a product, but not break its name into words that mean something else.
+        return not any(is_of_a_product(name) and taken < set(range(name.first, name.last)) for name in names)
     for name in names:
         positions = set(range(name.first, name.last))
         # A bare small number may count something.
         is_lone_number = len(positions) == 1 and text.tokens[name.first].text.isdecimal() and len(text.tokens[name.first].text) < 4
-        is_release = len(name.meanings) == 1 and any(field in RELEASES for field in name.meanings[0]) and not is_lone_number
-        if not positions <= set(match.taken) and (is_release or positions > set(match.taken)):
+        names_a_release = len(name.meanings) == 1 and any(field in RELEASES for field in name.meanings[0])
+        splits_release = names_a_release and not is_lone_number and not positions <= taken
+        if splits_release or taken < positions:
             return False
     return True
 
@@ -156,6 +200,7 @@ def _may_take(phrase: Phrase, match: Match, text: Text) -> bool:
 def statement_of(phrase: Phrase, match: Match) -> Statement:
     """Return what a phrase states where it matches."""
     fields, implied = facts_of(phrase.sets or (), match), facts_of(phrase.implies, match)
+    # `differ` has one value of a field for each kind of node. A shorter list of values repeats.
     kinds = range(max((len(values) for _, values in phrase.differ), default=0))
     differ = tuple(facts_of(tuple((field, values[kind % len(values)]) for field, values in phrase.differ), match) for kind in kinds)
     if phrase.weak:

@@ -1,8 +1,15 @@
-"""The facts recognised in a question so far, which determine the phrases that apply to it."""
+"""The facts recognised in a question so far, which determine the phrases that apply to it.
+
+A *phrase* is an entry in a vendor's vocabulary. It has templates for some words (`say`), and the facts that they state (`sets`). It applies
+only if its condition (`when`) fits the facts, all its `near` words are in the text, and none of its `unless` words are.
+
+This module also works out the facts of a phrase that matched. In "two nodes", the template's first *slot* holds 2, and the phrase sets the
+number of nodes to the formula `$1`.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from math import ceil, prod
 
@@ -35,7 +42,9 @@ class Context:
 
     def __init__(self, text: Text, named: Iterable[Fields], *, clustered: bool) -> None:
         self.text, self.clustered = text, clustered
-        pairs = list(dict.fromkeys(pair for fields in named for pair in fields.items() if pair[0] not in COUNTS))
+        all_pairs = (pair for fields in named for pair in fields.items())
+        pairs = list(dict.fromkeys(pair for pair in all_pairs if pair[0] not in COUNTS))
+        # The first variant has the first value of each field. Each other variant differs from it in one value.
         first = dict(reversed(pairs))
         others = [{**first, field: value} for field, value in pairs if first[field] != value]
         self.variants = [_with_derived(tuple(variant.items())) for variant in (first, *others[:VARIANTS_MAX])]
@@ -50,8 +59,11 @@ class Context:
 
     def matches(self, phrase: Phrase) -> list[Match]:
         """Return the matches of a phrase, if it applies to this question."""
-        templates = phrase.say if self._is_about(phrase) else ()
-        matches = [match for template in templates for match in self.text.matches(template) if match.taken]
+        if not self._is_about(phrase):
+            return []
+        matches: list[Match] = []
+        for template in phrase.say:
+            matches += [match for match in self.text.matches(template) if match.taken]
         return matches if matches and self._has_its_neighbours(phrase) else []
 
     def _is_about(self, phrase: Phrase) -> bool:
@@ -62,7 +74,11 @@ class Context:
 
     def accounted_for(self, phrase: Phrase) -> set[int]:
         """Return the tokens that count as recognised when a phrase applies."""
-        return {place for template in (*phrase.near, *phrase.also) for match in self.text.matches(template) for place in match.taken}
+        places: set[int] = set()
+        for template in (*phrase.near, *phrase.also):
+            for match in self.text.matches(template):
+                places.update(match.taken)
+        return places
 
 
 @partial(per_catalogue, maxsize=64)
@@ -82,19 +98,29 @@ def facts_of(settings: Settings, match: Match | None = None, nodes: int | None =
 
 
 def value_of(field: str, setting: Setting, slots: Sequence[Slot], nodes: int | None = None) -> Value | Absence | None:
-    """Return the value of one setting, `None` where it has none."""
+    """Return the value of one setting, `None` where it has none. A formula is a sum of products of numbers, slots and `$nodes`."""
     if not isinstance(setting, Formula):
         return setting
     given: dict[int | str, Slot | None] = {"$nodes": nodes, **{f"${number}": slot for number, slot in enumerate(slots, 1)}}
-    terms = [[factor if isinstance(factor, int) else given.get(factor) for factor in term] for term in setting.terms]
+    terms = [_fill_in(term, given) for term in setting.terms]
     factors = [factor for term in terms for factor in term]
-    numbers = [[factor for factor in term if isinstance(factor, (int, float))] for term in terms]
-    if numbers == terms and (field not in FIELDS or FIELDS[field].kind == "integer"):
+    numbers = [_keep_numbers(term) for term in terms]
+    is_arithmetic = numbers == terms
+    if is_arithmetic and (field not in FIELDS or FIELDS[field].kind == "integer"):
         total = sum(map(prod, numbers))
         return FIELDS[field].round_fraction(total) if field in FIELDS else ceil(total)
+    # Any other formula can only pass on one slot, such as a version.
     if len(factors) != 1 or factors[0] is None or field not in FIELDS:
         return None
     try:
         return FIELDS[field].parse(f"{factors[0]:g}" if isinstance(factors[0], float) else str(factors[0]))
     except ValueError:
         return None
+
+
+def _fill_in(term: Iterable[int | str], given: Mapping[int | str, Slot | None]) -> list[Slot | None]:
+    return [factor if isinstance(factor, int) else given.get(factor) for factor in term]
+
+
+def _keep_numbers(factors: Iterable[Slot | None]) -> list[float]:
+    return [factor for factor in factors if isinstance(factor, (int, float))]

@@ -1,4 +1,8 @@
-"""Applies negation to what phrases and names state, for questions and for the words in a file."""
+"""Applies negation to what phrases and names state, for questions and for the words in a file.
+
+"BitLocker" states `uses.bitlocker: true`, and "without BitLocker" the opposite. A `Statement` holds the facts of the tokens from `first` up
+to `last`. `cues` say where the negations stand: those that deny what follows (`DENIES_NEXT`), and those that deny what precedes them.
+"""
 
 from __future__ import annotations
 
@@ -22,11 +26,11 @@ _FINAL_NO = lazy_pattern(r"(?im)[ \t]*[:=][ \t]*no[ \t\r]*(?:$|[.?!)](?!\S))")
 def turn_final_denials(words: str, text: Text, cues: Cues, taken: set[int]) -> Cues:
     """Make the `no` of `credential guard: no` deny the phrase before it, where it ends a sentence or a line."""
     following = cues.get(DENIES_NEXT, [])
-    final = [
-        (first, last)
-        for first, last in following
-        if first - 1 in taken and _FINAL_NO.match(words, text.tokens[first - 1].end) and last == first + 1
-    ]
+    final = []
+    for first, last in following:
+        is_one_word_after_phrase = first - 1 in taken and last == first + 1
+        if is_one_word_after_phrase and _FINAL_NO.match(words, text.tokens[first - 1].end):
+            final.append((first, last))
     if not final:
         return cues
     rest = [span for span in following if span not in final]
@@ -35,27 +39,32 @@ def turn_final_denials(words: str, text: Text, cues: Cues, taken: set[int]) -> C
 
 def apply_denials(found: Sequence[Statement], cues: Cues, text: Text) -> tuple[list[Statement], list[Span]]:
     """Invert each negated statement; also return the spans of negated statements that have no opposite."""
-    before = {last: first for first, last in sorted(cues.get(DENIES_NEXT, ()), reverse=True)}
-    after = dict(sorted(cues.get(DENIES_PREVIOUS, ())))
-    kept, undone = [], []
+    start_by_end = {last: first for first, last in sorted(cues.get(DENIES_NEXT, ()), reverse=True)}
+    end_by_start = dict(sorted(cues.get(DENIES_PREVIOUS, ())))
+    kept, without_opposite = [], []
     for statement in found:
-        first, last = before.get(statement.first, statement.first), after.get(statement.last, statement.last)
-        if (first < statement.first) == (last > statement.last) or not (
-            statement.fields or statement.implied or statement.differ or statement.component
-        ):
-            kept.append(statement._replace(first=first, last=last, denied=(first, last) != statement[:2]))
+        # The statement grows by the negations that touch it.
+        first = start_by_end.get(statement.first, statement.first)
+        last = end_by_start.get(statement.last, statement.last)
+        is_denied_before, is_denied_after = first < statement.first, last > statement.last
+        has_facts = statement.fields or statement.implied or statement.differ or statement.component
+        # Negations on both sides cancel each other.
+        if is_denied_before == is_denied_after or not has_facts:
+            kept.append(statement._replace(first=first, last=last, denied=(first, last) != statement.span))
             continue
-        if first < statement.first and last < len(text.tokens) and text.tokens[last].text in ("or", "nor"):
-            before[last + 1] = last
-        opposite = dict(_opposite(statement))
+        if is_denied_before and last < len(text.tokens) and text.tokens[last].text in ("or", "nor"):
+            # In "without BitLocker or dynamic memory", the "or" denies the next statement.
+            start_by_end[last + 1] = last
+        opposite = dict(_list_opposite_facts(statement))
         if opposite or (statement.phrase and statement.phrase.denied == ()):
             kept.append(Statement(first, last, opposite, phrase=statement.phrase, denied=True))
         else:
-            undone.append((first, last))
-    return kept, undone
+            without_opposite.append((first, last))
+    return kept, without_opposite
 
 
-def _opposite(statement: Statement) -> Iterator[tuple[str, Value | Absence]]:
+def _list_opposite_facts(statement: Statement) -> Iterator[tuple[str, Value | Absence]]:
+    """Yield the facts that the phrase gives for its denial. Without any, yes and no are swapped, and a number becomes 0."""
     if statement.phrase is not None and statement.phrase.denied is not None:
         yield from facts_of(statement.phrase.denied).items()
         return
@@ -68,7 +77,7 @@ def _opposite(statement: Statement) -> Iterator[tuple[str, Value | Absence]]:
 
 
 def find_absence(facts: Fields) -> Fields:
-    """Return what holds without the safeguard or purchase that these facts state; empty if they state none."""
+    """Return what holds without the safeguard (such as fencing) or the purchase that these facts state; empty if they state none."""
     for field, value in facts.items():
         switch = FIELDS[field].safeguard if field in FIELDS else ""
         if switch in FIELDS and value is not ABSENT and value:

@@ -1,4 +1,12 @@
-"""Reads words in a file with the phrases and the negation of `ask`, so that both understand the same."""
+"""Reads words in a file with the phrases and the negation of the `ask` command, so that both understand the same.
+
+>>> meaning = read_words("dynamic memory and Acme", {"nodes.os.release": "windows-server-2022"})
+>>> meaning.stated, meaning.unread
+({'nodes.dynamic_memory': True}, frozenset({'acme'}))
+
+A *phrase* is an entry in a vendor's vocabulary: templates for some words, and the facts that they state. A *name* is a recognised product
+or value. `system` has the facts that are known already, which decide what phrases apply.
+"""
 
 from __future__ import annotations
 
@@ -89,14 +97,18 @@ def read_words(words: str, system: Fields, *, with_parts: bool = False) -> Meani
     is_consistent = all(statement.fields.items() <= stated.items() for statement in statements)
     # Words that contradict each other, or were cut off, are unread as a whole.
     unread = _find_unread(matched, read_positions, system) if is_consistent and len(words) <= WORDS_MAX else {words}
+    implied = {field: value for statement in statements for field, value in statement.implied.items()}
+    other_things = [first for first, _ in matched.cues.get(OTHER_THING, ()) if first < end]
+    differ = next((statement.differ for statement in statements if statement.differ), ())
+    read = frozenset(text.tokens[position].text for position in read_positions if position < end)
     return Meaning(
         stated=stated,
-        implied={field: value for statement in statements for field, value in statement.implied.items() if field not in COUNTS},
-        differ=next((statement.differ for statement in statements if statement.differ), ()),
-        read=frozenset(text.tokens[position].text for position in read_positions if position < end),
+        implied={field: value for field, value in implied.items() if field not in COUNTS},
+        differ=differ,
+        read=read,
         unread=frozenset(unread),
         is_one_phrase=len(matched.meaningful) == 1 and in_phrases.issuperset(range(end)),
-        names_another_thing=any(first < end and first not in read_positions for first, _ in matched.cues.get(OTHER_THING, ())),
+        names_another_thing=not read_positions.issuperset(other_things),
     )
 
 
@@ -109,7 +121,9 @@ def _match_phrases(words: str, system: Fields) -> _Matched:
     text, _ = with_plain_words(extended, text, phrases_for("phrases", text.stems))
     end = sum(token.start < len(words) for token in text.tokens)
 
-    tried = [phrase for phrase in phrases_for("phrases", text.stems) if not (phrase.reads_as or phrase.release_of)]
+    candidates = phrases_for("phrases", text.stems)
+    # The idioms (`reads_as`) have been replaced already.
+    tried = [phrase for phrase in candidates if not (phrase.reads_as or phrase.release_of)]
     chosen, cues, context = choose_phrases(text, tried, system)
     in_words = [(phrase, match) for phrase, match in chosen if match.taken[-1] < end]
     taken = {position for _, match in in_words for position in match.taken}
@@ -144,12 +158,18 @@ def _locate_phrases(matched: _Matched) -> set[int]:
 
 def _locate_names_and_denials(statements: Iterable[Statement]) -> set[int]:
     """Return the positions of the names of features, and of the denied statements with their negations."""
-    return places_in(statement.span for statement in statements if statement.denied or statement.phrase is None)
+    positions: set[int] = set()
+    for statement in statements:
+        is_name = statement.phrase is None
+        if is_name or statement.denied:
+            positions.update(range(statement.first, statement.last))
+    return positions
 
 
 def _locate_cluster_words(matched: _Matched) -> set[int]:
     """Return the positions of the words that say that the system is a cluster."""
-    matches = [match for phrase in matched.tried if phrase.cue == CLUSTER for match in matched.context.matches(phrase)]
+    phrases = [phrase for phrase in matched.tried if phrase.cue == CLUSTER]
+    matches = [match for phrase in phrases for match in matched.context.matches(phrase)]
     return {position for match in matches for position in match.taken}
 
 
@@ -164,7 +184,8 @@ def _find_unread(matched: _Matched, read: set[int], system: Fields) -> set[str]:
     own_products = places_in((name.first, name.last) for name in matched.text.names if _is_of(system, name))
     accounted = read | own_products
     tokens = matched.text.tokens[: matched.end]
-    return {token.text for position, token in enumerate(tokens) if position not in accounted and not _is_filler(token.text)}
+    words = {token.text for position, token in enumerate(tokens) if position not in accounted}
+    return {word for word in words if not _is_filler(word)}
 
 
 def _is_feature(facts: Fields) -> bool:
@@ -176,7 +197,9 @@ def _is_of(system: Fields, name: Name) -> bool:
 
 
 def _is_filler(word: str) -> bool:
-    return word not in _NOT_YET and (word in _JOINING or word in word_list("small") or is_part(word))
+    if word in _NOT_YET:
+        return False
+    return word in _JOINING or word in word_list("small") or is_part(word)
 
 
 def _has_meaning(phrase: Phrase, match: Match) -> bool:
@@ -191,7 +214,8 @@ def _has_meaning(phrase: Phrase, match: Match) -> bool:
 
 def product_names(system: Fields) -> str:
     """Return the products of a system as a sentence would name them."""
-    return ", ".join(name_of(field, value) for field, value in system.items() if field in PRODUCT_FIELDS and value is not ABSENT)
+    products = {field: value for field, value in system.items() if field in PRODUCT_FIELDS}
+    return ", ".join(name_of(field, value) for field, value in products.items() if value is not ABSENT)
 
 
 def has_phrase(name: str) -> bool:

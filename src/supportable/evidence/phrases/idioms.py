@@ -1,4 +1,7 @@
-"""Prepares words for the phrases: finds their names, and replaces idioms such as `do not use` with a plain word."""
+"""Prepares words for the phrases of the vendors' vocabularies: finds the names of products, and replaces idioms with a plain word.
+
+"we do not use fencing" becomes the tokens "we", "without" and "fencing", so that no other phrase needs to know the idiom.
+"""
 
 from __future__ import annotations
 
@@ -12,11 +15,15 @@ from supportable.language.tokens import Token, stem_of, tokens_of
 
 
 def named_in(text: Text) -> Iterator[Fields]:
-    """Yield the facts of each name. A family name means its newest release, unless one of its releases is named."""
-    releases = [name.meanings[0].items() for name in text.names if len(name.meanings) == 1]
+    """Yield the facts of each name. A family name, such as `RHEL`, means its newest release, unless the text names one of its releases."""
+    exact_names = [name.meanings[0].items() for name in text.names if len(name.meanings) == 1]
     for name in text.names:
-        named = (meaning for meaning in name.meanings if any(meaning.items() <= release for release in releases))
-        yield {**name.implied, **next(named, name.meanings[-1])}
+        chosen = name.meanings[-1]
+        for meaning in name.meanings:
+            if any(meaning.items() <= exact for exact in exact_names):
+                chosen = meaning
+                break
+        yield {**name.implied, **chosen}
 
 
 def text_of(words: str) -> Text:
@@ -27,19 +34,24 @@ def text_of(words: str) -> Text:
 def with_plain_words(words: str, text: Text, phrases: Sequence[Phrase]) -> tuple[Text, list[tuple[int, int]]]:
     """Replace each phrase that has `reads_as` with that word; return the tokens and the replaced spans."""
     context = Context(text, named_in(text), clustered=False)
-    matches = [(phrase, match) for phrase in phrases if phrase.reads_as for match in context.matches(phrase)]
-    tokens: dict[int, Token | None] = {}
+    idioms = [phrase for phrase in phrases if phrase.reads_as]
+    matches = [(phrase, match) for phrase in idioms for match in context.matches(phrase)]
+    # An idiom's first token is replaced with the plain word, and its others with `None`. The longest idiom wins.
+    replacements: dict[int, Token | None] = {}
     for phrase, match in sorted(matches, key=lambda pair: -len(pair[1].taken)):
-        if tokens.keys().isdisjoint(match.taken):
-            tokens |= {**dict.fromkeys(match.taken), match.taken[0]: _plain_word(phrase, match, text)}
-    if not tokens:
+        if replacements.keys().isdisjoint(match.taken):
+            replacements |= dict.fromkeys(match.taken)
+            replacements[match.taken[0]] = _plain_word(phrase, match, text)
+    if not replacements:
         return text, []
-    replaced = [(text.tokens[place].start, text.tokens[place].end) for place in tokens]
-    kept = [token for place, old in enumerate(text.tokens) if (token := tokens.get(place, old)) is not None]
+    replaced = [(text.tokens[place].start, text.tokens[place].end) for place in replacements]
+    tokens = [replacements.get(place, token) for place, token in enumerate(text.tokens)]
+    kept = [token for token in tokens if token is not None]
     return Text(kept, mentions_in(blanked(words, replaced))), replaced
 
 
 def _plain_word(phrase: Phrase, match: Match, text: Text) -> Token:
+    """Return the token that replaces an idiom. It covers the idiom's words up to the first gap between them."""
     word = str(value_of("", phrase.reads_as, match.slots)) if isinstance(phrase.reads_as, Formula) else phrase.reads_as
     adjacent = [place for offset, place in enumerate(match.taken) if place == match.taken[0] + offset]
     return Token(stem_of(word), word, text.tokens[adjacent[0]].start, text.tokens[adjacent[-1]].end)

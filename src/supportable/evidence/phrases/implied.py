@@ -1,8 +1,14 @@
-"""Infers what a question or a file leaves unsaid: the cluster software that "cluster" means, and the systems to try if none is named."""
+"""Infers what a question or a file leaves unsaid: the cluster software that "cluster" means, and the systems to try if none is named.
+
+"RHEL 9 cluster" implies Pacemaker. "SQL Server cluster" names no operating system, so the releases of Windows become *candidates*.
+
+The rules are the `implied` entries of the vendors' vocabularies. An entry `sets` facts, or `tries` values for a field. Whatever it adds may
+enable another entry, so the search then begins again. Each entry is used at most once.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.phrases.context import Context, facts_of
@@ -32,24 +38,33 @@ def implied_by(
     unreleased: Collection[str] = (),
 ) -> Implied:
     """Return the facts implied by the named facts and release families. An implied fact never replaces a named one."""
-    candidates, left = dict(families), list(entries)
+    candidates, unused = dict(families), list(entries)
     implications: list[tuple[Phrase, Fields]] = []
     while True:
-        # A family stands for its newest release.
-        newest = [{field: _newest(values, unreleased)} for field, groups in candidates.items() for values in groups if len(values) > 1]
-        context = Context(text, [*named, *(fields for _, fields in implications), *newest], clustered=clustered)
-        for entry in filter(context.allows, tuple(left)):
-            left.remove(entry)
-            facts = {field: value for field, value in facts_of(entry.sets or (), nodes=nodes).items() if not context.knows(field)}
-            tried = {field for field, _ in entry.tries if not context.knows(field) and field not in candidates}
-            candidates |= {field: tuple(values for tried_field, values in entry.tries if tried_field == field) for field in sorted(tried)}
-            if facts or tried or entry.alone is not None or not (entry.sets or entry.tries):
-                implications.append((entry, facts))
-            if facts or tried:
-                break
+        implied_facts = [facts for _, facts in implications]
+        context = Context(text, [*named, *implied_facts, *_list_newest(candidates, unreleased)], clustered=clustered)
+        for entry in filter(context.allows, tuple(unused)):
+            unused.remove(entry)
+            all_facts = facts_of(entry.sets or (), nodes=nodes)
+            new_facts = {field: value for field, value in all_facts.items() if not context.knows(field)}
+            open_fields = {field for field, _ in entry.tries if not context.knows(field)} - candidates.keys()
+            for field in sorted(open_fields):
+                candidates[field] = tuple(values for its_field, values in entry.tries if its_field == field)
+            if new_facts or open_fields:
+                implications.append((entry, new_facts))
+                break  # Begin again, with the new context.
+            # The callers also read other keys of an entry, such as `alone`.
+            sets_or_tries = entry.sets or entry.tries
+            if entry.alone is not None or not sets_or_tries:
+                implications.append((entry, new_facts))
         else:
             return Implied(tuple(implications), candidates, context)
 
 
-def _newest(releases: Sequence[str], unreleased: Collection[str]) -> str:
-    return next(release for release in reversed(releases) if release not in unreleased or release == releases[0])
+def _list_newest(candidates: Candidates, unreleased: Collection[str]) -> Iterator[Fields]:
+    """Yield the release that stands for each family: the newest that is out, or else the first."""
+    for field, families in candidates.items():
+        for family in families:
+            if len(family) > 1:
+                released = (release for release in reversed(family) if release not in unreleased)
+                yield {field: next(released, family[0])}

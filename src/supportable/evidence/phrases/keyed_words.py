@@ -1,4 +1,13 @@
-"""Reads a key with its value as the words of a sentence: `memory: dynamic` is "dynamic memory", and `esu: no` is "no ESU"."""
+"""Reads a key with its value as the words of a sentence: `memory: dynamic` is "dynamic memory", and `esu: no` is "no ESU".
+
+`system` has the facts that are known already. A *topic* is something that a system uses, and an *offer* is extended support that a vendor
+sells. The readings, in order:
+
+1. The key names a topic, and the value is one of its values. Nothing else is tried.
+2. The key says "extended support", and the rest of the line names an offer. Nothing else is tried.
+3. The key stands before, after or inside the value. All these wordings are read, and the one with the fewest unread words comes first.
+4. If none of them states a fact, the line may be the bare name of an offer.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +42,7 @@ def read_line(key: str, value: str, system: Fields) -> tuple[Meaning, ...]:
 
 @partial(per_catalogue, maxsize=256)
 def _read_line(key: str, value: str, facts: tuple[tuple[str, Value | Absence], ...]) -> tuple[Meaning, ...]:
-    """Many nodes of a file have the same line."""
+    """Do the work of `read_line`. It is cached, because many nodes of a file have the same line."""
     topic = topic_called(key)
     if topic and is_read_whole(value, topic):
         return (Meaning(read_value(value, topic).stated, {}, read=list_words(f"{key} {value}")),)

@@ -1,4 +1,15 @@
-"""Matches templates against the tokens of a question and the names that were recognised in it."""
+"""Matches templates against the tokens of a question and the names that were recognised in it.
+
+A *template* is a pattern of words, such as `{number} nodes`; `language/templates.py` has the syntax. A *slot*, such as `{number}`, captures
+a value, and a *gap* skips words. A *name* is a product or value, such as `RHEL 9`. A `place` is the index of a token.
+
+>>> from supportable.evidence.phrases.idioms import text_of
+>>> from supportable.language.templates import parse_template
+>>> text_of("we have two nodes").matches(parse_template("{number} nodes", {}))
+[Match(first=2, last=4, taken=(2, 3), slots=(2.0,))]
+
+Matching backtracks: each `_match_...` method takes the match so far, and yields every way to extend it.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +57,9 @@ _UNITS: Mapping[str, Mapping[str, float]] = {
            "min": 60_000, "minut": 60_000},
     "days": {"hour": 1 / 24, "day": 1, "week": 7, "month": 30, "year": 365},
 }  # fmt: skip
+"""For each slot that takes a measure, the factor of each unit, by its stem."""
 _DATED_VERSION = lazy_pattern(r"[0-9]+\.([0-9]{4})\.[0-9]+\.[0-9]+")
+"""A version of four parts, whose second is a year and a month."""
 _AFTER_DECIMALS = frozenset({"g", "gbe", "gbit", "gbp", "gigabit", "k", "kb", "percent", "to", "1"}).union(*_UNITS.values())
 """A decimal counts nothing: it is a number only before a unit, or in a ratio."""
 
@@ -83,10 +96,13 @@ class Text:
         mentions: list[tuple[int, int, tuple[Fields, ...], Fields]]
         mentions = [(part.start, part.end, (part.fields,), part.implied) for part in understood.mentions]
         mentions += [(part.start, part.end, part.meanings, {}) for part in understood.questions]
-        self.names = [Name(*span, meanings, implied) for start, end, meanings, implied in mentions if (span := self.span(start, end))]
+        self.names: list[Name] = []
+        for start, end, meanings, implied in mentions:
+            if span := self.span(start, end):
+                self.names.append(Name(*span, meanings, implied))
         self.name_at = {place: name for name in self.names for place in range(name.first, name.last)}
-        self._found: dict[Template, list[Match]] = {}
-        self._steps = 0
+        self._matches_by_template: dict[Template, list[Match]] = {}
+        self._steps = 0  # The parts tried since the current start token.
 
     def span(self, start: int, end: int) -> tuple[int, int] | None:
         """Return the tokens that lie in a part of the text."""
@@ -108,21 +124,24 @@ class Text:
     @cached_property
     def _slot_starts(self) -> set[int]:
         """The tokens at which a slot may begin: numbers, domains, and the first of a name or town."""
-        values = {place for place, token in enumerate(self.tokens) if token.stem[0].isdigit() or token.is_domain}
+        values = set()
+        for place, token in enumerate(self.tokens):
+            if token.stem[0].isdigit() or token.is_domain:
+                values.add(place)
         return values.union(self._towns, (name.first for name in self.names))
 
     def matches(self, template: Template) -> list[Match]:
         """For each start token, return the match that consumes the most tokens, and among those the shortest."""
-        found = self._found.get(template)
+        found = self._matches_by_template.get(template)
         if found is None:
             found = self._find(template) if self._has_words_for(template) else []
-            self._found[template] = found
+            self._matches_by_template[template] = found
         return found
 
     def _find(self, template: Template) -> list[Match]:
         found = []
-        for place in self._starts(template):
-            best = min(self._from(template, place), key=lambda match: (-len(match.taken), match.last), default=None)
+        for place in self._list_starts(template):
+            best = min(self._match_from(template, place), key=lambda match: (-len(match.taken), match.last), default=None)
             if best is not None and best.last > best.first:
                 found.append(best)
         return found
@@ -137,74 +156,95 @@ class Text:
                 return False
         return True
 
-    def _starts(self, template: Template) -> Sequence[int]:
+    def _list_starts(self, template: Template) -> Sequence[int]:
         """Return the tokens at which a template may begin."""
         firsts = first_words(template)
         if firsts is None:
             return range(len(self.tokens))
         slots = self._slot_starts if ANY_SLOT in firsts else ()
-        return [place for place, token in enumerate(self.tokens) if token.stem in firsts or token.text in firsts or place in slots]
+        starts = []
+        for place, token in enumerate(self.tokens):
+            if token.stem in firsts or token.text in firsts or place in slots:
+                starts.append(place)
+        return starts
 
-    def _from(self, template: Template, place: int) -> Iterator[Match]:
+    def _match_from(self, template: Template, place: int) -> Iterator[Match]:
         self._steps = 0
-        return self._sequence(template, 0, Match(place, place))
+        return self._match_sequence(template, 0, Match(place, place))
 
-    def _sequence(self, template: Template, index: int, match: Match) -> Iterator[Match]:
+    def _match_sequence(self, template: Template, index: int, match: Match) -> Iterator[Match]:
         self._steps += 1
         if index == len(template):
             yield match
         elif self._steps < STEPS_MAX:
-            for longer in self._part(template[index], match):
-                yield from self._sequence(template, index + 1, longer)
+            for longer in self._match_part(template[index], match):
+                yield from self._match_sequence(template, index + 1, longer)
 
-    def _part(self, part: Part, match: Match) -> Iterator[Match]:
+    def _match_part(self, part: Part, match: Match) -> Iterator[Match]:
         place, (kind, content) = match.last, part
         if kind in (WORD, EXACT):
-            if place < len(self.tokens) and self.tokens[place][kind == EXACT] == content:
+            if place >= len(self.tokens):
+                return
+            word = self.tokens[place].text if kind == EXACT else self.tokens[place].stem
+            if word == content:
                 yield Match(match.first, place + 1, (*match.taken, place), match.slots)
         elif isinstance(content, str):
-            yield from self._gap(content, match) if kind == GAP else self._slot(content, match)
+            yield from self._match_gap(content, match) if kind == GAP else self._match_slot(content, match)
         elif kind == CHOICE:
-            yield from (longer for option in content for longer in self._sequence(option, 0, match))
+            yield from (longer for option in content for longer in self._match_sequence(option, 0, match))
         elif kind == BESIDE:
-            yield from (longer._replace(taken=match.taken) for longer in self._sequence(content, 0, match))
-        elif kind == NOT_BEFORE and next(self._sequence(content, 0, match), None) is None:
+            yield from (longer._replace(taken=match.taken) for longer in self._match_sequence(content, 0, match))
+        elif kind == NOT_BEFORE and next(self._match_sequence(content, 0, match), None) is None:
             yield match
 
-    def _gap(self, kind: str, match: Match) -> Iterator[Match]:
+    def _match_gap(self, kind: str, match: Match) -> Iterator[Match]:
+        """Skip no token, then one, and so on to the end of the sentence. Every gap skips names, and its `kind` says what else."""
         yield match
         place, small = match.last, word_list("small")
         for _ in range(GAP_MAX):
             if place >= len(self.tokens) or self.tokens[place].stem == STOP:
                 return
             name, word = self.name_at.get(place), self.tokens[place].text
-            if name is None and kind != ANY_WORDS and (kind == NAMES or not (word in small or word == COMMA)):
+            is_small_word = word in small or word == COMMA
+            may_skip_word = kind == ANY_WORDS or (kind != NAMES and is_small_word)
+            if name is None and not may_skip_word:
                 return
             # A template may continue inside a name: `group` of `availability group`.
             yield from (match._replace(last=inner) for inner in range(place + 1, name.last if name else 0))
             place = name.last if name else place + 1
             yield match._replace(last=place)
 
-    def _slot(self, slot: str, match: Match) -> Iterator[Match]:
+    def _match_slot(self, slot: str, match: Match) -> Iterator[Match]:
         place = match.last
         if slot in ("town", "other-town"):
             town = self._towns.get(place)
             if town and (slot == "town" or town != next(iter(self._towns.values()))):
                 yield match._replace(last=place + len(town), taken=(*match.taken, *range(place, place + len(town))))
-        elif place < len(self.tokens) and (filled := self._name(slot, place) if "." in slot else self._amount(slot, place)):
-            yield Match(match.first, filled[1], (*match.taken, *range(place, filled[1])), (*match.slots, filled[0]))
+        elif place < len(self.tokens):
+            is_field = "." in slot
+            filled = self._read_name(slot, place) if is_field else self._read_amount(slot, place)
+            if filled:
+                value, last = filled
+                yield Match(match.first, last, (*match.taken, *range(place, last)), (*match.slots, value))
 
-    def _name(self, slot: str, place: int) -> tuple[Slot, int] | None:
-        name, (field, _, wanted) = self.name_at.get(place), slot.partition("=")
+    def _read_name(self, slot: str, place: int) -> tuple[Slot, int] | None:
+        """Fill a slot `{field}` or `{field=wanted}` from the name that begins here. Return its value, and where it ends."""
+        name = self.name_at.get(place)
         if name is None or name.first != place:
             return None
-        values = [meaning[field] for meaning in (*name.meanings, name.implied) if meaning.get(field, ABSENT) is not ABSENT]
-        values = [
-            value for value in values if not wanted or wanted == value or (FIELDS[field].ordered and wanted == family_of(value, field))
-        ]
-        return (values[-1], name.last) if values else None
+        field, _, wanted = slot.partition("=")
+        for meaning in (name.implied, *reversed(name.meanings)):
+            value = meaning.get(field, ABSENT)
+            if value is ABSENT:
+                continue
+            if not wanted or wanted == value:
+                return value, name.last
+            if FIELDS[field].ordered and wanted == family_of(value, field):
+                return value, name.last
+        return None
 
-    def _amount(self, slot: str, place: int) -> tuple[Slot, int] | None:
+    def _read_amount(self, slot: str, place: int) -> tuple[Slot, int] | None:
+        """Fill any other slot from the token here. Return its value, and where it ends."""
         token = self.tokens[place]
         if slot == "ordinal":
             return None if token.ordinal is None else (token.ordinal, place + 1)
@@ -214,17 +254,22 @@ class Text:
         if slot in ("version", "domain"):
             fills_slot = token.is_domain if slot == "domain" else token.text.replace(".", "").isdecimal()
             return (token.text, place + 1) if fills_slot else None
-        if token.number is None or (slot == "year" and not (len(token.text) == 4 and 1995 < token.number < 2040)):
+        if token.number is None:
             return None
-        name = self.name_at.get(place)
+        if slot == "year":
+            is_year = len(token.text) == 4 and 1995 < token.number < 2040
+            return (token.number, place + 1) if is_year else None
+
         following = self.tokens[place + 1].stem if place + 1 < len(self.tokens) else ""
         if slot == "number" and "." in token.text and following not in _AFTER_DECIMALS:
             return None
-        if slot != "year" and name and name.first < place and not self._may_leave_name(slot, place):
-            return None
-        # Neither a year nor the number in `64-bit` is a count.
-        if slot == "number" and name and (len(token.text) == 4 or (name.first == place and name.last > place + 1)):
-            return None
+        if name := self.name_at.get(place):
+            if name.first < place and not self._may_leave_name(slot, place):
+                return None
+            # Neither a year nor the number in `64-bit` is a count.
+            begins_longer_name = name.first == place and name.last > place + 1
+            if slot == "number" and (len(token.text) == 4 or begins_longer_name):
+                return None
         if slot not in _UNITS:
             return token.number, place + 1
         unit = _UNITS[slot].get(following)
@@ -239,8 +284,10 @@ class Text:
         if slot != "number":
             return True
         # The last number of `7 Update 3` is not the whole version.
-        is_version = "." in number or any("." in str(value) for field, value in meaning.items() if field.endswith("version"))
+        versions = (str(value) for field, value in meaning.items() if field.endswith("version"))
+        is_version = "." in number or any("." in version for version in versions)
         if is_version or is_host_version(str(meaning.get(HYPERVISOR)), number, following):
             return False
+        # If the nodes were counted earlier in the text, this number is the version.
         earlier = pairwise(self.tokens[:place])
         return not any(left.number and right.text in ("node", "host") for left, right in earlier)

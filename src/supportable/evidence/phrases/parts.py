@@ -1,4 +1,8 @@
-"""Finds the ordinary parts of a data centre in words that no phrase or name reads completely."""
+"""Finds the ordinary parts of a data centre, such as the connection pooler `pgbouncer`, in words that nothing else reads completely.
+
+The vendors' vocabularies list them under `parts`. An entry with a *cue* is no part itself: the cue says where its words count, such as
+only beside a part. A `Statement` holds the facts of some tokens, and `system` the facts that are known already.
+"""
 
 from __future__ import annotations
 
@@ -35,15 +39,19 @@ def add_parts(statements: Sequence[Statement], text: Text, end: int, system: Fie
     kept = list(statements)
     places: set[int] = set()
     for part, match in chosen:
-        kept = [said for said in kept if not set(range(*said.span)) < set(match.taken)]
+        kept = [statement for statement in kept if not set(range(*statement.span)) < set(match.taken)]
         places |= context.accounted_for(part).union(match.taken)
     if chosen:
         places.update(place for place, token in enumerate(text.tokens) if token.text in word_list("beside_parts"))
-    if chosen and not kept and all(part.denied == () for part, _ in chosen):
+    # An entry with an empty `denied` says that its absence changes nothing.
+    may_be_denied = all(part.denied == () for part, _ in chosen)
+    if chosen and not kept and may_be_denied:
         places.update(place for place, token in enumerate(text.tokens) if token.text in DENYING)
-    has_facts = any(said.fields or said.implied for said in kept) or any(part.implies for part, _ in chosen)
+    others_have_facts = any(statement.fields or statement.implied for statement in kept)
+    has_facts = others_have_facts or any(part.implies for part, _ in chosen)
     kept += [statement_of(part, match) for part, match in chosen]
 
+    # Neutral words count beside anything that was read. Some others count only beside parts, and only if no fact is stated.
     joining = []
     if kept or any(name.last <= end for name in text.names):
         joining += _list_matches(context, NEUTRAL, end)
@@ -81,7 +89,11 @@ def remove_details(words: str, cue: str, system: Fields) -> str:
     text = text_of(words)
     end = len(text.tokens)
     matches = _list_matches(Context(text, [system], clustered=True), cue, end)
-    while starts := [match.first for _, match in matches if match.last == end and match.first > 0]:
+    while True:
+        ending_here = [match for _, match in matches if match.last == end]
+        starts = [match.first for match in ending_here if match.first > 0]
+        if not starts:
+            break
         end = min(starts)
         if text.tokens[end - 1].text == COMMA:
             end -= 1

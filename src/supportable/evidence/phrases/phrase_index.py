@@ -1,6 +1,8 @@
 """Finds the phrases that may match a question, without loading the thousands that cannot.
 
-The shipped packs' phrases are stored consecutively in a cache file, with an index from stems to offsets.
+A *phrase* is an entry in a vendor's vocabulary that gives facts for some words. It can match only a text that has one of its *stems*
+(words without their endings). The built-in phrases are pickled one after another in a cache file, with an index from stems to offsets.
+`key` names a table of the vocabularies, such as `phrases` or `parts`.
 """
 
 from __future__ import annotations
@@ -34,7 +36,7 @@ class StoredPhrases:
         self._read: dict[_Place, Phrase] = {}
         self._places: dict[str, dict[str, list[_Place]]] = self._entries.load(index)
         if self._places is None or self._entries.file(file) is None:
-            data, self._places = _indexed(file)
+            data, self._places = _build_file(file)
             self._entries.write(file, data)
             self._entries.save(index, self._places)
 
@@ -58,12 +60,20 @@ _stored = per_catalogue(StoredPhrases)
 
 def phrases_for(key: str, stems: Collection[str] | None = None) -> list[Phrase]:
     """Return the entries of a table that may match a text with these stems; without stems, all."""
-    if stems is not None and not added_vocabularies() and (phrases := _stored(_FILES[key]).matching(key, stems)) is not None:
-        return phrases
-    return [_phrase(data) for keys, data in word_table(key) if keys is None or stems is None or not keys.isdisjoint(stems)]
+    # The cache file lacks the phrases that a user has added.
+    if stems is not None and not added_vocabularies():
+        stored = _stored(_FILES[key]).matching(key, stems)
+        if stored is not None:
+            return stored
+    phrases = []
+    for its_stems, data in word_table(key):
+        if its_stems is None or stems is None or not its_stems.isdisjoint(stems):
+            phrases.append(_load_phrase(data))
+    return phrases
 
 
-def _indexed(file: str) -> tuple[bytes, dict[str, dict[str, list[_Place]]]]:
+def _build_file(file: str) -> tuple[bytes, dict[str, dict[str, list[_Place]]]]:
+    """Return the content of a cache file, and for each of its tables the places of the phrases by stem."""
     every = bytearray()
     places: dict[str, dict[str, list[_Place]]] = {key: {} for key in _FILES if _FILES[key] == file}
     for key in places:
@@ -76,6 +86,6 @@ def _indexed(file: str) -> tuple[bytes, dict[str, dict[str, list[_Place]]]]:
 
 
 @lru_cache(maxsize=4096)
-def _phrase(data: bytes) -> Phrase:
+def _load_phrase(data: bytes) -> Phrase:
     phrase: Phrase = loads(data)  # noqa: S301 - only from a trusted file
     return phrase

@@ -1,4 +1,9 @@
-"""Replaces the aliases of products with their usual names, for which the packs' phrases are written."""
+"""Replaces the aliases of products with their usual names, for which the phrases in the vendors' vocabularies are written.
+
+>>> text = Text(tokens_of("MSSQL on vSphere"), mentions_in("MSSQL on vSphere"))
+>>> list(aliases_in(text))
+['SQL Server', 'VMware vSphere']
+"""
 
 from __future__ import annotations
 
@@ -18,8 +23,10 @@ def aliases_in(text: Text) -> dict[str, list[Name]]:
     aliases: dict[str, list[Name]] = {}
     for name in text.names:
         usual = _usual_name(name)
-        tokens = text.tokens[name.first : name.last]
-        if usual and [token.stem for token in tokens] != [token.stem for token in tokens_of(usual)]:
+        if not usual:
+            continue
+        written_stems = [token.stem for token in text.tokens[name.first : name.last]]
+        if written_stems != [token.stem for token in tokens_of(usual)]:
             aliases.setdefault(usual, []).append(name)
     return aliases
 
@@ -37,11 +44,15 @@ def is_of_a_product(name: Name) -> bool:
 
 
 def _usual_name(name: Name) -> str | None:
+    """Return the short name of the product, if reading that gives exactly the same facts as this name."""
     if len(name.meanings) > 1:
         return None
     meaning = name.meanings[0]
     entries = (table()[field].get(str(meaning[field])) for field in PRODUCT_FIELDS if field in meaning)
-    return next((entry.short for entry in entries if entry and _read_name(entry.short) == [meaning]), None)
+    for entry in entries:
+        if entry and _read_name(entry.short) == [meaning]:
+            return entry.short
+    return None
 
 
 @per_catalogue

@@ -1,0 +1,57 @@
+"""Combines the facts of several values that were written under one key, such as `storage: [SAN, iSCSI]`.
+
+A field holds one value. A second one is no contradiction if one is built on the other, or if a *topic* can state it: a yes/no field for
+something that a system uses, such as `uses.san`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from supportable.facts.fact import ABSENT, Absence, Value
+from supportable.facts.fields import FIELDS
+from supportable.facts.topic_fields import Setting, definitions
+
+_Facts = Mapping[str, Value | Absence]
+
+_TAKE_SEVERAL = ("cluster.storage", "cluster.shared_storage_system", "cluster.fence_agent")
+"""Rules read the values of these fields as topics, so they also see a second value."""
+_FILE_SYSTEM = "workload.file_system"
+_WINDOWS_FILE_SYSTEMS = ("refs", "ntfs")
+"""Wherever ReFS is allowed, NTFS is too, so the field gets ReFS."""
+
+
+def combine_facts(earlier: _Facts, later: _Facts) -> dict[str, Value | Absence] | None:
+    """Return the facts of two names together, or `None` if they contradict each other."""
+    combined = dict(earlier)
+    for field, value in later.items():
+        both = _state_both_values(field, earlier.get(field, value), value)
+        if both is None:
+            return None
+        combined |= both
+    return combined
+
+
+def _state_both_values(field: str, one: Value | Absence, other: Value | Absence) -> _Facts | None:
+    """Return facts that state two values of a field, whichever was written first, or `None` if no facts can.
+
+    >>> _state_both_values("cluster.storage", "san", "iscsi")
+    {'cluster.storage': 'iscsi', 'uses.san': True}
+    """
+    definition = FIELDS[field]
+    if one == other or (one, other) in definition.built_on:
+        return {field: one}
+    if (other, one) in definition.built_on:
+        return {field: other}
+    if field == _FILE_SYSTEM and {one, other} == set(_WINDOWS_FILE_SYSTEMS):
+        orders = [_WINDOWS_FILE_SYSTEMS]
+    elif field in _TAKE_SEVERAL and ABSENT not in (one, other):
+        first, second = sorted((str(one), str(other)), key=definition.values.index)
+        orders = [(first, second), (second, first)]
+    else:
+        return None
+    for in_field, as_topic in orders:
+        for topic, meaning in definitions().items():
+            if (Setting(field, as_topic),) in meaning.cases:
+                return {field: in_field, topic: True}
+    return None

@@ -1,0 +1,156 @@
+"""Matches the number of a release after the name of its product: the `9.4` of `RHEL 9.4`. `segmenter.py` has found the name.
+
+A *series* is the releases of one product, as a field and a pattern: `("nodes.os.release", "rhel-*")`. Positions count the words and
+numbers (*atoms*) of the text. The first of these readings that fits wins:
+
+1. A known release: `RHEL 9`.
+2. A known release with further parts: `RHEL 9.4` is RHEL 9 with minor release 4.
+3. A release from before the series: `RHEL 4.8` is `rhel-4-or-earlier`.
+4. The beginning of several releases: `Solaris 11` is any of 11.0 to 11.4.
+
+`is_named` says that the product's name stands directly before the number. It does not in `SQL Server Enterprise 2019`.
+"""
+
+from supportable.evidence.names.index import Sense
+from supportable.evidence.names.pieces import AtomText, Meaning, Piece
+from supportable.evidence.names.table import SERIES
+from supportable.facts.fact import Absence, Value
+from supportable.facts.patterns import lazy_pattern
+
+_CONNECTORS = frozenset({"and", "or", "und", "oder", "to", "bis", "resp", "bzw"})
+_YEAR_AND_MONTH = lazy_pattern(r"[0-9]{2}\.[0-9]{2}")
+_MINOR_PART, _WHOLE_NUMBER = SERIES, SERIES * 2
+"""Among the facts that a series implies, these stand for a part of the written number: the 4 of `RHEL 9.4`, and all of `14.5`."""
+
+
+def match_release(text: AtomText, series: Sense, first: int, at: int) -> Piece | None:
+    """Match a release of a series. The product's name begins at `first`, and the number at `at`.
+
+    Outside a sentence, `2016 or 2019` is one piece with two meanings.
+    """
+    meanings: list[Meaning] = []
+    last = at
+    while True:
+        release = _match_one_release(text, series, at, is_named=first < at)
+        if release is None:
+            if not meanings and (point_releases := _list_point_releases(text, series, at, is_named=first < at)):
+                meanings, last = point_releases, at + 1
+            break
+        meaning, last = release
+        meanings.append(meaning)
+        at = _skip_connector(text, last)
+        if at == last or text.prose:
+            break
+    return Piece(kind="release", first=first, last=last, meanings=tuple(meanings), about=(series,)) if meanings else None
+
+
+def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool) -> tuple[Meaning, int] | None:
+    """Try the first three readings of the module's list. Return the release, and where it ends."""
+    field = series[0]
+    releases = text.index.releases[series]
+    implied = _find_implied_facts(text, series)
+    for last in text.list_ends(at, 6):
+        value = releases.get(text.join(at, last))
+        if value is None:
+            continue
+        is_lone_number = last - at == 1 and text.atoms[at].number
+        if not (is_lone_number and _is_count(text, at, is_named=is_named)):
+            return Meaning({field: value, **_read_full_version(text, series, at)}, implied), last
+
+    if at >= len(text.atoms) or not text.atoms[at].number or _is_count(text, at, is_named=is_named):
+        return None
+    if field == "nodes.os.release" and _is_kernel(text, at):
+        return None
+    number = text.atoms[at].text
+    parts = number.split(".")
+    for cut in range(len(parts) - 1, 0, -1):
+        value = releases.get(".".join(parts[:cut]))
+        if value is None:
+            continue
+        facts: dict[str, Value | Absence] = {field: value}
+        for other_field, placeholder in text.index.also.get(series, ()):
+            if placeholder == _MINOR_PART and len(parts[cut]) < 3:
+                facts[other_field] = int(parts[cut])
+        if implied and len(parts) > 2:
+            facts["workload.version"] = number
+        return Meaning(facts | _read_full_version(text, series, at), implied), at + 1
+
+    earlier = _match_earlier_release(text, series, at) if is_named or text.field == field else None
+    if earlier is None:
+        return None
+    value, last = earlier
+    return Meaning({field: value, **_read_full_version(text, series, at)}, implied), last
+
+
+def _list_point_releases(text: AtomText, series: Sense, at: int, *, is_named: bool) -> list[Meaning]:
+    """Return the releases whose numbers begin with this one: `Solaris 11` is 11.0 to 11.4, and `Tomcat 9` is 9.0.
+
+    That holds for operating systems, and for the products in a user's list.
+    """
+    is_listed = series in text.index.listed_in
+    is_system = is_named and series[0] == "nodes.os.release"
+    if not (is_system or is_listed):
+        return []
+    if at >= len(text.atoms) or _is_count(text, at, is_named=is_named):
+        return []
+    start = f"{text.atoms[at].text}."
+    numbers = [number for number in text.index.releases[series] if number.startswith(start)]
+    if is_system:
+        # A year and a month are no point release.
+        numbers = [number for number in numbers if not _YEAR_AND_MONTH.fullmatch(number)]
+    elif len(numbers) == 1 and numbers != [f"{start}0"]:
+        # A list that has only 8.5 may lack 8.0.
+        return []
+    implied = _find_implied_facts(text, series) if is_listed else {}
+    return [Meaning({series[0]: text.index.releases[series][number]}, implied) for number in numbers]
+
+
+def _match_earlier_release(text: AtomText, series: Sense, at: int) -> tuple[str, int] | None:
+    """Match the number of a release from before the series: `RHEL 4.8`, `CentOS 4/5`. Return its value and where it ends."""
+    values = text.index.earlier[series]
+    if text.is_counted(at + 1):
+        return None
+    if at + 1 < len(text.atoms) and (pair := text.join(at, at + 2)) in values:
+        return values[pair], at + 2
+    # One more part is a minor release. Two more are rather a kernel version: `RHEL 4.18.0`.
+    number = text.atoms[at].text
+    value = values.get(number) or values.get(number.rpartition(".")[0])
+    return None if value is None else (value, at + 1)
+
+
+def _find_implied_facts(text: AtomText, series: Sense) -> dict[str, Value | Absence]:
+    """Return the facts that hold for each release of a series, such as its product."""
+    return {name: value for name, value in text.index.also.get(series, ()) if value[0] != SERIES}
+
+
+def _read_full_version(text: AtomText, series: Sense, at: int) -> dict[str, Value | Absence]:
+    """Return the full version number, if a field stores it: `PostgreSQL 14.5`."""
+    number = text.atoms[at].text
+    if not number[0].isdigit():
+        return {}
+    return {field: number for field, placeholder in text.index.also.get(series, ()) if placeholder == _WHOLE_NUMBER}
+
+
+def _skip_connector(text: AtomText, at: int) -> int:
+    """Return the position after a word such as `and`, if one stands here and more follows; otherwise `at`."""
+    if at + 1 < len(text.atoms) and text.atoms[at].text in _CONNECTORS:
+        return at + 1
+    return at
+
+
+def _is_kernel(text: AtomText, at: int) -> bool:
+    """Whether a number is the version of a Linux kernel, as in `5.14.0` or `6.4.12-150600`."""
+    parts = text.atoms[at].text.split(".")
+    if len(parts) != 3 or parts[0] not in ("2", "3", "4", "5", "6") or len(parts[2]) > 3:
+        return False
+    has_build = at + 1 < len(text.atoms) and bool(text.atoms[at + 1].number) and text.atoms[at + 1].start == text.atoms[at].end + 1
+    return has_build or (parts[2] == "0" and parts[1] != "0")
+
+
+def _is_count(text: AtomText, at: int, *, is_named: bool) -> bool:
+    """Whether a number is a quantity. `RHEL 8 nodes` and `2022 nodes` have a release, but `RHEL 8-node cluster` does not."""
+    if not text.is_counted(at + 1) or len(text.atoms[at].text) > 3:
+        return False
+    if text.prose:
+        return not is_named or text.join(at + 1, at + 3) == "nodecluster"
+    return text.atoms[at + 1].text not in ("server", "core")
