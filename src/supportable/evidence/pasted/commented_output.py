@@ -1,7 +1,11 @@
-"""Finds command output that has `#` before every line, as vendors' guides print it below a command.
+"""Finds command output that has `#` before every line, as vendors' guides print it:
 
-In a configuration file the same sign turns a setting off. So a text counts only if all its other lines are commands, and the formats of
-such files count only below a command that prints the running configuration.
+    sudo pcs status
+    # Cluster name: web
+    # Stack: corosync
+
+In a configuration file, `#` turns a setting off instead. So comments count as output only if all other lines of the text are commands
+(`uncommented`), and if their format is not that of such a file (`is_output`).
 """
 
 from __future__ import annotations
@@ -13,29 +17,32 @@ from supportable.evidence.pasted.sessions import COMMANDS, Output
 from supportable.facts.patterns import lazy_pattern
 
 _COMMAND = lazy_pattern(rb"(?:sudo [\w/-]|(?:%b)(?: |$))" % COMMANDS)
-_HAVE_COMMENTS = ("corosync-conf", "galera-cnf", "os-release", "patroni-yml", "sysconfig-sbd", "veritas-main-cf", "vmx")
+# Names of readers: those of configuration files, and those of settings that a cluster tool may also print.
+_CONFIGURATION_FILES = ("corosync-conf", "galera-cnf", "os-release", "patroni-yml", "sysconfig-sbd", "veritas-main-cf", "vmx")
 _PRINTED_BY_CLUSTER_TOOLS = ("crm-configure", "pacemaker-option-lines")
 
 
 def uncommented(output: Output) -> list[Output]:
     """Return each block of comments without its signs, as the output of the command above it. Other text gives nothing."""
-    lines = [(at, line.strip()) for at, line in enumerate(output.data.split(b"\n")) if line.strip()]
-    if not all(line.startswith(b"#") or _COMMAND.match(line) for _, line in lines):
+    all_lines = output.data.split(b"\n")
+    filled = [(at, line.strip()) for at, line in enumerate(all_lines) if line.strip()]
+    if not all(line.startswith(b"#") or _COMMAND.match(line) for _, line in filled):
         return []
-    original, command, pieces = output.data.split(b"\n"), output.command, []
-    for is_comment, group in groupby(lines, key=lambda entry: entry[1].startswith(b"#")):
-        block = list(group)
+    command = output.command
+    pieces = []
+    for is_comment, group in groupby(filled, key=lambda entry: entry[1].startswith(b"#")):
+        numbers, texts = zip(*group, strict=True)
         if not is_comment:
-            command = block[-1][1].decode("utf-8", "replace").removeprefix("sudo ")
+            command = texts[-1].decode("utf-8", "replace").removeprefix("sudo ")
             continue
-        first, last = block[0][0], block[-1][0]
-        data = b"".join(re.sub(rb"^[ \t]*# ?", b"", line) + b"\n" for line in original[first : last + 1])
+        first, last = numbers[0], numbers[-1]
+        data = b"".join(re.sub(rb"^[ \t]*# ?", b"", line) + b"\n" for line in all_lines[first : last + 1])
         pieces.append(output.of_command(command, data, first))
     return pieces
 
 
 def is_output(reader: str, command: str) -> bool:
-    """Return whether comments in this format, below this command, show what is in effect."""
+    """Return whether comments that this reader recognises, below this command, show what is in effect and not what is turned off."""
     if reader in _PRINTED_BY_CLUSTER_TOOLS:
         return command.startswith(("pcs ", "crm ", "cibadmin "))
-    return reader not in _HAVE_COMMENTS
+    return reader not in _CONFIGURATION_FILES

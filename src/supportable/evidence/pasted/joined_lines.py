@@ -1,7 +1,10 @@
 """Restores the line breaks of output that a web form, a chat or a log joined into one line.
 
-Breaks that were written as `\\n` are restored exactly. Spaces become breaks only before the words that begin lines in a few formats, and
-the result counts as partial text, because other breaks may be missing.
+Breaks that were written as `\\n` are restored exactly. Breaks that became spaces can only be guessed, in a few formats, from the words
+that begin their lines. Such a result is marked with `Doubt.BREAKS`, because other breaks may be missing.
+
+>>> _restore_breaks("NAME=SLES VERSION=15 VERSION_ID=15.5 ID=sles")[0].splitlines()
+['NAME=SLES', 'VERSION=15', 'VERSION_ID=15.5', 'ID=sles']
 """
 
 from __future__ import annotations
@@ -11,27 +14,28 @@ import re
 from supportable.evidence.pasted.sessions import Doubt, Output
 from supportable.evidence.pasted.unwrapping import is_document
 
-_OF_PACEMAKER = (
+# How the lines of each format begin: `Current DC:` in `pcs status`, `Quorate:` in `corosync-quorumtool`, and so on.
+_PACEMAKER_STARTS = (
     r"(?:\* )?(?:Cluster name|Cluster Summary|WARNINGS?|Status of pacemakerd|Stack|Current DC|Last updated|Last change|Node List|Online"
     r"|OFFLINE|Full [Ll]ist of [Rr]esources|Active [Rr]esources|Daemon Status|PCSD Status|Failed (?:Resource |Fencing )?Actions"
     r"|Resource Group|Clone Set|Master/Slave Set|Node \S{1,255}):"
     r"|(?:\* )?[0-9]{1,4} (?:[Nn]odes?|[Rr]esources?|resource instances?) configured"
     r"|(?:\* )?[\w.:-]{1,200} \((?:ocf|stonith|systemd|lsb):"
 )
-_OF_QUORUM = (
+_QUORUM_STARTS = (
     r"(?:Cluster|Quorum|Votequorum|Membership) information|-{10,80}(?= )|(?:Name|Config Version|Transport|Secure auth|Date|Quorum provider"
     r"|Nodes|Node ID|Ring ID|Quorate|Expected votes|Highest expected|Total votes|Quorum|Flags):"
 )
-_OF_HOSTNAMECTL = (
+_HOSTNAMECTL_STARTS = (
     r"(?:(?:Static|Transient|Pretty) hostname|Icon name|Chassis|Deployment|Location|Machine ID|Boot ID|Virtualization|Operating System"
     r"|CPE OS Name|Kernel|Architecture|Hardware Vendor|Hardware Model|Firmware Version):"
 )
-_OF_OS_RELEASE = r"[A-Z][A-Z_]{1,40}="
+_OS_RELEASE_STARTS = r"[A-Z][A-Z_]{1,40}="
 _FORMATS = (
-    (("Current DC: ", "Stack: corosync"), _OF_PACEMAKER),
-    (("Quorum provider: ",), _OF_QUORUM),
-    (("Static hostname: ",), _OF_HOSTNAMECTL),
-    (("VERSION_ID=",), _OF_OS_RELEASE),
+    (("Current DC: ", "Stack: corosync"), _PACEMAKER_STARTS),
+    (("Quorum provider: ",), _QUORUM_STARTS),
+    (("Static hostname: ",), _HOSTNAMECTL_STARTS),
+    (("VERSION_ID=",), _OS_RELEASE_STARTS),
 )
 """Words that identify a format, and how its lines begin."""
 _LINES_MIN = 4
@@ -43,16 +47,19 @@ PASTE_AGAIN = "paste it again as a code block, or attach it as a file"
 
 
 def with_breaks(output: Output) -> list[Output]:
-    """Return the output in pieces, of which those that were one line have their breaks again. Return nothing if there are none."""
+    """Cut an output into its joined lines, each with its breaks restored, and the text between them. Without any, return nothing."""
     lines = output.data.split(b"\n")
     pieces, start = [], 0
-    if (after_prompt := _restored(output.command)) is not None:
-        command, _, text = after_prompt[0].partition("\n")
+    # If the prompt was joined too, the whole output looks like one long command.
+    restored = _restore_breaks(output.command)
+    if restored is not None:
+        session, _ = restored
+        command, _, text = session.partition("\n")
         joined = output._replace(data=text.encode() + b"\n", lines_before=output.lines_before - 1, command=command)
         pieces.append(joined._replace(doubt=Doubt.BREAKS, was_one_line=True))
         output = output._replace(command="")
     for at, line in enumerate(lines):
-        restored = _restored(line.decode("utf-8", "replace").strip())
+        restored = _restore_breaks(line.decode("utf-8", "replace").strip())
         if restored is None:
             continue
         text, doubt = restored
@@ -65,22 +72,26 @@ def with_breaks(output: Output) -> list[Output]:
     return [piece for piece in pieces if piece.data.strip()]
 
 
-def _restored(line: str) -> tuple[str, Doubt | None] | None:
+def _restore_breaks(line: str) -> tuple[str, Doubt | None] | None:
+    """Return the line with its breaks and what stays uncertain about it, or `None` if it does not seem to be joined."""
     if line.count("\\n") >= _LINES_MIN - 1:
         # Inside a longer string, the first and the last line may have been cut.
         doubt = Doubt.END if '"' in line[-2:] else None
         return line.replace("\\r", "").replace("\\n", "\n").replace("\\t", "\t").replace('\\"', '"'), doubt
-    beginning = next((form for words, form in _FORMATS if any(word in line for word in words)), None)
-    if beginning is None:
-        return None
-    text, count = re.subn(rf"(?:^| )({beginning})", r"\n\1", " ".join(line.split()))
-    return (text.lstrip("\n"), Doubt.BREAKS) if count >= _LINES_MIN else None
+    for markers, beginning in _FORMATS:
+        if any(marker in line for marker in markers):
+            text, count = re.subn(rf"(?:^| )({beginning})", r"\n\1", " ".join(line.split()))
+            return (text.lstrip("\n"), Doubt.BREAKS) if count >= _LINES_MIN else None
+    return None
 
 
 def looks_joined(data: bytes) -> bool:
-    """Return whether most of a text is one line that is no sentence: a third of its words have digits or signs."""
+    """Return whether most of a text is one long line that is no sentence: over a third of its words have digits or punctuation."""
     longest = max(data.split(b"\n"), key=len)
     words = longest.split()
-    plain = [word for word in words if word.rstrip(b".,?!").replace(b"'", b"").isalpha() or not word.isascii()]
-    is_most = len(longest) >= _JOINED_BYTES_MIN and 3 * len(longest) > 2 * len(data)
-    return is_most and len(words) >= _WORDS_MIN and 3 * len(plain) < 2 * len(words) and not is_document(data) and b"\0" not in data
+    is_long = len(longest) >= _JOINED_BYTES_MIN and len(words) >= _WORDS_MIN
+    is_most_of_text = 3 * len(longest) > 2 * len(data)
+    if not (is_long and is_most_of_text):
+        return False
+    plain_words = sum(word.rstrip(b".,?!").replace(b"'", b"").isalpha() or not word.isascii() for word in words)
+    return 3 * plain_words < 2 * len(words) and not is_document(data) and b"\0" not in data

@@ -1,7 +1,7 @@
 """Finds where each output starts in a text without prompts or code fences, from each tool's typical first lines.
 
-This runs on every short text, so it compares line prefixes instead of compiling patterns. Lists of modules and drivers are found by
-their rows.
+Each format lists such lines as its `openings`: `totem {` opens a corosync.conf. This runs on every short text, so it compares line
+prefixes instead of compiling patterns. Lists of modules and drivers are found by their rows instead.
 """
 
 from __future__ import annotations
@@ -11,8 +11,8 @@ from supportable.evidence.readers.formats import FORMATS
 from supportable.evidence.readers.parsing.listings import listings_in, stripped_lines
 
 _OPENINGS = {line: opening for form in FORMATS for opening in form.openings for line in opening.lines}
-_ANY = tuple(_OPENINGS)
-_OF_ONE_LINE = ("uname", "release")
+_PREFIXES = tuple(_OPENINGS)
+_ONE_LINE_KINDS = ("uname", "release")
 
 
 def output_starts(data: bytes, *, known: bool) -> list[int]:
@@ -25,39 +25,51 @@ def output_starts(data: bytes, *, known: bool) -> list[int]:
         return []
     lines = data.split(b"\n")
     starts: list[int] = []
-    last, count = "", 0
-    met: set[bytes] = set()
+    output_count = 0
+    # The output that is being read: its kind ("" between outputs), and the opening lines that it has had.
+    current_kind = ""
+    seen_prefixes: set[bytes] = set()
     for at, line in enumerate(lines):
-        if line.lstrip().startswith(_ANY):
-            first = next(text for text in _OPENINGS if line.lstrip().startswith(text))
-            opening = _OPENINGS[first]
-            kind = opening.kind
-            if kind == "uname" and not line.rstrip().endswith(b"GNU/Linux"):
-                continue
-            if kind == "validation" and b" - Validate " not in line:
-                continue
-            if kind == "table":
-                if last == "health checker" or not b"".join(lines[at + 1 : at + 2]).lstrip().startswith(b"----"):
-                    continue
-                # Repeated column headers continue the same table.
-                kind = repr(line.split())
-            if last in opening.section_of or opening.only_after not in ("", last):
-                continue
-            if kind != last or (first in met and opening.once):
-                met = set()
-                previous_start = starts[-1] if starts else 0
-                starts.append(_find_top(kind, lines, range(previous_start, at)))
+        if not line.lstrip().startswith(_PREFIXES):
+            if _has_ended(current_kind, line):
+                starts.append(at)
+                if current_kind in _ONE_LINE_KINDS:
+                    output_count += 1
+                current_kind = ""
+            continue
+        prefix = next(text for text in _OPENINGS if line.lstrip().startswith(text))
+        opening = _OPENINGS[prefix]
+        if not _confirms_kind(opening.kind, lines, at, current_kind):
+            continue
+        if current_kind in opening.section_of or opening.only_after not in ("", current_kind):
+            continue
+        # A table is known by its column headers, so that repeated headers continue the same table.
+        kind = repr(line.split()) if opening.kind == "table" else opening.kind
+        starts_again = prefix in seen_prefixes and opening.once
+        if kind != current_kind or starts_again:
+            previous_start = starts[-1] if starts else 0
+            starts.append(_find_top(kind, lines, range(previous_start, at)))
+            output_count += 1
+            if kind in _ONE_LINE_KINDS and any(map(bytes.strip, lines[:at])):
                 # The reader of a single line takes no other, so what stands above it is a further output.
-                count += 2 if kind in _OF_ONE_LINE and any(map(bytes.strip, lines[:at])) else 1
-                last = kind
-            met.add(first)
-        elif _has_ended(last, line):
-            starts.append(at)
-            count += last in _OF_ONE_LINE
-            last = ""
+                output_count += 1
+            current_kind, seen_prefixes = kind, set()
+        seen_prefixes.add(prefix)
     if borders := _borders_of_listings(stripped_lines(data)):
         return sorted({*starts, *borders})
-    return [] if known and count < 2 else starts
+    return [] if known and output_count < 2 else starts
+
+
+def _confirms_kind(kind: str, lines: list[bytes], at: int, current_kind: str) -> bool:
+    """Return whether line `at` really opens this kind of output. For some kinds, its first words are not enough."""
+    if kind == "uname":
+        return lines[at].rstrip().endswith(b"GNU/Linux")
+    if kind == "validation":
+        return b" - Validate " in lines[at]
+    if kind == "table":
+        below = b"".join(lines[at + 1 : at + 2])
+        return current_kind != "health checker" and below.lstrip().startswith(b"----")
+    return True
 
 
 def _has_ended(kind: str, line: bytes) -> bool:
@@ -66,7 +78,7 @@ def _has_ended(kind: str, line: bytes) -> bool:
         return False
     if kind == "os-release":
         return not line.startswith(b"#") and not line.partition(b"=")[0].isupper()
-    return kind in _OF_ONE_LINE
+    return kind in _ONE_LINE_KINDS
 
 
 def _borders_of_listings(lines: list[str]) -> list[int]:
@@ -79,12 +91,15 @@ def _borders_of_listings(lines: list[str]) -> list[int]:
 
 
 def _find_top(kind: str, lines: list[bytes], above: range) -> int:
-    """Return where an output begins, given the lines above its opening. Other tools print `node` and `<?xml` too."""
+    """Return where an output begins, given the lines `above` its opening line.
+
+    A CIB begins at its `<?xml`, and `crm configure show` at its first `node`. Those are no openings, since other tools print them too.
+    """
     if kind == "cib" and above and lines[above[-1]].lstrip().startswith(b"<?xml"):
         return above[-1]
-    if kind != "crm configure":
-        return above.stop
-    return next(
-        (at for at in above if lines[at].lstrip().startswith(b"node ") and not any(marker in lines[at] for marker in (b"{", b" link "))),
-        above.stop,
-    )
+    if kind == "crm configure":
+        for at in above:
+            is_other_format = b"{" in lines[at] or b" link " in lines[at]
+            if lines[at].lstrip().startswith(b"node ") and not is_other_format:
+                return at
+    return above.stop

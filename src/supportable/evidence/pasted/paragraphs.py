@@ -1,6 +1,11 @@
 """Cuts an output from what only stands beside it: a person's sentences, and paragraphs in another format.
 
-`output_starts.py` knows typical first lines. This module needs none, because it asks the readers about each paragraph.
+"Here is our cluster:", the lines of `pcs status` and "Is this supported?" become three spans: words, output, words. The steps:
+
+1. Cut the text into paragraphs: at empty lines, at sentences, and where another output may begin (`_find_paragraphs`).
+2. Ask which reader, the parser of one format, recognises each paragraph (`split`).
+3. Begin a new output where the reader changes (`_find_outputs`).
+4. Cut the sentences and the unknown text off both ends of each output (`_trim`).
 """
 
 from __future__ import annotations
@@ -18,12 +23,15 @@ from supportable.facts.patterns import lazy_pattern
 
 _PARAGRAPHS_MAX = 200
 _TITLES_MAX = 4
-_OF_PACKAGES = (".x86_64", ".noarch", ".aarch64", ".ppc64le", ".s390x", " is not installed")
-_OF_OUTPUT = lazy_pattern(r"^[\s*+-]+\S.*[(\[]|\t|\S   |\w  \w|[={}<>\\]|\.\.\.|…")
+_PACKAGE_ENDINGS = (".x86_64", ".noarch", ".aarch64", ".ppc64le", ".s390x", " is not installed")
+# What programs print and people rarely type: `* Online: [`, a tab, aligned columns, `=`, braces, or an ellipsis.
+_OUTPUT_LAYOUT = lazy_pattern(r"^[\s*+-]+\S.*[(\[]|\t|\S   |\w  \w|[={}<>\\]|\.\.\.|…")
 _FIRST_WORDS = frozenset(("i", "we", "please", "thanks", "thank", "regards", "cheers", "hi", "hello", "dear"))
-_OF_PEOPLE = _FIRST_WORDS | {"our", "my", "you", "here", "this", "these", "gives", "shows", "output"}
-_OF_OMISSION = frozenset(("omitted", "snip", "snipped", "truncated", "shortened", "excerpt", "etc", "alike", "rest", "partial", "others"))
-_OF_FAILURE = frozenset(("error", "failed", "denied", "unable", "cannot", "could", "closed"))
+_PERSONAL_WORDS = _FIRST_WORDS | {"our", "my", "you", "here", "this", "these", "gives", "shows", "output"}
+_OMISSION_WORDS = frozenset(
+    ("omitted", "snip", "snipped", "truncated", "shortened", "excerpt", "etc", "alike", "rest", "partial", "others")
+)
+_FAILURE_WORDS = frozenset(("error", "failed", "denied", "unable", "cannot", "could", "closed"))
 
 FindReader = Callable[[Evidence], Reader | None]
 
@@ -48,6 +56,8 @@ class Span(NamedTuple):
 def is_sentence(line: str, *, stands_apart: bool = True) -> bool:
     """Return whether a line reads like a person's, and does not say that output is missing.
 
+    A line `stands_apart` unless it directly follows a line of output, where more proof is needed.
+
     >>> [is_sentence(line) for line in ("Is this supported?", "Here it is:", "Node List:", "Other nodes omitted.")]
     [True, True, False, False]
     """
@@ -56,20 +66,20 @@ def is_sentence(line: str, *, stands_apart: bool = True) -> bool:
     words = [word.strip(".,:;!?()") for word in line.lower().split()]
     has_full_stop = line.endswith(("?", "!")) or (line.endswith(".") and len(words) > 2)
     # `Name: our cluster` is a setting.
-    is_personal = not _OF_PEOPLE.isdisjoint(words) and ": " not in line
+    is_personal = not _PERSONAL_WORDS.isdisjoint(words) and ": " not in line
     if not (stands_apart or line.endswith((":", ","))):
         # A row of a table may have a name such as "My group".
         is_personal = is_personal and words[0] in _FIRST_WORDS
     introduces = stands_apart and line.endswith(":") and "the" in words
-    if not (has_full_stop or is_personal or introduces) or _OF_OUTPUT.search(line):
+    if not (has_full_stop or is_personal or introduces) or _OUTPUT_LAYOUT.search(line):
         return False
-    may_be_a_programs = ": " in line or not _OF_FAILURE.isdisjoint(words)
-    return _OF_OMISSION.isdisjoint(words) and (stands_apart or not may_be_a_programs)
+    may_be_a_message = ": " in line or not _FAILURE_WORDS.isdisjoint(words)
+    return _OMISSION_WORDS.isdisjoint(words) and (stands_apart or not may_be_a_message)
 
 
 def _is_package(line: str) -> bool:
     # The release of a kernel ends in the same way.
-    return line.endswith(_OF_PACKAGES) and line[0].isalpha() and ": " not in line
+    return line.endswith(_PACKAGE_ENDINGS) and line[0].isalpha() and ": " not in line
 
 
 def find_spans(evidence: Evidence, find_reader: FindReader) -> list[Span]:
@@ -86,7 +96,11 @@ def is_words(evidence: Evidence) -> bool:
 
 
 class _Text:
-    """A text with its paragraphs. A sentence is a paragraph by itself, and so is an XML or JSON document."""
+    """A text with its paragraphs. A sentence is a paragraph by itself, and so is an XML or JSON document.
+
+    A paragraph is known by the number of its first line, counted from 0. `_starts` has all of them, `_sentences` those that a person
+    wrote, and `_openings` the typical first lines of outputs.
+    """
 
     def __init__(self, evidence: Evidence, find_reader: FindReader) -> None:
         self._name, self._find_reader = evidence.name, find_reader
@@ -95,24 +109,26 @@ class _Text:
         self._sentences: set[int] = set()
         self._openings = output_starts(evidence.data, known=False)
         self._starts = self._find_paragraphs()
-        self._first = next((start for start in self._starts if start not in self._sentences), 0)
+        self._first_output = next((start for start in self._starts if start not in self._sentences), 0)
 
     def _find_paragraphs(self) -> list[int]:
         starts: list[int] = []
-        is_open, document_end = False, 0
+        in_paragraph, document_end = False, 0
         for at, text in enumerate(self._texts):
+            follows_opening = bool(starts) and starts[-1] in self._openings
             if at < document_end or not text or len(starts) > _PARAGRAPHS_MAX:
-                is_open = False
-            elif text.lstrip() in HEADINGS and starts and starts[-1] in self._openings and at not in self._openings:
-                is_open = True
-            elif is_sentence(text, stands_apart=not is_open):
+                in_paragraph = False
+            elif follows_opening and text.lstrip() in HEADINGS and at not in self._openings:
+                # The heading of a section continues its output, also below an empty line.
+                in_paragraph = True
+            elif is_sentence(text, stands_apart=not in_paragraph):
                 self._sentences.add(at)
                 starts.append(at)
-                is_open = False
-            elif not is_open or at in self._openings or self._may_begin(at):
+                in_paragraph = False
+            elif not in_paragraph or at in self._openings or self._may_begin(at):
                 starts.append(at)
                 document_end = at + find_document_end(b"\n".join(self._lines[at:]))
-                is_open = document_end == at
+                in_paragraph = document_end == at
         return starts
 
     def _may_begin(self, at: int) -> bool:
@@ -132,11 +148,14 @@ class _Text:
             return not _is_package(above)
         if text.startswith("+--"):
             return not above.startswith("|")
-        return below.startswith("----") and " " in text and not (above.startswith("1> ") or is_below_titles or text.startswith(" "))
+        if above.startswith("1> ") or is_below_titles:
+            return False
+        # The titles of a table's columns are underlined with dashes.
+        return below.startswith("----") and " " in text and not text.startswith(" ")
 
     def _cut(self, start: int, end: int) -> Evidence:
-        # The name of the file or command is only that of the first output.
-        name = self._name if start <= self._first < end else f"{self._name}/"
+        # Readers also go by the name of the file or command, which fits only the first output. A final `/` hides it from them.
+        name = self._name if start <= self._first_output < end else f"{self._name}/"
         return unwrapped(Evidence(name, b"\n".join(self._lines[start:end]) + b"\n"))
 
     def _recognise(self, start: int, end: int) -> Reader | None:
@@ -165,6 +184,7 @@ class _Text:
                 reader = self._recognise_beginning(start)
             if reader:
                 readers[start] = reader
+        # What a reader recognises is output, even if it reads like a sentence.
         self._sentences -= readers.keys()
         for start, end in pairwise([*self._find_outputs(readers), len(self._lines)]):
             yield from self._trim(start, end, readers)
@@ -172,15 +192,17 @@ class _Text:
     def _find_outputs(self, readers: dict[int, Reader]) -> list[int]:
         """Return the lines at which a format begins that is no section of the one above."""
         borders = [0]
-        above = None
+        current_reader = None
         for start, reader in readers.items():
-            if above is None and start > self._first:
-                above = self._recognise(0, start)
-            if above is None or (above.name == "pcs-stonith" and self._continues_configuration(borders[-1], start)):
-                above = reader
-            elif reader is not above and reader.name not in SECTIONS.get(above.name, ()):
+            if current_reader is None and start > self._first_output:
+                current_reader = self._recognise(0, start)
+            if current_reader is None:
+                current_reader = reader
+            elif current_reader.name == "pcs-stonith" and self._continues_configuration(borders[-1], start):
+                current_reader = reader
+            elif reader is not current_reader and reader.name not in SECTIONS.get(current_reader.name, ()):
                 borders.append(start)
-                above = reader
+                current_reader = reader
         return borders
 
     def _continues_configuration(self, devices: int, start: int) -> bool:
@@ -188,30 +210,32 @@ class _Text:
         return self._texts[start].startswith("Cluster Properties:") and "Fencing Levels:" in self._texts[devices:start]
 
     def _trim(self, start: int, end: int, readers: dict[int, Reader]) -> Iterator[Span]:
-        """Yield one output apart from the text above and below it."""
+        """Yield the output in these lines, and the text above and below it as spans of their own."""
         paragraphs = [at for at in self._starts if start <= at < end]
-        known = [at for at in paragraphs if at in readers]
-        if any(readers[at].name in WITH_SENTENCES for at in known):
+        recognised = [at for at in paragraphs if at in readers]
+        if any(readers[at].name in WITH_SENTENCES for at in recognised):
+            # This format has sentences of its own, which cannot be told from a person's.
             yield Span(start, end)
             return
-        first = next((at for at in paragraphs if at not in self._sentences), start)
-        below = [at for at in paragraphs if at > max(known, default=first)]
-        last = next((at for at in below if self._are_words(at, end)), end)
+        # The body is what lies between the person's opening and closing words.
+        body_start = next((at for at in paragraphs if at not in self._sentences), start)
+        below = [at for at in paragraphs if at > max(recognised, default=body_start)]
+        body_end = next((at for at in below if self._are_words(at, end)), end)
 
-        output = Span(first, last)
-        if not self._is_one_output(first, last):
+        output = Span(body_start, body_end)
+        if not self._is_one_output(body_start, body_end):
             # A single setting amid unknown text may be an example or a proposal.
-            if not known or readers[known[0]].name == "pacemaker-option-lines":
+            if not recognised or readers[recognised[0]].name == "pacemaker-option-lines":
                 yield Span(start, end)
                 return
-            output = self._narrow(known[0], last)
+            output = self._narrow(recognised[0], body_end)
         if output.start > paragraphs[0]:
-            yield Span(start, output.start, Content.WORDS if output.start == first else Content.OUTPUT)
+            yield Span(start, output.start, Content.WORDS if output.start == body_start else Content.OUTPUT)
         yield output
-        if output.end < last:
+        if output.end < body_end:
             yield from self._trim(output.end, end, readers)
-        elif last < end:
-            yield Span(last, end, Content.WORDS)
+        elif body_end < end:
+            yield Span(body_end, end, Content.WORDS)
 
     def _is_one_output(self, start: int, end: int) -> bool:
         reader = self._recognise(start, end)
@@ -230,4 +254,4 @@ class _Text:
 
     def _are_words(self, start: int, end: int) -> bool:
         """Return whether a sentence begins here, below which no output goes on."""
-        return start in self._sentences and not any(map(_OF_OUTPUT.search, self._texts[start:end]))
+        return start in self._sentences and not any(map(_OUTPUT_LAYOUT.search, self._texts[start:end]))

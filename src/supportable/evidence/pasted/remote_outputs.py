@@ -1,7 +1,11 @@
 """Splits the output of a command that ran on several machines: Ansible's ad hoc commands, a shell loop over `ssh`, `pdsh` and `clush`.
 
 Each piece gets the command that ran remotely and its machine. Where the text does not show which machine printed a line, the piece is
-marked, so that it is never taken for the output of the machine in the prompt.
+marked with `Doubt.MACHINE`, so that it is never taken for the output of the machine in the prompt.
+
+>>> output = Output("a.txt", b"n1: 5.14.0\\nn2: 4.18.0\\n", 0, command="pdsh -w n1,n2 uname -r")
+>>> [(piece.machine, piece.command, piece.data) for piece in by_machine(output)]
+[('n1', 'uname -r', b'5.14.0\\n'), ('n2', 'uname -r', b'4.18.0\\n')]
 """
 
 from __future__ import annotations
@@ -17,11 +21,13 @@ from supportable.evidence.readers.naming.machines import machine_name
 from supportable.facts.fact import THIS_MACHINE
 from supportable.facts.patterns import lazy_pattern
 
-# What Ansible prints before the output of each host, also with `--one-line`.
+# What Ansible prints before the output of each host: `n1 | CHANGED | rc=0 >>`. With `--one-line` the output follows as `line`, and the
+# JSON of a module as `result`: `n1 | SUCCESS => {`.
 _ANSIBLE_HOST = lazy_pattern(
     r"[ \t]{0,12}(?P<host>[\w.-]{1,255}) \| (?:(?i:CHANGED|SUCCESS|FAILED) \| rc=(?P<code>-?[0-9]{1,3})(?: >>| \| \(stdout\) ?(?P<line>.*))"
     r"|(?:CHANGED|SUCCESS|FAILED!|UNREACHABLE!) =>(?P<result> .*))"
 )
+# `ansible all -a 'uname -r'`. The three groups are the remote command in single, double or no quotes.
 _ANSIBLE_COMMAND = lazy_pattern(r"""(?:^|[$#>] )(?:sudo )?ansible .*?(?:-a|--args)[ =]?(?:'([^']*)'|"([^"]*)"|(\S+))""")
 _AFTER_OUTPUT = ("ansible ", "[WARNING]: ", "[DEPRECATION WARNING]: ")
 _LOOP = lazy_pattern(r"for (?P<variable>\w{1,40}) in (?P<values>[^;]{1,300}); ?do (?P<body>.{1,400}?)[; ]+done(?P<pipe>.*)")
@@ -42,12 +48,12 @@ class _Line(NamedTuple):
 
 def by_machine(output: Output) -> list[Output]:
     """Return the output of each machine, or the output itself if its command did not run on several."""
-    if b" | " in output.data and (pieces := _of_ansible(output)):
+    if b" | " in output.data and (pieces := _split_ansible(output)):
         return pieces
     if output.command.startswith("for "):
-        return _of_loop(output) or [output]
+        return _split_loop(output) or [output]
     if output.command.startswith(("pdsh ", "clush ")) and (parallel := _PARALLEL.fullmatch(output.command)):
-        return _of_parallel_shell(output, parallel["command"].strip("\"'"))
+        return _split_parallel_shell(output, parallel["command"].strip("\"'"))
     return [output]
 
 
@@ -55,7 +61,7 @@ def _lines(output: Output) -> list[str]:
     return [line.rstrip() for line in output.data.decode("utf-8", "replace").split("\n")]
 
 
-def _piece(output: Output, lines: Sequence[_Line], command: str) -> Output:
+def _make_piece(output: Output, lines: Sequence[_Line], command: str) -> Output:
     """Return consecutive lines of one machine as the output of the remote command."""
     host = lines[0].host
     piece = output.of_command(command, "".join(f"{line.text}\n" for line in lines).encode(), lines[0].at)
@@ -64,11 +70,11 @@ def _piece(output: Output, lines: Sequence[_Line], command: str) -> Output:
     return piece._replace(machine=machine_name(host) or output.machine)
 
 
-def _pieces(output: Output, lines: Sequence[_Line], command: str) -> list[Output]:
-    return [_piece(output, list(host_lines), command) for _, host_lines in groupby(lines, key=lambda line: line.host)]
+def _group_by_host(output: Output, lines: Sequence[_Line], command: str) -> list[Output]:
+    return [_make_piece(output, list(host_lines), command) for _, host_lines in groupby(lines, key=lambda line: line.host)]
 
 
-def _of_ansible(output: Output) -> list[Output]:
+def _split_ansible(output: Output) -> list[Output]:
     lines = _lines(output)
     headers = [(at, header) for at, line in enumerate(lines) if (header := _ANSIBLE_HOST.fullmatch(line))]
     if not headers:
@@ -77,26 +83,30 @@ def _of_ansible(output: Output) -> list[Output]:
     command = _ansible_command([output.command, *above]) or ""
     is_other_output = any(above) and "ansible" not in output.command
     pieces = [output._replace(data="".join(f"{line}\n" for line in above).encode())] if is_other_output else []
-    for (start, header), end in zip(headers, [*(at for at, _ in headers[1:]), len(lines)], strict=True):
+    ends = [*(at for at, _ in headers[1:]), len(lines)]
+    for (start, header), end in zip(headers, ends, strict=True):
         host, below = header["host"], lines[start + 1 : end]
         host_lines = [_Line(at, host, line) for at, line in enumerate(_printed_by_host(below), start + 1)]
         if header["result"] is not None:
-            pieces.append(_piece(output, [_Line(start, host, header["result"].strip()), *host_lines], command or "ansible"))
+            pieces.append(_make_piece(output, [_Line(start, host, header["result"].strip()), *host_lines], command or "ansible"))
         elif header["line"] is not None:
-            pieces.append(_piece(output, [_Line(start, host, header["line"].partition(" (stderr) ")[0])], command))
+            pieces.append(_make_piece(output, [_Line(start, host, header["line"].partition(" (stderr) ")[0])], command))
         elif host_lines:
             # A command that failed may have stopped early, and Ansible adds its own words to the last line.
             host_lines = [line._replace(text=line.text.removesuffix("non-zero return code")) for line in host_lines]
-            piece = _piece(output, host_lines, command)
+            piece = _make_piece(output, host_lines, command)
             pieces.append(piece if header["code"] == "0" else piece._replace(doubt=Doubt.END))
+        # The user may have called Ansible again, for the hosts that follow.
         command = _ansible_command(below) or command
     return pieces
 
 
 def _ansible_command(lines: Sequence[str]) -> str | None:
     """Return the remote command of the last line that calls Ansible."""
-    typed = next(filter(None, (_ANSIBLE_COMMAND.search(line[:500]) for line in reversed(lines))), None)
-    return typed and (typed[1] or typed[2] or typed[3])
+    for line in reversed(lines):
+        if call := _ANSIBLE_COMMAND.search(line[:500]):
+            return call[1] or call[2] or call[3]
+    return None
 
 
 def _printed_by_host(lines: list[str]) -> list[str]:
@@ -107,41 +117,65 @@ def _printed_by_host(lines: list[str]) -> list[str]:
     return lines[: end - 1] if end and lines[end - 1].startswith("# ") else lines[:end]
 
 
-def _of_parallel_shell(output: Output, command: str) -> list[Output]:
+def _split_parallel_shell(output: Output, command: str) -> list[Output]:
     lines = [(at, _PREFIXED.fullmatch(line), line) for at, line in enumerate(_lines(output)) if line]
     host_lines = [_Line(at, match["host"], match["text"]) if match else _Line(at, None, line) for at, match, line in lines]
-    pieces = _pieces(output, host_lines, command)
+    pieces = _group_by_host(output, host_lines, command)
     is_interleaved = len(pieces) > len({piece.machine for piece in pieces})
-    return [piece._replace(doubt=piece.doubt or Doubt.END) for piece in pieces] if is_interleaved else pieces
+    if is_interleaved:
+        # A machine's output is spread over several pieces, so none is known to be complete.
+        return [piece._replace(doubt=piece.doubt or Doubt.END) for piece in pieces]
+    return pieces
 
 
-def _of_loop(output: Output) -> list[Output]:
+def _split_loop(output: Output) -> list[Output]:
+    """Split the output of `for h in n1 n2; do ssh $h COMMAND; done`. Return nothing for a loop that reaches no other machine.
+
+    The first of these that applies tells which machine printed a line:
+
+    1. The loop prints a heading: `do echo "== $h"; ssh $h uname -r; done`.
+    2. The machine prints its name first: `do ssh $h 'hostname; uname -r'; done`.
+    3. There is exactly one line for each machine.
+    """
     typed, lines = _whole_loop(output.command, _lines(output))
     loop = _LOOP.fullmatch(typed)
     if loop is None:
         # Whichever machines the loop reached, it was not the one in the prompt.
         return [output._replace(machine=THIS_MACHINE, doubt=Doubt.MACHINE)] if re.search(r"\bssh ", typed) else []
-    variable = re.compile(rf"\$(?:{loop['variable']}\b|\{{{loop['variable']}\}})")
-    before, ssh, rest = f" {loop['body']}".partition(" ssh ") if " ssh " in f" {loop['body']}" else loop["body"].partition(";ssh ")
-    remote = over_ssh(f"ssh {rest}") if ssh else None
+    before_ssh, ssh, arguments = f" {loop['body']}".partition(" ssh ")
+    if not ssh:
+        before_ssh, ssh, arguments = loop["body"].partition(";ssh ")
+    remote = over_ssh(f"ssh {arguments}") if ssh else None
     if remote is None:
         return []
+
     target, command = remote
-    command = re.sub(r"""["']?\s*; *echo[ "']*$""", "", command)
+    command = re.sub(r"""["']?\s*; *echo[ "']*$""", "", command)  # A final `; echo` only prints an empty line.
     names_itself = re.match(r"(?:hostname(?: -[sf])?|uname -n) *(?:;|&&) *", command)
-    command = (command[names_itself.end() :] if names_itself else command).rstrip("\"'") + loop["pipe"]
-    values = _values(loop["values"])
-    echo = next((text for text in re.findall(r"\becho ([^;&]+)", before) if variable.search(text)), None)
+    if names_itself:
+        command = command[names_itself.end() :]
+    command = command.rstrip("\"'") + loop["pipe"]
+
+    variable = re.compile(rf"\$(?:{loop['variable']}\b|\{{{loop['variable']}\}})")  # `$h` or `${h}`
+    values = _expand_values(loop["values"])
+    echo = next((text for text in re.findall(r"\becho ([^;&]+)", before_ssh) if variable.search(text)), None)
     if echo is not None:
-        host_lines = list(_after_headings(lines, _heading(echo, variable, values)))
+        value_lines = list(_after_headings(lines, _compile_heading(echo, variable, values)))
     elif names_itself and values:
         hosts = "|".join(re.escape(variable.sub(value, target).partition(".")[0]) for value in values)
-        host_lines = list(_after_headings(lines, re.compile(rf"(?P<value>{hosts})(?:\.{_HOST})?(?P<text>)")))
-        return _pieces(output, host_lines, command)
+        host_name = re.compile(rf"(?P<value>{hosts})(?:\.{_HOST})?(?P<text>)")
+        return _group_by_host(output, list(_after_headings(lines, host_name)), command)
     else:
-        host_lines = _one_line_each(lines, values)
-    named = [line._replace(host=line.host and variable.sub(line.host, target)) for line in host_lines]
-    return _pieces(output, [line if "$" not in (line.host or "") else line._replace(host=None) for line in named], command)
+        value_lines = _one_line_each(lines, values)
+    return _group_by_host(output, list(_resolve_hosts(value_lines, variable, target)), command)
+
+
+def _resolve_hosts(lines: Sequence[_Line], variable: re.Pattern[str], target: str) -> Iterator[_Line]:
+    """Turn the loop's value in each line's `host` into the host that `ssh` reached: with the target `db$i`, `1` becomes `db1`."""
+    for line in lines:
+        host = line.host and variable.sub(line.host, target)
+        has_other_variable = "$" in (host or "")
+        yield line._replace(host=None if has_other_variable else host)
 
 
 def _whole_loop(command: str, lines: list[str]) -> tuple[str, list[_Line]]:
@@ -155,10 +189,10 @@ def _whole_loop(command: str, lines: list[str]) -> tuple[str, list[_Line]]:
     return re.sub(r"\bdo; ", "do ", "; ".join(text.rstrip(";") for text in typed)), printed
 
 
-def _values(text: str) -> list[str]:
+def _expand_values(text: str) -> list[str]:
     """Return the values of the loop's variable, or none if a command or another variable supplies them.
 
-    >>> _values("a n{08..10}"), _values("{a,b}"), _values("$(cat hosts)")
+    >>> _expand_values("a n{08..10}"), _expand_values("{a,b}"), _expand_values("$(cat hosts)")
     (['a', 'n08', 'n09', 'n10'], ['a', 'b'], [])
     """
     values = []
@@ -173,7 +207,7 @@ def _values(text: str) -> list[str]:
     return values if all(re.fullmatch(_HOST, value) for value in values) else []
 
 
-def _heading(echo: str, variable: re.Pattern[str], values: Sequence[str]) -> re.Pattern[str] | None:
+def _compile_heading(echo: str, variable: re.Pattern[str], values: Sequence[str]) -> re.Pattern[str] | None:
     """Return the pattern of what `echo` prints before a machine's output, unless any word of the output would match it."""
     try:
         words = shlex.split(echo)
@@ -185,6 +219,7 @@ def _heading(echo: str, variable: re.Pattern[str], values: Sequence[str]) -> re.
     if not (values or before or after):
         return None
     value = "|".join(map(re.escape, sorted(values, key=len, reverse=True))) or _HOST
+    # After `echo -n`, the output begins on the line of the heading.
     text = r"(?![\w-]) *(?P<text>.*)" if "n" in "".join(options) else "(?P<text>)"
     return re.compile(f"{re.escape(before)}(?P<value>{value}){re.escape(after)}{text}")
 
@@ -192,12 +227,12 @@ def _heading(echo: str, variable: re.Pattern[str], values: Sequence[str]) -> re.
 def _after_headings(lines: Sequence[_Line], heading: re.Pattern[str] | None) -> Iterator[_Line]:
     """Yield each line with the value in the last heading. A loop prints a heading once, so a repetition belongs to the output."""
     value: str | None = None
-    met: set[str] = set()
+    seen_values: set[str] = set()
     for line in lines:
         match = heading.fullmatch(line.text) if heading else None
-        if match and match["value"] not in met:
+        if match and match["value"] not in seen_values:
             value = match["value"]
-            met.add(value)
+            seen_values.add(value)
             if match["text"]:
                 yield _Line(line.at, value, match["text"])
         else:

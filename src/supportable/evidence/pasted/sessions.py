@@ -1,6 +1,13 @@
 """Splits a terminal session or ticket text into its outputs, at prompts and code fences (Markdown, Jira, BBCode, HTML).
 
-Each output records the command and machine from its prompt. Filtered output has lost lines, so nothing may be inferred from what it lacks.
+Each output records the command and machine from its prompt:
+
+>>> session = Evidence("a.txt", b"[root@n1 ~]# uname -r\\n5.14.0\\n[root@n2 ~]# uname -r\\n4.18.0\\n")
+>>> [(output.machine, output.command, output.data) for output in outputs(session)]
+[('n1', 'uname -r', b'5.14.0\\n'), ('n2', 'uname -r', b'4.18.0\\n')]
+
+A reader then parses each output into findings: the facts and lists that it shows. `Output` also limits those to what the text proves.
+After `| grep`, for example, lines are missing, so nothing may be inferred from what the output lacks.
 """
 
 from __future__ import annotations
@@ -20,35 +27,39 @@ from supportable.facts.fact import THIS_MACHINE, Observation, Unsettled
 from supportable.facts.field_names import VERSION_ON_NODE
 from supportable.facts.patterns import lazy_pattern
 
-# `[root@n1 ~]# `, `root@n1:~# `, `n1:~ # `, `PS C:\\> `, `[PS] C:\\>`, `C:\\>`, and of a remote session `[n1]: PS C:\\> `.
 _PROMPT = (
-    rb"(?:\[(?:[\w.-]{1,60}@)?(?P<a>[\w.-]{1,255})(?:[ :][^\]\n]{1,120}|~)\] ?[#$%>]"
-    rb"|[\w.-]{1,60}@(?P<b>[\w.-]{1,255}):(?:[~/][^\s#$>]{0,120}>(?= )|[^\n#$]{1,120}[#$])"
-    rb"|(?P<c>^[\w.-]{1,255}|[\w.-]{1,255}(?=:~)):(?:~|/(?!/))[^\n#>$]{0,120}[#>$]"
-    rb"|(?:\[PS\] ?|(?:\[(?P<d>[\w.-]{1,255})\]: )?PS |^)[A-Z]:\\[^>\n]{0,200}>"
-    rb"|PS ?>|crm\([\w./-]{1,255}\)\w{0,20}#)"
+    rb"(?:\[(?:[\w.-]{1,60}@)?(?P<bracket_host>[\w.-]{1,255})(?:[ :][^\]\n]{1,120}|~)\] ?[#$%>]"  # [root@n1 ~]#
+    rb"|[\w.-]{1,60}@(?P<user_host>[\w.-]{1,255}):(?:[~/][^\s#$>]{0,120}>(?= )|[^\n#$]{1,120}[#$])"  # root@n1:~#
+    rb"|(?P<path_host>^[\w.-]{1,255}|[\w.-]{1,255}(?=:~)):(?:~|/(?!/))[^\n#>$]{0,120}[#>$]"  # n1:~ #
+    rb"|(?:\[PS\] ?|(?:\[(?P<windows_host>[\w.-]{1,255})\]: )?PS |^)[A-Z]:\\[^>\n]{0,200}>"  # C:\>, [PS] C:\>, [n1]: PS C:\>
+    rb"|PS ?>|crm\([\w./-]{1,255}\)\w{0,20}#)"  # PS>, crm(live)configure#
     rb"(?P<command>[^\n]{0,400})"
 )
 _PROGRAMS = ["cat", *(program for form in FORMATS for program in form.programs)]
-_LINES = [command.line for form in FORMATS for command in form.commands if not command.on_windows]
-_OTHER_LINES = [line for line in _LINES if line.partition(" ")[0] not in _PROGRAMS]
+_KNOWN_COMMANDS = [command for form in FORMATS for command in form.commands]
+_UNIX_LINES = [command.line for command in _KNOWN_COMMANDS if not command.on_windows]
+_OTHER_LINES = [line for line in _UNIX_LINES if line.partition(" ")[0] not in _PROGRAMS]
 COMMANDS = "|".join(map(re.escape, _PROGRAMS + _OTHER_LINES)).encode()
 """A pattern for the programs and command lines whose output is read."""
 _ON_OTHER_MACHINES = rb"ansible(?= .*-[am] )|for \w+ in(?= .*(?:; ?do\b|[0-9})]\r?$))|(?:ssh|pdsh|clush)(?= .*\b(?:%b) )" % COMMANDS
-# A lone `#` can also start a comment, so it counts as a prompt only before a known command.
-_SIGN = (
-    rb"(?:(?:root ?|-?(?:ba)?sh-[0-9.]{1,6}|~\]?|(?:[\w.-]{1,60}@)?(?P<e>[\w.-]{1,60}))?[#$]) {1,2}"
+# `# pcs status` or `n1$ uname -a`. A lone `#` can also start a comment, so it counts as a prompt only before a known command.
+_SHORT_PROMPT = (
+    rb"(?:(?:root ?|-?(?:ba)?sh-[0-9.]{1,6}|~\]?|(?:[\w.-]{1,60}@)?(?P<short_host>[\w.-]{1,60}))?[#$]) {1,2}"
     rb"(?P<unprompted>(?:sudo )?(?:%b|%b)(?!\w)[^\n]{0,400})" % (COMMANDS, _ON_OTHER_MACHINES)
 )
+# `{code}`, `{noformat}`, `[code]`, `<pre>`
 _TAG = rb"\{(?:code|noformat)(?::[^}\n]{1,80})?\}|\[/?(?:code|CODE)(?:=\w{1,20})?\]|(?:</?(?:pre|code)>){1,2}"
+# A PowerShell command that stands on a line without a prompt: `Get-ClusterNode`.
 _CMDLET = rb"(?P<cmdlet>(?:Get-[A-Z]|get-(?i:cluster|exchange|database))\w{2,60}(?:(?: *\|| +-| +Win32_)[^\n]{1,400})?)\r?"
 _FENCE = rb"(?P<fence>(?:```|~~~)[^\n`]{0,40})"
-# A tag may share its line with the prompt or the output, so a line also begins after one.
+# Any of the above: what ends one output and begins the next. A tag may share its line with the prompt or the output, so a line also
+# begins after one.
 _MARK = lazy_pattern(
     rb"(?:^|(?<=code[]}>])|(?<=CODE\])|(?<=<pre>)|(?<=format\}))(?:(?P<margin>[ \t]{0,12})(?:%b|%b)|%b|%b)$\n?|(?P<tag>%b)(?:\r?\n)?"
-    % (_PROMPT, _FENCE, _SIGN, _CMDLET, _TAG),
+    % (_PROMPT, _FENCE, _SHORT_PROMPT, _CMDLET, _TAG),
     re.MULTILINE,
 )
+_HOST_GROUPS = ("bracket_host", "user_host", "path_host", "windows_host", "short_host")
 # The options that take a value are those of ssh(1).
 _SSH = lazy_pattern(r"""ssh(?: +-[BbcDEeFIiJLlmOoPpQRSWw] *(?:"[^"]*"|'[^']*'|\S+)| +-\w+)*+ +(\S+) +(.+)""")
 _IN_CONTAINER = lazy_pattern(
@@ -58,7 +69,7 @@ _IN_CONTAINER = lazy_pattern(
 _BACK_ON_HOST = lazy_pattern(r"(?:sudo )?(?:docker|podman|nerdctl) .* chroot /host ")
 # The host name that Docker and Podman give a container.
 _CONTAINER_ID = lazy_pattern(r"[0-9a-f]{12}")
-# Matches filters, and commands that request only part of their output.
+# Filters such as `| grep` and `| Select -First 1`, and commands that ask for a part only, such as `pcs stonith config fence1`.
 _SHOWS_A_PART = lazy_pattern(
     r"(?:^|\|)\s*(?:[efz]?grep|rg|head|tail|sed|awk|cut|uniq|find(?:str)?(?:\.exe)?|sls|where|where-object|select-string|\?)(?:[\s{]|$)"
     r"|\|\s*select(?:-object)?\s[^|]*-(?:first|last|skip|index)\b|^(?:(?:crm )?conf\w* )?show +(?!xml\s*$|obscure:)\w"
@@ -69,10 +80,10 @@ _SHOWS_A_PART = lazy_pattern(
     r"|get-mailboxdatabase +[^ |][^|]*\|\s*get-mailboxdatabasecopystatus|get-physicaldisk +[^ |]|-replica\b",
     re.IGNORECASE,
 )
-_OF_A_MACHINE = (Observation, Unsettled, Hint, Interface, DevicesFound)
+_MACHINE_FINDINGS = (Observation, Unsettled, Hint, Interface, DevicesFound)
 _TYPED_MAX = 150
 """A longer command may have its output on the same line."""
-_CLASS = lazy_pattern(r"\bWin32_\w{1,60}", re.IGNORECASE)
+_WMI_CLASS = lazy_pattern(r"\bWin32_\w{1,60}", re.IGNORECASE)
 
 
 class Doubt(Enum):
@@ -84,7 +95,7 @@ class Doubt(Enum):
 
 
 class Output(NamedTuple):
-    """One output: a name that helps readers recognise it, its bytes, its line offset, its command, and its machine."""
+    """What one command printed. Readers go by its `name` as by a file's, and `lines_before` it lets them cite the pasted file's lines."""
 
     name: str
     data: bytes
@@ -100,7 +111,9 @@ class Output(NamedTuple):
     def of_command(self, command: str, data: bytes, lines_before: int) -> Output:
         """Return a part of this output that another command printed. `lines_before` counts from this output's start."""
         command = command.strip().removeprefix("sudo ")
-        return self._replace(name=_named(self.name, command), data=data, lines_before=self.lines_before + lines_before, command=command)
+        return self._replace(
+            name=_name_output(self.name, command), data=data, lines_before=self.lines_before + lines_before, command=command
+        )
 
     def proven(self, found: Iterable[Found]) -> Iterator[Found]:
         """Yield the findings that this output supports. Partial output gives no complete list, no count and no absence."""
@@ -114,8 +127,8 @@ class Output(NamedTuple):
         return entered or _CONTAINER_ID.fullmatch(self.machine) is not None
 
     def placed(self, entry: Found) -> Found:
-        """Assign a `THIS_MACHINE` finding, or a version of the application, to the machine in the prompt."""
-        if self.machine and isinstance(entry, _OF_A_MACHINE) and entry.item == THIS_MACHINE:
+        """Assign a finding about `THIS_MACHINE` (whichever printed it), or a version of the application, to the machine in the prompt."""
+        if self.machine and isinstance(entry, _MACHINE_FINDINGS) and entry.item == THIS_MACHINE:
             return entry._replace(item=self.machine)
         if isinstance(entry, Observation | Hint) and entry.field in VERSION_ON_NODE and not self.is_from_container:
             return entry._replace(seen_on=entry.seen_on or self.machine)
@@ -124,15 +137,14 @@ class Output(NamedTuple):
 
 def without_own_machine(found: Sequence[Found]) -> list[Found]:
     """Return what an output of a container says about the application and its members, without what it says about the container."""
-    of_machines = [entry for entry in found if isinstance(entry, _OF_A_MACHINE) and entry.item is not None]
-    if len(of_machines) == len(found):
+    if all(isinstance(entry, _MACHINE_FINDINGS) and entry.item is not None for entry in found):
         return []
     return without_unnamed_machine(found)
 
 
 def without_unnamed_machine(found: Sequence[Found]) -> list[Found]:
     """Return the findings without those about the machine that printed them, unless they name it."""
-    return [entry for entry in found if not (isinstance(entry, _OF_A_MACHINE) and entry.item == THIS_MACHINE)]
+    return [entry for entry in found if not (isinstance(entry, _MACHINE_FINDINGS) and entry.item == THIS_MACHINE)]
 
 
 def over_ssh(command: str) -> tuple[str, str] | None:
@@ -152,29 +164,39 @@ def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None
     if _MARK.search(evidence.data, 0, within) is None:
         return None
     data, pieces = evidence.data, []
-    lines, counted, start = 0, 0, 0
-    command, machine, fenced, margin = "", THIS_MACHINE, False, b""
+    # What the last mark said about the text below it, which begins at the byte `start`.
+    start, lines_before = 0, 0
+    command, machine, is_fenced, margin = "", THIS_MACHINE, False, b""
     for mark in [*_MARK.finditer(data), None]:
-        text = data[start : mark.start() if mark is not None else len(data)]
-        text, rest = _within(margin, text)
+        end = len(data) if mark is None else mark.start()
+        text, prose = _split_at_margin(margin, data[start:end])
+        # A command that changes the cluster counts even if it prints nothing.
         if text.strip() or changes_cluster(command) or len(command) > _TYPED_MAX:
-            # Text outside fences is prose, so the file name must not be used to recognise it.
-            name = _named(evidence.name if command or fenced else f"{evidence.name}/", command)
-            pieces.append(Output(name=name, data=text, lines_before=lines, command=command, machine=machine))
-        if rest.strip():
-            pieces.append(Output(name=f"{evidence.name}/", data=rest, lines_before=lines + text.count(b"\n")))
+            # Text outside fences is prose, so the file name must not be used to recognise it. A final `/` hides it from the readers.
+            name = _name_output(evidence.name if command or is_fenced else f"{evidence.name}/", command)
+            pieces.append(Output(name=name, data=text, lines_before=lines_before, command=command, machine=machine))
+        if prose.strip():
+            pieces.append(Output(name=f"{evidence.name}/", data=prose, lines_before=lines_before + text.count(b"\n")))
         if mark is None:
             break
+        lines_before += data.count(b"\n", start, mark.end())
         start = mark.end()
-        lines += data.count(b"\n", counted, start)
-        counted = start
-        fenced = fenced != bool(mark["fence"] or mark["tag"])
-        margin = b"" if fenced else mark["margin"] or b""
-        typed = (mark["command"] or mark["unprompted"] or mark["cmdlet"] or b"").decode("utf-8", "replace").strip().removeprefix("sudo ")
-        host = (mark["a"] or mark["b"] or mark["c"] or mark["d"] or mark["e"] or b"").decode("utf-8", "replace")
-        host, command = over_ssh(typed) or (host, typed)
-        machine = machine_name(host)
+        if mark["fence"] or mark["tag"]:
+            is_fenced = not is_fenced
+        margin = b"" if is_fenced else mark["margin"] or b""
+        machine, command = _read_prompt(mark)
     return tuple(pieces)
+
+
+def _read_prompt(mark: re.Match[bytes]) -> tuple[str, str]:
+    """Return the machine and the command of a prompt; after `ssh`, the remote ones. A fence has neither."""
+    typed = _first_group(mark, ("command", "unprompted", "cmdlet")).strip().removeprefix("sudo ")
+    host, command = over_ssh(typed) or (_first_group(mark, _HOST_GROUPS), typed)
+    return machine_name(host), command
+
+
+def _first_group(mark: re.Match[bytes], names: Sequence[str]) -> str:
+    return next(filter(None, (mark[name] for name in names)), b"").decode("utf-8", "replace")
 
 
 def split_output(output: Output, starts: list[int]) -> Iterator[Output]:
@@ -182,7 +204,7 @@ def split_output(output: Output, starts: list[int]) -> Iterator[Output]:
     lines = output.data.split(b"\n")
     # An output may begin below a line such as "Printing status". An empty line shows that the text above is the command's own.
     is_apart = starts[0] > 1 and not lines[starts[0] - 1].strip() and any(map(bytes.strip, lines[: starts[0]]))
-    last_own = 0 if is_apart and output.command else starts[0]
+    last_own = 0 if is_apart and output.command else starts[0]  # The start of the last piece that the prompt's command printed.
     for start, end in zip([0, *starts], [*starts, None], strict=True):
         data = b"\n".join(lines[start:end]) + b"\n" * (end is not None)
         if not data.strip():
@@ -204,23 +226,23 @@ def cut_spans(output: Output, spans: Sequence[Span]) -> Iterator[Output]:
         rest = output._replace(name=f"{output.name}/", machine=THIS_MACHINE, is_leftover=True)
 
 
-def _within(margin: bytes, text: bytes) -> tuple[bytes, bytes]:
+def _split_at_margin(margin: bytes, text: bytes) -> tuple[bytes, bytes]:
     """Return the output under an indented prompt, and the less indented text that follows an empty line."""
     indented = margin and text.lstrip(b"\r\n").startswith(margin)
     end = re.search(rb"\n\r?\n(?!%b|\r?\n)" % margin, text) if indented else None
     return (text, b"") if end is None else (text[: end.end()], text[end.end() :])
 
 
-def _named(file: str, command: str) -> str:
+def _name_output(file: str, command: str) -> str:
     """Return a name for an output: the path given to `cat`, the class of a WMI query, or the command with its options.
 
-    >>> _named("a.txt", "cat /etc/os-release"), _named("a.txt", "/usr/bin/hostname -f"), _named("a.txt", "")
+    >>> _name_output("a.txt", "cat /etc/os-release"), _name_output("a.txt", "/usr/bin/hostname -f"), _name_output("a.txt", "")
     ('a.txt/etc/os-release', 'a.txt/hostname_-f', 'a.txt')
     """
     words = command.split()
     if not words:
         return file
-    match = _CLASS.search(command)
+    match = _WMI_CLASS.search(command)
     if match is not None:
         return f"{file}/{match[0]}"
     if words[0] == "cat" and len(words) > 1:

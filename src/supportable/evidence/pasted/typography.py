@@ -8,9 +8,10 @@ from __future__ import annotations
 import re
 from itertools import pairwise
 
+# U+2013 is the en dash, and U+2014 the em dash. Matches a run of dashes, an em dash, and an en dash that begins a line or an option.
 _DASHES = re.compile("(?<![-\u2013\u2014])[-\u2013\u2014]{2,}|\u2014|(?m:^)\u2013(?= )|(?<= )\u2013(?=[a-z])")
-_WIDTHS = str.maketrans({"\u2013": "--", "\u2014": "---"})
-_SIGNS = str.maketrans(
+_HYPHENS_OF_DASH = str.maketrans({"\u2013": "--", "\u2014": "---"})
+_PUNCTUATION = str.maketrans(
     {**dict.fromkeys("\u201c\u201d\u201e\u2033", '"'), **dict.fromkeys("\u2018\u2019\u2032", "'"), **dict.fromkeys("\u2011\u2013", "-")}
 )
 
@@ -22,7 +23,7 @@ def ascii_punctuation(data: bytes) -> bytes:
     b'------- a - b --full ID="9"'
     """
     text = data.decode("utf-8", "surrogateescape")
-    return _DASHES.sub(lambda run: run[0].translate(_WIDTHS), text).translate(_SIGNS).encode("utf-8", "surrogateescape")
+    return _DASHES.sub(lambda run: run[0].translate(_HYPHENS_OF_DASH), text).translate(_PUNCTUATION).encode("utf-8", "surrogateescape")
 
 
 def single_spaced(data: bytes) -> tuple[bytes, list[int]] | None:
@@ -34,7 +35,10 @@ def single_spaced(data: bytes) -> tuple[bytes, list[int]] | None:
     lines = data.split(b"\n")
     filled = [at for at, line in enumerate(lines) if line.strip()]
     gaps = [after - at for at, after in pairwise(filled)]
+    # Text is double-spaced if at most a third of its lines follow another directly.
     if len(gaps) < 2 or gaps.count(1) * 3 > len(gaps):
         return None
-    kept = sorted({*filled, *(at + 2 for at, gap in zip(filled, gaps, strict=False) if gap > 2)})
+    # A wider gap was an empty line before the text was double-spaced.
+    empty = [at + 2 for at, gap in zip(filled, gaps, strict=False) if gap > 2]
+    kept = sorted({*filled, *empty})
     return b"".join(lines[at] + b"\n" for at in kept), [at + 1 for at in kept]

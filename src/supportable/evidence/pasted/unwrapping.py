@@ -20,7 +20,8 @@ PASTED_BYTES_MAX = 64 * 1024
 """The maximum size, in bytes, of a file that is treated as possibly pasted together by hand."""
 
 _UTF_16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
-_DECLARED = lazy_pattern(rb"""\A(\s{0,20}<\?xml[^>]{0,80}?)\sencoding=["'][\w.-]{1,40}["']""")
+# The `encoding="UTF-16"` of an XML declaration, which is wrong once the text is UTF-8.
+_XML_ENCODING = lazy_pattern(rb"""\A(\s{0,20}<\?xml[^>]{0,80}?)\sencoding=["'][\w.-]{1,40}["']""")
 # Terminal control sequences (ECMA-48, 5.4), window titles, and characters erased by a backspace.
 _TERMINAL = lazy_pattern(rb"\x1b\[[0-?]{0,40}[ -/]{0,8}[@-~]|\x1b\][^\x07\x1b\n]{0,300}(?:\x07|\x1b\\)|\x1b[()][0-9A-B]|.\x08")
 # Non-breaking, narrow non-breaking, en, em and figure spaces become spaces. Zero-width characters are removed.
@@ -34,6 +35,7 @@ _DEPLOYMENT_KEY = lazy_pattern(rb"(?m)^\{?(?:deployment|workload|cluster|nodes):
 """In a deployment file, tags are part of what the user wrote."""
 _TRAILING = lazy_pattern(rb"[ \t]+(?=\r?(?:\n|\Z))")
 _QUOTED = lazy_pattern(rb"(?:> ?)+")
+# A line number: `12:`, `12.`, `12|`, or `    12` and a tab.
 _NUMBER = lazy_pattern(rb"[ \t]{0,8}([0-9]{1,6})(?:[:.)|][ \t]?|\t|[ ]{1,2}|(?=\r?\Z))")
 _CLOCK = rb"[0-9]{1,2}:[0-9]{2}:[0-9]{2}(?:[.,:][0-9]{1,9})?(?: [AP]M)?(?:Z|[+-][0-9]{2}:?[0-9]{2}| UTC)?"
 _DAY = rb"(?:[0-9]{1,4}[-/.][0-9]{1,2}[-/.][0-9]{1,4}[T_ ]|(?:[A-Z][a-z]{2} )?[A-Z][a-z]{2} [ 0-9]?[0-9] )"
@@ -42,8 +44,9 @@ _LEVEL = rb"(?: (?:- )?\[?(?:INFO|DEBUG|NOTICE|info|debug)\]?(?::| -)?)"
 _TIME = lazy_pattern(
     rb"(?:\[?%b?%b(?: [0-9]{4}(?=\]))?\]?:?%b?|\[ {0,8}[0-9]{1,10}\.[0-9]{3,6}\])(?:[ \t]|(?=\r?(?:\n|\Z)))" % (_DAY, _CLOCK, _LEVEL)
 )
+# What follows the timestamp: `n1 pacemakerd[812]: ` or `| `.
 _PROGRAM = lazy_pattern(rb"(?:\||[\w.-]{1,255} [\w./-]{1,80}(?:\[[0-9]{1,10}\])?:)(?:[ \t]|(?=\r?\Z))")
-_LARGEST = 1024 * 1024
+_CLEANED_BYTES_MAX = 1024 * 1024
 """Larger files are not pasted text, and checking each line of a long log is slow."""
 
 
@@ -53,18 +56,30 @@ def unwrapped(evidence: Evidence) -> Evidence:
     >>> unwrapped(Evidence("a", b"> OS:\\xc2\\xa0a\\n> \\n> b\\n")).data
     b'OS: a\\n\\nb\\n'
     """
-    data = evidence.data
+    data = _as_utf_8(evidence.data)
+    is_binary = b"\0" in data[:8192]
+    # XML and JSON delimit their own values, so they need no cleaning unless they were pasted.
+    is_clean_document = not is_binary and is_document(data) and not _looks_pasted(data[:8192])
+    if not is_binary and not is_clean_document:
+        data = _clean_text(data)
+    return evidence if data is evidence.data else evidence._replace(data=data)
+
+
+def _as_utf_8(data: bytes) -> bytes:
+    """Return UTF-8 without a byte-order mark, and without NUL bytes that only pad its end."""
     if encoding := detect_utf_16(data):
         # There can be an odd number of trailing NUL bytes.
         text = data[: len(data) - len(data) % 2].decode(encoding, "replace")
-        data = _DECLARED.sub(rb"\1", text.encode("utf-8", "replace"), count=1)
+        data = _XML_ENCODING.sub(rb"\1", text.encode("utf-8", "replace"), count=1)
     elif data.startswith(codecs.BOM_UTF8):
         data = data.removeprefix(codecs.BOM_UTF8)
     if data.endswith(b"\0") and 0 < data.find(b"\0") == len(data.rstrip(b"\0")):
         data = data.rstrip(b"\0")
-    if b"\0" in data[:8192] or (is_document(data) and not _pasted(data[:8192])):
-        # Leave binary data unchanged, and also XML and JSON, which delimit their own values.
-        return evidence._replace(data=data) if data is not evidence.data else evidence
+    return data
+
+
+def _clean_text(data: bytes) -> bytes:
+    """Remove each kind of wrapping in turn. A cheap search comes before each pattern, which is then rarely compiled."""
     if b"\n" not in data and b"\r" in data:
         data = data.replace(b"\r", b"\n")
     if data.startswith((b"```yaml", b"```yml", b"```json")) and data.count(b"```") == 2 and data.rstrip().endswith(b"\n```"):
@@ -74,17 +89,19 @@ def unwrapped(evidence: Evidence) -> Evidence:
         data = _TERMINAL.sub(b"", data)
     if b"\xc2\xa0" in data or b"\xe2\x80" in data or b"\xe2\x81\xa0" in data:
         data = _NO_WIDTH.sub(b"", _SPECIAL_SPACES.sub(b" ", data))
-    if len(data) <= _LARGEST:
-        if b"</b>" in data or b"</strong>" in data:
-            is_own_text = is_document(data) or b"<html" in data[:8192].lower() or _DEPLOYMENT_KEY.search(data)
-            data = data if is_own_text else _BOLD.sub(b"", data)
-        data = _without_prefix(_without_entities(data))
-        if b" \n" in data or b"\t\n" in data or b" \r\n" in data:
-            data = _TRAILING.sub(b"", data)
-        if b"<?xml" in data[1:200]:
-            # The XML declaration must come first, so move the empty lines after it.
-            data = re.sub(rb"\A(\s+)(<\?xml[^>\n]{0,200}>)", rb"\2\1", data)
-    return evidence._replace(data=data) if data is not evidence.data else evidence
+    if len(data) > _CLEANED_BYTES_MAX:
+        return data
+    if b"</b>" in data or b"</strong>" in data:
+        tags_are_content = is_document(data) or b"<html" in data[:8192].lower() or _DEPLOYMENT_KEY.search(data)
+        if not tags_are_content:
+            data = _BOLD.sub(b"", data)
+    data = _without_shared_prefix(_without_entities(data))
+    if b" \n" in data or b"\t\n" in data or b" \r\n" in data:
+        data = _TRAILING.sub(b"", data)
+    if b"<?xml" in data[1:200]:
+        # The XML declaration must come first, so move the empty lines after it.
+        data = re.sub(rb"\A(\s+)(<\?xml[^>\n]{0,200}>)", rb"\2\1", data)
+    return data
 
 
 def detect_utf_16(data: bytes) -> str | None:
@@ -94,7 +111,9 @@ def detect_utf_16(data: bytes) -> str | None:
     start = data[:64]
     if b"\0" in start[:2] and len(start) >= 6:
         for letters, zeros, encoding in ((start[::2], start[1::2], "utf-16-le"), (start[1::2], start[::2], "utf-16-be")):
-            if zeros.count(0) * 10 >= len(zeros) * 9 and b"\0" not in letters.rstrip(b"\0") and len(letters.rstrip(b"\0")) >= 3:
+            characters = letters.rstrip(b"\0")
+            is_mostly_ascii = zeros.count(0) * 10 >= len(zeros) * 9
+            if is_mostly_ascii and b"\0" not in characters and len(characters) >= 3:
                 return encoding
     return None
 
@@ -150,32 +169,33 @@ def is_only_document(data: bytes) -> bool:
     """Whether a text is XML or JSON with nothing pasted below it."""
     if not is_document(data):
         return False
-    lines = find_document_end(data) if len(data) <= _LARGEST else 0
+    lines = find_document_end(data) if len(data) <= _CLEANED_BYTES_MAX else 0
     below = b"".join(data.split(b"\n", lines)[lines:]) if lines else b""
     # Some tools print a document on each line.
     return not below.strip() or (below.startswith(b"{") and below[:8] == data[:8])
 
 
-def _pasted(head: bytes) -> bool:
+def _looks_pasted(head: bytes) -> bool:
     """Whether a document shows signs of pasting: colour codes, non-breaking spaces in markup, or spaces before its declaration."""
-    odd = b"\xc2\xa0" in head and re.search(rb'(?:\n *|<[\w?-]{1,60}|":)\xc2\xa0', head) is not None
-    return odd or b"\x1b" in head or (head[:1].isspace() and head.lstrip().startswith(b"<?xml"))
+    has_odd_spaces = b"\xc2\xa0" in head and re.search(rb'(?:\n *|<[\w?-]{1,60}|":)\xc2\xa0', head) is not None
+    is_declaration_indented = head[:1].isspace() and head.lstrip().startswith(b"<?xml")
+    return has_odd_spaces or b"\x1b" in head or is_declaration_indented
 
 
 def _without_entities(data: bytes) -> bytes:
     """Decode common HTML entities, unless the text contains XML, which needs them."""
-    if (
-        b"&" in data
-        and b'="' not in data.partition(b"<")[2]
-        and not is_document(data)
-        and (b"&gt;" in data or b"&nbsp;" in data or b"&quot;" in data)
-    ):
+    if b"&" not in data:
+        return data
+    has_xml_attribute = b'="' in data.partition(b"<")[2]
+    if has_xml_attribute or is_document(data):
+        return data
+    if b"&gt;" in data or b"&nbsp;" in data or b"&quot;" in data:
         for entity, sign in ((b"&gt;", b">"), (b"&lt;", b"<"), (b"&quot;", b'"'), (b"&nbsp;", b" "), (b"&amp;", b"&")):
             data = data.replace(entity, sign)
     return data
 
 
-def _without_prefix(data: bytes) -> bytes:
+def _without_shared_prefix(data: bytes) -> bytes:
     """Remove the prefixes that all lines share, repeatedly, because quoted text can also be indented."""
     for _ in range(3):
         first = data[:400].lstrip(b"\r\n")[:1]
@@ -192,19 +212,26 @@ def _without_prefix(data: bytes) -> bytes:
 
 
 def _without_quotation(data: bytes) -> bytes:
-    """Remove email quote marks and the line that introduces the quote. A few such lines do not count as a quote."""
+    """Remove an email's `> ` marks and the line that introduces the quote, such as `Ann wrote:`."""
     lines = data.split(b"\n")
     marks = [_QUOTED.match(line) for line in lines]
-    quoted = [match[0].count(b">") for match in marks if match is not None]
-    others = [line.rstrip() for line, match in zip(lines, marks, strict=True) if match is None and line.strip()]
-    few = len(quoted) < len(others) or (len(quoted) < 3 and not all(line.endswith(b":") for line in others))
-    if not quoted or (few and not any(line.endswith(b" wrote:") for line in others)):
+    depths = [match[0].count(b">") for match in marks if match is not None]
+    if not depths:
         return data
+    unquoted = [line.rstrip() for line, match in zip(lines, marks, strict=True) if match is None]
+    unquoted = list(filter(None, unquoted))
+    # A few lines with `>` are no quote, unless the text says so.
+    is_minority = len(depths) < len(unquoted)
+    is_short = len(depths) < 3 and not all(line.endswith(b":") for line in unquoted)
+    names_author = any(line.endswith(b" wrote:") for line in unquoted)
+    if (is_minority or is_short) and not names_author:
+        return data
+
     first = next(at for at, match in enumerate(marks) if match is not None)
     above = [at for at in range(first) if lines[at].strip()]
     if above and lines[above[-1]].rstrip().endswith(b":"):
         lines[above[-1]] = b""
-    mark = re.compile(rb"(?:> ?){%d}" % min(quoted))
+    mark = re.compile(rb"(?:> ?){%d}" % min(depths))
     return b"\n".join(mark.sub(b"", line, count=1) if match is not None else line for line, match in zip(lines, marks, strict=True))
 
 
@@ -214,15 +241,17 @@ def without_times(evidence: Evidence) -> Evidence:
     >>> without_times(Evidence("a", b"2026-05-01T10:00:01Z a: 1\\n2026-05-01T10:00:01Z   b: 2\\n")).data
     b'a: 1\\n  b: 2\\n'
     """
-    if len(evidence.data) > _LARGEST or not _has_time(evidence.data):
+    if len(evidence.data) > _CLEANED_BYTES_MAX or not _has_time(evidence.data):
         return evidence
-    lines = _without(_TIME.match, evidence.data.split(b"\n"))
+    lines = _strip_from_all(_TIME.match, evidence.data.split(b"\n"))
     if lines is None:
         return evidence
     # After a non-syslog timestamp, text such as `Cluster name: a` only resembles a host and program, unless several lines share it.
     beginnings = [line.partition(b" ")[0] for line in lines if line.strip()]
-    if evidence.data[:1].isalpha() or len(set(beginnings)) == 1 < len(beginnings):
-        lines = _without(_PROGRAM.match, lines) or lines
+    is_syslog = evidence.data[:1].isalpha()  # It begins with the month.
+    begin_alike = len(beginnings) > 1 and len(set(beginnings)) == 1
+    if is_syslog or begin_alike:
+        lines = _strip_from_all(_PROGRAM.match, lines) or lines
     return evidence._replace(data=b"\n".join(lines))
 
 
@@ -232,7 +261,7 @@ def _has_time(line: bytes) -> bool:
     return likely and _TIME.match(line) is not None
 
 
-def _without(prefix: Callable[[bytes], re.Match[bytes] | None], lines: list[bytes]) -> list[bytes] | None:
+def _strip_from_all(prefix: Callable[[bytes], re.Match[bytes] | None], lines: list[bytes]) -> list[bytes] | None:
     """Return the lines without a prefix, or `None` unless every non-empty line has it."""
     matches = list(map(prefix, lines))
     if any(match is None and line.strip() for match, line in zip(matches, lines, strict=True)):
@@ -241,21 +270,26 @@ def _without(prefix: Callable[[bytes], re.Match[bytes] | None], lines: list[byte
 
 
 def lines_of_log(data: bytes) -> int:
-    """Return the number of leading lines that are empty or start with a timestamp."""
-    return next((at for at, line in enumerate(data.split(b"\n")) if line.strip() and not _has_time(line)), 0)
+    """Return the number of leading lines that are empty or start with a timestamp, or 0 if all lines are such."""
+    for at, line in enumerate(data.split(b"\n")):
+        if line.strip() and not _has_time(line):
+            return at
+    return 0
 
 
 def _without_numbers(data: bytes) -> bytes:
     """Remove line numbers, if every non-empty line has one and they are consecutive."""
     lines = data.split(b"\n")
     matches = [_NUMBER.match(line) for line in lines]
-    numbers = [int(match[1]) - at for at, match in enumerate(matches) if match is not None]
+    # Consecutive numbers all differ from their line's index by the same amount.
+    offsets = [int(match[1]) - at for at, match in enumerate(matches) if match is not None]
     # One or two numbers may be data, unless they are formatted as by `cat -n` or `nl`.
-    if len(numbers) < 3 and re.match(rb" {2,8}1(?:\t|  )\s{0,80}\S", data) is None:
+    if len(offsets) < 3 and re.match(rb" {2,8}1(?:\t|  )\s{0,80}\S", data) is None:
         return data
-    if len(set(numbers)) != 1 or any(match is None and line.strip() for match, line in zip(matches, lines, strict=True)):
+    if len(set(offsets)) != 1:
         return data
-    return b"\n".join(line[match.end() :] if match is not None else line for match, line in zip(matches, lines, strict=True))
+    unnumbered = _strip_from_all(_NUMBER.match, lines)
+    return data if unnumbered is None else b"\n".join(unnumbered)
 
 
 def _without_indentation(data: bytes) -> bytes:

@@ -1,4 +1,14 @@
-"""Takes the wrappings off one output for every reader, and limits its findings to what the wrapped text proves."""
+"""Frees one command's output of what hides it from the readers (the parsers of single formats), and limits what they may conclude.
+
+Before reading, `without_wrapping` undoes three things, in this order:
+
+1. The command ran on several machines, as with `pdsh -w n1,n2 uname -r` (`remote_outputs.py`).
+2. A guide printed `#` before each line (`commented_output.py`).
+3. A web form joined the lines into one (`joined_lines.py`).
+
+After reading, `in_context` drops the findings (the reader's facts) that the text does not prove. `cat /etc/os-release` in a container,
+for example, does not show the system of a node.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +31,11 @@ def without_wrapping(output: Output, reader_of: Callable[[Output], str | None]) 
         if len(part.data) > PASTED_BYTES_MAX:
             yield part
             continue
-        blocks = [block for block in uncommented(part) if (reader := reader_of(block)) and is_output(reader, block.command)]
+        blocks = []
+        for block in uncommented(part):
+            reader = reader_of(block)
+            if reader and is_output(reader, block.command):
+                blocks.append(block)
         for block in blocks or [part]:
             pieces = with_breaks(block)
             is_restored = any(piece.was_one_line and reader_of(piece) for piece in pieces)
@@ -45,15 +59,20 @@ def why_unread(output: Output) -> str | None:
 
 
 def in_context(output: Output, found: list[Found], reason: str | None) -> tuple[list[Found], list[str]]:
-    """Return a reader's findings as far as the output proves them, each on its machine, and why anything was not used."""
-    where, reasons = f"line {output.lines_before + 1}", [reason] if reason else []
+    """Return the findings that the output proves, each on its machine, and why anything was not used. `reason` is the reader's own."""
+    where = f"line {output.lines_before + 1}"
+    reasons = [reason] if reason else []
     if output.doubt is Doubt.BREAKS:
         # The reader's own reason would cite a line that the file does not have.
         reasons = [f"{where}: {_JOINED}"]
-    if output.is_from_container and len(outside := without_own_machine(found)) < len(found):
-        found, reasons = outside, [f"{where}: {_CONTAINER}", *reasons]
-    if output.doubt is Doubt.MACHINE and len(named := without_unnamed_machine(found)) < len(found):
-        found, reasons = named, [f"{where}: {_WHICH_MACHINE}", *reasons]
+    if output.is_from_container:
+        kept = without_own_machine(found)
+        if len(kept) < len(found):
+            found, reasons = kept, [f"{where}: {_CONTAINER}", *reasons]
+    if output.doubt is Doubt.MACHINE:
+        kept = without_unnamed_machine(found)
+        if len(kept) < len(found):
+            found, reasons = kept, [f"{where}: {_WHICH_MACHINE}", *reasons]
     if output.was_one_line:
         found = [entry._replace(source=entry.source._replace(line=1)) for entry in found]
     return [output.placed(entry) for entry in output.proven(found)], reasons

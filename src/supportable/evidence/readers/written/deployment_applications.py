@@ -1,6 +1,7 @@
 """Finds the main application of a deployment file that names several, and sets the others aside by their names.
 
-They may stand in a list, in one value, or under several keys:
+Only the main application is checked. The others, called further applications, are only named in the answer. They may stand in a list,
+in one value, or under several keys:
 
     software: [PostgreSQL 16, SQL Server 2014]
     applications: Oracle Database 19c, PostgreSQL 12
@@ -39,16 +40,16 @@ def separate_applications(lines: Sequence[KeyLine], above: Sequence[KeyLine] = (
     if sum(line.field in (PRODUCT, RELEASE) for line in (*above, *single)) < 2:
         return Separated(single, [])
     applications = [line for line in single if line.field == PRODUCT]
-    named = [line for line in applications if read_application(line.text)]
-    if not named:
+    with_release = [line for line in applications if read_application(line.text)]
+    if not with_release:
         return Separated(single, [])
 
     names = [line.text for line in applications if line.text]
     main = _find_stated_main(above, single) or choose_main(names, _read_fields([*above, *single], DESIGN))
     # Under two keys, two releases of one product are more likely a mistake than two instances.
-    share_a_key = len({line.key for line in named}) < len(named)
-    is_listed = share_a_key or any(line.key.text == SOFTWARE for line in named)
-    further = [line for line in named if _runs_beside(read_application(line.text), main, is_listed=is_listed)]
+    share_a_key = len({line.key for line in with_release}) < len(with_release)
+    is_listed = share_a_key or any(line.key.text == SOFTWARE for line in with_release)
+    further = [line for line in with_release if _runs_beside(read_application(line.text), main, is_listed=is_listed)]
     kept = [line for line in single if line not in further]
     return Separated(kept, [further_application(line.text, _locate(line)) for line in further])
 
@@ -84,21 +85,24 @@ def _lists_releases(line: KeyLine, pieces: Sequence[Scalar]) -> bool:
 
 
 def _find_stated_main(above: Sequence[KeyLine], lines: Sequence[KeyLine]) -> Facts:
-    """Return the application that the whole file has for a node's lines, or else one that has its release on a line of its own."""
+    """Return the facts of the main application if the file leaves no choice, and otherwise nothing.
+
+    For a node, it is the application of the whole file (`above`). Otherwise it is the one whose release has a line of its own.
+    """
     if above:
-        described = [line for line in above if line.field in (PRODUCT, RELEASE)]
+        naming_lines = [line for line in above if line.field in (PRODUCT, RELEASE)]
     elif any(line.field in (RELEASE, NODE_RELEASE, VERSION) and line.text for line in lines):
-        described = [line for line in lines if _has_part_of_a_name(line)]
+        naming_lines = [line for line in lines if _has_part_of_a_name(line)]
     else:
         return {}
     facts: dict[str, Value | Absence] = {}
-    for line in described:
+    for line in naming_lines:
         # `2019` alone is a release of Exchange and of SQL Server.
         if line.text[:1].isalpha():
             facts |= read_application(line.text) or read_value(line.text, line.field).facts
     if PRODUCT not in facts:
         return {}
-    for line in described:
+    for line in naming_lines:
         if line.text[:1].isdigit():
             facts |= read_application(f"{name_of(PRODUCT, facts[PRODUCT])} {line.text}")
     # Another instance may differ only in its service pack or edition.

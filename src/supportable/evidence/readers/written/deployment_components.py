@@ -1,4 +1,8 @@
-"""Reads a deployment file's `third_party` items, and third-party products mentioned in other values."""
+"""Reads the components in a deployment file: other vendors' software on the nodes, such as a backup agent.
+
+`record_components` reads the items of `third_party: [Veeam, {kind: backup, product: Acme}]`, and records the kind, product and maker of
+each, as far as they are known. `record_products` finds such products in the values of other keys, such as `storage`.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 _KEYS = {"name": "name", "kind": "kind", "product": "product", "maker": "maker", "loaded": "loaded", "type": "kind", "vendor": "maker"}
 _NEAR_KEY = 0.75
 _FORM = "write `- {kind: KIND, product: NAME, maker: NAME}`"
-_DESCRIBING = ("cluster.service", "workload.topology", "cluster.storage", "cluster.shared_storage")
+_FIELDS_WITH_PRODUCTS = ("cluster.service", "workload.topology", "cluster.storage", "cluster.shared_storage")
 """Fields whose values often name other vendors' software, such as the product that replicates the disks."""
 
 
@@ -25,11 +29,14 @@ def record_components(entries: Sequence[Node], facts: WrittenFacts) -> tuple[str
     places: dict[str, Place] = {}
     items: dict[str, str] = {}
     for entry in entries:
-        before = len(facts.problems)
-        texts = _texts(entry, facts)
-        component = _component(texts, entry.place, facts) if len(facts.problems) == before else None
+        problem_count = len(facts.problems)
+        texts = _read_entry(entry, facts)
+        if len(facts.problems) > problem_count:
+            continue
+        component = _find_component(texts, entry.place, facts)
         if component is None:
             continue
+        # With both keys, `name` is the user's own name for the item.
         name = texts["name"].text if {"name", "product"} <= texts.keys() else component.item
         written = next((texts[key].text for key in ("name", "product") if key in texts), name)
         if first := places.get(written.casefold()):
@@ -60,26 +67,30 @@ def record_products(text: str, field: str, line: Line, facts: WrittenFacts) -> s
     from supportable.evidence.names.descriptions import describe_values
 
     rest = text
+    # From the right, so that cutting a name out of `rest` keeps the positions of the others.
     for start, end, product in reversed(products_in(text)):
         component = of_product(product)
         implied = dict(component.implies)
         if field == REPLICATION and REPLICATION_PRODUCT in implied:
             # Under this key, the product is not merely present.
             implied[field] = "third-party"
-        if field not in implied and field not in _DESCRIBING:
+        if field not in implied and field not in _FIELDS_WITH_PRODUCTS:
             continue
         words = text[start:end]
-        stated = {name: value for name, value in implied.items() if name == field or name in product.fact}
+        # `product.fact` has the fields that stand for the product itself. One that has such fields is not listed as a component.
+        stated_fields = {field, *product.fact}
+        stated = {name: value for name, value in implied.items() if name in stated_fields}
         for name, value in stated.items():
             facts.record(name, None, value, line._replace(words=words))
-        for observation in () if product.fact else component.observations(line.source):
-            facts.add(observation)
+        if not product.fact:
+            for observation in component.observations(line.source):
+                facts.add(observation)
         facts.add(Interpretation(words, describe_values(stated or implied), tuple(implied.items()), line.source))
         rest = rest[:start] + rest[end:]
     return rest if rest == text or any(map(str.isalnum, rest)) else None
 
 
-def _texts(entry: Node, facts: WrittenFacts) -> dict[str, Scalar]:
+def _read_entry(entry: Node, facts: WrittenFacts) -> dict[str, Scalar]:
     """Return an entry's values by key, omitting `null` and empty ones."""
     problems = facts.problems
     if isinstance(entry, Items):
@@ -102,11 +113,11 @@ def _texts(entry: Node, facts: WrittenFacts) -> dict[str, Scalar]:
     return texts
 
 
-def _component(texts: dict[str, Scalar], place: Place, facts: WrittenFacts) -> Found | None:
-    """Return the component of an entry, and record how its name was read. No name is an error."""
-    name, kind_name, maker = (
-        texts[key].text if key in texts else "" for key in ("product" if "product" in texts else "name", "kind", "maker")
-    )
+def _find_component(texts: dict[str, Scalar], place: Place, facts: WrittenFacts) -> Found | None:
+    """Return the component of an entry, and record how its name was read. An unknown name is no error, but an unknown kind is."""
+    words = {key: scalar.text for key, scalar in texts.items()}
+    name = words.get("product", words.get("name", ""))
+    kind_name, maker = words.get("kind", ""), words.get("maker", "")
     kind = kind_named(kind_name)
     kinds = f"kinds: {', '.join(known.id for known in component_kinds())}"
     if kind_name and kind is None:
@@ -116,7 +127,7 @@ def _component(texts: dict[str, Scalar], place: Place, facts: WrittenFacts) -> F
         facts.problems.append(ErrorDetail(f"an item of `{THIRD_PARTY}` needs a product or a kind", place, f"{_FORM}; {kinds}"))
         return None
     as_written = named(name, kind_name, maker)
-    if not name or named(name, maker=maker):
+    if not name or named(name, maker=maker):  # Only a kind, or a known name.
         return as_written
     # Imported lazily for fast startup: most files name no unknown component.
     from supportable.facts.installed_names import installed_name, near_miss, unknown_component

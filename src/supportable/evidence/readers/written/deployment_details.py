@@ -1,4 +1,8 @@
-"""Joins a product's name with the version, edition or update that another line gives: `os: RHEL` and `version: 9.6`."""
+"""Joins a product's name with a detail on another line of a deployment file: its version, update or edition.
+
+`os: RHEL` and `version: 9.6` become one line with the value `RHEL 9.6`. `KeyLine` is the form in which all modules that rewrite guessed
+keys pass lines around.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,10 @@ _PART_OF_THE_VALUE = ("cu", "sp", "sps", "update")
 
 
 class KeyLine(NamedTuple):
-    """A line of a mapping in the group `prefix`, with the field that it gives. With `is_renamed`, that field replaces its key."""
+    """A `key: value` of the file, with the `field` that it gives so far, or "" if none.
+
+    `prefix` is the group that it stands in: "" at the top, or `cluster.`. With `is_renamed`, the field will replace the key.
+    """
 
     key: Scalar
     value: Node
@@ -25,15 +32,15 @@ class KeyLine(NamedTuple):
     field: str = ""
     is_renamed: bool = False
     is_understood: bool = False
-    """Whether the reader understands the line as it stands."""
+    """Whether key and value can be read without any rewriting."""
     named: str = ""
-    """Of such a line: the field that its value would choose."""
+    """For such a line, the field that its value alone would choose: the hypervisor for `platform: ESXi 8`."""
     is_head: bool = False
-    """Whether the other lines of its mapping describe this product."""
+    """Whether the other lines of its mapping describe this product, as for `engine` in `{engine: PostgreSQL, version: 16}`."""
     detail: str = ""
-    """What the line says of a product on another line."""
+    """`VERSION`, `UPDATE` or `EDITION`, if the line gives that for a product on another line."""
     about: tuple[str, ...] = ()
-    """The fields that may have that product, if the key tells. Of nodes: the field of the product whose mapping lists them."""
+    """For a detail, the fields that may have its product, if the key tells. For nodes, that of the product whose mapping lists them."""
     written: str = ""
     """The user's words, if the answer is to say how they were read."""
 
@@ -53,7 +60,7 @@ class KeyLine(NamedTuple):
         return self.written or f"{self.key.text}: {self.text}"
 
     def rename(self, field: str) -> KeyLine:
-        """Return the line with another key."""
+        """Return the line for another field, without a word about it in the answer."""
         return KeyLine(self.key, self.value, self.prefix, field, is_renamed=True)
 
     def rewrite(self, field: str, text: str | None = None) -> KeyLine:
@@ -64,8 +71,10 @@ class KeyLine(NamedTuple):
 
 def join_details(lines: list[KeyLine], of_nodes: Sequence[KeyLine] = ()) -> list[KeyLine]:
     """Return the lines with each detail added to the product that it completes. Any other detail keeps its line."""
+    # By position, so that a joined detail can be deleted without moving the other lines.
     joined = dict(enumerate(lines))
-    details = [place for place, line in joined.items() if line.detail and not _is_edition_on_nodes(line, of_nodes)]
+    details = [place for place, line in joined.items() if line.detail]
+    details = [place for place in details if not _is_edition_on_nodes(lines[place], of_nodes)]
     for place in sorted(details, key=lambda place: (VERSION, UPDATE, EDITION).index(lines[place].detail)):
         detail = lines[place]
         for other in _find_products(joined, place):
@@ -84,16 +93,24 @@ def _is_edition_on_nodes(line: KeyLine, of_nodes: Sequence[KeyLine]) -> bool:
 
 
 def _find_products(lines: dict[int, KeyLine], place: int) -> list[int]:
-    """Return the lines that a detail may be about, beginning with the nearest one above it."""
+    """Return the positions of the lines that the detail at `place` may be about, beginning with the nearest one above it."""
     detail = lines[place]
     fields = detail.about or (*PRODUCT_KINDS, NODE_RELEASE)
-    products = [at for at, line in lines.items() if line.field in fields and line.text and not line.detail]
-    if not detail.about:
+    products = []
+    for at, line in lines.items():
+        names_product = line.field in fields and line.text and not line.detail
         # A bare `version` is never about a product outside its own mapping.
-        products = [at for at in products if lines[at].prefix == detail.prefix or lines[at].is_head]
-    # `Standard` fits Windows too, but far more depends on the edition of the application.
-    is_edition = detail.detail == EDITION
-    return sorted(products, key=lambda at: (at > place, is_edition and lines[at].field != PRODUCT, abs(at - place)))
+        is_in_reach = detail.about or line.prefix == detail.prefix or line.is_head
+        if names_product and is_in_reach:
+            products.append(at)
+
+    def rank(at: int) -> tuple[bool, bool, int]:
+        is_below = at > place
+        # `Standard` fits Windows too, but far more depends on the edition of the application.
+        is_edition_of_other = detail.detail == EDITION and lines[at].field != PRODUCT
+        return is_below, is_edition_of_other, abs(at - place)
+
+    return sorted(products, key=rank)
 
 
 def _complete(product: KeyLine, detail: KeyLine) -> str | None:

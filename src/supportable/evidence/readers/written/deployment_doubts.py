@@ -1,4 +1,12 @@
-"""Reads what a deployment file leaves unconfirmed: `assumed`, `unclear`, `accept_unchecked`, and a release in the name of a node."""
+"""Reads what a deployment file leaves unconfirmed.
+
+- `assumed: {cluster.sites: 2}` gives a fact that nobody has confirmed.
+- `unclear` keeps the words of a saved question that were not fully understood.
+- `accept_unchecked` names what the user accepts although it was not checked.
+- A node called `db1 (Windows Server 2016)` may run that release.
+
+A doubt is recorded as `Unsettled`: the fields that it concerns, and the values that they might have.
+"""
 
 from __future__ import annotations
 
@@ -32,38 +40,57 @@ def record_assumed(node: Node, facts: WrittenFacts) -> None:
 
 
 def record_unclear(node: Node, facts: WrittenFacts) -> None:
-    """Record words with how they were `read` and what they `might` mean. A value in the file settles them.
+    """Record the items of `unclear`. A value elsewhere in the file settles them. An item has one of these forms:
 
-    With neither, they are only quoted. `unknown` words withhold a yes. The fields under `leaves_open` get no default.
+    - `{unknown: TEXT}`, perhaps with a `field`: words that were not recognised, and keep the answer from being a yes.
+    - `{words: TEXT}`: words that are only quoted.
+    - `{words: TEXT, ...}` with the fields that were `read`, that they `might` mean (or `one_node_might`), or that get no default
+      (`leaves_open`).
     """
     for entry in node.items if isinstance(node, Items) else [node]:
         parts = {key.text: value for key, value in entry.pairs} if isinstance(entry, Table) else {}
-        if len(parts) == 1 and isinstance(unknown := parts.get("unknown"), Scalar):
-            facts.add(Interpretation(redact_typed(unknown.text), "", (), Line(unknown.place, UNCLEAR).source, field=UNKNOWN_KEY))
-            continue
-        value, field = parts.get("unknown"), parts.get("field")
-        if len(parts) == 2 and isinstance(value, Scalar) and isinstance(field, Scalar) and field.text in FIELDS:
-            facts.add(Interpretation(redact_typed(value.text), "", (), Line(value.place, field.text).source, field=field.text))
+        if _record_unknown(parts, facts):
             continue
         words = parts.pop("words", None)
-        if not isinstance(words, Scalar) or not parts.keys() <= _UNCLEAR_KEYS:
+        if isinstance(words, Scalar) and parts.keys() <= _UNCLEAR_KEYS:
+            _record_words(words, parts, facts)
+        else:
             hint = "write `- {words: TEXT, might: {FIELD: VALUE}}`"
             facts.problems.append(ErrorDetail(f"this is not an item of `{UNCLEAR}`", entry.place, hint))
+
+
+def _record_unknown(parts: dict[str, Node], facts: WrittenFacts) -> bool:
+    """Record an item of the form `{unknown: TEXT}`, and return whether it had that form."""
+    unknown, field = parts.get("unknown"), parts.get("field")
+    if not isinstance(unknown, Scalar):
+        return False
+    if len(parts) == 1:
+        key, field_name = UNCLEAR, UNKNOWN_KEY
+    elif len(parts) == 2 and isinstance(field, Scalar) and field.text in FIELDS:
+        key = field_name = field.text
+    else:
+        return False
+    facts.add(Interpretation(redact_typed(unknown.text), "", (), Line(unknown.place, key).source, field=field_name))
+    return True
+
+
+def _record_words(words: Scalar, parts: dict[str, Node], facts: WrittenFacts) -> None:
+    line = Line(words.place, UNCLEAR)
+    if not parts:
+        facts.add(Listed(UNCLEAR, (redact_typed(words.text),), line.source))
+    if "leaves_open" in parts:
+        _record_open_fields(parts["leaves_open"], words.text, line, facts)
+    for name, table in parts.items():
+        if name == "leaves_open":
             continue
-        line = Line(words.place, UNCLEAR)
-        if not parts:
-            facts.add(Listed(UNCLEAR, (redact_typed(words.text),), line.source))
-        if "leaves_open" in parts:
-            _record_open_fields(parts.pop("leaves_open"), words.text, line, facts)
-        for name, table in parts.items():
-            values = {key.text: read[key.text] for key, read in _read_fields(name, table, facts)}
-            record = Unsettled(tuple(values)[:1], NOT_UNDERSTOOD, line.source, tuple(values.items()), words.text)
-            if name == "read" or not values:
-                facts.imply(values, None, line)
-            elif name == "might":
-                facts.add(record)
-            else:
-                facts.add(record._replace(item=THIS_MACHINE, remedy="Write what each node runs in place of these words."))
+        values = {key.text: read[key.text] for key, read in _read_fields(name, table, facts)}
+        doubt = Unsettled(tuple(values)[:1], NOT_UNDERSTOOD, line.source, tuple(values.items()), words.text)
+        if name == "read" or not values:
+            facts.imply(values, None, line)
+        elif name == "might":
+            facts.add(doubt)
+        else:
+            facts.add(doubt._replace(item=THIS_MACHINE, remedy="Write what each node runs in place of these words."))
 
 
 def _record_open_fields(node: Node, words: str, line: Line, facts: WrittenFacts) -> None:

@@ -1,7 +1,12 @@
-"""Accumulates the facts of a deployment file and detects conflicts between its lines.
+"""Collects the facts of a deployment file line by line, and reports two lines that conflict.
 
-A conflict is reported with both lines. Stated values take precedence over implied ones. A node field that is set outside the node list
-applies to every node. A version of the application that is set inside a node is the cluster's, unless the nodes differ in it.
+A fact is the value of a field, for the whole cluster or for an `item`, which is usually the name of a node. Callers `record` what a line
+states and `imply` what only follows from it. At the end they call `observations` once, which settles what had to wait for the whole file:
+
+- A field of nodes that is set outside the node list applies to each: `os: RHEL 9.4` with `nodes: 2` gives both nodes that release.
+- An implied value counts only where none is stated.
+- The facts of a side application, one that only runs beside the main one, are set aside.
+- A version of the application that is set inside a node is the cluster's, unless the nodes differ in it.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -37,8 +42,15 @@ class Line(NamedTuple):
         return Source(self.place.file, self.place.line, self.key)
 
 
+class _Statement(NamedTuple):
+    """A field's value, and the line that gave it."""
+
+    value: Value | Absence
+    line: Line
+
+
 class LeftValue(NamedTuple):
-    """A value with words that are no names. Unless phrases read them, they are not recognised, or else an `error`."""
+    """A value with words that are no known names. `deployment_leftovers.py` tries them again, and may report `error`."""
 
     value: WrittenValue
     text: str
@@ -57,7 +69,10 @@ class LeftKey(NamedTuple):
 
 
 class LeftLines(NamedTuple):
-    """The lines whose meaning depends on the rest of the file. `features` are items of `uses`."""
+    """The lines that are left until the rest of the file is read, because their meaning depends on it.
+
+    `features` are items of `uses`, each with its value if it has one. `remarks` are lines such as `memory: 64 GB`.
+    """
 
     values: list[LeftValue]
     features: list[tuple[Scalar, Node | None]]
@@ -73,12 +88,16 @@ class WrittenFacts:
         self.is_strict = is_strict
         self.unknown_software: list[Scalar] = []
         # After a syntax problem such as a duplicate key, do not report the resulting conflicts as well.
-        self._damaged = bool(problems)
+        self._has_syntax_problems = bool(problems)
         self._found: list[Entry] = []
-        self._first: dict[tuple[str | None, str], tuple[Value | Absence, Line]] = {}
+        self._first: dict[tuple[str | None, str], _Statement] = {}
+        """By item and field, the statement with which later ones must agree."""
         self._by_field: dict[str, dict[Value | Absence, None]] = {}
+        """The values of each field over all items, as an ordered set."""
+        # These wait for `observations`: (item, field, value, line) and (field, value, line).
         self._implied: list[tuple[str | None, str, Value | Absence, Line]] = []
         self._for_all_nodes: list[tuple[str, Value | Absence, Line]] = []
+        # The lines that name an application, and those among them whose application runs beside the main one.
         self._applications: dict[Observation, Line] = {}
         self._side_lines: set[Line] = set()
 
@@ -95,25 +114,25 @@ class WrittenFacts:
 
     def record(self, field: str, item: str | None, value: Value | Absence, line: Line) -> None:
         """Record a field's value. A node field without an `item` applies to all nodes."""
-        if self._is_of_side_application(field, value, line):
+        self._track_application(field, value, line)
+        if self._side_lines and self._is_of_side_application(field, line):
             return
         if FIELDS[field].listing is None:
             item = self._find_owner(field, item)
         elif item is None:
             self._for_all_nodes.append((field, value, line))
             return
-        before = self._first.get((item, field))
-        if before is None:
-            self._first[item, field] = (value, line)
-        elif line.words and _is_finer(field, before[0], value):
+        # A value that was read from words gives way to a finer one, whichever comes first.
+        earlier = self._first.get((item, field))
+        if earlier is None:
+            self._first[item, field] = _Statement(value, line)
+        elif line.words and _is_finer(field, earlier.value, value):
             return
-        elif before[1].words and _is_finer(field, value, before[0]):
-            self._first[item, field] = (value, line)
-            self._found = [
-                entry for entry in self._found if not (isinstance(entry, Observation) and (entry.item, entry.field) == (item, field))
-            ]
-        elif not self._damaged and _comparable(field, before[0]) != _comparable(field, value):
-            self._disagree(field, before, (value, line))
+        elif earlier.line.words and _is_finer(field, value, earlier.value):
+            self._first[item, field] = _Statement(value, line)
+            self._found = [entry for entry in self._found if not _observes(entry, item, field)]
+        elif not self._has_syntax_problems and _comparable(field, earlier.value) != _comparable(field, value):
+            self._report_conflict(field, earlier, _Statement(value, line))
         self._by_field.setdefault(field, {})[value] = None
         place, key, words = line
         self._found.append(
@@ -127,25 +146,29 @@ class WrittenFacts:
             )
         )
 
-    def _is_of_side_application(self, field: str, value: Value | Absence, line: Line) -> bool:
-        """Note the application that a line names, and return whether this fact is about one that only runs beside another."""
+    def _track_application(self, field: str, value: Value | Absence, line: Line) -> None:
+        """If a fact names an application, note it and bring `_side_lines` up to date."""
         if field in NAMING_FIELDS and not self.is_strict:
             self._applications[Observation(field, value, line.source, written=line.words)] = line
             if self._side_lines or value not in self._by_field.get(field, ()):
                 self._forget_side_applications()
+
+    def _is_of_side_application(self, field: str, line: Line) -> bool:
         return line in self._side_lines and describes_application(field)
 
     def _forget_side_applications(self) -> None:
-        """Keep what earlier lines said of such an application from conflicting with other lines."""
+        """Find the side applications anew, and forget what earlier lines said of them, so that it conflicts with nothing."""
         self._side_lines = {self._applications[entry] for entry in find_side_applications(self._applications)}
         if not self._side_lines:
             return
         for (item, field), (value, line) in list(self._first.items()):
-            if line in self._side_lines and describes_application(field):
+            if self._is_of_side_application(field, line):
                 del self._first[item, field]
                 self._by_field[field].pop(value, None)
         self._by_field = {field: values for field, values in self._by_field.items() if values}
-        self._implied = [entry for entry in self._implied if not (entry[3] in self._side_lines and describes_application(entry[1]))]
+        self._implied = [
+            (item, field, value, line) for item, field, value, line in self._implied if not self._is_of_side_application(field, line)
+        ]
 
     def _find_owner(self, field: str, item: str | None) -> str | None:
         """Return the item for which a line inside it sets a field, or `None` if it sets it for the whole deployment."""
@@ -154,7 +177,8 @@ class WrittenFacts:
     def imply(self, fields: Mapping[str, Value | Absence], item: str | None, line: Line) -> None:
         """Record values that a name implies."""
         for field, value in fields.items():
-            if not self._is_of_side_application(field, value, line):
+            self._track_application(field, value, line)
+            if not self._is_of_side_application(field, line):
                 self._implied.append((item, field, value, line))
 
     def values(self, item: str | None = None) -> dict[str, Value | Absence]:
@@ -163,7 +187,7 @@ class WrittenFacts:
         values |= {field: value for field, value, _ in self._for_all_nodes}
         for field, stated in self._by_field.items():
             own = self._first.get((item, field))
-            values[field] = own[0] if own else next(reversed(stated))
+            values[field] = own.value if own else next(reversed(stated))
         return {field: value for field, value in values.items() if FIELDS[field].listing in (None, "nodes")}
 
     def allows(self, field: str, item: str | None, value: Value | Absence) -> bool:
@@ -171,26 +195,27 @@ class WrittenFacts:
         stated = list(self._by_field.get(field, ()))
         if item is not None or FIELDS[field].listing is None:
             own = self._first.get((self._find_owner(field, item), field))
-            stated = [own[0]] if own else []
+            stated = [own.value] if own else []
         stated += [other for name, other, _ in self._for_all_nodes if name == field]
         return all(other == value or _is_finer(field, other, value) for other in stated)
 
     def nodes(self) -> list[str]:
         """Return the names of the nodes so far."""
-        return [entry.item for entry in self._found if isinstance(entry, Observation) and entry.field == "nodes" and entry.item]
+        observations = (entry for entry in self._found if isinstance(entry, Observation) and entry.field == "nodes")
+        return [entry.item for entry in observations if entry.item]
 
     def lists_all_nodes(self) -> bool:
         """Return whether the file has a complete list of nodes."""
         return any(isinstance(entry, Listed) and entry.listing == "nodes" for entry in self._found)
 
     def observations(self) -> Iterator[Entry]:
-        """Yield all observations of the file."""
+        """Finish the file, and yield all its entries. This records the facts that were waiting, so call it once, and last."""
         if self._for_all_nodes or self._implied:
             self._record_shared_and_implied()
         if self._side_lines:
             self._found = set_aside(self._found, find_side_applications(self._applications))
-        versions = [entry for entry in self._found if type(entry) is Observation and entry.field in ON_NODE]
-        own = self._list_own_fields(versions)
+        # `ON_NODE` maps each of the application's fields that a node may have for itself to the node's field.
+        own = self._list_own_fields([entry for entry in self._found if type(entry) is Observation])
         for entry in map(Namesakes([self.nodes()]).mark, self._found):
             if type(entry) is not Observation or entry.field not in ON_NODE or entry.item is None:
                 yield entry
@@ -199,12 +224,12 @@ class WrittenFacts:
             else:
                 yield entry._replace(item=None, seen_on=entry.item)
 
-    def _list_own_fields(self, versions: Sequence[Observation]) -> set[str]:
+    def _list_own_fields(self, observations: list[Observation]) -> set[str]:
         """Return the fields of the application that the nodes do not share."""
         own: set[str] = set()
-        if not any(entry.item for entry in versions):
+        if not any(entry.item and entry.field in ON_NODE for entry in observations):
             return own
-        if list_contradicting_packs([entry for entry in self._found if type(entry) is Observation]):
+        if list_contradicting_packs(observations):
             own |= {SERVICE_PACK, *list_finer_fields(SERVICE_PACK)}
         for field in ON_NODE:
             stated = {
@@ -219,8 +244,10 @@ class WrittenFacts:
         return own
 
     def _record_shared_and_implied(self) -> None:
-        # Without a list, the values are about a machine without a name, like a pasted `/etc/os-release`.
-        nodes = self.nodes() or ([THIS_MACHINE] if self._for_all_nodes and not self.lists_all_nodes() else [])
+        nodes = self.nodes()
+        if not nodes and self._for_all_nodes and not self.lists_all_nodes():
+            # Without a list, the values are about a machine without a name, like a pasted `/etc/os-release`.
+            nodes = [THIS_MACHINE]
         for field, value, line in self._for_all_nodes:
             if not nodes:
                 hint = "add `nodes:` with one `- name: ...` per machine; values that apply to all nodes can stay where they are"
@@ -237,7 +264,7 @@ class WrittenFacts:
                 if not is_stated:
                     self.record(field, owner, value, line)
 
-    def _disagree(self, field: str, before: tuple[Value | Absence, Line], after: tuple[Value | Absence, Line]) -> None:
+    def _report_conflict(self, field: str, before: _Statement, after: _Statement) -> None:
         # Imported lazily for fast startup: only a mistake needs it.
         from supportable.evidence.names import name_of
         from supportable.evidence.names.keys import label
@@ -252,6 +279,10 @@ class WrittenFacts:
         self.problems.append(ErrorDetail(what, line.place, hint))
 
 
+def _observes(entry: Entry, item: str | None, field: str) -> bool:
+    return isinstance(entry, Observation) and (entry.item, entry.field) == (item, field)
+
+
 def _is_finer(field: str, value: Value | Absence, named: Value | Absence) -> bool:
     """Return whether a value says more than another: 10.11.2 refines 10.11, and a product the one that it is built on."""
     if (value, named) in FIELDS[field].built_on:
@@ -260,4 +291,6 @@ def _is_finer(field: str, value: Value | Absence, named: Value | Absence) -> boo
 
 
 def _comparable(field: str, value: Value | Absence) -> object:
-    return version_key(value) or value if FIELDS[field].kind == "version" and isinstance(value, str) else value
+    if FIELDS[field].kind == "version" and isinstance(value, str):
+        return version_key(value) or value
+    return value

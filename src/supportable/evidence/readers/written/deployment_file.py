@@ -1,4 +1,8 @@
-"""Reads deployment files (YAML or JSON).
+"""Reads deployment files: the YAML or JSON in which a user describes a cluster, such as `os: RHEL 9.4` and `nodes: 2`.
+
+The result is a list of entries, mostly observations: a field, its value and its line, such as `nodes.os.release` is `rhel-9` on node 1.
+A file is parsed and cleared of passwords, its guessed keys are replaced by the usual ones (`with_usual_keys`), its facts are recorded
+(`Walk`), and what it leaves unsaid is inferred: here, that the cluster software is Pacemaker (`infer_unstated`).
 
 Every field is optional. An omitted or `null` field is unknown, `none` means absent or no, and a list is complete unless it has
 `partial: true`. Keys and values can be identifiers or common names. All problems in a file are reported together.
@@ -39,7 +43,7 @@ _MILLISECONDS = lazy_pattern(r"[0-9.,]+ ?ms")
 
 def read(evidence: Evidence) -> list[Entry]:
     """Return the observations of one deployment file; raise `DeploymentFileError` with all problems."""
-    written, syntax_problems = _parsed(evidence)
+    written, syntax_problems = _parse(evidence)
     problems = list(syntax_problems)
     observations = list(_observe(Walk(written, problems, in_pack=False))) if written else []
     if problems:
@@ -49,19 +53,26 @@ def read(evidence: Evidence) -> list[Entry]:
 
 def infer_unstated(written: Rewritten, found: Sequence[Entry]) -> list[Observation | Interpretation]:
     """Return what the observations of a whole file imply, if they name no cluster software and are not about hosts."""
-    if any(type(entry) is Observation and entry.field in (SERVICE, "nodes.hypervisor_host") and entry.value for entry in found):
+    if any(map(_rules_out_inference, found)):
         return []
-    if any(type(entry) is Unsettled and entry.source.place == UNCLEAR and SERVICE in entry.fields and not entry.might for entry in found):
-        return []  # It is under `leaves_open`.
     # Imported lazily for fast startup: most files name their cluster software.
     from supportable.evidence.readers.written.deployment_inference import infer
 
     return list(infer(found, counts_nodes=isinstance(written.tree.get("nodes"), Scalar)))
 
 
+def _rules_out_inference(entry: Entry) -> bool:
+    if type(entry) is Observation:
+        return entry.field in (SERVICE, "nodes.hypervisor_host") and bool(entry.value)
+    if type(entry) is Unsettled:
+        # The file has the cluster software under `leaves_open`.
+        return entry.source.place == UNCLEAR and SERVICE in entry.fields and not entry.might
+    return False
+
+
 def deployment_name(evidence: Evidence) -> str | None:
     """Return the name that a file gives its deployment, or `None`."""
-    written, _ = _parsed(evidence)
+    written, _ = _parse(evidence)
     return name_in(written) if written else None
 
 
@@ -73,25 +84,26 @@ def name_in(written: Rewritten) -> str | None:
 
 def own_names(evidence: Evidence) -> tuple[Named, ...]:
     """Return the names of the machines, shares and the like in a file."""
-    written, _ = _parsed(evidence)
+    written, _ = _parse(evidence)
     return written.names if written else ()
 
 
 def key_notes(evidence: Evidence) -> KeyNotes:
-    """Return what the answer is to say about the keys of a file. Its author may expect notes to count."""
-    written, _ = _parsed(evidence)
+    """Return what the answer is to say about the keys of a file: which stated no fact, and which were guessed."""
+    written, _ = _parse(evidence)
     if written is None:
         return KeyNotes()
-    # In the rewritten file, other keys are called `notes` too.
+    # In the rewritten file, other keys are called `notes` too, so the author's own notes are looked up in the original.
     tree, _ = _read_tree(evidence) if written.unread_keys else (written.tree, ())
     walk = Walk(written, [], in_pack=False)
     if written.remarks:
-        walk.read()
+        walk.read()  # This fills `read_keys`.
     unread = [key for key in written.unread_keys if key not in walk.read_keys]
     return KeyNotes(tuple(dict.fromkeys((*_remark_keys(tree), *unread))), written.guesses, tuple(_list_free_texts(written.tree)))
 
 
 def _list_free_texts(node: Node, *, is_note: bool = False) -> Iterator[str]:
+    """Yield the lines of the author's notes that have a digit in them."""
     if isinstance(node, Table):
         for key, child in node.pairs:
             yield from _list_free_texts(child, is_note=is_note or key.text.casefold() in NOTES)
@@ -103,6 +115,7 @@ def _list_free_texts(node: Node, *, is_note: bool = False) -> Iterator[str]:
 
 
 def _remark_keys(node: Node | None) -> Iterator[str]:
+    """Yield the keys such as `notes` and `comment` that have a value, at any depth."""
     for item in node.items if isinstance(node, Items) else ():
         yield from _remark_keys(item)
     for key, child in node.pairs if isinstance(node, Table) else ():
@@ -114,12 +127,12 @@ def _remark_keys(node: Node | None) -> Iterator[str]:
 
 def aliases_in(evidence: Evidence) -> dict[str, str]:
     """Return the keys of a file that stand for others, each with the usual one."""
-    written, _ = _parsed(evidence)
+    written, _ = _parse(evidence)
     return dict(written.aliases) if written else {}
 
 
 @partial(per_catalogue, maxsize=1)
-def _parsed(evidence: Evidence) -> tuple[Rewritten | None, tuple[ErrorDetail, ...]]:
+def _parse(evidence: Evidence) -> tuple[Rewritten | None, tuple[ErrorDetail, ...]]:
     """Parse a file once for its name and its observations."""
     tree, problems = _read_tree(evidence)
     if isinstance(tree, Table):
@@ -138,7 +151,7 @@ def _read_tree(evidence: Evidence) -> tuple[Node | None, list[ErrorDetail]]:
 
 def with_usual_keys(tree: Table) -> Rewritten:
     """Return a parsed file without its passwords, and with the usual keys in place of their aliases."""
-    cleaned = _cleaned_table(tree)
+    cleaned = _clean_table(tree)
     names = tuple(names_in_file(cleaned))
     if has_usual_keys(cleaned):
         return Rewritten(cleaned, names=names)
@@ -154,7 +167,7 @@ def observe(tree: Table, problems: list[ErrorDetail], *, in_pack: bool = False, 
     For a rule's example, `in_pack` gives `none` the meaning that it has in the rule's conditions: absent, also for a yes/no field.
     An example has no aliases. Unless it `is_strict`, unknown keys are left unread, as in a file.
     """
-    written = Rewritten(_cleaned_table(tree)) if in_pack else with_usual_keys(tree)
+    written = Rewritten(_clean_table(tree)) if in_pack else with_usual_keys(tree)
     return _observe(Walk(written, problems, in_pack=in_pack, is_strict=is_strict))
 
 
@@ -163,16 +176,20 @@ def _observe(walk: Walk) -> Iterator[Entry]:
     if not walk.in_pack:
         found = iter(count_third_replica(list(found)))
     walk.problems += written.problems
-    # The reading of a whole line says all that the reading of its value would.
-    lines = {(reading.source[:2], reading.fields) for reading in written.readings if not reading.is_further_application}
-    kept = (entry for entry in found if not (isinstance(entry, Interpretation) and (entry.source[:2], entry.fields) in lines))
+    # If the rewriting already says how a line was read, the walk's interpretation of its value would repeat that.
+    explained = {_identify(reading) for reading in written.readings if not reading.is_further_application}
+    kept = (entry for entry in found if not (isinstance(entry, Interpretation) and _identify(entry) in explained))
     return chain(written.readings, kept)
 
 
-def _cleaned_table(table: Table) -> Table:
+def _identify(reading: Interpretation) -> tuple[object, ...]:
+    return reading.source.file, reading.source.line, reading.fields
+
+
+def _clean_table(table: Table) -> Table:
     """Remove empty strings and passwords. Once a text is split into words, passwords can no longer be recognised."""
     stated = [(key, _hide_secret(key, node)) for key, node in table.pairs if not _is_empty_string(node)]
-    return table._replace(pairs=[(key._replace(text=redact_typed(key.text)), _cleaned(node)) for key, node in stated])
+    return table._replace(pairs=[(key._replace(text=redact_typed(key.text)), _clean_node(node)) for key, node in stated])
 
 
 def _hide_secret(key: Scalar, node: Node) -> Node:
@@ -193,11 +210,11 @@ def _is_empty_string(node: Node) -> bool:
     return isinstance(node, Scalar) and node.quoted and not node.text.strip()
 
 
-def _cleaned(node: Node) -> Node:
+def _clean_node(node: Node) -> Node:
     if isinstance(node, Table):
-        return _cleaned_table(node)
+        return _clean_table(node)
     if isinstance(node, Items):
-        return node._replace(items=[_cleaned(item) for item in node.items])
+        return node._replace(items=[_clean_node(item) for item in node.items])
     return node._replace(text=redact_typed(node.text))
 
 

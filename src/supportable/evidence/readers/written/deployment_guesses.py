@@ -1,4 +1,7 @@
-"""Tells a deployment file that has only guessed keys from other programs' YAML and JSON, which also have a `name` and a `version`."""
+"""Tells a deployment file that has only guessed keys from other programs' YAML and JSON, which also have a `name` and a `version`.
+
+A guessed key is one that users try without reading the documentation, such as `database: PostgreSQL 16` for `workload.product`.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +16,7 @@ from supportable.facts.patterns import lazy_pattern
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Scalar, Table
 
-_SUBJECTS = ("nodes", "hosts", "cluster")
+_CLUSTER_KEYS = ("nodes", "hosts", "cluster")
 _JSON_PAIR = lazy_pattern(r'"(\w[\w .-]{0,40})" ?: ?"?([^"{}\[,\n]{0,300})')
 _YAML_PAIR = lazy_pattern(r"""(?m)^[ \t"'-]*+(\w[\w .-]{0,40})["']?:([^#\n]{0,300})""")
 
@@ -21,7 +24,8 @@ _YAML_PAIR = lazy_pattern(r"""(?m)^[ \t"'-]*+(\w[\w .-]{0,40})["']?:([^#\n]{0,30
 def is_guessed_file(evidence: Evidence, *, is_named_so: bool) -> bool:
     """Whether a mapping names a product, and at least half of its keys are known.
 
-    Unless the file `is_named_so`, it must also have a key for the cluster or its nodes, or a near miss of one.
+    Unless the file `is_named_so` (it ends in `.yaml`, `.yml` or `.json`), it must also have a key for the cluster or its nodes, or a
+    near miss of one.
     """
     tree, _ = read_marked(evidence.data, evidence.name)
     is_broken_json = tree is None and evidence.name.lower().endswith(".json")
@@ -31,16 +35,22 @@ def is_guessed_file(evidence: Evidence, *, is_named_so: bool) -> bool:
     if not isinstance(tree, Table):
         return False
     lines = read_lines(tree.pairs, "")
-    unknown = [line for line in lines if not (line.field or line.detail or line.key.text.casefold() in NOTES)]
-    near_misses = [alias for line in unknown if (alias := closest_alias(line.key.text))]
-    of_nodes = read_lines_of_nodes(lines)
+    unknown = [line for line in lines if not _has_known_key(line)]
+    near_misses = set(filter(None, (closest_alias(line.key.text) for line in unknown)))
+    node_lines = read_lines_of_nodes(lines)
     # A person mistypes one key. Several similar ones are another program's.
-    if 2 * (len(unknown) - bool(near_misses)) > len(lines) or not any(map(_names_a_product, (*lines, *of_nodes))):
+    foreign_count = len(unknown) - 1 if near_misses else len(unknown)
+    if 2 * foreign_count > len(lines) or not any(map(_names_a_product, (*lines, *node_lines))):
         return False
     if is_broken_json:
         # That is often a program's damaged output, so its name counts only beside several keys that are all known.
         is_named_so = len(lines) > 1 and not unknown
-    return is_named_so or any(line.field in (NODES, SERVICE) for line in lines) or not set(near_misses).isdisjoint(_SUBJECTS)
+    has_cluster_key = any(line.field in (NODES, SERVICE) for line in lines)
+    return is_named_so or has_cluster_key or not near_misses.isdisjoint(_CLUSTER_KEYS)
+
+
+def _has_known_key(line: KeyLine) -> bool:
+    return bool(line.field or line.detail) or line.key.text.casefold() in NOTES
 
 
 def _read_loosely(evidence: Evidence, *, is_json: bool) -> Table:

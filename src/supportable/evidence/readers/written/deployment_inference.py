@@ -1,6 +1,7 @@
-"""Gives a written deployment that names no cluster software the inferences of a sentence: a cluster on Windows is a failover cluster.
+"""Infers the cluster software of a deployment file that names none: `os: RHEL 9.4` with `nodes: 2` runs Pacemaker.
 
-Only what the system is gets inferred, and the answer names it. The packs' defaults stand in for all other facts.
+The rules for this are those for typed questions, and come from the packs (the data of each vendor). So the file's products are put
+into a short sentence, and that is read. Only the `_IDENTITY` fields are inferred, and the answer says so.
 """
 
 from __future__ import annotations
@@ -25,7 +26,7 @@ _USUAL_NODES = 2
 
 
 def infer(found: Sequence[Entry], *, counts_nodes: bool) -> Iterator[Observation | Interpretation]:
-    """Yield what the facts of one file imply for all of its nodes."""
+    """Yield what the facts of one file imply for all of its nodes. It `counts_nodes` if it gives their number instead of a list."""
     deployment = assemble("", found)
     # "Two nodes" are a cluster, as in a sentence. A list of machines does not say that they belong together.
     is_clustered = (counts_nodes and len(deployment.nodes) > 1) or _describes_a_cluster(found)
@@ -55,6 +56,7 @@ def _infer_for_cluster(cluster: Deployment) -> list[tuple[str, Fields]]:
     if not any(SYSTEM in view for view in cluster.node_views()):
         return []
     count = len(cluster.nodes) if cluster.node_list.complete and len(cluster.nodes) > _USUAL_NODES else None
+    # A view is what is known of one node together with its cluster. Equal views are asked about once.
     views = {frozenset(view.items()): view for view in cluster.node_views()}
     first, *others = (_infer_for(view, count) for view in views.values())
     return first if all(other == first for other in others) else []
@@ -95,10 +97,11 @@ def _infer_for(system: Fields, count: int | None) -> list[tuple[str, Fields]]:
 
 def _describes_a_cluster(found: Sequence[Entry]) -> bool:
     """Whether a line is about a cluster. What only follows from a product, such as a feature that its release lacks, does not count."""
-    stated = (entry for entry in found if isinstance(entry, Observation) and entry.value is not ABSENT)
-    return any(entry.field.startswith(("cluster.", TOPOLOGY)) for entry in stated)
+    observations = (entry for entry in found if isinstance(entry, Observation))
+    return any(entry.value is not ABSENT and entry.field.startswith(("cluster.", TOPOLOGY)) for entry in observations)
 
 
 def _gives_identity(entry: Phrase) -> bool:
+    """Whether a phrase of the packs sets only `_IDENTITY` fields, and has no further condition."""
     fields = {field for field, _ in entry.sets or ()}
     return bool(fields) and fields <= _IDENTITY and not entry.provided

@@ -1,4 +1,8 @@
-"""Says what a key of a deployment file stands for, and whether a file has only the usual ones."""
+"""Says what a key of a deployment file stands for, and whether a file has only the usual ones.
+
+A key stands for a field (`cluster.service`), a group of fields (`cluster`) or a listing (`nodes`). The usual keys are those names and a
+few short forms such as `os`. A file with any other key, such as `database`, is first rewritten by `deployment_aliases.py`.
+"""
 
 from typing import NamedTuple
 
@@ -50,11 +54,16 @@ class Rewritten(NamedTuple):
 
 
 def full_name(prefix: str, key: str) -> str | None:
-    """Return the field, group or listing for a key, or `None` if the key is unknown."""
+    """Return the field, group or listing for a key in the group `prefix`, or `None` if the key is unknown.
+
+    >>> full_name("cluster.", "service"), full_name("nodes.", "workload.release")
+    ('cluster.service', 'workload.release')
+    """
     name = prefix + key
     if name in FIELDS or name in field_groups() or name in LISTINGS:
         return name
-    if prefix in _OWN_GROUPS and "." in key and (key in FIELDS or key in field_groups()):
+    may_be_full_name = prefix in _OWN_GROUPS and "." in key
+    if may_be_full_name and (key in FIELDS or key in field_groups()):
         return key
     # Imported lazily for fast startup: a file of identifiers needs no names.
     from supportable.evidence.names.keys import field_called
@@ -98,14 +107,19 @@ def _is_usual(prefix: str, key: str, node: Node) -> bool:
         return name in field_groups() and has_usual_keys(node, f"{name}.")
     if name in _TAKE_APPLICATIONS and _lists_releases(node):
         return False
-    if name == "workload.version" and isinstance(node, Scalar):
-        return node.text.replace(".", "").isdecimal()
-    if name in ("cluster", "application") and isinstance(node, Scalar) and OF_EVERY_HOST.fullmatch(node.text):
-        return False
-    if name == "cluster" and isinstance(node, Scalar) and "+" in node.text:
-        return False
-    is_group = name in MAIN_FIELD or (name in field_groups() and isinstance(node, Scalar) and node.text == "none")
-    return name in FIELDS or is_group or name in (*USUAL_AT_TOP, "deployment", "nodes.name") or _is_plain_setting(prefix, key, node)
+    if isinstance(node, Scalar):
+        # Under these usual keys, some values need rewriting all the same.
+        if name == "workload.version":
+            return node.text.replace(".", "").isdecimal()
+        if name in ("cluster", "application") and OF_EVERY_HOST.fullmatch(node.text):
+            return False
+        if name == "cluster" and "+" in node.text:  # `Patroni + etcd`
+            return False
+        if name in field_groups() and node.text == "none":
+            return True
+    if name in MAIN_FIELD or name in FIELDS:
+        return True
+    return name in (*USUAL_AT_TOP, "deployment", "nodes.name") or _is_plain_setting(prefix, key, node)
 
 
 def _lists_releases(node: Node) -> bool:

@@ -1,8 +1,20 @@
-"""Offers the lines that names and fields left unread to the phrases, and reports those that stay unread."""
+"""Tries again to read the lines of a deployment file that known fields and names did not explain, and reports those that stay unread.
+
+These lines are values with unknown words, unknown items of `uses`, and unknown keys. Each step takes what the one before left:
+
+1. The phrases, the word patterns that also read typed questions, are tried on them (`deployment_words.py`).
+2. A topology without its variant gets the variant that another line named, or the usual one.
+3. They may name ordinary parts, such as a storage array (`deployment_parts.py`).
+4. The rest is an error if it is a typo, such as `nodse: 2`, and is otherwise listed as not recognised (`deployment_mistakes.py`).
+
+Remarks such as `memory: ballooning` come last. The `_record` functions that return a truth value say whether they read their line.
+"""
 
 from __future__ import annotations
 
-from supportable.errors import ErrorDetail
+from collections.abc import Iterator
+
+from supportable.errors import ErrorDetail, Place
 from supportable.evidence.names.acceptance import is_detail
 from supportable.evidence.names.keys import list_keys
 from supportable.evidence.names.single_values import explain_ambiguous_number
@@ -23,35 +35,37 @@ from supportable.evidence.readers.written.deployment_words import (
 )
 from supportable.facts.field_names import SERVICE, TOPOLOGY
 from supportable.facts.fields import TOPIC_LIST
-from supportable.files.yaml_nodes import Node, Scalar
+from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 _WITNESS = "cluster.witness.kind"
 _UNKNOWN_KEYS_MAX = 100
 """A file with more is another program's, and trying them would take long."""
-_OWN_GROUPS = ("", "workload.", "cluster.", "nodes.", "nodes.os.", "hardware.", "replication.")
+_CLUSTER_GROUPS = ("", "workload.", "cluster.", "nodes.", "nodes.os.", "hardware.", "replication.")
 """The phrases describe the cluster, and not its witness server or a contract."""
 
 
 def read_leftovers(left: LeftLines, written: Rewritten, facts: WrittenFacts, *, in_pack: bool) -> set[str]:
     """Record the facts and mistakes of the lines, and return the keys of the remarks that were read completely.
 
-    The example of a rule, `in_pack`, must name its fields and topics.
+    With `in_pack`, the file is an example in a vendor's rules, which must use the exact names of fields and topics.
     """
     if len({line.key.text for line in left.keys}) > _UNKNOWN_KEYS_MAX:
         hint = "keep the lines that describe the cluster, and move the others under `notes:`"
         facts.problems.append(ErrorDetail(f"more than {_UNKNOWN_KEYS_MAX} keys are unknown", left.keys[0].key.place, hint))
         left = left._replace(keys=[])
 
-    without_variant = [line for line in left.values if not line.error and list_open_variants(line.value, line.text)]
+    without_variant = list(filter(_lacks_variant, left.values))
     left = left._replace(values=[line for line in left.values if line not in without_variant])
     left = _read_with_phrases(left, facts, in_pack=in_pack)
     for line in without_variant:
         _record_variant(line, facts)
-    if not in_pack and (left.features or left.keys or any(line.value.unread for line in left.values)):
+    has_unread_values = any(line.value.unread for line in left.values)
+    has_unread_lines = left.features or left.keys or has_unread_values
+    if has_unread_lines and not in_pack:
         # Imported lazily for fast startup: most files are read by now.
         from supportable.evidence.readers.written.deployment_parts import read_ordinary_parts
 
-        left = read_ordinary_parts(left, _OWN_GROUPS, facts)
+        left = read_ordinary_parts(left, _CLUSTER_GROUPS, facts)
     _report_unread(left, facts, in_pack=in_pack)
 
     for name in facts.unknown_software:
@@ -63,6 +77,10 @@ def read_leftovers(left: LeftLines, written: Rewritten, facts: WrittenFacts, *, 
         if not record_remark(key, node, item, facts):
             unread.add(key.text)
     return {remark.key.text for remark in left.remarks} - unread
+
+
+def _lacks_variant(left: LeftValue) -> bool:
+    return not left.error and bool(list_open_variants(left.value, left.text))
 
 
 def _read_with_phrases(left: LeftLines, facts: WrittenFacts, *, in_pack: bool) -> LeftLines:
@@ -98,7 +116,7 @@ def _report_unread(left: LeftLines, facts: WrittenFacts, *, in_pack: bool) -> No
         doubt_unread(name, node, facts)
     for line in left.keys:
         report_key(line, facts)
-        if not in_pack and line.prefix in _OWN_GROUPS:
+        if not in_pack and line.prefix in _CLUSTER_GROUPS:
             doubt_unread(line.key, line.value, facts)
 
 
@@ -106,7 +124,7 @@ def _record_key(left: LeftKey, facts: WrittenFacts) -> bool:
     key, node, prefix, item = left
     if prefix == "replication." and key.text in list_keys("nodes."):
         return False
-    return prefix in _OWN_GROUPS and isinstance(node, Scalar) and record_key(key, node, item, facts)
+    return prefix in _CLUSTER_GROUPS and isinstance(node, Scalar) and record_key(key, node, item, facts)
 
 
 def _record_use(name: Scalar, value: Node | None, facts: WrittenFacts) -> bool:
@@ -115,14 +133,16 @@ def _record_use(name: Scalar, value: Node | None, facts: WrittenFacts) -> bool:
     return isinstance(value, Scalar) and record_key(name, value, None, facts, is_use=True)
 
 
-def _is_own(field: str) -> bool:
-    return field == _WITNESS or f"{field.rpartition('.')[0]}." in _OWN_GROUPS
+def _describes_cluster(field: str) -> bool:
+    return field == _WITNESS or f"{field.rpartition('.')[0]}." in _CLUSTER_GROUPS
 
 
 def _record_value(left: LeftValue, facts: WrittenFacts) -> bool:
     value, text, line, item, _ = left
     is_ambiguous = any(unread.meanings for unread in value.unread) or bool(explain_ambiguous_number(text))
-    return _is_own(line.key) and not is_ambiguous and not value.has_typo and record_rest(value, " ".join(text.split()), line, item, facts)
+    if not _describes_cluster(line.key) or is_ambiguous or value.has_typo:
+        return False
+    return record_rest(value, " ".join(text.split()), line, item, facts)
 
 
 def _report_unread_value(left: LeftValue, facts: WrittenFacts) -> None:
@@ -130,8 +150,33 @@ def _report_unread_value(left: LeftValue, facts: WrittenFacts) -> None:
     field = line.key
     if error:
         report_value(left, facts)
-    elif field != _WITNESS or value.facts or not record_witness_server(text, line, facts):
-        record_unread(value, line, facts)
-    if _is_own(field) and is_detail(field):
+    else:
+        may_be_a_server = field == _WITNESS and not value.facts  # `witness: fs01`
+        if not (may_be_a_server and record_witness_server(text, line, facts)):
+            record_unread(value, line, facts)
+    if _describes_cluster(field) and is_detail(field):
         for unread in value.unread:
             doubt_value(unread.words, line, facts)
+
+
+def sort_as_written(problems: list[ErrorDetail], tree: Table) -> list[ErrorDetail]:
+    """Sort problems by line. Values that a program passed in have no lines, and keep the order of their tree."""
+    order = {place: number for number, place in enumerate(_list_places(tree))}
+
+    def position(problem: ErrorDetail) -> tuple[int, int]:
+        if not problem.place:
+            return 0, 0
+        return problem.place.line or 0, order.get(problem.place, 0)
+
+    return sorted(problems, key=position)
+
+
+def _list_places(node: Node) -> Iterator[Place]:
+    yield node.place
+    if isinstance(node, Table):
+        for key, child in node.pairs:
+            yield key.place
+            yield from _list_places(child)
+    elif isinstance(node, Items):
+        for child in node.items:
+            yield from _list_places(child)

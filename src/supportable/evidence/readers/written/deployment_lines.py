@@ -1,4 +1,11 @@
-"""Reads each line of a deployment file on its own: the field that its key and value choose. Mappings become lists of lines."""
+"""Gives each line of a deployment file the field that its key and value choose, and flattens nested mappings into a list of lines.
+
+`database: {engine: PostgreSQL, version: 16}` becomes one line: the field `workload.product` with the value `PostgreSQL 16`.
+
+Two things are known of a key. `usual` is the field or group that it names without any rewriting, if any. `meanings` are the fields
+that it may stand for as an alias. `meanings_of(key, TABLE)` looks a key up in one of the other tables of aliases, such as "zones".
+This module reads the shape of a line; `deployment_values.py` reads a single value.
+"""
 
 from __future__ import annotations
 
@@ -10,35 +17,30 @@ from supportable.evidence.names.aliases import (
     ProductKey,
     choose_field,
     is_read_whole,
-    letters_of,
     meanings_of,
     product_key,
-    truth_of,
-    words_of,
 )
 from supportable.evidence.names.keys import feature_called
-from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_details import VERSION, KeyLine, join_details
 from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD, NOTES, full_name, is_null
-from supportable.evidence.readers.written.deployment_node_lists import split_nodes
+from supportable.evidence.readers.written.deployment_node_lists import Pair, split_nodes
+from supportable.evidence.readers.written.deployment_values import DESCRIPTION, IN_NODE, NAME, USES, read_single_value
 from supportable.facts.component_tables import products_in
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODE_RELEASE, NODES, PRODUCT, SERVICE, SYSTEM, TOPOLOGY, VIRTUAL
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODES, PRODUCT, SYSTEM, TOPOLOGY, VIRTUAL
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, THIRD_PARTY, UNCLEAR, topic_called
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
-IN_NODE = "nodes."
-NAME, USES, DESCRIPTION, VOTER = "deployment", "uses", "description", "voter"
 _HEAD_KEYS = ("type", "product", "engine", "software", "kind", "family", "name", "vendor", "provider")
 """In a mapping, these name the product that the mapping describes."""
 _OWN_NAMES = ("name", "vendor", "provider")
 _GROUPS = {PRODUCT: "workload", SYSTEM: "nodes.os"}
 """The group of a mapping that describes such a product. That of any other is `cluster`."""
 _OWN_GROUPS = ("workload", "cluster", "nodes.os")
-_WITNESS_SERVER = "cluster.witness.server"
 _FENCING = "cluster.fencing_enabled"
 _SITE_KEYS = ("site", "datacenter", "datacentre", "data_center", "location")
 _STORE = "cluster.configuration_store"
 _PLATFORMS = (HYPERVISOR, "nodes.cloud", VIRTUAL)
+# `Patroni + etcd`, `Patroni with etcd`, `Patroni etcd`
 _BETWEEN_NAMES = re.compile(r" ?[+,/&] ?| (?:and |with )?")
 _NAMES_LENGTH_MAX = 60
 
@@ -52,8 +54,10 @@ def read_lines(pairs: Sequence[tuple[Scalar, Node]], prefix: str, *, head: Seque
 
 def read_lines_of_nodes(lines: Sequence[KeyLine]) -> list[KeyLine]:
     """Return the lines of the nodes that these lines list."""
-    node_lists = [line.value for line in lines if line.field == NODES]
-    items = [item for nodes in node_lists if isinstance(nodes, Items) for item in nodes.items if isinstance(item, Table)]
+    items: list[Table] = []
+    for line in lines:
+        if line.field == NODES and isinstance(line.value, Items):
+            items += [item for item in line.value.items if isinstance(item, Table)]
     return [line for item in items for line in read_lines(item.pairs, IN_NODE)]
 
 
@@ -61,26 +65,49 @@ def _read_line(line: KeyLine) -> Iterator[KeyLine]:
     key = line.key.text
     usual = full_name(line.prefix, key)
     meanings = _meanings(line)
-    is_site = line.prefix == IN_NODE and key.casefold() in _SITE_KEYS
-    if key.casefold() in NOTES or key in (USES, ASSUMED, UNCLEAR, ACCEPT_UNCHECKED) or is_site or (usual in LISTINGS and usual != NODES):
+    if _is_never_rewritten(line, usual):
         yield line
-    elif line.prefix != IN_NODE and (usual == NODES or meanings == (NODES,) or _lists_replicas(line, usual)):
+    elif _lists_nodes(line, usual, meanings):
         lists, shared = split_nodes(line.value)
         yield from (line._replace(value=nodes, field=NODES) for nodes in lists)
         yield from read_lines(shared, "")
-    elif is_null(line.value) or (usual is None and key != NAME and isinstance(line.value, Scalar) and not line.text):
+    elif _has_no_value(line, usual):
+        # A known alias without a value is harmless: `database: null`.
         yield line.rewrite(DESCRIPTION) if meanings or product_key(key) else line
     elif isinstance(line.value, Table):
         yield from _read_mapping(line, line.value, usual, meanings)
     elif meanings_of(key, "zones"):
         yield _read_zones(line)
     elif meanings_of(key, "lists") and isinstance(line.value, Items):
+        # `software: [RHEL 9, Pacemaker, Veeam]`
         yield from (_read_software(line._replace(value=item), is_alone=len(line.value.items) == 1) for item in line.value.items)
     elif PRODUCT in meanings and isinstance(line.value, Items) and len(line.value.items) == 1:
+        # `database: [PostgreSQL 16]`
         yield from _read_line(line._replace(value=line.value.items[0]))
     else:
-        whole = _read_value(line, MAIN_FIELD.get(usual or "", usual), meanings)
+        whole = read_single_value(line, MAIN_FIELD.get(usual or "", usual), meanings)
         yield from _split_names(whole, meanings) or [whole]
+
+
+def _is_never_rewritten(line: KeyLine, usual: str | None) -> bool:
+    key = line.key.text
+    is_reserved = key.casefold() in NOTES or key in (USES, ASSUMED, UNCLEAR, ACCEPT_UNCHECKED)
+    is_site = line.prefix == IN_NODE and key.casefold() in _SITE_KEYS
+    is_other_listing = usual in LISTINGS and usual != NODES
+    return is_reserved or is_site or is_other_listing
+
+
+def _lists_nodes(line: KeyLine, usual: str | None, meanings: tuple[str, ...]) -> bool:
+    if line.prefix == IN_NODE:
+        return False
+    lists_replicas = usual == "workload.replicas" and isinstance(line.value, Items)
+    return usual == NODES or meanings == (NODES,) or lists_replicas
+
+
+def _has_no_value(line: KeyLine, usual: str | None) -> bool:
+    is_empty = isinstance(line.value, Scalar) and not line.text
+    is_unusual_key = usual is None and line.key.text != NAME
+    return is_null(line.value) or (is_empty and is_unusual_key)
 
 
 def _read_zones(line: KeyLine) -> KeyLine:
@@ -94,7 +121,7 @@ def _read_zones(line: KeyLine) -> KeyLine:
 
 
 def _read_software(line: KeyLine, *, is_alone: bool) -> KeyLine:
-    """Read one item of a list of products. What is no layer of the system and no feature is a third party's."""
+    """Read one item of a list of products: as a field of its own (`RHEL 9`), as a feature, or as a third party's software (`Veeam`)."""
     field = choose_field(line.text, meanings_of(line.key.text, "lists")) if line.text else None
     if field and is_read_whole(line.text, field):
         return line.rewrite(field)
@@ -108,7 +135,9 @@ def _read_software(line: KeyLine, *, is_alone: bool) -> KeyLine:
 def _split_names(line: KeyLine, meanings: tuple[str, ...]) -> list[KeyLine]:
     """Return a line for each name in a value such as `Patroni + etcd`, if the value is only understood that way."""
     text = line.text
-    if TOPOLOGY not in meanings or line.field not in FIELDS or len(text) > _NAMES_LENGTH_MAX or is_read_whole(text, line.field):
+    if TOPOLOGY not in meanings or line.field not in FIELDS:
+        return []
+    if len(text) > _NAMES_LENGTH_MAX or is_read_whole(text, line.field):
         return []
     for gap in _BETWEEN_NAMES.finditer(text):
         names = text[: gap.start()], text[gap.end() :]
@@ -123,165 +152,87 @@ def _meanings(line: KeyLine) -> tuple[str, ...]:
     return meanings_of(line.key.text, group) or meanings_of(line.key.text)
 
 
-def _lists_replicas(line: KeyLine, usual: str | None) -> bool:
-    return usual == "workload.replicas" and isinstance(line.value, Items)
-
-
-def _read_value(line: KeyLine, usual: str | None, meanings: tuple[str, ...]) -> KeyLine:
-    """Read a line with one value or a list. `usual` is the field that the reader would give it."""
-    key, text = line.key.text, line.text
-    is_understood = usual in FIELDS and bool(text) and is_read_whole(text, usual or "")
-    kept = line._replace(field=usual or "", is_understood=is_understood)
-    if meanings in ((NAME,), ("name",)):
-        return line.rename(meanings[0])
-    if not is_understood and meanings_of(key, "features") and truth_of(text):
-        return line.rewrite(USES, key.replace("_", " "))
-    if not is_understood and meanings_of(key, "kinds") and truth_of(text):
-        return line.rewrite("notes")
-    if (opposite := meanings_of(key, "opposites")) and (truth := truth_of(text)) is not None:
-        return line.rewrite(opposite[0], "no" if truth else "yes")
-    if usual is None and not _is_topic(line) and (named := meanings_of(key, "values")) and (truth := truth_of(text)) is not None:
-        return line.rewrite(named[0], " ".join(words_of(key))) if truth else line.rewrite("notes")
-    if usual and usual in FIELDS and not is_understood and (truth := truth_of(text)) is not None:
-        # A field of names may take `yes` and `no`, and then also their other spellings: `validated: true`.
-        plain = "yes" if truth else "no"
-        if not meanings and is_read_whole(plain, usual):
-            return line.rewrite(usual, plain)
-    if usual == "nodes.domain_role" and not is_understood and (role := meanings_of(text, "node roles")):
-        return line.rewrite(role[0])
-    if text and not is_understood and meanings_of(key, "licences") and not _names_an_edition(text):
-        return line.rewrite(USES)
-    if text == "none" and usual:
-        return kept
-    if meanings:
-        return _choose(kept, meanings)
-    if text and (detail := _read_detail(kept)):
-        return detail
-    if text and usual is None and not _is_topic(line) and (product := product_key(key)):
-        return _read_product(line, product)
-    return kept
-
-
-def _names_an_edition(text: str) -> bool:
-    """Whether a licence has an edition in it. `Azure Hybrid Benefit` only shares a word with one of another product."""
-    edition = read_value(text, "workload.edition").stated.get("workload.edition")
-    return isinstance(edition, str) and letters_of(edition) in letters_of(text)
-
-
-def _choose(line: KeyLine, meanings: tuple[str, ...]) -> KeyLine:
-    """Let the value choose among the fields of its key."""
-    usual, last = line.field, meanings[-1]
-    if THIRD_PARTY in meanings and not _is_topic(line):
-        texts = [item.text for item in line.value.items if isinstance(item, Scalar)] if isinstance(line.value, Items) else [line.text]
-        return line.rewrite(THIRD_PARTY if any(map(products_in, texts)) else last)
-    if last == _WITNESS_SERVER:
-        return line.rename("cluster.witness")._replace(value=Table([(line.key._replace(text="server"), line.value)], line.value.place))
-    truth = truth_of(line.text)
-    if truth is False and meanings[0] in (SERVICE, TOPOLOGY) and not line.is_understood:
-        return line.rewrite(SERVICE, "none")
-    if truth is not None and last != HYPERVISOR:
-        # Only under a key about virtualisation does a bare yes or no say whether the machines are virtual.
-        meanings = tuple(field for field in meanings if field != VIRTUAL)
-    chosen = choose_field(line.text, meanings) if line.text else None
-    if chosen is None and letters_of(line.key.text) == "replication" and is_read_whole(f"{line.text} {line.key.text}", TOPOLOGY):
-        # The key completes the value: `replication: streaming`.
-        return line.rewrite(TOPOLOGY, f"{line.text} {line.key.text}")
-    if line.is_understood:
-        return line._replace(named=chosen or "")
-    if chosen is None and last != "cluster.storage" and (usual in FIELDS or (topic_called(line.key.text) and last != "notes")):
-        return line
-    if chosen == PRODUCT and line.prefix == IN_NODE and is_read_whole(line.text, NODE_RELEASE):
-        chosen = NODE_RELEASE
-    return line if chosen == usual else line.rewrite(chosen or last)
-
-
-def _read_detail(line: KeyLine) -> KeyLine | None:
-    """Read a key such as `edition`, `os_version` or `sql version`."""
-    if kinds := meanings_of(line.key.text, "details"):
-        is_joined_by_reader = line.prefix == "nodes.os." and line.field == SYSTEM
-        return None if is_joined_by_reader else line._replace(detail=kinds[0])
-    *words, last = words_of(line.key.text) or [""]
-    kinds, subject = meanings_of(last, "details"), " ".join(words)
-    if not kinds or not subject:
-        return None
-    meanings = meanings_of(subject)
-    if meanings and meanings[0] in PRODUCT_KINDS:
-        return line._replace(detail=kinds[0], about=tuple(field for field in meanings if field in PRODUCT_KINDS))
-    product = product_key(subject)
-    # `cluster service version` is a field's label, although "Cluster Service" is also a product.
-    if product is None or full_name(line.prefix, subject) == SERVICE:
-        return None
-    # A field's own name, such as a node's `cman_version`, means that field.
-    if line.prefix + line.key.text in FIELDS:
-        return None
-    if kinds[0] == VERSION:
-        return _read_product(line, product)
-    return line._replace(detail=kinds[0], about=(product.field,))
-
-
-def _read_product(line: KeyLine, product: ProductKey) -> KeyLine:
-    """Read a line whose key is a product, and whose value is its release or `yes`."""
-    truth = truth_of(line.text)
-    if truth is False:
-        # That it is not used says nothing of what is. Cluster software stays an error, because it could otherwise be inferred.
-        return line if product.field == SERVICE else line.rewrite("notes")
-    if truth:
-        return line.rewrite(product.field, product.name)
-    text = f"{product.name} {line.text}"
-    if not line.text[0].isdigit() and choose_field(line.text, (product.field,)) and not is_read_whole(text, product.field):
-        text = line.text
-    if product.field == PRODUCT and line.prefix == IN_NODE and is_read_whole(text, NODE_RELEASE):
-        return line.rewrite(NODE_RELEASE, text)
-    return line.rewrite(product.field, text)
-
-
 def _read_mapping(line: KeyLine, table: Table, usual: str | None, meanings: tuple[str, ...]) -> Iterator[KeyLine]:
+    """Read a line whose value is a mapping. The first case that applies wins."""
     key = line.key.text
-    if usual in _OWN_GROUPS and not (usual == "nodes.os" and len(meanings) > 1):
-        yield from read_lines(table.pairs, f"{usual}.") if line.prefix != IN_NODE else [line._replace(field=MAIN_FIELD[usual or ""])]
+    is_ambiguous_system = usual == "nodes.os" and len(meanings) > 1
+    if usual in _OWN_GROUPS and not is_ambiguous_system:
+        # A usual group: `cluster: {name: web}`.
+        if line.prefix == IN_NODE:
+            yield line._replace(field=MAIN_FIELD[usual or ""])
+        else:
+            yield from read_lines(table.pairs, f"{usual}.")
     elif head := _find_head(table, usual, meanings):
+        # One of its lines names a known product: `database: {engine: PostgreSQL, version: 16}`.
         pair, field = head
-        first = KeyLine(line.key, pair[1], line.prefix).rewrite(field)
-        yield from _read_described(first, [other for other in table.pairs if other is not pair])
+        _, name = pair
+        product_line = KeyLine(line.key, name, line.prefix).rewrite(field)
+        yield from _read_described(product_line, [other for other in table.pairs if other is not pair])
     elif usual in _PLATFORMS and table.pairs:
         yield from _read_platform(line, table, usual or "")
-    elif not usual and not meanings and not topic_called(key) and (product := product_key(key)):
+    elif product := _find_product_in_key(key, usual, meanings):
+        # `postgresql: {version: 16}`
         yield from _read_described(line.rewrite(product.field, product.name)._replace(written=key), table.pairs)
-    elif usual in (None, "nodes.os") and (NAME in meanings or not set(meanings).isdisjoint(PRODUCT_KINDS)):
-        # The key only gathers other keys, as `platform: {os: RHEL 9, hypervisor: KVM}` does.
-        lines = read_lines(table.pairs, "nodes.os." if usual and table.get("release") else line.prefix)
-        # The name of a database or a platform is not that of the deployment.
-        is_of_part = meanings[0] in (PRODUCT, SYSTEM, HYPERVISOR) and meanings != meanings_of("application")
-        yield from (inner.rename(DESCRIPTION) if inner.field == NAME and is_of_part else inner for inner in lines)
+    elif usual in (None, "nodes.os") and not {NAME, *PRODUCT_KINDS}.isdisjoint(meanings):
+        yield from _read_gathered(line, table, usual, meanings)
     elif usual is None and meanings:
         yield from _read_parts(line.rename(meanings[-1]), table)
     else:
         yield from _read_parts(line._replace(field=MAIN_FIELD.get(usual or "", usual or "")), table)
 
 
-def _find_head(table: Table, usual: str | None, meanings: tuple[str, ...]) -> tuple[tuple[Scalar, Node], str] | None:
-    """Return the line of a mapping that names its product, with the field for that name."""
+def _find_product_in_key(key: str, usual: str | None, meanings: tuple[str, ...]) -> ProductKey | None:
+    has_other_meaning = usual or meanings or topic_called(key)
+    return None if has_other_meaning else product_key(key)
+
+
+def _read_gathered(line: KeyLine, table: Table, usual: str | None, meanings: tuple[str, ...]) -> Iterator[KeyLine]:
+    """Read a mapping whose key only gathers other keys, as in `platform: {os: RHEL 9, hypervisor: KVM}`."""
+    prefix = "nodes.os." if usual and table.get("release") else line.prefix
+    # The name of a database or a platform is not that of the deployment.
+    describes_a_part = meanings[0] in (PRODUCT, SYSTEM, HYPERVISOR) and meanings != meanings_of("application")
+    for inner in read_lines(table.pairs, prefix):
+        yield inner.rename(DESCRIPTION) if inner.field == NAME and describes_a_part else inner
+
+
+def _find_head(table: Table, usual: str | None, meanings: tuple[str, ...]) -> tuple[Pair, str] | None:
+    """Return the head of a mapping, the line that names its product, with the field for that name."""
     kinds = [field for field in meanings if field in PRODUCT_KINDS]
-    heads = [pair for pair in table.pairs if pair[0].text.casefold() in _HEAD_KEYS]
     # The vendor of the hardware is a field of its own.
-    heads = [pair for pair in heads if not (pair[0].text == "vendor" and f"{usual}.vendor" in FIELDS)]
-    for pair in sorted(heads, key=lambda pair: _HEAD_KEYS.index(pair[0].text.casefold())):
-        if isinstance(pair[1], Scalar) and (field := choose_field(pair[1].text, kinds)):
-            return pair, field
+    has_vendor_field = f"{usual}.vendor" in FIELDS
+    for head_key in _HEAD_KEYS:
+        for pair in table.pairs:
+            key, value = pair
+            if key.text.casefold() != head_key or (key.text == "vendor" and has_vendor_field):
+                continue
+            if isinstance(value, Scalar) and (field := choose_field(value.text, kinds)):
+                return pair, field
     return None
 
 
 def _read_platform(line: KeyLine, table: Table, field: str) -> list[KeyLine]:
-    """Read a mapping about a hypervisor or a cloud that names no known one. Its machines are not taken for physical ones."""
-    names = [pair for pair in table.pairs if pair[0].text.casefold() in _HEAD_KEYS and isinstance(pair[1], Scalar) and not is_null(pair[1])]
-    versions = [pair for pair in table.pairs if meanings_of(pair[0].text, "details") and isinstance(pair[1], Scalar)]
-    names += [pair for pair in versions if choose_field(KeyLine(*pair, "").text, (HYPERVISOR,))]
-    if names:
-        head = line._replace(value=names[0][1]).rewrite(HYPERVISOR if field == VIRTUAL else field)
-        return _read_described(head, [pair for pair in table.pairs if pair is not names[0]])
+    """Read a mapping about a hypervisor or a cloud that has no known head, such as `hypervisor: {type: Acme, version: 3}`."""
+    if name_pair := _find_platform_name(table):
+        _, name = name_pair
+        head = line._replace(value=name).rewrite(HYPERVISOR if field == VIRTUAL else field)
+        return _read_described(head, [pair for pair in table.pairs if pair is not name_pair])
+    # Without a name, read the lines below an empty head, and drop that again. They still show that the machines are virtual.
     lines = _read_described(line.rewrite(HYPERVISOR, ""), table.pairs)[1:]
     is_named = any(other.field in _PLATFORMS for other in lines)
     return lines if is_named else [line.rewrite(VIRTUAL, "yes")._replace(written=""), *lines]
+
+
+def _find_platform_name(table: Table) -> Pair | None:
+    """Return the first line with a key such as `type`, or else a version that has the name of a hypervisor in it."""
+    for pair in table.pairs:
+        key, value = pair
+        if key.text.casefold() in _HEAD_KEYS and isinstance(value, Scalar) and not is_null(value):
+            return pair
+    for pair in table.pairs:
+        key, value = pair
+        if meanings_of(key.text, "details") and isinstance(value, Scalar) and choose_field(value.text.strip(), (HYPERVISOR,)):
+            return pair
+    return None
 
 
 def _read_described(head: KeyLine, pairs: Sequence[tuple[Scalar, Node]]) -> list[KeyLine]:
@@ -324,9 +275,3 @@ def _read_parts(line: KeyLine, table: Table) -> Iterator[KeyLine]:
         yield from (KeyLine(key, value, "cluster.") for key, value in rest)
     elif rest:
         yield line._replace(value=table._replace(pairs=rest))
-
-
-def _is_topic(line: KeyLine) -> bool:
-    """Whether a key is a topic that takes this value. One that is only used or not takes no release."""
-    topic = topic_called(line.key.text)
-    return topic is not None and (FIELDS[topic].kind != "boolean" or truth_of(line.text) is not None)

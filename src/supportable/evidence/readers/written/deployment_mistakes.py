@@ -1,4 +1,8 @@
-"""Reports the keys and values of a deployment file that mean nothing, each with what may have been meant."""
+"""Reports the keys and values of a deployment file that mean nothing, each with what may have been meant.
+
+A likely typo is an error that stops the check: `nodse: 2` gives "did you mean `nodes`?". Anything else is left unread, which means that
+the check goes on and the answer lists it as not recognised.
+"""
 
 from __future__ import annotations
 
@@ -34,13 +38,19 @@ _MISSPELT = 0.85
 
 
 def report_topic(key: Scalar, facts: WrittenFacts, *, in_pack: bool) -> None:
-    """Report a misspelt topic. Any other name is listed as not recognised, because no list of features is complete."""
+    """Report an item of `uses` that is no known topic, such as `bitlocer`. A topic is something that a system uses, such as BitLocker.
+
+    Only a typo is an error, because no list of features is complete. In the example of a vendor's rule (`in_pack`), any such item is.
+    """
     from supportable.evidence.phrases.features import has_phrase
 
     near = nearest(key.text.lower(), [topic.removeprefix(USES) for topic in TOPICS], _MISSPELT)
-    if near and not in_pack and not has_phrase(key.text) and not is_misspelling(letters_of(key.text), letters_of(near)):
-        near = None
-    if in_pack or (near is not None and not has_phrase(key.text)):
+    is_typo = False
+    if near and not in_pack and not has_phrase(key.text):
+        is_typo = is_misspelling(letters_of(key.text), letters_of(near))
+        if not is_typo:
+            near = None
+    if in_pack or is_typo:
         hint = f"did you mean `{near}`? {_TOPICS_HINT}" if near else _TOPICS_HINT
         facts.problems.append(ErrorDetail(f"unknown topic `{key.text}`", key.place, hint))
     else:
@@ -58,9 +68,10 @@ def report_key(left: LeftKey, facts: WrittenFacts) -> None:
     hint = f"did you mean `{meant}`? {_FIELDS_HINT}" if meant else _FIELDS_HINT
     error = ErrorDetail(f"unknown field `{prefix}{key.text}`", key.place, hint)
     is_empty = is_null(node) or (isinstance(node, Scalar) and not node.text)
-    # Beside an unread `pacemaker: no`, that very software could be inferred.
+    # `pacemaker: no` must be an error. If it were only left unread, that very software could be inferred.
     product = product_key(key.text)
-    denies_software = product is not None and product.field == SERVICE and isinstance(node, Scalar) and truth_of(node.text) is False
+    is_cluster_software = product is not None and product.field == SERVICE
+    denies_software = is_cluster_software and isinstance(node, Scalar) and truth_of(node.text) is False
     if meant or denies_software or facts.is_strict:
         facts.problems.append(error)
     elif not is_empty:
@@ -78,7 +89,9 @@ def report_value(left: LeftValue, facts: WrittenFacts) -> None:
     hint = f"did you mean `{near}`? {_values_hint(field)}" if near else _values_hint(field)
     error = ErrorDetail(left.error, line.place, hint)
     is_impossible = field.kind in ("integer", "date") and _NUMBER.fullmatch(text)
-    if near or left.value.has_typo or is_impossible or (field.kind == "date" and is_ambiguous(text)):
+    is_typo = near or left.value.has_typo
+    is_ambiguous_date = field.kind == "date" and is_ambiguous(text)
+    if is_typo or is_impossible or is_ambiguous_date:
         facts.problems.append(error)
     else:
         facts.leave_unread(text, line, error)
@@ -88,8 +101,9 @@ def _values_hint(field: Field) -> str:
     """Return what a key takes, including the values of the fields that it may also stand for."""
     if len(field.values) > _VALUES_LISTED and field.name in PRODUCT_FIELDS:
         return f"Write the name that its vendor uses. All values of `{field.name}`: `supportable facts --fields`"
-    named = [FIELDS[name] for name in field.or_else if FIELDS[name].values and name not in PRODUCT_FIELDS]
-    lists = [f"values of `{option.name}`: {_list_values(option)}" for option in (field, *named)]
+    alternatives = [FIELDS[name] for name in field.or_else if name not in PRODUCT_FIELDS]
+    with_values = [alternative for alternative in alternatives if alternative.values]
+    lists = [f"values of `{option.name}`: {_list_values(option)}" for option in (field, *with_values)]
     return "; ".join(lists)
 
 
@@ -102,6 +116,7 @@ def _list_values(field: Field) -> str:
 def _find_meant_key(key: str, prefix: str) -> str | None:
     """Return the field or alias that a key is one typo away from."""
     written = letters_of(key).replace(".", "")
+    # Each spelling that a key may have here, with the name to suggest for it.
     meant = {alias: alias for alias in list_stating_aliases()} | list_keys(prefix)
     for field in FIELDS:
         if field.startswith(prefix):

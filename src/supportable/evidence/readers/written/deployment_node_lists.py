@@ -1,4 +1,8 @@
-"""Brings the ways of writing nodes into the usual one: a number, or a list with an item for each. No two nodes are ever merged."""
+"""Brings the ways of writing nodes in a deployment file into the usual one: a number, or a list with an item for each.
+
+`2 nodes` becomes `2`, `db1, db2` becomes `[db1, db2]`, and `{db1: RHEL 9}` becomes `[{name: db1, os: RHEL 9}]`.
+No two nodes are ever merged.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +37,7 @@ def split_nodes(written: Node) -> tuple[list[Node], list[Pair]]:
 
 
 def choose_list(lists: list[Node], problems: list[ErrorDetail]) -> list[Node]:
-    """Return the lists without the numbers that only repeat their length. Any other second list is a problem."""
+    """Return at most one of a file's lists and numbers of nodes. Any other is a problem, unless it only repeats that one's length."""
     lists = [nodes for nodes in lists if not (isinstance(nodes, Scalar) and nodes.text == "null")]
     if len(lists) < 2:
         return lists
@@ -64,8 +68,10 @@ def _expand_item(item: Node) -> list[Node]:
     """Return the nodes that an item stands for: `{db1: {os: RHEL 9}}` is one, and `{count: 2, os: RHEL 9}` two."""
     if not isinstance(item, Table):
         return [item]
-    if len(item.pairs) == 1 and isinstance(item.pairs[0][1], Table) and _is_named_node(*item.pairs[0]):
-        return [_name_node(*item.pairs[0])]
+    if len(item.pairs) == 1:
+        key, value = item.pairs[0]
+        if isinstance(value, Table) and _is_named_node(key, value):
+            return [_name_node(key, value)]
     count = item.get("count")
     if isinstance(count, Scalar) and count.text.isdecimal() and _NUMBER.fullmatch(count.text):
         return [item._replace(pairs=[pair for pair in item.pairs if pair[1] is not count])] * int(count.text)

@@ -1,4 +1,7 @@
-"""Reads the lines that the phrases left unread as ordinary parts, such as an array, a cloud's disks or the size of a machine.
+"""Reads lines of a deployment file that name ordinary parts, such as a storage array, a cloud's disks or the size of a machine.
+
+This is the last attempt at the lines that nothing else could read. It keeps a harmless line from being reported as not recognised.
+A `Meaning` has the facts that some words state and imply, and `system` is what the rest of the file has said so far.
 
 Each `_record` function returns whether it read its line completely.
 """
@@ -28,13 +31,14 @@ from supportable.language.words import word_list
 
 _SHARED_STORAGE = ("cluster.shared_storage", "cluster.shared_storage_system")
 _STORAGE = ("cluster.storage", "nodes.data_storage", *_SHARED_STORAGE)
-_DESCRIBED_FURTHER = (PRODUCT, SERVICE, TOPOLOGY, REPLICATION, "replication.timing", "workload.file_system", "nodes.cloud")
+_FIELDS_WITH_PARTS = (PRODUCT, SERVICE, TOPOLOGY, REPLICATION, "replication.timing", "workload.file_system", "nodes.cloud")
 """Parts may stand beside a value of these fields. Beside a witness or a fence agent, they would be that device's."""
 _WITNESS = ("cluster.witness.kind", "cluster.quorum_devices")
 _FENCING = ("cluster.fencing_enabled", "cluster.fence_agent")
 _DETAILS = dict.fromkeys(_WITNESS, AFTER_WITNESS) | dict.fromkeys(_FENCING, AFTER_FENCING) | dict.fromkeys(_STORAGE, AFTER_STORAGE)
-"""The cue of the details that may follow a value of these fields."""
+"""For each of these fields, the name of the list of harmless details that may follow its value."""
 _THIRD_MACHINE = lazy_pattern(r"(?i)\b(?:third|3rd) (?:\S+ ){0,2}(?:server|host|machine|box|system|vm|guest|instance)")
+# `64 GB`, `2 x 10 GbE`, `30 minutes`
 _AMOUNT = lazy_pattern(r"(?i)~?(?:\d+ ?x ?)?\d[\d.,]* ?(?:[kmgtp]i?b?|[mg](?:be|bps|bit)|%|s|(?:second|minute|hour|day|week)s?)?")
 _NAME = lazy_pattern(r"[^\s,]+(?:, ?[^\s,]+)*")
 _VALUES_MAX = 50
@@ -83,12 +87,12 @@ def _record_value(left: LeftValue, facts: WrittenFacts) -> bool:
     if left.value.unread and field in _WITNESS:
         witness = find_witness(text[:WORDS_MAX], facts.values())
         return bool(witness) and record_meaning(Meaning(witness, {}), text, left.line._replace(words=text), None, facts)
-    if not left.value.unread or field not in (*_STORAGE, *_DESCRIBED_FURTHER):
+    if not left.value.unread or field not in (*_STORAGE, *_FIELDS_WITH_PARTS):
         return False
     words = f"shared {text}" if field in _SHARED_STORAGE else text
     unread = list_words(" ".join(part.words for part in left.value.unread))
     meaning = read_parts(words, facts.values(left.item), already_read=list_words(words) - unread)
-    if meaning is None or not _answers(meaning, left, facts.values(left.item)):
+    if meaning is None or not _fits_key(meaning, left, facts.values(left.item)):
         return False
     return record_meaning(meaning, text, left.line._replace(words=text), left.item, facts)
 
@@ -110,10 +114,13 @@ def _record_without_details(left: LeftValue, facts: WrittenFacts) -> bool:
         return False
     is_named = bool(value.stated) and not value.unread
     is_read = record_rest(value, text, line, item, facts) or is_named or _record_value(left._replace(value=value, text=text), facts)
-    return is_read and record_meaning(Meaning(value.stated, value.implied), left.text, line._replace(words=left.text), item, facts)
+    if not is_read:
+        return False
+    # The facts of the known names are recorded with the user's whole text.
+    return record_meaning(Meaning(value.stated, value.implied), left.text, line._replace(words=left.text), item, facts)
 
 
-def _answers(meaning: Meaning, left: LeftValue, system: Fields) -> bool:
+def _fits_key(meaning: Meaning, left: LeftValue, system: Fields) -> bool:
     """Return whether a value says what its key asks for. An adapter is no storage, and a tool no application."""
     field = left.line.key
     if field == PRODUCT:
@@ -124,7 +131,8 @@ def _answers(meaning: Meaning, left: LeftValue, system: Fields) -> bool:
         return True
     states_more = len(meaning.stated) > 1
     if field in _STORAGE:
-        return states_more or bool(meaning.implied) or any(kind in system for kind in _STORAGE)
+        is_storage_known = any(kind in system for kind in _STORAGE)
+        return states_more or bool(meaning.implied) or is_storage_known
     # The cluster software of hosts is a feature of their hypervisor.
     is_of_hosts = field == SERVICE and system.get("nodes.hypervisor_host") is True
     return states_more and (field == TOPOLOGY or is_of_hosts)

@@ -1,4 +1,7 @@
-"""Tells a deployment file from other programs' files that share one of its keys. A mistake in a deployment file stops the check."""
+"""Tells a deployment file, in which a user describes a cluster, from other programs' files that share one of its keys.
+
+A mistake in a deployment file stops the check, so a Kubernetes manifest or a Makefile with a line `cluster:` must not be taken for one.
+"""
 
 from __future__ import annotations
 
@@ -33,11 +36,16 @@ def recognises(evidence: Evidence) -> bool:
             return False
         keys = {key.decode().partition(".")[0] for key in _TOP_KEY.findall(head)}
         # Keys such as `changes` and `components` are common in other YAML.
-        if not keys.isdisjoint(_MAIN_KEYS) or len(keys - _KEYS - _SHORT_KEYS) <= len(keys & _KEYS):
+        foreign_keys = keys - _KEYS - _SHORT_KEYS
+        if not keys.isdisjoint(_MAIN_KEYS) or len(foreign_keys) <= len(keys & _KEYS):
             return True
     if is_named_so and _has_only_fields(head):
         return True
-    if len(evidence.data) > len(head) or not (is_named_so or _SHORT_YAML.fullmatch(head)) or not _GUESSED_KEY.search(head):
+    # What is left may be a short file that has only guessed keys, such as `database`.
+    if len(evidence.data) > len(head):
+        return False
+    may_be_yaml = is_named_so or _SHORT_YAML.fullmatch(head)
+    if not may_be_yaml or not _GUESSED_KEY.search(head):
         return False
     # Imported lazily for fast startup: most files have a usual key, or are no YAML.
     from supportable.evidence.readers.written.deployment_guesses import is_guessed_file

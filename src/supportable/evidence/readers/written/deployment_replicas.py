@@ -16,9 +16,12 @@ def count_third_replica(found: Sequence[Entry]) -> Sequence[Entry]:
     """Add the configuration-only replica to a count of two, if there is a node for it. The rules count it as a replica."""
     stated = {entry.field: entry for entry in found if isinstance(entry, Observation)}
     replicas, third = stated.get(_REPLICAS), stated.get(_CONFIGURATION_ONLY)
-    if replicas is None or third is None or replicas.value != 2 or third.value is not True:
+    if replicas is None or third is None:
         return found
-    if not any(isinstance(entry, Listed) and entry.listing == NODES and len(entry.names) > 2 for entry in found):
+    if replicas.value != 2 or third.value is not True:
+        return found
+    node_lists = (entry for entry in found if isinstance(entry, Listed) and entry.listing == NODES)
+    if not any(len(nodes.names) > 2 for nodes in node_lists):
         return found
     counted = replicas._replace(value=3, written="2 and a configuration-only replica")
     return [counted if entry is replicas else entry for entry in found]

@@ -1,4 +1,8 @@
-"""Reads the names of sites and of the witness server. The names are no facts, but comparing them gives some."""
+"""Reads the names of sites and of the witness server in a deployment file. The names are no facts, but comparing them gives some.
+
+`nodes: [{name: a, site: X}, {name: b, site: Y}]` gives two sites. A witness (the tie-breaker of a cluster) that has the name of a node
+is a member of the cluster.
+"""
 
 from __future__ import annotations
 
@@ -14,21 +18,22 @@ from supportable.files.yaml_nodes import Items, Node, Scalar
 
 _SITE_KEYS = ("site", "datacenter", "datacentre", "data_center", "location")
 _SERVER_KEYS = ("server", "host")
-_SHARE = lazy_pattern(r"(?:\\\\|//)([\w.-]+)[\\/].+")
-_SERVER = lazy_pattern(r"[A-Za-z][\w-]*(?:\.[A-Za-z][\w-]*){2,}")
+_SHARE = lazy_pattern(r"(?:\\\\|//)([\w.-]+)[\\/].+")  # \\fs01\witness
+_SERVER = lazy_pattern(r"[A-Za-z][\w-]*(?:\.[A-Za-z][\w-]*){2,}")  # fs01.example.com
 _ADDRESS = lazy_pattern(r"[0-9]{1,3}(?:\.[0-9]{1,3}){3}|[0-9A-Fa-f]{1,4}(?::[0-9A-Fa-f]{0,4}){2,7}")
-_HOST = lazy_pattern(r"(?=.*[0-9])[A-Za-z][A-Za-z0-9-]*")
+_HOST = lazy_pattern(r"(?=.*[0-9])[A-Za-z][A-Za-z0-9-]*")  # fs01
 _KIND_WORDS = ("disk", "cloud", "azure", "blob", "lun", "none", "quorum", "majority", "qdevice")
+"""A name with one of these words, such as `disk1`, tells the kind of witness and is no host name."""
 _NEAR_KIND = 0.7
 
 
 def record_witness_server(name: str, line: Line, facts: WrittenFacts) -> bool:
     """Read a host name such as `fs01` as the witness server of a database availability group, and return whether it was one."""
-    words = re.findall(r"[a-z]{3,}", name.casefold())
     if facts.values().get(TOPOLOGY) != "database-availability-group" or not _HOST.fullmatch(name):
         return False
-    if any(nearest(word, _KIND_WORDS, _NEAR_KIND) or any(kind in word for kind in _KIND_WORDS) for word in words):
-        return False
+    for word in re.findall(r"[a-z]{3,}", name.casefold()):
+        if nearest(word, _KIND_WORDS, _NEAR_KIND) or any(kind in word for kind in _KIND_WORDS):
+            return False
     facts.record("cluster.witness.kind", None, "file-share", line._replace(words=name))
     _record_membership(Scalar(name, line.place), facts)
     return True
@@ -46,31 +51,38 @@ def _record_membership(witness: Scalar, facts: WrittenFacts) -> None:
 
 
 class Shorthand:
-    """The names that a deployment file has given so far."""
+    """The names of sites and of the witness so far. Offer it lines with `keep_name` and `keep_witness`, and call `record` at the end."""
 
     def __init__(self) -> None:
         self._sites: list[Scalar] = []
-        self._placed: set[str] = set()
-        self._are_all_sites = False
+        self._nodes_with_site: set[str] = set()
+        self._lists_all_sites = False
         self._witness: Scalar | None = None
 
-    def takes(self, prefix: str, key: Scalar, node: Node, item: str | None) -> bool:
-        """Keep an entry if it is such a name, and return whether it was."""
+    def keep_name(self, prefix: str, key: Scalar, node: Node, item: str | None) -> bool:
+        """Keep a line of the group `prefix` if it names sites or the witness server, and return whether it did."""
         name = key.text.casefold()
-        is_name = isinstance(node, Scalar) and node.text not in ("", "null", "none")
-        if prefix == "nodes." and item is not None and name in _SITE_KEYS and is_name and isinstance(node, Scalar):
-            self._sites.append(node)
-            self._placed.add(item)
-        elif prefix == "cluster.witness." and name in _SERVER_KEYS and is_name and isinstance(node, Scalar):
-            self._witness = node
-        elif name == "sites" and isinstance(node, Items) and node.items and all(isinstance(site, Scalar) for site in node.items):
-            self._sites += [site for site in node.items if isinstance(site, Scalar)]
-            self._are_all_sites = True
-        else:
+        if isinstance(node, Items):
+            if name != "sites" or not node.items:
+                return False
+            sites = [site for site in node.items if isinstance(site, Scalar)]
+            if len(sites) < len(node.items):
+                return False
+            self._sites += sites
+            self._lists_all_sites = True
+            return True
+        if not isinstance(node, Scalar) or node.text in ("", "null", "none"):
             return False
-        return True
+        if prefix == "nodes." and item is not None and name in _SITE_KEYS:
+            self._sites.append(node)
+            self._nodes_with_site.add(item)
+            return True
+        if prefix == "cluster.witness." and name in _SERVER_KEYS:
+            self._witness = node
+            return True
+        return False
 
-    def takes_witness(self, written: Scalar, facts: WrittenFacts) -> bool:
+    def keep_witness(self, written: Scalar, facts: WrittenFacts) -> bool:
         """Keep the value of `witness` if it is the path of a share or a server's full name or address, and return whether it was."""
         if share := _SHARE.fullmatch(written.text):
             facts.record("cluster.witness.kind", None, "file-share", Line(written.place, "cluster.witness.kind", written.text))
@@ -87,7 +99,7 @@ class Shorthand:
         sites = {site.text.casefold() for site in self._sites}
         if sites:
             line = Line(self._sites[-1].place, "cluster.sites")
-            if self._are_all_sites or (self._placed >= set(nodes) and facts.lists_all_nodes()):
+            if self._lists_all_sites or (self._nodes_with_site >= set(nodes) and facts.lists_all_nodes()):
                 facts.record("cluster.sites", None, len(sites), line)
             elif len(sites) > 1:
                 facts.record("cluster.geographically_dispersed", None, True, line)

@@ -1,4 +1,8 @@
-"""Records what the names in a deployment file mean, and which words gave no fact."""
+"""Records what the names in one value of a deployment file mean, and which of its words gave no fact.
+
+A value is an identifier (`rhel-9`) or a name (`RHEL 9.4`). A name has been parsed into a `WrittenValue`: the facts that it states, those
+that it implies, and its unread words. Besides the facts, an `Interpretation` is recorded, so that the answer can say how it was read.
+"""
 
 from __future__ import annotations
 
@@ -18,15 +22,23 @@ _IDENTIFIER = re.compile(r"[a-z0-9]+(?:[-.][a-z0-9]+)*")
 
 
 def is_mistake(value: WrittenValue, text: str, field: str) -> bool:
-    """Return whether a value gives no fact at all: it resembles an identifier, or its field's values are all known."""
-    if _IDENTIFIER.fullmatch(text) and (value.has_typo or (not value.stated and nearest(text, FIELDS[field].values))):
+    """Return whether a value is a misspelt identifier, is empty, or means nothing in a field whose values are all known."""
+    if _IDENTIFIER.fullmatch(text):
+        if value.has_typo:
+            return True
+        if not value.stated and nearest(text, FIELDS[field].values):
+            return True
+    if value.facts:
+        return False
+    if not text.strip():
         return True
-    if value.facts or not text.strip():
-        return not value.facts
-    # Products, versions and keys that stand for several fields have too many values to know them all. A known name is only out of place.
+    # Products, versions and keys that stand for several fields have too many values to know them all.
     kind = FIELDS[field].kind
-    is_open = field in PRODUCT_FIELDS or kind == "version" or (kind == "name" and bool(FIELDS[field].or_else))
-    return not is_open and not understand(text).fields
+    stands_for_several = kind == "name" and bool(FIELDS[field].or_else)
+    if field in PRODUCT_FIELDS or kind == "version" or stands_for_several:
+        return False
+    # A name that another field knows is only out of place.
+    return not understand(text).fields
 
 
 def list_open_variants(value: WrittenValue, text: str) -> list[str]:

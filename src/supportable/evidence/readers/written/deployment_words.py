@@ -1,6 +1,12 @@
-"""Reads the lines that name no field or value with the phrases of `ask`, once the rest of the file has said what the system is.
+"""Reads the free words in a deployment file with the phrases, the word patterns that also read typed questions.
 
-A line that is read completely is a fact. Each `record` function returns whether it was.
+This runs once the rest of the file has said what the system is. Reading gives a `Meaning`: the facts that the words state and imply,
+and which words were `read` and which stayed `unread`.
+
+- If all words are read, they are facts: `memory: ballooning` states dynamic memory. The `record` functions do this, and return whether
+  they could.
+- If only some are, they are a doubt, a value that a field might have: `fencing planned: yes` may mean that there is fencing, or that
+  there is none. The `doubt` functions record those.
 """
 
 from __future__ import annotations
@@ -31,7 +37,7 @@ from supportable.language.words import word_list
 
 _QUOTED_MAX = 80
 _PLATFORM = frozenset({VIRTUAL, HYPERVISOR})
-_OF_ANY_MACHINE = PRODUCT_FIELDS | {VIRTUAL, "cluster.storage", "cluster.shared_storage", "cluster.shared_storage_system"}
+_ANY_MACHINE_FIELDS = PRODUCT_FIELDS | {VIRTUAL, "cluster.storage", "cluster.shared_storage", "cluster.shared_storage_system"}
 """Under a key such as `backup`, these describe another machine."""
 
 
@@ -46,31 +52,33 @@ def record_feature(name: str, line: Line, facts: WrittenFacts) -> bool:
 
 
 def record_rest(value: WrittenValue, text: str, line: Line, item: str | None, facts: WrittenFacts) -> bool:
-    """Record a value of the field `line.key` in which names left some words unread, or skipped them."""
+    """Record a value of the field `line.key`, if phrases read the words that known names left unread or skipped."""
     field = line.key
     key = "" if field in PRODUCT_FIELDS else label(field.removesuffix(".kind"))
     rest = " ".join(unread.words for unread in value.unread) or text
     # A phrase may read `TwoWords` as one.
-    left = list_words(rest) | list_words(rest.lower())
-    known = (list_words(key) | list_words(text)) - left
+    open_words = list_words(rest) | list_words(rest.lower())
+    known_words = (list_words(key) | list_words(text)) - open_words
     system = facts.values(item)
     # The key of `fencing: no SBD` does not say that there is fencing. A value may itself say what its key does.
-    of_key = read_line("", key, system)[0].stated.items() - read_line("", text, system)[0].stated.items() if key else ()
+    key_facts = read_line("", key, system)[0].stated.items() - read_line("", text, system)[0].stated.items() if key else ()
     for whole in read_line(key, text, system):
-        meaning = whole._replace(stated=dict(fact for fact in whole.stated.items() if fact not in of_key))
+        meaning = whole._replace(stated=dict(fact for fact in whole.stated.items() if fact not in key_facts))
         if field == "workload.file_system" and True in map(meaning.stated.get, ("uses.gfs2", "uses.ocfs2")):
             # Cluster file systems are topics. Without a value, the usual file system would be assumed.
             meaning = meaning._replace(stated={**meaning.stated, field: "other"})
+        reads_open_words = meaning.unread <= known_words and not open_words.isdisjoint(meaning.read)
         # `SBD on a node` says more than `SBD`, although each of its words is known.
         adds_nothing = bool(whole.stated) and meaning.stated.items() <= value.facts.items()
-        is_rest_read = meaning.unread <= known and not left.isdisjoint(meaning.read) and (meaning.is_one_phrase or not adds_nothing)
-        if is_rest_read and (value.stated or _fits(meaning, field)):
+        if not reads_open_words or (adds_nothing and not meaning.is_one_phrase):
+            continue
+        if value.stated or _answers_field(meaning, field):
             return record_meaning(meaning, text, line._replace(words=text), item, facts)
     return False
 
 
-def _fits(meaning: Meaning, field: str) -> bool:
-    """Return whether a meaning can be all that was written for a field. Its default would stand in otherwise."""
+def _answers_field(meaning: Meaning, field: str) -> bool:
+    """Return whether a meaning answers the field that it was written for. If not, the field would silently get its default."""
     if field in (SERVICE, TOPOLOGY):
         return not meaning.stated.keys().isdisjoint((SERVICE, TOPOLOGY))
     others = FIELDS[field].or_else
@@ -82,10 +90,14 @@ def _fits(meaning: Meaning, field: str) -> bool:
 
 
 def record_key(key: Scalar, value: Scalar, item: str | None, facts: WrittenFacts, *, is_use: bool = False) -> bool:
-    """Record a line whose key is no field, if all its words state something. Only under `uses` is a conflict no error."""
+    """Record a line whose key is no field, if all its words state something.
+
+    A conflict with another line is an error, unless the line stands under `uses` (`is_use`), where it only stays unread.
+    """
     meaning = read_line(key.text, value.text, facts.values(item))[0]
     is_key_read = not meaning.read.isdisjoint(list_words(key.text))
-    if meaning.unread or not is_key_read or not (meaning.stated or meaning.differ):
+    states_something = meaning.stated or meaning.differ
+    if meaning.unread or not is_key_read or not states_something:
         return False
     words = f"{key.text}: {value.text}"
     is_recorded = record_meaning(meaning, words, Line(value.place, key.text, value.text), item, facts)
@@ -124,7 +136,8 @@ def record_remark(key: Scalar, node: Node, item: str | None, facts: WrittenFacts
         meanings = tuple(meaning for meaning in meanings if _is_about_the_cluster(meaning, key.text, value.text))
         is_read = bool(meanings) and meanings[0].unread <= list_words(f"{key.text} type mode")
         if not is_read:
-            _record_doubts((*meanings, *_read_rest(key.text, value.text, facts), *_list_lacks(key.text, value.text)), words, line, facts)
+            possible = (*meanings, *_read_long_value(key.text, value.text, facts), *_list_lacks(key.text, value.text))
+            _record_doubts(possible, words, line, facts)
         elif not record_meaning(meanings[0], words, line, item, facts):
             facts.add(Interpretation(words, "", (), line.source))
         _doubt_feature(value.text, words, line, facts)
@@ -140,14 +153,15 @@ def _doubt_feature(name: str, words: str, line: Line, facts: WrittenFacts) -> No
 
 
 def _list_lacks(key: str, value: str) -> list[Meaning]:
-    """Return the topics for lacking some kind of what a line denies. `subscription: none` does not say which one is missing."""
+    """Return the topics `no-...` that a denial may mean. `subscription: none` does not say which subscription is missing."""
     if truth_of(value) is not False:
         return []
     ending = f"-{key.casefold().removesuffix('s')}"
-    return [Meaning({topic: True}, {}) for topic in TOPICS if topic.startswith(f"{USES}no-") and topic.endswith(ending)]
+    lacks = [topic for topic in TOPICS if topic.startswith(f"{USES}no-")]
+    return [Meaning({topic: True}, {}) for topic in lacks if topic.endswith(ending)]
 
 
-def _read_rest(key: str, text: str, facts: WrittenFacts) -> Iterator[Meaning]:
+def _read_long_value(key: str, text: str, facts: WrittenFacts) -> Iterator[Meaning]:
     """Read a long value in parts that overlap, so that no phrase is lost between them."""
     step = WORDS_MAX // 2
     for start in range(step, len(text) - step // 2, step):
@@ -174,8 +188,10 @@ def record_installed(name: Scalar, facts: WrittenFacts) -> None:
     # `Acme for Outlook` is no Outlook.
     if not topics_in(beside.stated) or not list_words(name.text.split()[0]) <= beside.read:
         return
+    # Only what follows from sharing the server counts, and not what the name states alone.
     alone = read_words(name.text, system).stated
-    topics = {topic: True for topic in topics_in(beside.stated) if beside.stated[topic] is True and topic not in alone}
+    new_topics = [topic for topic in topics_in(beside.stated) if topic not in alone]
+    topics = {topic: True for topic in new_topics if beside.stated[topic] is True}
     if not topics:
         return
     # With more words than a release, the name may be that of an add-on.
@@ -204,8 +220,8 @@ def list_values(node: Node, keys: tuple[str, ...] = ()) -> Iterator[tuple[tuple[
 
 
 def _is_about_the_cluster(meaning: Meaning, key: str, value: str) -> bool:
-    """Return whether a value, and not its key alone, states something that no other machine could be meant by."""
-    # One offer is called as its key is: `extended_support: Extended Support`.
+    """Return whether a value, and not its key alone, states something that must be about the cluster and not about another machine."""
+    # A value may only repeat its key and still name an offer of support: `extended_support: Extended Support`.
     names_offer = list_words(key) <= list_words(value) and not meaning.stated.keys().isdisjoint(EXTENDED_RELEASES)
     is_value_read = truth_of(value) is not None or bool(meaning.read - list_words(key)) or names_offer
     if not is_value_read or not (meaning.stated or meaning.differ):
@@ -213,8 +229,8 @@ def _is_about_the_cluster(meaning: Meaning, key: str, value: str) -> bool:
     settings = meaning.stated.keys() - _PLATFORM
     if any(FIELDS[field].listing for field in settings):
         # A setting of the nodes may also show their platform.
-        return _OF_ANY_MACHINE.isdisjoint(settings)
-    return _OF_ANY_MACHINE.isdisjoint(meaning.stated) and not meaning.names_another_thing
+        return _ANY_MACHINE_FIELDS.isdisjoint(settings)
+    return _ANY_MACHINE_FIELDS.isdisjoint(meaning.stated) and not meaning.names_another_thing
 
 
 def _record_doubts(meanings: Iterable[Meaning], words: str, line: Line, facts: WrittenFacts) -> None:
@@ -237,11 +253,13 @@ def _list_possibilities(meaning: Meaning) -> Iterator[tuple[str, Fields]]:
 
 
 def record_meaning(meaning: Meaning, words: str, line: Line, item: str | None, facts: WrittenFacts) -> bool:
-    """Record a meaning, unless the file contradicts it."""
-    # That one offer was not bought does not rule out another.
-    declined = {field: value for field, value in meaning.stated.items() if field in EXTENDED_RELEASES and value is ABSENT}
+    """Record a meaning and return true, unless the file contradicts it."""
+    # That one offer of extended support was not bought does not rule out another, so this is only implied.
+    offers = {field: value for field, value in meaning.stated.items() if field in EXTENDED_RELEASES}
+    declined = {field: value for field, value in offers.items() if value is ABSENT}
     stated = [(field, item, value) for field, value in meaning.stated.items() if field not in declined]
     if meaning.differ:
+        # The words describe several kinds of node, which are dealt out to the nodes in turn.
         nodes = facts.nodes()
         if item is not None or len(nodes) < len(meaning.differ):
             return False

@@ -7,8 +7,11 @@ from collections.abc import Callable, Iterable
 
 from supportable.facts.patterns import lazy_pattern
 
+# What may stand before `{key: `: spaces, comments and `---`.
 _FLOW_START = lazy_pattern(rb"(?:\s|#[^\n]*+|---)*+(?=\{(?:\s|#[^\n]*+)*+[A-Za-z][\w .-]{0,80}:\s)")
+# A bracket, a comment, or a word that is a key if a colon follows.
 _FLOW_TOKEN = lazy_pattern(rb"""[][{}]|(?<!\S)#[^\n]*|(?P<key>"[^"\n]*"|'[^'\n]*'|\w[\w .'-]*+)(?P<colon>\s*+:)?""")
+# The first key of a JSON object, or a YAML key at the start of a line.
 _TOP_KEY = re.compile(rb"""(?m)\A\s*\{\s*["'](\w+)["']\s*:|^["']?(\w+)["']?\s*:(?!\S)""")
 
 
@@ -38,9 +41,14 @@ def top_key_test(keys: Iterable[str]) -> Callable[[bytes], bool]:
 def _flow_keys(head: bytes) -> list[bytes]:
     """Return the top-level keys of a flow mapping. Its first key must be unquoted, which rules out JSON."""
     start = _FLOW_START.match(head)
+    if start is None:
+        return []
     keys, depth = [], 0
-    for token in _FLOW_TOKEN.finditer(head, start.end()) if start else ():
-        depth += (token[0] in (b"{", b"[")) - (token[0] in (b"}", b"]"))
+    for token in _FLOW_TOKEN.finditer(head, start.end()):
+        if token[0] in (b"{", b"["):
+            depth += 1
+        elif token[0] in (b"}", b"]"):
+            depth -= 1
         if depth == 0:
             break
         if depth == 1 and token["colon"]:

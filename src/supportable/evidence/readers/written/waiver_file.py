@@ -1,7 +1,8 @@
-"""Reads waiver files (YAML or JSON).
+"""Reads waiver files (YAML or JSON). A waiver is a vendor's written exception to one clause, that is one rule, of its support policy.
 
-Each waiver needs its issuer, reference, approver, reason, dates with a time zone, and the clause's digest. All problems in a file are
-reported together, and an incomplete waiver is never applied.
+A file has a list under `waivers:`. Each item needs the clause, the issuer (the vendor), a reference, an approver, a reason, its dates,
+and the clause's digest, which shows whether the rule has changed since. All problems in a file are reported together, and an incomplete
+waiver is never applied.
 """
 
 from __future__ import annotations
@@ -16,9 +17,10 @@ from supportable.facts.fact import Source
 from supportable.facts.written_dates import iso_date
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys, required_scalar
-from supportable.files.yaml_nodes import Items, Scalar, Table
+from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 _has_top_key = top_key_test(["waivers"])
+# `31 Dec 2026 +01:00`, but no end that is already in ISO form.
 _DATE_AND_ZONE = re.compile(r"(?![0-9]{4}-[0-9]{2}-[0-9]{2}\S|[0-9]{8}T)([^:]+?) ?(Z|[+-][0-9]{2}:[0-9]{2})")
 _TEXTS = ("clause", "issuer", "reference", "approver", "reason", "granted", "until", "clause_digest")
 _KEYS = (*_TEXTS, "deployments", "leaves")
@@ -40,25 +42,30 @@ def read(evidence: Evidence) -> list[Waiver]:
     """Return the waivers of one file; raise `WaiverFileError` with all problems."""
     tree, syntax_problems = read_marked(evidence.data, evidence.name)
     problems = Problems(syntax_problems)
-    waivers: list[Waiver] = []
-    if tree is not None:
-        entries = tree.get("waivers") if isinstance(tree, Table) else None
-        if isinstance(tree, Table):
-            known_keys(tree, ("waivers",), problems)
-        if not isinstance(entries, Items):
-            problems.add("`waivers` must be a list", (entries or tree).place, "write `waivers:` with one `- clause: ...` per waiver")
-        else:
-            for entry in entries.items:
-                if isinstance(entry, Table):
-                    waivers.append(_waiver(entry, problems))
-                else:
-                    problems.add("a waiver must be a mapping", entry.place, f"valid keys: {', '.join(_KEYS)}")
+    waivers = [] if tree is None else _read_waivers(tree, problems)
     if problems:
         raise WaiverFileError(problems)
     return waivers
 
 
-def _waiver(table: Table, problems: Problems) -> Waiver:
+def _read_waivers(tree: Node, problems: Problems) -> list[Waiver]:
+    entries = None
+    if isinstance(tree, Table):
+        known_keys(tree, ("waivers",), problems)
+        entries = tree.get("waivers")
+    if not isinstance(entries, Items):
+        problems.add("`waivers` must be a list", (entries or tree).place, "write `waivers:` with one `- clause: ...` per waiver")
+        return []
+    waivers = []
+    for entry in entries.items:
+        if isinstance(entry, Table):
+            waivers.append(_read_waiver(entry, problems))
+        else:
+            problems.add("a waiver must be a mapping", entry.place, f"valid keys: {', '.join(_KEYS)}")
+    return waivers
+
+
+def _read_waiver(table: Table, problems: Problems) -> Waiver:
     known_keys(table, _KEYS, problems)
     nodes = {key: required_scalar(table, key, problems, _HINTS.get(key)) for key in _TEXTS}
     texts = {key: node.text.strip() if node is not None else "" for key, node in nodes.items()}
@@ -91,7 +98,7 @@ def _waiver(table: Table, problems: Problems) -> Waiver:
     return Waiver(
         **texts,
         ending=end,
-        deployments=_deployments(table, problems),
+        deployments=_read_deployments(table, problems),
         leaves=leaves.text if isinstance(leaves, Scalar) else "",
         source=source,
     )
@@ -103,13 +110,13 @@ def _with_iso_date(until: str) -> str:
     return iso_date(match[1]) + match[2] if match else until
 
 
-def _deployments(table: Table, problems: Problems) -> tuple[str, ...]:
+def _read_deployments(table: Table, problems: Problems) -> tuple[str, ...]:
     node = table.get("deployments")
     if node is None:
         return ()
     entries = node.items if isinstance(node, Items) else [node]
-    names = tuple(entry.text for entry in entries if isinstance(entry, Scalar) and entry.text)
-    if len(names) < len(entries) or not names:
+    names = tuple(entry.text for entry in entries if isinstance(entry, Scalar))
+    if len(names) < len(entries) or not names or "" in names:
         problems.add(
             "`deployments` must be a list of names", node.place, "list the deployments that the waiver covers, or omit the key to cover all"
         )
