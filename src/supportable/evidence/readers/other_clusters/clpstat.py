@@ -1,5 +1,11 @@
 """Reads EXPRESSCLUSTER's `clpstat` output, with or without `--long`: the cluster service, its name and its servers.
 
+    Cluster : web
+    <server>
+     *server1 .........: Online
+        lankhb1        : Normal  Kernel Mode LAN Heartbeat
+    <group>
+
 No sample can be redistributed; the format follows output in NEC's public repositories. Server names are padded with dots, unlike the
 heartbeats under them. A name without dots may be truncated, so the list is then treated as incomplete.
 """
@@ -28,24 +34,30 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield the facts from the first status in the text."""
-    understanding = LineChecker(evidence.name, _AGAIN)
-    servers: list[Line] = []
-    opened, closed = 0, False
-    for number, line in enumerate((line.strip() for line in lines_of(evidence, _AGAIN)), 1):
-        if opened and (closed := line in ("<group>", "<monitor>") or line.startswith("=====")):
-            break
-        if opened:
-            servers.append((number, line))
+    """Yield the facts from the first status in the text. The list of servers is complete only if another section follows it."""
+    server_lines: list[Line] = []
+    heading_line = 0  # Of `<server>`, once it is found.
+    has_end = False
+    for number, line in enumerate(map(str.strip, lines_of(evidence, _AGAIN)), 1):
+        if heading_line:
+            if line in ("<group>", "<monitor>") or line.startswith("====="):
+                has_end = True
+                break
+            server_lines.append((number, line))
         elif line == "<server>":
-            opened = number
-        elif (cluster := _NAME.fullmatch(line)) and (name := plain_words(cluster[1])):
-            yield Observation("cluster.service", "expresscluster", Source(evidence.name, number, "clpstat"))
-            yield Observation("cluster.name", name, Source(evidence.name, number, "Cluster"))
-    names = [machine_name(server[1]) for _, line in servers if (server := _SERVER.fullmatch(line))]
-    whole = closed and understanding.of(servers, _SERVER, _HEARTBEAT)
-    yield from nodes_named(names, Source(evidence.name, opened, "server"), whole=whole)
-    understanding.settle()
+            heading_line = number
+        elif cluster := _NAME.fullmatch(line):
+            name = plain_words(cluster[1])
+            if name:
+                yield Observation("cluster.service", "expresscluster", Source(evidence.name, number, "clpstat"))
+                yield Observation("cluster.name", name, Source(evidence.name, number, "Cluster"))
+
+    servers = (_SERVER.fullmatch(line) for _, line in server_lines)
+    names = [machine_name(server[1]) for server in servers if server]
+    checker = LineChecker(evidence.name, _AGAIN)
+    is_complete = has_end and checker.of(server_lines, _SERVER, _HEARTBEAT)
+    yield from nodes_named(names, Source(evidence.name, heading_line, "server"), whole=is_complete)
+    checker.settle()
 
 
 READER = Reader(name="expresscluster-clpstat", reads="the output of `clpstat` of EXPRESSCLUSTER", recognises=recognises, read=read)

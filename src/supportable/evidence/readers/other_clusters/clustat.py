@@ -1,5 +1,10 @@
 """Reads `clustat` output from Red Hat's rgmanager: the cluster service, name, quorum and members.
 
+    Cluster Status for web @ Mon Jan  5 10:00:00 2015
+    Member Status: Quorate
+     Member Name   ID   Status
+     n1             1   Online, Local, rgmanager
+
 No sample can be redistributed; the format follows published examples. Members without rgmanager are not shown (Red Hat Cluster Suite
 manual, "Member Status for clustat"), so the list is treated as incomplete. A quorum disk is listed among the members but is not a node.
 """
@@ -30,13 +35,17 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the facts from the lines."""
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
         words = line.strip()
-        if (named := _NAME.fullmatch(words)) is not None and (name := plain_words(named[1])) is not None:
+        cluster = _NAME.fullmatch(words)
+        name = plain_words(cluster[1]) if cluster else None
+        if name is not None:
             yield Observation("cluster.name", name, Source(evidence.name, number, "Cluster Status"))
-        elif (quorum := _QUORUM.fullmatch(words)) is not None:
+        elif quorum := _QUORUM.fullmatch(words):
             yield Observation("cluster.service", "red-hat-cluster-suite", Source(evidence.name, number, "clustat"))
             yield Observation("cluster.have_quorum", quorum[1] == "Quorate", Source(evidence.name, number, "Member Status"))
-        elif (member := _MEMBER.fullmatch(words)) is not None and (machine := machine_name(member[1])):
-            yield Observation(field="nodes", value=machine, source=Source(evidence.name, number, "Member Name"), item=machine)
+        elif member := _MEMBER.fullmatch(words):
+            machine = machine_name(member[1])
+            if machine:
+                yield Observation(field="nodes", value=machine, source=Source(evidence.name, number, "Member Name"), item=machine)
 
 
 READER = Reader(name="clustat", reads="the output of `clustat`", recognises=recognises, read=read)

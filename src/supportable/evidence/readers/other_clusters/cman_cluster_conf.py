@@ -1,5 +1,11 @@
 """Reads cman's `/etc/cluster/cluster.conf`: the cluster's name, members, votes and fencing devices.
 
+    <cluster name="web">
+      <cman two_node="1" expected_votes="1"/>
+      <clusternodes> <clusternode name="n1"/> <clusternode name="n2"/> </clusternodes>
+      <fencedevices> <fencedevice agent="fence_pcmk"/> </fencedevices>
+    </cluster>
+
 No sample can be redistributed; the format follows published examples. Services under `rm` indicate rgmanager. `fence_pcmk` indicates
 Pacemaker, whose fencing devices are in the CIB instead.
 """
@@ -24,12 +30,12 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the configuration. Lists and counts come only from closed sections without placeholder text."""
-    root, unclosed, fault = read_beginning(evidence)
+    root, unclosed, syntax_error = read_beginning(evidence)
 
     def source(element: Element) -> Source:
         return Source(evidence.name, element.line, element.tag)
 
-    def whole(section: Element) -> bool:
+    def is_intact(section: Element) -> bool:
         return section not in unclosed and not section.text.strip()
 
     yield Observation("cluster.stack", "cman", source(root))
@@ -38,21 +44,23 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if (cman := root.child("cman")) is not None:
         if cman.get("two_node") in ("0", "1"):
             yield Observation("cluster.two_node", cman.get("two_node") == "1", source(cman))
-        if re.fullmatch("[0-9]{1,9}", votes := cman.get("expected_votes") or ""):
+        votes = cman.get("expected_votes") or ""
+        if re.fullmatch("[0-9]{1,9}", votes):
             yield Observation("cluster.expected_votes", int(votes), source(cman))
     if (nodes := root.child("clusternodes")) is not None:
-        yield from nodes_named([machine_name(node.get("name")) for node in nodes.all("clusternode")], source(nodes), whole=whole(nodes))
-    devices, manager = root.child("fencedevices"), root.child("rm")
+        names = [machine_name(node.get("name")) for node in nodes.all("clusternode")]
+        yield from nodes_named(names, source(nodes), whole=is_intact(nodes))
+    devices, rgmanager = root.child("fencedevices"), root.child("rm")
     agents = [] if devices is None else [device.get("agent") for device in devices.all("fencedevice")]
     if devices is not None and "fence_pcmk" in agents:
         yield Observation("cluster.service", "pacemaker", source(devices))
-    elif manager is not None and any(entry.tag in ("service", "vm") for entry in manager.children):
-        yield Observation("cluster.service", "red-hat-cluster-suite", source(manager))
-        if devices is not None and whole(devices):
+    elif rgmanager is not None and any(entry.tag in ("service", "vm") for entry in rgmanager.children):
+        yield Observation("cluster.service", "red-hat-cluster-suite", source(rgmanager))
+        if devices is not None and is_intact(devices):
             count, note = counted(agents)
             yield Observation("cluster.fencing_devices", count, Source(evidence.name, devices.line, f"fencedevices{note}"))
-    if fault is not None:
-        raise fault
+    if syntax_error is not None:
+        raise syntax_error
 
 
 READER = Reader(name="cman-cluster-conf", reads="`cluster.conf` of cman", recognises=recognises, read=read)

@@ -1,5 +1,11 @@
 """Reads `clp.conf` of NEC EXPRESSCLUSTER (CLUSTERPRO): the cluster service, its name and the complete server list.
 
+    <root>
+      <all><charset>ASCII</charset></all>
+      <cluster><name>web</name></cluster>
+      <server name="server1"/>
+    </root>
+
 The file is decoded before parsing, because the XML parser supports few of its encodings (Shift JIS, EUC-JP, GB 2312, UTF-8). All other
 content, including email addresses, accounts and passwords, is ignored.
 """
@@ -18,6 +24,7 @@ from supportable.facts.fact import Listed, Observation, Source
 _DECLARED = re.compile(rb"""\s*<\?xml[^>]{0,200}\bencoding\s?=\s?["']([A-Za-z0-9._-]{1,40})["']""")
 _NAMED_INSIDE = re.compile(rb"<(?:encode|charset)>([A-Za-z0-9._-]{1,40})</")
 _SECTION = re.compile(rb"<all>\s{0,200}<(?:charset|serveros|encode)>")
+# Two Japanese or Chinese characters in UTF-8.
 _WORD_IN_UTF_8 = re.compile(rb"(?:[\xe3-\xe9][\x80-\xbf]{2}){2}")
 # The names that EXPRESSCLUSTER writes; the codecs are the supersets that Windows writes under these names.
 _CODECS = {
@@ -41,23 +48,24 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield the cluster and its servers; raise `UnreadableEvidence` when it is damaged or in an encoding that is not known."""
-    root = read_xml(_in_utf8(evidence), "utf-8")
+    root = read_xml(_convert_to_utf8(evidence), "utf-8")
     cluster = root.child("cluster")
     servers = [child for child in root.children if child.tag == "server"]
-    shown = cluster if cluster is not None else next(iter(servers), None)
-    if shown is None:
+    first_definition = cluster if cluster is not None else next(iter(servers), None)
+    if first_definition is None:
         raise UnreadableEvidence("it defines no cluster or server", Place(evidence.name, root.line), "collect `clp.conf` again")
-    yield Observation("cluster.service", "expresscluster", Source(evidence.name, shown.line, shown.tag))
-    written = cluster.child("name") if cluster is not None else None
-    name = plain_words(written.text) if written is not None else None
-    if written is not None and name is not None:
-        yield Observation("cluster.name", name, Source(evidence.name, written.line, "cluster/name"))
+    yield Observation("cluster.service", "expresscluster", Source(evidence.name, first_definition.line, first_definition.tag))
+    if name_element := root.at("cluster", "name"):
+        name = plain_words(name_element.text)
+        if name is not None:
+            yield Observation("cluster.name", name, Source(evidence.name, name_element.line, "cluster/name"))
     names = [machine_name(server.get("name")) for server in servers]
     if names and all(names):
         yield Listed("nodes", tuple(dict.fromkeys(names)), Source(evidence.name, servers[0].line, "server"))
 
 
-def _in_utf8(evidence: Evidence) -> Evidence:
+def _convert_to_utf8(evidence: Evidence) -> Evidence:
+    """Convert the file from the encoding that its XML declaration, or else its section `all`, names."""
     data = evidence.data.removeprefix(b"\xef\xbb\xbf")
     declared = _DECLARED.match(data) or _NAMED_INSIDE.search(evidence.head)
     name = declared[1].decode("ascii") if declared else "utf-8"

@@ -1,7 +1,13 @@
 """Reads SIOS LifeKeeper's `lcdstatus` (detailed, `-q` or `-e`): the cluster service and its machines.
 
-No sample was available; the format follows "Detailed Status Display" and "Short Status Display" (docs.us.sios.com). The short formats show
-only machines with resources or communication paths, so only the detailed one gives a complete list.
+The short formats show only machines with resources or communication paths, so only the detailed one gives a complete list:
+
+    The following LifeKeeper machines are known:
+      machine=n1 state=ALIVE
+      machine=n2 state=DEAD
+    The following LifeKeeper network connections exist:
+
+No sample was available; the format follows "Detailed Status Display" and "Short Status Display" (docs.us.sios.com).
 """
 
 from __future__ import annotations
@@ -17,8 +23,8 @@ from supportable.facts.fact import Listed, Observation, Source
 
 _SHORT = re.compile(rb"(?:\A|\n)(?:LOCAL|BACKUP)[ \t]{1,80}TAG[ \t]{1,80}ID[ \t]{1,80}STATE[ \t]{1,80}PRIO[ \t]{1,80}PRIMARY")
 _DETAILED = re.compile(rb"(?:\A|\n)(?:The following LifeKeeper machines are known:|ROOT OF RESOURCE HIERARCHY)")
-_KNOWN = "The following LifeKeeper machines are known:"
-_AFTER = re.compile(r"The following LifeKeeper .{1,80}|[A-Z][A-Za-z ]{3,60}")
+_MACHINES_HEADING = "The following LifeKeeper machines are known:"
+_NEXT_HEADING = re.compile(r"The following LifeKeeper .{1,80}|[A-Z][A-Za-z ]{3,60}")
 _AGAIN = "run `lcdstatus` again and save its output"
 # A communication path of the short forms: the machine at its other end, its kind, addresses or device, state and priority.
 _PATH = re.compile(r"([\w.-]{1,255})\s{1,80}(?:TCP|TTY|DISK)\s{1,80}\S{1,200}\s{1,80}(?:ALIVE|DEAD)(?:\s{1,80}\S{1,4})?")
@@ -34,31 +40,47 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield the facts from the output; raise `UnreadableEvidence` for binary data."""
     lines = lines_of(evidence, _AGAIN)
-    head = [number for number, line in enumerate(lines, 1) if _SHORT.match(line.encode()) or _DETAILED.match(line.encode())]
-    yield Observation("cluster.service", "lifekeeper", Source(evidence.name, head[0] if head else 1, "lcdstatus"))
-    if head and lines[head[0] - 1].startswith("LOCAL") and head[0] < len(lines) and (words := lines[head[0]].split()):
-        local = machine_name(words[0])
-        if local:
-            yield Observation(field="nodes", value=local, source=Source(evidence.name, head[0] + 1, "LOCAL"), item=local)
+    heading_line = _find_first_heading(lines)
+    yield Observation("cluster.service", "lifekeeper", Source(evidence.name, heading_line or 1, "lcdstatus"))
+    if heading_line is not None and lines[heading_line - 1].startswith("LOCAL"):
+        # The first column of the row below `LOCAL TAG ID ...` is the machine that printed it.
+        first_row = lines[heading_line].split() if heading_line < len(lines) else []
+        if first_row:
+            yield from _observe_machine(first_row[0], Source(evidence.name, heading_line + 1, "LOCAL"))
     for number, line in enumerate(lines, 1):
-        if (path := _PATH.fullmatch(line.strip())) and (other := machine_name(path[1])):
-            yield Observation(field="nodes", value=other, source=Source(evidence.name, number, "MACHINE"), item=other)
-    if _KNOWN not in lines:
-        return
-    opened = lines.index(_KNOWN) + 1
-    understanding = LineChecker(evidence.name, _AGAIN)
+        if path := _PATH.fullmatch(line.strip()):
+            yield from _observe_machine(path[1], Source(evidence.name, number, "MACHINE"))
+    if _MACHINES_HEADING in lines:
+        yield from _read_known_machines(lines, evidence.name)
+
+
+def _find_first_heading(lines: list[str]) -> int | None:
+    for number, line in enumerate(lines, 1):
+        if _SHORT.match(line.encode()) or _DETAILED.match(line.encode()):
+            return number
+    return None
+
+
+def _observe_machine(written: str, source: Source) -> Iterator[Observation]:
+    if name := machine_name(written):
+        yield Observation(field="nodes", value=name, source=source, item=name)
+
+
+def _read_known_machines(lines: list[str], file: str) -> Iterator[Observation | Listed]:
+    """Yield the list of the detailed format. Raise `UnreadableEvidence` if a line that is no heading ends it."""
+    heading_line = lines.index(_MACHINES_HEADING) + 1
+    checker = LineChecker(file, _AGAIN)
     names: list[str] = []
-    whole = False
-    for number, line in enumerate(lines[opened:], opened + 1):
-        match = _MACHINE.fullmatch(line.strip())
-        if match is None and line.strip():
+    is_complete = False
+    for number, line in enumerate(lines[heading_line:], heading_line + 1):
+        if machine := _MACHINE.fullmatch(line.strip()):
+            names.append(machine_name(machine[1]))
+        elif line.strip():
             # A heading after the machines shows that the list is not truncated.
-            whole = understanding.of([(number, line)], _AFTER)
+            is_complete = checker.of([(number, line)], _NEXT_HEADING)
             break
-        if match is not None:
-            names.append(machine_name(match[1]))
-    yield from nodes_named(names, Source(evidence.name, opened, "known machines"), whole=whole)
-    understanding.settle()
+    yield from nodes_named(names, Source(file, heading_line, "known machines"), whole=is_complete)
+    checker.settle()
 
 
 READER = Reader(

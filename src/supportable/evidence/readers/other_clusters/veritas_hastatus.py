@@ -1,5 +1,10 @@
 """Reads `hastatus -sum` from Veritas Cluster Server (InfoScale Availability): the cluster service and all configured systems.
 
+    -- SYSTEM STATE
+    -- System   State     Frozen
+    A  n1       RUNNING   0
+    -- GROUP STATE
+
 No sample was available. The format follows published examples, and the states follow the Cluster Server Administrator's Guide, appendix
 "Cluster and system states". Without `-sum`, `hastatus` prints continuously in a format that is not recognised.
 """
@@ -30,26 +35,34 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield the service and the systems; raise `UnreadableEvidence` when it is truncated among them."""
     lines = lines_of(evidence, _AGAIN)
-    opened = next((number for number, line in enumerate(lines, 1) if line.replace(" ", "") == "--SYSTEMSTATE" or _TITLES.match(line)), None)
-    if opened is None:
+    heading_line = _find_heading(lines)
+    if heading_line is None:
         raise UnreadableEvidence("it contains no system states", Place(evidence.name, 1), _AGAIN)
-    source = Source(evidence.name, opened, "SYSTEM STATE")
+    source = Source(evidence.name, heading_line, "SYSTEM STATE")
     yield Observation("cluster.service", "veritas-cluster-server", source)
     names: list[str] = []
-    listed: list[Line] = []
-    for number, line in enumerate(lines[opened:], opened + 1):
-        if line.startswith("--") and "System " not in line and names:
+    system_lines: list[Line] = []
+    for number, line in enumerate(lines[heading_line:], heading_line + 1):
+        starts_next_section = line.startswith("--") and "System " not in line
+        if starts_next_section and names:
             break
-        listed.append((number, line))
+        system_lines.append((number, line))
         match = _SYSTEM.fullmatch(line.strip())
         if match is not None:
             names.append(machine_name(match[1]))
-    else:
+    else:  # No other section follows.
         yield from nodes_named(names, source, whole=False)
         raise UnreadableEvidence("it ends in the middle of the system states", Place(evidence.name, len(lines)), _AGAIN)
-    understanding = LineChecker(evidence.name, _AGAIN)
-    yield from nodes_named(names, source, whole=understanding.of(listed, _SYSTEM, _TITLES))
-    understanding.settle()
+    checker = LineChecker(evidence.name, _AGAIN)
+    yield from nodes_named(names, source, whole=checker.of(system_lines, _SYSTEM, _TITLES))
+    checker.settle()
+
+
+def _find_heading(lines: list[str]) -> int | None:
+    for number, line in enumerate(lines, 1):
+        if line.replace(" ", "") == "--SYSTEMSTATE" or _TITLES.match(line):
+            return number
+    return None
 
 
 READER = Reader(name="veritas-hastatus", reads="the output of `hastatus -sum` of Veritas Cluster Server", recognises=recognises, read=read)

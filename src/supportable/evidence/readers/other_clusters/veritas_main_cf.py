@@ -1,4 +1,9 @@
-"""Reads `main.cf` of Veritas Cluster Server (InfoScale Availability): the cluster service, name, included files and systems.
+"""Reads `main.cf` of Veritas Cluster Server (InfoScale Availability): the cluster service, name, included files and systems (its nodes).
+
+    include "types.cf"
+    cluster web ( )
+    system n1 ( )
+    group db ( SystemList = { n1 = 0 } )
 
 No sample from a real Windows cluster was available; the format follows "About the main.cf file" in the Cluster Server Administrator's
 Guide. Attributes are skipped, because they contain users and encrypted passwords. Resource types are not interpreted.
@@ -21,7 +26,7 @@ from supportable.facts.fact import Listed, Observation, Source
 
 _INCLUDES = re.compile(rb'(?:^|\n)[ \t]*include[ \t]+"[^"\n]{1,250}\.cf"')
 _CLUSTER = re.compile(rb"(?:^|\n)[ \t]*cluster[ \t]+[^\s(]{1,250}\s{0,80}\(")
-_MEMBERS = re.compile(rb"(?:^|\n)[ \t]*(?:cluster|system|group)[ \t]+[^\s(]")
+_DEFINITION = re.compile(rb"(?:^|\n)[ \t]*(?:cluster|system|group)[ \t]+[^\s(]")
 _GROUP = re.compile(r"(?:^|\n)[ \t]*group[ \t]+[^\s(]{1,250}\s{0,80}\([^()]{0,4000}?\bSystemList[ \t]*=[ \t]*\{([^{}]{1,4000})\}")
 """A service group with its systems, which is the usual excerpt of this file."""
 _TOKEN = re.compile(
@@ -29,8 +34,9 @@ _TOKEN = re.compile(
     r"""|(?P<mark>[=,@:])|(?P<word>[^\s(){}\[\]=,@:"]+)|(?P<quote>")""",
     re.DOTALL,
 )
-_WHOLE = re.compile(r"\S+ .+", re.DOTALL)
-_PAIRS = {")": "(", "}": "{", "]": "["}
+# A keyword with its name. A keyword alone may be what is left of a wrapped line.
+_COMPLETE_CLAUSE = re.compile(r"\S+ .+", re.DOTALL)
+_OPENING_BRACKET = {")": "(", "}": "{", "]": "["}
 _HINT = "collect `main.cf` again; `hacf -verify` reports any errors in it"
 
 
@@ -43,13 +49,13 @@ class _Clause(NamedTuple):
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Match text with an include of a `.cf` file or a `cluster NAME (`, and with members; a file of types has neither."""
+    """Match text with an include of a `.cf` file or a `cluster NAME (`, and with definitions; a file of types has neither."""
     head = evidence.head.removeprefix(b"\xef\xbb\xbf")
     if b"SystemList" in head and _GROUP.search(head.decode("utf-8", "replace")):
         return True
     if _CLUSTER.search(head):
-        return len(_MEMBERS.findall(head)) > 1 or _INCLUDES.search(head) is not None
-    return _INCLUDES.search(head) is not None and _MEMBERS.search(head) is not None
+        return len(_DEFINITION.findall(head)) > 1 or _INCLUDES.search(head) is not None
+    return _INCLUDES.search(head) is not None and _DEFINITION.search(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
@@ -57,14 +63,15 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     if not _CLUSTER.search(evidence.data) and not _INCLUDES.search(evidence.data):
         yield from _facts_from_groups(evidence)
         return
-    everything: list[_Clause] = []
+    clauses: list[_Clause] = []
     try:
-        everything.extend(_clauses(evidence))
+        clauses.extend(_parse_clauses(evidence))
     except UnreadableEvidence:
-        if _select(everything, "cluster", "system", "group"):
-            yield from _read_definitions(everything, evidence)
+        # The clauses before the damage still count.
+        if _select(clauses, "cluster", "system", "group"):
+            yield from _read_definitions(clauses, evidence)
         raise
-    yield from _read_definitions(everything, evidence)
+    yield from _read_definitions(clauses, evidence)
 
 
 def _read_definitions(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observation | Listed]:
@@ -76,7 +83,8 @@ def _read_definitions(clauses: list[_Clause], evidence: Evidence) -> Iterator[Ob
 
 def _select(clauses: list[_Clause], *keywords: str) -> list[_Clause]:
     """Return the clauses that have one of these keywords and a name."""
-    return [clause for clause in clauses if clause.name and clause.keyword in keywords]
+    named = (clause for clause in clauses if clause.name)
+    return [clause for clause in named if clause.keyword in keywords]
 
 
 def _read_cluster(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observation]:
@@ -117,7 +125,8 @@ def _read_nodes(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observat
     has_later_group = any(group.line > systems[-1].line for group in _select(clauses, "group"))
     checker = LineChecker(evidence.name, _HINT)
     lines = ((clause.line, f"{clause.keyword} {clause.name}") for clause in clauses)
-    is_complete = includes_only_types and has_cluster and has_later_group and checker.of(lines, _WHOLE)
+    has_both_ends = has_cluster and has_later_group
+    is_complete = includes_only_types and has_both_ends and checker.of(lines, _COMPLETE_CLAUSE)
 
     names = [machine_name(system.name) for system in systems]
     yield from nodes_named(names, Source(evidence.name, systems[0].line, "system"), whole=is_complete)
@@ -137,16 +146,19 @@ def _facts_from_groups(evidence: Evidence) -> Iterator[Observation]:
                 yield Observation(field="nodes", value=name, source=Source(evidence.name, line, "SystemList"), item=name)
 
 
-def _clauses(evidence: Evidence) -> Iterator[_Clause]:
+def _parse_clauses(evidence: Evidence) -> Iterator[_Clause]:
     """Yield each top-level clause whose keyword starts a line. A keyword on its own has an empty name."""
-    brackets: list[tuple[str, int]] = []
-    line, starts, keyword = 1, True, ""
+    brackets: list[tuple[str, int]] = []  # The open ones, with their lines.
+    line = 1
+    is_line_start = True
+    keyword = ""  # The previous token, if it was a word at the start of a top-level line.
     for match in _TOKEN.finditer(evidence.data.decode("utf-8-sig", "replace")):
         kind, token = match.lastgroup, match[0]
         if kind == "newline":
             if keyword:
                 yield _Clause(keyword, "", line)
-            line, starts, keyword = line + 1, True, ""
+            line += 1
+            is_line_start, keyword = True, ""
             continue
         if kind == "gap":
             continue
@@ -156,15 +168,17 @@ def _clauses(evidence: Evidence) -> Iterator[_Clause]:
         if kind == "open":
             brackets.append((token, line))
         elif kind == "close":
-            if not brackets or brackets.pop()[0] != _PAIRS[token]:
+            if not brackets or brackets.pop()[0] != _OPENING_BRACKET[token]:
                 raise UnreadableEvidence(f"unmatched `{token}`", Place(evidence.name, line), _HINT)
         elif not brackets and keyword and kind in ("word", "text"):
             yield _Clause(keyword, token.strip('"'), line)
-        keyword = token if starts and not brackets and kind == "word" else ""
-        starts = False
+        is_keyword = is_line_start and not brackets and kind == "word"
+        keyword = token if is_keyword else ""
+        is_line_start = False
         line += token.count("\n")
     if brackets:
-        raise UnreadableEvidence(f"`{brackets[-1][0]}` is not closed", Place(evidence.name, brackets[-1][1]), _HINT)
+        bracket, bracket_line = brackets[-1]
+        raise UnreadableEvidence(f"`{bracket}` is not closed", Place(evidence.name, bracket_line), _HINT)
 
 
 READER = Reader(name="veritas-main-cf", reads="the configuration of Veritas Cluster Server (`main.cf`)", recognises=recognises, read=read)

@@ -1,5 +1,11 @@
 """Reads `corosync-cfgtool -s`: the transport, and the number and addresses of the links, regardless of their state.
 
+    Local node ID 1, transport knet
+    LINK ID 0 udp
+        addr = 10.0.0.1
+        status:
+            nodeid: 1: localhost
+
 The real sample is from corosync 3.1 on a lab cluster; the corosync 2 format (`RING ID`) follows its manual page. The protocol shown for a
 link is the one in use, not the configured one, and is ignored.
 """
@@ -22,7 +28,7 @@ _TRANSPORT = re.compile(r"Local node ID [0-9]{1,12}, transport ([a-z]{2,10})")
 _LOCAL_ID = re.compile(r"Local node ID ([0-9]{1,12})\b")
 _AGAIN = "run `corosync-cfgtool -s` again and save its output"
 # The heading, and the lines under a link: `addr = 10.0.0.1`, `status:`, `nodeid: 1: connected`, `id = 10.0.0.1`.
-_OTHERS = re.compile(r"Printing (?:ring|link) status\.|Local node ID .*|(?:addr|id|status)\s*(?:=|:).*|node(?:id)?\s*[0-9]{0,12}\s*:.*")
+_OTHER_LINE = re.compile(r"Printing (?:ring|link) status\.|Local node ID .*|(?:addr|id|status)\s*(?:=|:).*|node(?:id)?\s*[0-9]{0,12}\s*:.*")
 _ADDRESS = re.compile(r"(?:addr|id)\s*= ([0-9a-f.:]{3,45})")
 _LINK = re.compile(r"(?:LINK|RING) ID ([0-9]{1,2})(?:[ \t].{0,40})?")
 
@@ -33,30 +39,33 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield the facts from the lines; raise `UnreadableEvidence` for binary data."""
-    links: dict[str, int] = {}
-    below: list[int] = []
+    """Yield the facts. Raise `UnreadableEvidence` for binary data, or if an unknown line kept the links from being counted."""
+    line_of_link: dict[str, int] = {}
+    link_sizes: list[int] = []  # How many lines each link has below its heading.
     lines = numbered(lines_of(evidence, _AGAIN))
     for number, line in lines:
-        transport, link = _TRANSPORT.fullmatch(line.strip()), _LINK.fullmatch(line.strip())
+        text = line.strip()
+        transport = _TRANSPORT.fullmatch(text)
         if transport is not None and transport[1] in FIELDS["cluster.transport"].values:
             yield Observation("cluster.transport", transport[1], Source(evidence.name, number, "transport"))
-        if local := _LOCAL_ID.match(line.strip()):
-            yield NodeEntry("", int(local[1]), (), Source(evidence.name, number), is_local=True)
-        if link is not None:
-            links.setdefault(link[1], number)
-            below.append(0)
-        elif below and line.strip():
-            below[-1] += 1
-    understanding = LineChecker(evidence.name, _AGAIN)
+        if local := _LOCAL_ID.match(text):
+            yield NodeEntry(name="", node_id=int(local[1]), addresses=(), source=Source(evidence.name, number), is_local=True)
+        if link := _LINK.fullmatch(text):
+            line_of_link.setdefault(link[1], number)
+            link_sizes.append(0)
+        elif link_sizes and text:
+            link_sizes[-1] += 1
+
+    checker = LineChecker(evidence.name, _AGAIN)
     # All links have the same number of lines. If the last has fewer, the text is truncated and links may be missing.
-    if links and len(set(below)) == 1 and understanding.of(lines, _LINK, _OTHERS):
-        source = Source(evidence.name, min(links.values()), "links")
-        yield Observation("cluster.links", len(links), source)
-        addresses = tuple(address[1] for _, line in lines if (address := _ADDRESS.fullmatch(line.strip())))
-        if len(addresses) == len(links):
+    if len(set(link_sizes)) == 1 and checker.of(lines, _LINK, _OTHER_LINE):
+        source = Source(evidence.name, min(line_of_link.values()), "links")
+        yield Observation("cluster.links", len(line_of_link), source)
+        matches = (_ADDRESS.fullmatch(line.strip()) for _, line in lines)
+        addresses = tuple(match[1] for match in matches if match)
+        if len(addresses) == len(line_of_link):
             yield LinkAddresses(addresses, source)
-    understanding.settle()
+    checker.settle()
 
 
 READER = Reader(name="corosync-cfgtool", reads="the output of `corosync-cfgtool -s`", recognises=recognises, read=read)

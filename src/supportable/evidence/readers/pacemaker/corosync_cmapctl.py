@@ -1,5 +1,10 @@
 """Reads `corosync-cmapctl`: corosync's settings, its nodes, and the local node.
 
+    nodelist.node.0.name (str) = n1
+    nodelist.node.0.ring0_addr (str) = 10.0.0.1
+    quorum.provider (str) = corosync_votequorum
+    totem.cluster_name (str) = web
+
 The real samples are from Trento and Red Hat Insights. Keys are printed alphabetically, so output that runs from the first node to a `totem`
 key includes all of `nodelist` and `quorum`. Only then does a missing key mean that a setting is absent. The configured token timeout is
 preferred to the effective one, which corosync increases for each additional node.
@@ -24,12 +29,16 @@ _OPENS = re.compile(
     rb"(?:^|\n)(?:totem|nodelist|quorum|runtime|internal_configuration|config|stats|logging)\.[\w.:/-]{2,255}"
     rb" \((?:str|[iu][0-9]{1,2}|flt)\) = "
 )
-_NODE = re.compile(r"nodelist\.node\.([0-9]{1,4})\.(name|ring[0-7]_addr)")
+_NODE = re.compile(r"nodelist\.node\.(?P<position>[0-9]{1,4})\.(?P<setting>name|ring[0-7]_addr)")
 _PROTOCOL = re.compile(r"totem\.interface\.[0-9]{1,3}\.knet_transport")
 
 _AGAIN = "run `corosync-cmapctl` again and save its output"
 
+_NUMBER = re.compile("[0-9]{1,9}")
+
 _Keys = dict[str, tuple[str, int]]
+"""The value and the line number of each key."""
+_UNSET = ("", 0)
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -38,7 +47,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield the facts from the keys; raise `UnreadableEvidence` for binary data."""
+    """Yield the facts. Raise `UnreadableEvidence` for binary data, or if an unknown line makes a full output doubtful."""
     keys: _Keys = {}
     lines = numbered(lines_of(evidence, _AGAIN))
     for number, line in lines:
@@ -48,74 +57,98 @@ def read(evidence: Evidence) -> Iterator[Found]:
     first = min((line for _, line in keys.values()), default=1)
     yield Observation("cluster.stack", "corosync", Source(evidence.name, first, "corosync keys"))
     for field, key in (("cluster.name", "totem.cluster_name"), ("cluster.transport", "totem.transport")):
-        text = plain_words(keys[key][0]) if key in keys else None
+        written, key_line = keys.get(key, _UNSET)
+        text = plain_words(written)
         if text is not None and (FIELDS[field].kind == "text" or text in FIELDS[field].values):
-            yield Observation(field, text, Source(evidence.name, keys[key][1], key))
-    understanding = LineChecker(evidence.name, _AGAIN)
-    whole = _from_nodes_to_totem(keys) and understanding.of(lines, _KEY)
-    yield from _numbers(keys, evidence.name, whole=whole)
-    yield from _links(keys, evidence.name, whole=whole)
-    yield from _nodes(keys, evidence.name, whole=whole)
+            yield Observation(field, text, Source(evidence.name, key_line, key))
+    checker = LineChecker(evidence.name, _AGAIN)
+    is_complete = _runs_from_nodes_to_totem(keys) and checker.of(lines, _KEY)
+    yield from _read_token_timeout(keys, evidence.name)
+    yield from _read_quorum(keys, evidence.name, is_complete=is_complete)
+    if is_complete:
+        yield from _count_links(keys, evidence.name)
+    yield from _read_knet_protocols(keys, evidence.name, is_complete=is_complete)
+    yield from _read_nodes(keys, evidence.name, is_complete=is_complete)
     yield from shown_by_settings("corosync", keys, evidence.name)
-    understanding.settle()
+    checker.settle()
 
 
-def _from_nodes_to_totem(keys: _Keys) -> bool:
+def _runs_from_nodes_to_totem(keys: _Keys) -> bool:
     """Whether the keys run from node 0 through to `totem`."""
-    return any(key.startswith("totem.") for key in keys) and any(key.startswith("nodelist.node.0.") for key in keys)
+    has_first_node = any(key.startswith("nodelist.node.0.") for key in keys)
+    return has_first_node and any(key.startswith("totem.") for key in keys)
 
 
-def _numbers(keys: _Keys, file: str, *, whole: bool) -> Iterator[Observation]:
-    votes = keys.get("quorum.provider", ("", 0))
-    token = "totem.token" if "totem.token" in keys else "runtime.config.totem.token"
-    for field, key in (("cluster.token_timeout_ms", token), ("cluster.expected_votes", "quorum.expected_votes")):
-        text, line = keys.get(key, ("", 0))
-        if re.fullmatch("[0-9]{1,9}", text) and (key == token or votes[0] == "corosync_votequorum"):
-            yield Observation(field, int(text), Source(file, line, key))
-    if votes[0] != "corosync_votequorum":
+def _read_token_timeout(keys: _Keys, file: str) -> Iterator[Observation]:
+    key = "totem.token" if "totem.token" in keys else "runtime.config.totem.token"
+    text, line = keys.get(key, _UNSET)
+    if _NUMBER.fullmatch(text):
+        yield Observation("cluster.token_timeout_ms", int(text), Source(file, line, key))
+
+
+def _read_quorum(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Observation]:
+    """Yield the expected votes, the two-node mode and the quorum device, which apply only if votequorum is the provider."""
+    provider, provider_line = keys.get("quorum.provider", _UNSET)
+    if provider != "corosync_votequorum":
         return
-    device = keys.get("quorum.device.model")
-    nodes = {node[1] for key in keys if (node := _NODE.fullmatch(key))}
-    yield from two_node_mode(keys, file, is_whole_pair=whole and len(nodes) == 2 and device is None)
-    if device is not None:
-        yield Observation("cluster.quorum_devices", 1, Source(file, device[1], "quorum.device.model"))
-    elif whole and not any(key.startswith("quorum.device.") for key in keys):
-        yield Observation("cluster.quorum_devices", 0, Source(file, votes[1], "no quorum.device"))
+    votes, votes_line = keys.get("quorum.expected_votes", _UNSET)
+    if _NUMBER.fullmatch(votes):
+        yield Observation("cluster.expected_votes", int(votes), Source(file, votes_line, "quorum.expected_votes"))
+
+    has_device = "quorum.device.model" in keys
+    positions = {node["position"] for node in map(_NODE.fullmatch, keys) if node}
+    yield from two_node_mode(keys, file, is_whole_pair=is_complete and len(positions) == 2 and not has_device)
+    if has_device:
+        _, device_line = keys["quorum.device.model"]
+        yield Observation("cluster.quorum_devices", 1, Source(file, device_line, "quorum.device.model"))
+    elif is_complete and not any(key.startswith("quorum.device.") for key in keys):
+        yield Observation("cluster.quorum_devices", 0, Source(file, provider_line, "no quorum.device"))
 
 
-def _links(keys: _Keys, file: str, *, whole: bool) -> Iterator[Observation]:
-    """Yield the number of links, if all nodes have the same ones, and the knet transport protocol."""
-    addresses: dict[str, set[str]] = {}
-    where = 0
+def _count_links(keys: _Keys, file: str) -> Iterator[Observation]:
+    """Yield the number of links (`ring0_addr`, `ring1_addr`, ...), if all nodes have the same ones."""
+    links_by_node: dict[str, set[str]] = {}
+    first_line = 0
     for key, (_, line) in keys.items():
-        match = _NODE.fullmatch(key)
-        if match is not None and match[2] != "name":
-            addresses.setdefault(match[1], set()).add(match[2])
-            where = where or line
-    if whole and addresses and len({frozenset(links) for links in addresses.values()}) == 1:
-        yield Observation("cluster.links", len(next(iter(addresses.values()))), Source(file, where, "nodelist.node"))
-    transport, line = keys.get("totem.transport", ("", 0))
+        node = _NODE.fullmatch(key)
+        if node is not None and node["setting"] != "name":
+            links_by_node.setdefault(node["position"], set()).add(node["setting"])
+            first_line = first_line or line
+    link_sets = {frozenset(links) for links in links_by_node.values()}
+    if len(link_sets) == 1:
+        yield Observation("cluster.links", len(link_sets.pop()), Source(file, first_line, "nodelist.node"))
+
+
+def _read_knet_protocols(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Observation]:
+    """Yield the protocols, such as `sctp`, that the links of the knet transport are set to."""
+    transport, transport_line = keys.get("totem.transport", _UNSET)
     if transport != "knet":
         return
     protocols = {text: line for key, (text, line) in keys.items() if _PROTOCOL.fullmatch(key)}
-    if not protocols and whole:
-        yield Observation("cluster.knet_transport", ABSENT, Source(file, line, "no knet_transport"))
+    if not protocols and is_complete:
+        yield Observation("cluster.knet_transport", ABSENT, Source(file, transport_line, "no knet_transport"))
     for protocol, line in protocols.items():
         if protocol in FIELDS["cluster.knet_transport"].values:
             yield Observation("cluster.knet_transport", protocol, Source(file, line, "totem.interface"))
 
 
-def _nodes(keys: _Keys, file: str, *, whole: bool) -> Iterator[Found]:
-    """Yield the node list, if every node has a name, and the local node."""
-    numbers = sorted({key.split(".")[2] for key in keys if key.startswith("nodelist.node.")}, key=lambda digits: (len(digits), digits))
-    names = [machine_name(keys.get(f"nodelist.node.{number}.name", ("", 0))[0]) for number in numbers]
-    here = keys.get("nodelist.local_node_pos", ("", 0))
-    if here[0] in numbers and (name := names[numbers.index(here[0])]):
-        yield Observation(field="nodes", value=name, source=Source(file, here[1], "nodelist.local_node_pos"), item=name)
-        yield NodeEntry(name, None, (), Source(file, here[1]), is_local=True)
-    if names and all(names) and whole:
-        line = next(line for key, (_, line) in keys.items() if key.startswith("nodelist.node."))
-        yield Listed("nodes", tuple(dict.fromkeys(names)), Source(file, line, "nodelist"))
+def _read_nodes(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Found]:
+    """Yield the local node, and the node list if every node has a name."""
+    node_keys = [key for key in keys if key.startswith("nodelist.node.")]
+    # In the order of their numbers: `10` comes after `9`.
+    positions = sorted({key.split(".")[2] for key in node_keys}, key=lambda digits: (len(digits), digits))
+    names: dict[str, str] = {}
+    for position in positions:
+        written, _ = keys.get(f"nodelist.node.{position}.name", _UNSET)
+        names[position] = machine_name(written)
+
+    local_position, local_line = keys.get("nodelist.local_node_pos", _UNSET)
+    if local := names.get(local_position):
+        yield Observation(field="nodes", value=local, source=Source(file, local_line, "nodelist.local_node_pos"), item=local)
+        yield NodeEntry(name=local, node_id=None, addresses=(), source=Source(file, local_line), is_local=True)
+    if is_complete and names and all(names.values()):
+        _, first_line = keys[node_keys[0]]
+        yield Listed("nodes", tuple(dict.fromkeys(names.values())), Source(file, first_line, "nodelist"))
 
 
 READER = Reader(name="corosync-cmapctl", reads="the output of `corosync-cmapctl`", recognises=recognises, read=read)

@@ -1,5 +1,10 @@
 """Reads `corosync-qdevice-tool -s` and `pcs quorum device status`: the quorum device, its heuristics and the cluster's name.
 
+    Qdevice-net information
+    ----------------------
+    Cluster name:  web
+    QNetd host:    arbiter:5403
+
 Only the verbose output (`-v`, `--full`) shows the heuristics. The format follows qdevices/qdevice-ipc-cmd.c and qdevice-net-ipc-cmd.c in
 corosync/corosync-qdevice.
 """
@@ -37,8 +42,10 @@ def read(evidence: Evidence) -> Iterator[Observation]:
             yield Observation("cluster.quorum_devices", 1, source)
         elif title == "Heuristics" and text in _HEURISTICS:
             yield Observation("cluster.quorum_device_heuristics", _HEURISTICS[text], source)
-        elif title == "Cluster name" and " " not in text and (name := plain_words(text)):
-            yield Observation("cluster.name", name, source)
+        elif title == "Cluster name" and " " not in text:
+            name = plain_words(text)
+            if name:
+                yield Observation("cluster.name", name, source)
 
 
 READER = Reader(

@@ -1,5 +1,15 @@
 """Reads `corosync-quorumtool -s`, `pcs quorum status` and `pvecm status`: quorum, votes, two-node mode, quorum device and members.
 
+    Votequorum information
+    ----------------------
+    Expected votes:   2
+    Flags:            2Node Quorate
+
+    Membership information
+    ----------------------
+        Nodeid      Votes Name
+             1          1 n1 (local)
+
 The real sample is from Red Hat Insights and has a deliberately damaged heading. The output shows only the members of the current partition,
 so its list of nodes is never complete. An unregistered quorum device is not shown, so only its presence is reported.
 """
@@ -20,11 +30,13 @@ from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source
 _OPENS = re.compile(
     rb"(?:^|\n)(?:(?:Q|Voteq)uorum information\r?\n[-~]{5,80}\r?\n|Quorum provider: +corosync| *Nodeid +Votes +(?:Qdevice +)?Name\r?\n)"
 )
+# `1  1 n1 (local)`, or with the state of the quorum device: `0x00000001  1  A,V,NMW n1`.
 _MEMBER = re.compile(r"(?P<id>0x[0-9a-f]{8}|[0-9]{1,10}) +[0-9]{1,4} +(?:(?:NR|N?A,N?V,N?MW) +)?(?P<name>\S{1,255})(?P<local> \(local\))?")
+# `0  1 Qdevice`
 _DEVICE = re.compile(r"0(?:x0{8})? +[0-9]{1,4} +Qdevice(?: \(votes [0-9]{1,4}\))?")
-_MEMBERS = "Membership information"
-_SECTIONS = ("Quorum information", "Votequorum information", _MEMBERS, "Cluster information")
-_OF_THE_CLUSTER = {"Name": "cluster.name", "Transport": "cluster.transport"}
+_MEMBER_SECTION = "Membership information"
+_SECTIONS = ("Quorum information", "Votequorum information", _MEMBER_SECTION, "Cluster information")
+_PROXMOX_FIELDS = {"Name": "cluster.name", "Transport": "cluster.transport"}
 _PAIR = re.compile(r"([A-Z][A-Za-z ]{1,40}): +(.{1,200})")
 _AGAIN = "run `corosync-quorumtool -s` again and save its output"
 
@@ -37,69 +49,90 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts of the known sections, then raise `UnreadableEvidence` if there is an unknown section."""
     lines = lines_of(evidence, _AGAIN)
-    strange = 0
+    unknown_section_line: int | None = None
     is_pair = any(line.split() == ["Expected", "votes:", "2"] for line in lines)
     # Assume that lines before the first heading belong to the first section.
-    section = _SECTIONS[0]
+    section = "Quorum information"
     for number, line in enumerate(lines, 1):
-        if number < len(lines) and re.fullmatch(r"[-~]{5,80}", lines[number].strip()):
+        is_underlined = number < len(lines) and re.fullmatch(r"[-~]{5,80}", lines[number].strip())
+        if is_underlined:
             section = line.strip()
-            strange = strange or (number if section not in _SECTIONS else 0)
+            if section not in _SECTIONS and unknown_section_line is None:
+                unknown_section_line = number
         pair = _PAIR.fullmatch(line.strip())
-        if pair is not None and section in _SECTIONS:
-            yield from _line_facts(section, pair[1], pair[2].strip(), Source(evidence.name, number, pair[1]), is_pair=is_pair)
-    yield from _members(lines[: strange or None], evidence.name)
-    if strange:
-        raise UnreadableEvidence("it has an unrecognised section, which was not read", Place(evidence.name, strange), _AGAIN)
+        if pair is None:
+            continue
+        title, text = pair[1], pair[2].strip()
+        source = Source(evidence.name, number, title)
+        if section == "Cluster information":
+            yield from _read_proxmox_line(title, text, source)
+        elif section == "Quorum information":
+            yield from _read_quorum_line(title, text, source)
+        elif section == "Votequorum information":
+            yield from _read_votequorum_line(title, text, source, is_pair=is_pair)
+    yield from _read_members(lines[:unknown_section_line], evidence.name)
+    if unknown_section_line is not None:
+        raise UnreadableEvidence("it has an unrecognised section, which was not read", Place(evidence.name, unknown_section_line), _AGAIN)
 
 
-def _members(lines: list[str], file: str) -> Iterator[Found]:
-    """Yield the rows below the header of the members. Corosync may know a node by the name of one of its links, so they are hints."""
+def _read_members(lines: list[str], file: str) -> Iterator[Found]:
+    """Yield the rows below the header of the members.
+
+    Corosync may know a node by the name of one of its links. So each name is a `Hint` of the lowest rank, which other sources overrule.
+    """
     header = next((number for number, line in enumerate(lines, 1) if line.split()[:2] == ["Nodeid", "Votes"]), None)
     if header is None:
         return
-    yield Observation("cluster.stack", "corosync", Source(file, header, _MEMBERS))
+    yield Observation("cluster.stack", "corosync", Source(file, header, _MEMBER_SECTION))
     is_proxmox = file.rpartition("/")[2].startswith("pvecm_") or any(line.startswith("Config Version:") for line in lines)
     if is_proxmox:
-        yield from _proxmox_host(Source(file, header))
+        yield from _observe_proxmox_host(Source(file, header))
     for number, line in enumerate(lines[header:], header + 1):
-        source = Source(file, number, _MEMBERS)
+        source = Source(file, number, _MEMBER_SECTION)
         if _DEVICE.fullmatch(line.strip()):
             yield Observation("cluster.quorum_devices", 1, source)
         elif (member := _MEMBER.fullmatch(line.strip())) and (name := machine_name(member["name"])):
             yield Hint("nodes", name, source, THIS_MACHINE if member["local"] else name, rank=INSTALLED)
             if member["local"]:
                 base = 16 if member["id"].startswith("0x") else 10
-                yield NodeEntry(name, int(member["id"], base), (), source, is_local=True)
+                yield NodeEntry(name, int(member["id"], base), addresses=(), source=source, is_local=True)
             # A fact about an address would count its machine a second time, beside the name that other output has.
-            if is_proxmox and not member["local"] and not is_address(name):
-                yield from _proxmox_host(source, name)
+            elif is_proxmox and not is_address(name):
+                yield from _observe_proxmox_host(source, name)
         elif line.strip():
             return
 
 
-def _proxmox_host(source: Source, machine: str = THIS_MACHINE) -> Iterator[Observation]:
+def _observe_proxmox_host(source: Source, machine: str = THIS_MACHINE) -> Iterator[Observation]:
     yield Observation("nodes.hypervisor", "proxmox-ve", source._replace(place="pvecm"), machine)
     yield Observation("nodes.hypervisor_host", True, source._replace(place="pvecm"), machine)
 
 
-def _line_facts(section: str, title: str, text: str, source: Source, *, is_pair: bool) -> Iterator[Observation]:
-    # `pvecm` of Proxmox VE puts this section above those of corosync (pve-docs, pvecm.adoc).
-    if section == "Cluster information" and title == "Config Version":
-        yield from _proxmox_host(source)
-    if section == "Cluster information" and title in _OF_THE_CLUSTER and (parsed := value(_OF_THE_CLUSTER[title], text)) is not None:
-        yield Observation(_OF_THE_CLUSTER[title], parsed, source)
-    if section == "Quorum information" and title == "Quorate" and text in ("Yes", "No"):
+def _read_proxmox_line(title: str, text: str, source: Source) -> Iterator[Observation]:
+    """Read a line of `Cluster information`, which `pvecm` of Proxmox VE puts above corosync's sections (pve-docs, pvecm.adoc)."""
+    if title == "Config Version":
+        yield from _observe_proxmox_host(source)
+    elif field := _PROXMOX_FIELDS.get(title):
+        parsed = value(field, text)
+        if parsed is not None:
+            yield Observation(field, parsed, source)
+
+
+def _read_quorum_line(title: str, text: str, source: Source) -> Iterator[Observation]:
+    if title == "Quorate" and text in ("Yes", "No"):
         yield Observation("cluster.have_quorum", text == "Yes", source)
-    if section == "Quorum information" and title == "Quorum provider" and text.startswith("corosync"):
+    elif title == "Quorum provider" and text.startswith("corosync"):
         yield Observation("cluster.stack", "corosync", source)
-    if section == "Votequorum information" and title == "Expected votes" and re.fullmatch("[0-9]{1,9}", text):
+
+
+def _read_votequorum_line(title: str, text: str, source: Source, *, is_pair: bool) -> Iterator[Observation]:
+    if title == "Expected votes" and re.fullmatch("[0-9]{1,9}", text):
         yield Observation("cluster.expected_votes", int(text), source)
-    if section == "Votequorum information" and title == "Flags":
+    elif title == "Flags":
         flags = text.split()
-        # As in `two_node_mode`: for two nodes, `False` stands for the tie breaker.
-        has_neither = is_pair and {"2Node", "AutoTieBreaker", "Qdevice"}.isdisjoint(flags)
-        yield Observation("cluster.two_node", ABSENT if has_neither else "2Node" in flags, source)
+        # For two nodes, rules take `False` to mean that the tie breaker is used instead. So a pair with none of these gets `ABSENT`.
+        is_plain_pair = is_pair and {"2Node", "AutoTieBreaker", "Qdevice"}.isdisjoint(flags)
+        yield Observation("cluster.two_node", ABSENT if is_plain_pair else "2Node" in flags, source)
         if "Qdevice" in flags:
             yield Observation("cluster.quorum_devices", 1, source)
 

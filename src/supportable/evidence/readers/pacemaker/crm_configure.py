@@ -1,8 +1,15 @@
-"""Reads `crm configure show`: cluster options, fencing devices and members.
+r"""Reads `crm configure show`: cluster options, resources, fencing devices and members.
 
-It also appears as `cib.txt` in a `crm report` and in `ha.txt` of a supportconfig. The real sample is from SLES 15 SP1. A line that ends in
-a backslash continues on the next non-empty line. Remote nodes have a type and are not members. Options that depend on a rule are not
-reported, because rules can depend on the time.
+    node 1: n1
+    primitive fence stonith:fence_xvm \
+        params pcmk_host_list=n1
+    property cib-bootstrap-options: \
+        stonith-enabled=true
+
+It also appears as `cib.txt` in a `crm report` and in `ha.txt` of a supportconfig. The real sample is from SLES 15 SP1.
+
+`crm` prints nodes, resources, properties and defaults in this order. That shows whether a pasted text has lost its start or its end, in
+which case no list counts as complete. Options that depend on a rule are not reported, because rules can depend on the time.
 """
 
 from __future__ import annotations
@@ -14,7 +21,7 @@ from typing import NamedTuple
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.fencing.records import Detail, Level, Placement
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.pacemaker.crm_xml import parse_xml_definition, write_as_crm
+from supportable.evidence.readers.pacemaker.crm_definitions import Definition, read_definitions
 from supportable.evidence.readers.pacemaker.fencing_levels import cib_levels, crm_levels
 from supportable.evidence.readers.pacemaker.location_scores import cib_placements, crm_placements, widen_shared
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
@@ -33,46 +40,37 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import (
 )
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of, plain
-from supportable.evidence.readers.parsing.xml import Element
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.facts.fact import Observation, Source
 
 _PROPERTY = re.compile(rb"(?:\A|\n)property (?:\$id=\"?)?[\w.-]{1,120}\"?:? ?\\?\r?\n")
-_OTHERS = re.compile(rb"(?:\A|\n)(?:node|primitive|rsc_defaults|op_defaults) ")
-_BEGINS = re.compile(rb"(?:\A|\n)node [^\n]{1,300}\n(?:[ \t][^\n]{1,400}\n){0,8}(?:xml <)?primitive \S{1,200} \S")
+_OTHER_KEYWORD = re.compile(rb"(?:\A|\n)(?:node|primitive|rsc_defaults|op_defaults) ")
+_NODE_THEN_RESOURCE = re.compile(rb"(?:\A|\n)node [^\n]{1,300}\n(?:[ \t][^\n]{1,400}\n){0,8}(?:xml <)?primitive \S{1,200} \S")
+# `node 1: n1 attributes site=a`, `node guest1:remote`
 _NODE = re.compile(
-    r"node (?:\$id=\"?[\w.-]{1,100}\"? )?(?:[\w.-]{1,255}: )?([\w.-]{1,255})(:\w{1,20})?"
+    r"node (?:\$id=\"?[\w.-]{1,100}\"? )?(?:[\w.-]{1,255}: )?(?P<name>[\w.-]{1,255})(?P<type>:\w{1,20})?"
     r"(?: +(?:attributes|utilization|description)\b.*)?"
 )
-_AGENT = re.compile(r"(primitive|rsc_template) (\S{1,200}) (\S{1,200})(.*)")
+# `primitive ip IPaddr2 params ip=10.0.0.9`. In place of an agent, `@NAME` refers to a template.
+_RESOURCE = re.compile(r"(?P<kind>primitive|rsc_template) (?P<name>\S{1,200}) (?P<agent>\S{1,200})(?P<settings>.*)")
+# `group web ip apache meta target-role=Stopped`
 _PARENT = re.compile(r"(group|clone|ms) (\S{1,200}) (.*)")
 _OPERATION = re.compile(r"(?<!\S)op ([\w-]{1,40})")
 _AFTER_CHILDREN = re.compile(r"(?:^| )(?:meta|params|description=)(?: |\")")
 # The definitions of `crm`, with enough of their syntax to distinguish a complete line from a wrapped one (crm(8), "configure").
-_DEFINES = re.compile(
+_ANY_DEFINITION = re.compile(
     _NODE.pattern + r"|(?:primitive|rsc_template) \S{1,200} [@/\w]\S{1,200}(?: .*)?"
     r"|(?:property|rsc_defaults|op_defaults) (?:\$id=)?[\"\w.-]{1,120}:?(?: .*)?|(?:group|clone|ms|bundle|tag|alert) \S{1,200} .+"
     r"|(?:location|colocation|order|rsc_ticket|fencing_topology|acl_target|role|user|monitor)\b.*"
 )
 # After the keyword and id come either pairs only, or a rule with its pairs.
-_PROPERTIES = re.compile(r'property (?:\$id=)?"?[\w.-]{1,120}"?:?(?: +[\w-]{1,80}=(?:"[^"]{0,300}"|[^\s"]{0,300}))*|property .*\brule\b.*')
-_SET = re.compile(r'([a-z][\w-]{1,80})=(?:"([^"]{0,300})"|(\S{0,300}))')
+_INTACT_PROPERTY_SET = re.compile(
+    r'property (?:\$id=)?"?[\w.-]{1,120}"?:?(?: +[\w-]{1,80}=(?:"[^"]{0,300}"|[^\s"]{0,300}))*|property .*\brule\b.*'
+)
+_OPTION = re.compile(r'([a-z][\w-]{1,80})=(?:"([^"]{0,300})"|(\S{0,300}))')
 # Node ids above this are derived from IP addresses and are not sequential.
-_COUNTED = 1000
-# An `ERROR:` is not among them: it may stand for a definition that was left out.
-_MESSAGES = ("WARNING: ", "INFO: ")
+_SEQUENTIAL_ID_MAX = 1000
 _AGAIN = "run `crm configure show` again and save its output"
-
-
-class _Definition(NamedTuple):
-    """A definition joined into one line, with its original lines."""
-
-    text: str
-    line: int
-    lines: tuple[str, ...]
-    broken: bool = False
-    element: Element | None = None
-    """What an `xml` definition holds."""
 
 
 class _Parent(NamedTuple):
@@ -86,76 +84,111 @@ class _Parent(NamedTuple):
 def recognises(evidence: Evidence) -> bool:
     """Match text with a set of properties and another definition of `crm`, or with nodes and then a resource."""
     head = plain(evidence.head)
-    return (_PROPERTY.search(head) is not None and _OTHERS.search(head) is not None) or _BEGINS.search(head) is not None
+    if _PROPERTY.search(head) and _OTHER_KEYWORD.search(head):
+        return True
+    return _NODE_THEN_RESOURCE.search(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield the configuration. Raise `UnreadableEvidence` if the text ends in the middle of a definition."""
-    definitions = [_read_xml(definition) for definition in _definitions(evidence)]
-    file, understanding = evidence.name, LineChecker(evidence.name, _AGAIN)
-    above = _above_the_nodes(definitions)
-    all_nodes = not above or definitions[above].text.startswith("node 1: ")
-    if not all_nodes:
-        understanding.doubt(definitions[0].line)
-    del definitions[:above]
-    whole = understanding.of([(definition.line, definition.text) for definition in definitions if definition.element is None], _DEFINES)
-    broken = next((definition for definition in definitions if definition.broken), None)
-    # Defaults come after everything that is read here.
-    whole = whole and (broken is None or broken.text.startswith(("rsc_defaults ", "op_defaults ")))
+    """Yield the configuration. Then raise `UnreadableEvidence` if the text ends in a definition, or has one that is not recognised."""
+    file = evidence.name
+    lines = lines_of(evidence, _AGAIN)
+    definitions = read_definitions(lines)
+    checker = LineChecker(file, _AGAIN)
+
+    strays = _count_strays_above_nodes(definitions)
+    may_lack_first_node = strays > 0 and not definitions[strays].text.startswith("node 1: ")
+    if may_lack_first_node:
+        checker.doubt(definitions[0].line)
+    definitions = definitions[strays:]
+    is_intact = _is_intact(definitions, checker)
+
     yield Observation("cluster.service", "pacemaker", Source(file, definitions[0].line if definitions else 1, "crm configure show"))
     attributes = list(_node_attributes(definitions, file))
-    for definition in definitions:
-        if definition.text.startswith("property ") and not re.search(r"\brule\b", definition.text):
-            given: dict[str, tuple[str, Source]] = {}
-            for number, line in enumerate(definition.lines, definition.line):
-                for pair in _SET.finditer(line):
-                    text = pair[2] if pair[2] is not None else pair[3]
-                    given.setdefault(pair[1], (text, Source(file, number, f"property {pair[1]}")))
-            attributes += [Attribute(name, text, source) for name, (text, source) in given.items()]
-            all_of_them = (
-                whole and "cib-bootstrap-options" in definition.text and understanding.of([(definition.line, definition.text)], _PROPERTIES)
-            )
-            yield from configured(given, Source(file, definition.line, "property"), whole=all_of_them)
+    property_sets = [definition for definition in definitions if definition.text.startswith("property ")]
+    for property_set in property_sets:
+        if re.search(r"\brule\b", property_set.text):
+            continue
+        options = _read_options(property_set, file)
+        attributes += [Attribute(name, text, source) for name, (text, source) in options.items()]
+        is_main_set = "cib-bootstrap-options" in property_set.text
+        has_all_options = is_intact and is_main_set and checker.of([(property_set.line, property_set.text)], _INTACT_PROPERTY_SET)
+        yield from configured(options, Source(file, property_set.line, "property"), whole=has_all_options)
     yield from attribute_facts(attributes)
-    resources = list(_resources(definitions, file))
+
     # Nodes come first and properties after all resources: without them, either end may be lost.
-    all_resources = (
-        whole and any(definition.text.startswith("property ") for definition in definitions) and definitions[0].text.startswith("node ")
-    )
-    yield from resource_facts(resources, whole=all_resources)
-    if all_resources:
+    has_all_resources = is_intact and bool(property_sets) and definitions[0].text.startswith("node ")
+    yield from _read_resources_and_fencing(definitions, attributes, file, has_all_resources=has_all_resources)
+    yield from _read_members(definitions, file, is_intact=is_intact and not may_lack_first_node)
+    if definitions and definitions[-1].is_cut_off:
+        raise UnreadableEvidence("it ends in the middle of a definition", Place(file, len(lines)), _AGAIN)
+    checker.settle()
+
+
+def _is_intact(definitions: list[Definition], checker: LineChecker) -> bool:
+    """Whether every definition is recognised, and none that matters is cut off. The checker notes the first that is not recognised."""
+    ordinary = [(definition.line, definition.text) for definition in definitions if definition.element is None]
+    if not checker.of(ordinary, _ANY_DEFINITION):
+        return False
+    if definitions and definitions[-1].is_cut_off:
+        # Defaults come after everything that is read here.
+        return definitions[-1].text.startswith(("rsc_defaults ", "op_defaults "))
+    return True
+
+
+def _read_options(property_set: Definition, file: str) -> dict[str, tuple[str, Source]]:
+    """Return the first value of each option, with the line on which it stands."""
+    options: dict[str, tuple[str, Source]] = {}
+    for number, line in enumerate(property_set.lines, property_set.line):
+        for pair in _OPTION.finditer(line):
+            name, quoted, unquoted = pair.groups()
+            text = unquoted if quoted is None else quoted
+            options.setdefault(name, (text, Source(file, number, f"property {name}")))
+    return options
+
+
+def _read_resources_and_fencing(
+    definitions: list[Definition], attributes: list[Attribute], file: str, *, has_all_resources: bool
+) -> Iterator[Found]:
+    resources = list(_resources(definitions, file))
+    yield from resource_facts(resources, whole=has_all_resources)
+    if has_all_resources:
         yield from without_resources(resources, Source(file, definitions[0].line))
     constraints = (crm_constraint(definition.text, Source(file, definition.line)) for definition in definitions)
     yield from constraint_facts(filter(None, constraints), resources)
-    members = [match for definition in definitions if (match := _NODE.fullmatch(definition.text)) is not None]
-    names = tuple(dict.fromkeys(machine_name(member[1]) for member in members if member[2] in (None, ":member", ":normal")))
+    first_line = resources[0].source.line if resources else 1
     yield from fencing_facts(
         resources,
-        Source(file, resources[0].source.line if resources else 1, "primitives of class stonith"),
-        Detail.CONFIGURATION if all_resources else Detail.EXCERPT,
-        members=names,
+        Source(file, first_line, "primitives of class stonith"),
+        Detail.CONFIGURATION if has_all_resources else Detail.EXCERPT,
+        members=_member_names(_match_nodes(definitions)),
         levels=_levels(definitions),
         placements=_placements(definitions),
         attributes=attributes,
     )
-    if names:
-        listed = next(definition.line for definition in definitions if definition.text.startswith("node "))
-        ends = not definitions[-1].text.startswith("node ")
-        yield from nodes_named(names, Source(file, listed, "node"), whole=whole and all_nodes and ends and _from_the_first(members))
-    if broken is not None:
-        raise UnreadableEvidence("it ends in the middle of a definition", Place(file, len(lines_of(evidence, _AGAIN))), _AGAIN)
-    understanding.settle()
 
 
-def _read_xml(definition: _Definition) -> _Definition:
-    """Return an `xml` definition in the ordinary syntax, or else with its element. Any other stays as it is."""
-    element = parse_xml_definition(definition.text) if definition.text.startswith("xml ") else None
-    if element is not None and (text := write_as_crm(element)):
-        return definition._replace(text=text, lines=(text,))
-    return definition._replace(element=element)
+def _read_members(definitions: list[Definition], file: str, *, is_intact: bool) -> Iterator[Found]:
+    nodes = _match_nodes(definitions)
+    names = _member_names(nodes)
+    if not names:
+        return
+    first_line = next(definition.line for definition in definitions if definition.text.startswith("node "))
+    has_last_node = not definitions[-1].text.startswith("node ")
+    yield from nodes_named(names, Source(file, first_line, "node"), whole=is_intact and has_last_node and _has_first_node(nodes))
 
 
-def _levels(definitions: list[_Definition]) -> Iterator[Level]:
+def _match_nodes(definitions: list[Definition]) -> list[re.Match[str]]:
+    matches = (_NODE.fullmatch(definition.text) for definition in definitions)
+    return [match for match in matches if match]
+
+
+def _member_names(nodes: list[re.Match[str]]) -> tuple[str, ...]:
+    """Return the names of the nodes that are members. A remote node (`guest1:remote`) is none."""
+    return tuple(dict.fromkeys(machine_name(node["name"]) for node in nodes if node["type"] in (None, ":member", ":normal")))
+
+
+def _levels(definitions: list[Definition]) -> Iterator[Level]:
     for definition in definitions:
         if definition.text.startswith("fencing_topology "):
             yield from crm_levels(definition.text)
@@ -163,7 +196,7 @@ def _levels(definitions: list[_Definition]) -> Iterator[Level]:
             yield from cib_levels(definition.element)
 
 
-def _placements(definitions: list[_Definition]) -> Iterator[Placement]:
+def _placements(definitions: list[Definition]) -> Iterator[Placement]:
     placements: list[Placement] = []
     shared_names = set()
     for definition in definitions:
@@ -176,84 +209,82 @@ def _placements(definitions: list[_Definition]) -> Iterator[Placement]:
     return widen_shared(placements, shared_names)
 
 
-def _above_the_nodes(definitions: list[_Definition]) -> int:
+def _count_strays_above_nodes(definitions: list[Definition]) -> int:
     """Return the number of entries before the first node. They are prose or the rest of a node, because nodes are printed first."""
     for at, definition in enumerate(definitions):
-        if _DEFINES.fullmatch(definition.text) or re.search(r"stonith[:-]|^property\b", definition.text):
+        if _ANY_DEFINITION.fullmatch(definition.text) or re.search(r"stonith[:-]|^property\b", definition.text):
             return at if definition.text.startswith("node ") else 0
     return 0
 
 
-def _resources(definitions: list[_Definition], file: str) -> Iterator[Resource]:
+def _resources(definitions: list[Definition], file: str) -> Iterator[Resource]:
     """Yield the primitives and bundles. A primitive inherits from its template, its group and its clone."""
-    named = [(match, definition.line) for definition in definitions if (match := _AGENT.fullmatch(definition.text)) is not None]
-    templates = {f"@{match[2]}": match for match, _ in named if match[1] == "rsc_template"}
-    parents = _parents(definitions)
-    for match, line in named:
-        if match[1] == "primitive":
-            template = templates.get(match[3], match)
-            pairs = pairs_in(template[4]) | pairs_in(match[4])
-            around = [parents[match[2]]] if match[2] in parents else []
-            around += [parents[parent.name] for parent in around if parent.name in parents]
-            yield Resource(
-                match[2],
-                "" if template[3].startswith("@") else agent_name(template[3]),
-                Source(file, line),
-                pairs,
-                disabled=is_stopped(pairs, *(parent.settings for parent in around)),
-                parents=tuple(parent.name for parent in around),
-                cloned=any(parent.kind != "group" for parent in around),
-                operations=_operations(match[4]) + (() if template is match else _operations(template[4])),
-            )
+    primitives: list[tuple[re.Match[str], int]] = []
+    templates: dict[str, re.Match[str]] = {}
+    for definition in definitions:
+        match = _RESOURCE.fullmatch(definition.text)
+        if match and match["kind"] == "primitive":
+            primitives.append((match, definition.line))
+        elif match:
+            templates[f"@{match['name']}"] = match
+
+    parent_of = _parents(definitions)
+    for primitive, line in primitives:
+        name = primitive["name"]
+        # A primitive without a template stands in for it.
+        template = templates.get(primitive["agent"], primitive)
+        is_template_missing = template["agent"].startswith("@")
+        pairs = pairs_in(template["settings"]) | pairs_in(primitive["settings"])
+        operations = _operations(primitive["settings"])
+        if template is not primitive:
+            operations += _operations(template["settings"])
+        parents = [parent_of[name]] if name in parent_of else []
+        if parents and parents[0].name in parent_of:  # A group in a clone.
+            parents.append(parent_of[parents[0].name])
+        yield Resource(
+            name,
+            agent="" if is_template_missing else agent_name(template["agent"]),
+            source=Source(file, line),
+            parameters=pairs,
+            disabled=is_stopped(pairs, *(parent.settings for parent in parents)),
+            parents=tuple(parent.name for parent in parents),
+            cloned=any(parent.kind != "group" for parent in parents),
+            operations=operations,
+        )
     for definition in definitions:
         if definition.text.startswith("bundle "):
-            yield bundle(definition.text.split()[1], None, Source(file, definition.line))
+            yield bundle(definition.text.split()[1], technology=None, source=Source(file, definition.line))
 
 
 def _operations(text: str) -> tuple[tuple[str, bool], ...]:
+    """Return the name of each `op NAME SETTINGS` in a definition, and whether it is enabled."""
     _, *parts = _OPERATION.split(text)
     return tuple(operation(name, pairs_in(settings)) for name, settings in zip(parts[::2], parts[1::2], strict=True))
 
 
-def _node_attributes(definitions: list[_Definition], file: str) -> Iterator[Attribute]:
+def _node_attributes(definitions: list[Definition], file: str) -> Iterator[Attribute]:
     for definition in definitions:
         if node := _NODE.fullmatch(definition.text):
             for name, text in pairs_in(definition.text).items():
-                yield Attribute(name, text, Source(file, definition.line), node[1])
+                yield Attribute(name, text, Source(file, definition.line), node["name"])
 
 
-def _parents(definitions: list[_Definition]) -> dict[str, _Parent]:
+def _parents(definitions: list[Definition]) -> dict[str, _Parent]:
     """Return the group or clone that each resource is in."""
     parents: dict[str, _Parent] = {}
     for definition in definitions:
         if match := _PARENT.fullmatch(definition.text):
-            children = _AFTER_CHILDREN.split(match[3], maxsplit=1)[0].split()
-            parents.update(dict.fromkeys(children, _Parent(match[1], match[2], pairs_in(match[3]))))
+            kind, name, rest = match.groups()
+            children = _AFTER_CHILDREN.split(rest, maxsplit=1)[0].split()
+            parents.update(dict.fromkeys(children, _Parent(kind, name, pairs_in(rest))))
     return parents
 
 
-def _from_the_first(members: list[re.Match[str]]) -> bool:
-    """Whether the first node is present, which can be checked if the node ids start at 1."""
-    numbers = [int(number[1]) for member in members if (number := re.match(r"node ([0-9]{1,12}): ", member[0])) is not None]
-    return not numbers or min(numbers) == 1 or min(numbers) > _COUNTED
-
-
-def _definitions(evidence: Evidence) -> Iterator[_Definition]:
-    gathered: list[str] = []
-    first = 1
-    for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
-        if gathered and not line.strip():
-            continue
-        first = first if gathered else number
-        gathered.append(line.rstrip().removesuffix("\\"))
-        if line.rstrip().endswith("\\"):
-            continue
-        text = " ".join(part.strip() for part in gathered).strip()
-        if text and not text.startswith(("#", *_MESSAGES)):
-            yield _Definition(text, first, tuple(gathered))
-        gathered = []
-    if gathered:
-        yield _Definition(text=" ".join(part.strip() for part in gathered).strip(), line=first, lines=tuple(gathered), broken=True)
+def _has_first_node(nodes: list[re.Match[str]]) -> bool:
+    """Whether node 1 is present. It is assumed where the nodes are not numbered from 1."""
+    matches = (re.match(r"node ([0-9]{1,12}): ", node[0]) for node in nodes)
+    ids = [int(match[1]) for match in matches if match]
+    return not ids or min(ids) == 1 or min(ids) > _SEQUENTIAL_ID_MAX
 
 
 READER = Reader(name="crm-configure", reads="the output of `crm configure show`", recognises=recognises, read=read)

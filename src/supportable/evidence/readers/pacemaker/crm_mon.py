@@ -1,5 +1,10 @@
 """Reads `crm_mon --output-as=xml`: stack, version of the designated controller, quorum, options and members.
 
+    <pacemaker-result>
+      <summary> <stack type="corosync"/> <nodes_configured number="1"/> </summary>
+      <nodes> <node name="n1" type="member" online="true"/> </nodes>
+    </pacemaker-result>
+
 It accepts a `pacemaker-result` document, or the `crm_mon` document of Pacemaker 1.1 and 2.0. The options are the effective values,
 including defaults. `--node`, `--resource` and `--exclude` shorten the output, so nodes and fencing devices are treated as complete only if
 their number matches the summary.
@@ -48,31 +53,36 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts. Output without a summary and nodes, such as an error message, has none."""
-    root, _, fault = read_beginning(evidence)
-    yield from _result(root, evidence)
-    if fault is not None:
-        raise fault
+    root, _, syntax_error = read_beginning(evidence)
+    yield from _read_document(root, evidence)
+    if syntax_error is not None:
+        raise syntax_error
 
 
-def _result(root: Element, evidence: Evidence) -> Iterator[Found]:
+def _read_document(root: Element, evidence: Evidence) -> Iterator[Found]:
     summary, nodes = root.child("summary"), root.child("nodes")
-    shown = summary if summary is not None else nodes
-    if shown is not None:
-        yield Observation("cluster.service", "pacemaker", Source(evidence.name, shown.line, shown.tag))
+    first_section = summary or nodes
+    if first_section is not None:
+        yield Observation("cluster.service", "pacemaker", Source(evidence.name, first_section.line, first_section.tag))
     if summary is None:
         return
-    yield from _attribute("cluster.stack", summary.child("stack"), "type", evidence.name)
+    yield from _observe_attribute("cluster.stack", summary.child("stack"), "type", evidence.name)
     controller = summary.child("current_dc")
     if controller is not None and boolean(controller.get("present")) is True:
-        yield from _attribute("cluster.version", controller, "version", evidence.name)
-        yield from _attribute("cluster.have_quorum", controller, "with_quorum", evidence.name)
+        yield from _observe_attribute("cluster.version", controller, "version", evidence.name)
+        yield from _observe_attribute("cluster.have_quorum", controller, "with_quorum", evidence.name)
     for option, name in _OPTIONS.items():
-        yield from _attribute(name, summary.child("cluster_options"), option, evidence.name)
+        yield from _observe_attribute(name, summary.child("cluster_options"), option, evidence.name)
     configured = summary.child("nodes_configured")
     if nodes is not None and configured is not None:
         yield from _members(nodes, configured.get("number"), evidence.name)
     yield from faults_in_xml(root, evidence.name)
     yield from attribute_facts(list(_node_attributes(root, evidence.name)))
+    yield from _read_resources(root, summary, evidence)
+
+
+def _read_resources(root: Element, summary: Element, evidence: Evidence) -> Iterator[Found]:
+    """Yield what the resources show, and the fencing devices among them."""
     section, configured = root.child("resources"), summary.child("resources_configured")
     if section is None:
         return
@@ -87,7 +97,8 @@ def _result(root: Element, evidence: Evidence) -> Iterator[Found]:
         yield from fencing_facts([*_resources(root, evidence.name), hidden_resource(source)], source, Detail.EXCERPT)
 
 
-def _attribute(name: str, element: Element | None, attribute: str, file: str) -> Iterator[Observation]:
+def _observe_attribute(name: str, element: Element | None, attribute: str, file: str) -> Iterator[Observation]:
+    """Yield the XML attribute as a value of the field `name`, if it is present and valid."""
     if element is None or element.get(attribute) is None:
         return
     parsed = value(name, element.get(attribute))
@@ -99,7 +110,8 @@ def _node_attributes(root: Element, file: str) -> Iterator[Attribute]:
     section = root.child("node_attributes")
     for node in section.children if section is not None else ():
         for pair in node.children:
-            yield Attribute(pair.get("name") or "", pair.get("value") or "", Source(file, pair.line), node.get("name") or "")
+            name, text = pair.attributes.get("name", ""), pair.attributes.get("value", "")
+            yield Attribute(name, text, Source(file, pair.line), node.get("name") or "")
 
 
 def _members(nodes: Element, configured: str | None, file: str) -> Iterator[Listed]:
@@ -109,7 +121,8 @@ def _members(nodes: Element, configured: str | None, file: str) -> Iterator[List
         return
     members = [node for node in shown if node.get("type") == "member"]
     names = [machine_name(node.get("name")) for node in members]
-    if names and all(names) and all(node.get("type") in ("member", "remote", "ping") for node in shown):
+    are_types_known = all(node.get("type") in ("member", "remote", "ping") for node in shown)
+    if names and all(names) and are_types_known:
         yield Listed("nodes", tuple(dict.fromkeys(names)), Source(file, nodes.line, "nodes"))
 
 
@@ -117,7 +130,8 @@ def _resources(section: Element, file: str) -> Iterator[Resource]:
     """Yield each instance of a resource that is still configured, and the bundles."""
     for instance in section.all("resource"):
         if boolean(instance.get("orphaned")) is not True:
-            name, agent = (instance.get("id") or "").partition(":")[0], agent_name(instance.get("resource_agent") or "")
+            name = (instance.get("id") or "").partition(":")[0]  # `db:1` is an instance of the clone of `db`.
+            agent = agent_name(instance.get("resource_agent") or "")
             disabled = is_stopped({"target-role": instance.get("target_role") or ""})
             yield Resource(name, agent, Source(file, instance.line), disabled=disabled)
     for container in section.all("bundle"):

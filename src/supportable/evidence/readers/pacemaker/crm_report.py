@@ -1,4 +1,9 @@
-"""Reads `sysinfo.txt` and `crm_mon.txt` from a `crm report`.
+"""Reads `sysinfo.txt` and `crm_mon.txt` from a `crm report`. The first has lines such as:
+
+    #####Cluster related packages:
+    corosync 2.4.4-7.22 - SUSE Linux Enterprise 15 x86_64
+    Kernel release: 4.12.14-110-default
+    Architecture: x86_64
 
 `sysinfo.txt` gives the Pacemaker and corosync versions, operating system, kernel and architecture, but no host name. `crm_mon.txt` gives
 the stack, version, quorum, members and fencing devices.
@@ -38,9 +43,13 @@ _MONITOR = re.compile(
 )
 # `rpm --qf '%{name} %{version}-%{release} - %{distribution} %{arch}'`, and the same without a distribution from dpkg.
 _PACKAGE = re.compile(r"(pacemaker|corosync|glibc) (?:[0-9]:)?(\S{1,120})(?:(?: - (.{1,120})| -)? \S{1,20})?")
-_QUERIED = re.compile(r"(pacemaker|corosync)-([0-9][\w.+~]{0,120}-[\w.+~]{1,120})\.(?:x86_64|aarch64|ppc64le|s390x)")
+# As `rpm -q` prints it: `pacemaker-2.1.2-4.el8.x86_64`.
+_RPM_NAME = re.compile(r"(pacemaker|corosync)-([0-9][\w.+~]{0,120}-[\w.+~]{1,120})\.(?:x86_64|aarch64|ppc64le|s390x)")
 _RELEASE_LINES = 20
-_FIELDS = {"pacemaker": "nodes.cluster_stack_version", "corosync": "nodes.corosync_version"}
+"""How many lines after `Distribution:` may be those of a release file."""
+_LATE_HEADINGS = ("#####Cluster related packages:", "#####System info:", "##### Installed cluster related")
+"""A text with headings is truncated if it has none of these."""
+_VERSION_FIELDS = {"pacemaker": "nodes.cluster_stack_version", "corosync": "nodes.corosync_version"}
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -55,37 +64,37 @@ def read(evidence: Evidence) -> Iterator[Found]:
         if "\0" in line:
             raise UnreadableEvidence("it contains binary data", Place(evidence.name, number), "collect the file again; it may be damaged")
     if _SYSINFO.search(evidence.head):
-        yield from _machine(lines, evidence.name)
+        yield from _read_sysinfo(lines, evidence.name)
     else:
         yield from cluster_status(lines, evidence.name)
         yield from read_listed_devices(lines, evidence.name, LineChecker(evidence.name, "run `crm status` again"))
 
 
-def _machine(lines: list[str], file: str) -> Iterator[Observation | Unsettled]:
-    whole = not any(line.startswith("#####") for line in lines)
+def _read_sysinfo(lines: list[str], file: str) -> Iterator[Observation | Unsettled]:
+    """Yield the facts of `sysinfo.txt`."""
     for number, line in enumerate(lines, 1):
         words = line.strip()
-        whole |= words.startswith(("#####Cluster related packages:", "#####System info:", "##### Installed cluster related"))
-        package = _PACKAGE.fullmatch(words) or _QUERIED.fullmatch(words)
-        if package is not None and package[1] in _FIELDS and version_key(package[2]) is not None:
-            yield _machine_observation(_FIELDS[package[1]], package[2], Source(file, number, f"package {package[1]}"))
+        package = _PACKAGE.fullmatch(words) or _RPM_NAME.fullmatch(words)
+        if package is not None and package[1] in _VERSION_FIELDS and version_key(package[2]) is not None:
+            yield _machine_observation(_VERSION_FIELDS[package[1]], package[2], Source(file, number, f"package {package[1]}"))
         elif package is not None and package[1] == "glibc" and package[3]:
             yield from release_in_words(package[3], Source(file, number, "distribution of package glibc"), THIS_MACHINE, with_pack=False)
         elif words.startswith("Distribution: ") and not words.endswith((" None", " Unknown")):
-            yield from _distribution(lines[number - 1 : number + _RELEASE_LINES], Source(file, number, "Distribution"))
+            yield from _read_distribution(lines[number - 1 : number + _RELEASE_LINES], Source(file, number, "Distribution"))
         elif words.startswith("Kernel release: "):
             yield from running_kernel(words.removeprefix("Kernel release: "), Source(file, number, "Kernel release"))
         elif words.removeprefix("Architecture: ") in ARCHITECTURES and words.startswith("Architecture: "):
             architecture = ARCHITECTURES[words.removeprefix("Architecture: ")]
             yield _machine_observation("nodes.os.architecture", architecture, Source(file, number, "Architecture"))
-    if not whole:
+    has_headings = any(line.startswith("#####") for line in lines)
+    if has_headings and not any(line.strip().startswith(_LATE_HEADINGS) for line in lines):
         raise UnreadableEvidence("it ends before the list of packages", Place(file, len(lines)), "create the report again")
 
 
-def _distribution(lines: list[str], source: Source) -> Iterator[Observation | Unsettled]:
+def _read_distribution(lines: list[str], source: Source) -> Iterator[Observation | Unsettled]:
     """Read the system's name. Without `lsb_release`, it is the path of the first release file, followed by the lines of that file."""
     text = lines[0].strip().removeprefix("Distribution: ").removeprefix("Description:").strip()
-    is_name = True
+    names_this_system = True
     if text.startswith("/etc/"):
         path, _, text = text.partition(" ")
         contents = "\n".join([text, *lines[1:]])
@@ -94,9 +103,12 @@ def _distribution(lines: list[str], source: Source) -> Iterator[Observation | Un
         elif level := re.search(r"(?m)^PATCHLEVEL = ([1-9])\b", contents):
             text = f"{text.partition(' (')[0]} SP{level[1]}"
         # Another file may not be about this system, such as Ubuntu's `debian_version`.
-        is_name = pretty is not None or path in ("/etc/SuSE-release", "/etc/redhat-release")
+        names_this_system = pretty is not None or path in ("/etc/SuSE-release", "/etc/redhat-release")
     release = release_in_words(text, source, THIS_MACHINE, with_pack=True)
-    yield from or_other_system(release, text, source=source, machine=THIS_MACHINE) if is_name else release
+    if names_this_system:
+        yield from or_other_system(release, text, source=source, machine=THIS_MACHINE)
+    else:
+        yield from release
 
 
 def _machine_observation(name: str, found: Value, source: Source) -> Observation:

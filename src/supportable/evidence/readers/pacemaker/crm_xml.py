@@ -44,7 +44,7 @@ def write_as_crm(element: Element) -> str | None:
 
 
 def _write_sets(element: Element) -> list[str]:
-    """A set with a rule may not be in effect, and is left out."""
+    """Return the `name="value"` pairs of an element's attribute sets. A set with a rule may not be in effect, and is left out."""
     pairs = []
     for child in element.children:
         if child.tag in ("instance_attributes", "meta_attributes") and child.child("rule") is None:

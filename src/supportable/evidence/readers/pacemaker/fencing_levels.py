@@ -1,4 +1,10 @@
-"""Parses the fencing levels of a CIB, of `crm configure show`, and of `pcs` from 0.9 to 0.12."""
+"""Parses the fencing levels of a CIB (Pacemaker's XML configuration), of `crm configure show`, and of `pcs` from 0.9 to 0.12.
+
+A level is a list of devices that together fence a target: a node, or the nodes that a pattern or an attribute selects.
+
+>>> [(level.target, level.devices) for level in pcs_levels([(1, "Target: n1"), (2, "Level 1 - apc1,apc2")])]
+[('n1', ('apc1', 'apc2'))]
+"""
 
 from __future__ import annotations
 
@@ -9,6 +15,7 @@ from supportable.evidence.readers.parsing.completeness import Line
 from supportable.evidence.readers.parsing.xml import Element
 from supportable.facts.patterns import lazy_pattern
 
+# `Target: n1`, `Target (regexp): n.*`
 PCS_TARGET = lazy_pattern(r"(?:Target|Node)(?: \((\w{1,20})\))?: (.{1,300})")
 PCS_LEVEL = lazy_pattern(r"Level [0-9]{1,2}(?: -|:) ([^()]{1,2000})(?:\(id: ?\S{1,300}\))?")
 _NAME = lazy_pattern(r"[\w.-]+")
@@ -55,7 +62,7 @@ def pcs_levels(lines: Iterable[Line]) -> Iterator[Level]:
 
 
 def _classify_target(label: str | None, target: str) -> TargetKind:
-    """Older versions print no label, so the target's own form decides."""
+    """Return how a target selects its nodes. Older versions of `pcs` print no label such as `(regexp)`, so the target's form counts too."""
     if "=" in target:
         return TargetKind.ATTRIBUTE
     return TargetKind.NAME if label != "regexp" and _NAME.fullmatch(target) else TargetKind.PATTERN

@@ -1,6 +1,13 @@
 """Reads `SAPHanaSR-showAttr`: the nodes, their SAP HANA versions, and the topology and mode of the replication.
 
-No sample can be redistributed; the format follows published examples. It shows Pacemaker's attributes, as tables or one a line.
+The command shows Pacemaker's attributes as tables, or with `--format=script` one a line (`Hosts/hana1/srmode="sync"`):
+
+    Hosts clone_state node_state srmode version
+    ---------------------------------------------------------
+    hana1 PROMOTED    online     sync   2.00.059.00.1636704142
+    hana2 DEMOTED     online     sync   2.00.059.00.1636704142
+
+No sample can be redistributed; the format follows published examples.
 """
 
 from __future__ import annotations
@@ -19,9 +26,12 @@ from supportable.facts.fact import Observation, Source
 
 _TITLES = re.compile(r"^[ \t]{0,40}Hosts?[ \t]{1,255}clone_state\b", re.MULTILINE)
 _STATE = r"PROMOTED|DEMOTED|UNDEFINED|WAITING\w{0,20}"
+# The start of a host's row: `hana1 PROMOTED`, or `hana3 online` if it has no clone state.
 _HOST = re.compile(rf"(?!(?:{_STATE}|[0-9]+) )([\w.-]{{1,255}}) (?:({_STATE})|(?:[0-9]{{1,12}} )?(?:online|offline))(?: |$)")
 _TABLE = re.compile(r"\s*(Global|Resource|Site|Host)s?\s")
+# `Hosts/hana1/srmode="sync"`: the table, row, column and value.
 _PATH = re.compile(r'^(?:.{0,40} )?(Global|Site|Host)s?/([\w.-]{1,255})/([\w-]{1,80})="?([^"\r\n]{0,200})"?\s*$', re.MULTILINE)
+# Part of the `roles` of a host that is only a worker or a standby, as in `slave:slave:worker:slave`.
 _WORKER = re.compile(r"\bslave:\w{0,10}:(?:worker|standby):")
 _AGAIN = "run `SAPHanaSR-showAttr` again and save its output"
 
@@ -33,43 +43,51 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield the hosts, their versions and the topology. Scale-out has worker-only hosts, and scale-up has exactly two hosts."""
+    """Yield the hosts, their versions, the topology and the mode of the replication."""
     lines = lines_of(evidence, _AGAIN)
-    first = next((number for number, line in enumerate(lines, 1) if _TITLES.match(line)), None)
-    if first is None:
-        yield from _paths(lines, evidence.name)
-        return
-    source = Source(evidence.name, first, "SAPHanaSR-showAttr")
+    titles_line = next((number for number, line in enumerate(lines, 1) if _TITLES.match(line)), None)
+    if titles_line is None:
+        yield from _read_script_format(lines, evidence.name)
+    else:
+        yield from _read_tables(lines, titles_line, evidence.name)
+
+
+def _read_tables(lines: list[str], titles_line: int, file: str) -> Iterator[Found]:
+    """Yield the facts from the tables, given the number of the line with the titles of the hosts."""
+    source = Source(file, titles_line, "SAPHanaSR-showAttr")
     yield Observation("workload.product", "sap-hana", source)
     yield Observation("cluster.service", "pacemaker", source)
-    understanding, whole = LineChecker(evidence.name, _AGAIN), True
-    hosts: dict[str, str] = {}
+    checker = LineChecker(file, _AGAIN)
+    is_complete = True
+    clone_states: dict[str, str] = {}
     servers = []
     for number, line in filled_lines(lines):
-        if number <= first or _TITLES.match(line) or not line.strip("- "):
+        if number <= titles_line or _TITLES.match(line) or not line.strip("- "):
             continue
         if host := _HOST.match(" ".join(line.split())):
-            hosts[machine_name(host[1])] = host[2] or ""
+            name = machine_name(host[1])
+            clone_states[name] = host[2] or ""
             if version := HANA_VERSION.search(line):
-                servers.append(server_of(product_facts("sap-hana", version[0], source._replace(line=number)), machine_name(host[1])))
-        elif hosts and not lines[number - 2].strip():
-            break
+                servers.append(server_of(product_facts("sap-hana", version[0], source._replace(line=number)), name))
+        elif clone_states and not lines[number - 2].strip():
+            break  # Other text after an empty line: the table has ended.
         else:
-            understanding.doubt(number)
-            whole = False
+            checker.doubt(number)
+            is_complete = False
     yield from server_facts(servers)
     # Replication needs two hosts, so a table with one is truncated.
-    yield from nodes_named(hosts, source, whole=whole and len(hosts) > 1)
-    if any(_WORKER.search(line) for line in lines[first:]):
+    yield from nodes_named(clone_states.keys(), source, whole=is_complete and len(clone_states) > 1)
+    # Scale-out has worker-only hosts, and scale-up has exactly two hosts.
+    if any(_WORKER.search(line) for line in lines[titles_line:]):
         yield Observation("workload.topology", "scale-out-system-replication", source)
-    elif whole and len(hosts) == 2 and all(hosts.values()):
+    elif is_complete and len(clone_states) == 2 and all(clone_states.values()):
         yield Observation("workload.topology", "scale-up-system-replication", source)
-    yield from replication_timing([list(_cells(lines, evidence.name))])
-    understanding.settle()
+    yield from replication_timing([list(_read_cells(lines, file))])
+    checker.settle()
 
 
-def _paths(lines: list[str], file: str) -> Iterator[Found]:
-    """Yield the facts from lines such as `Hosts/a/srmode="sync"`. They are made for filtering, so the hosts may not be all."""
+def _read_script_format(lines: list[str], file: str) -> Iterator[Found]:
+    """Yield the facts from lines such as `Hosts/a/srmode="sync"`. This form is made for filtering, so hosts may be missing."""
     attributes = []
     for number, line in enumerate(lines, 1):
         if path := _PATH.match(line):
@@ -85,7 +103,7 @@ def _paths(lines: list[str], file: str) -> Iterator[Found]:
     yield from replication_timing([attributes])
 
 
-def _cells(lines: list[str], file: str) -> Iterator[Attribute]:
+def _read_cells(lines: list[str], file: str) -> Iterator[Attribute]:
     """Yield the cells of the tables as the attributes that they show."""
     table = ""
     titles: dict[int, str] = {}
@@ -94,11 +112,11 @@ def _cells(lines: list[str], file: str) -> Iterator[Attribute]:
         if heading := _TABLE.match(line):
             table, titles = heading[1], words
         elif table:
-            for title, text in _by_title(titles, words).items():
+            for title, text in _split_row(titles, words).items():
                 yield _attribute((table, line.split()[0], title), text, Source(file, number))
 
 
-def _by_title(titles: dict[int, str], words: dict[int, str]) -> dict[str, str]:
+def _split_row(titles: dict[int, str], words: dict[int, str]) -> dict[str, str]:
     """Return the cells of a row, given the column in which each title and each word begins. A cell may be empty or have several words."""
     if words.keys() <= titles.keys():
         return {titles[column]: word for column, word in words.items()}

@@ -1,4 +1,8 @@
-"""Parses the scores that location constraints give, from a CIB, `crm configure show`, and `pcs config` from 0.9 to 0.12.
+"""Parses the scores that location constraints give, from a CIB (Pacemaker's XML), `crm configure show`, and `pcs config` 0.9 to 0.12.
+
+They show whether a fence device is banned from a node. `location l fence1 -inf: n1` becomes a `Placement` of the resource `fence1` with
+the score -1000000 on the node `n1`. A score or node that cannot be evaluated is `None`, and `UNREAD_CONSTRAINT` stands for a constraint
+whose resource is unknown too. A *subject* is a placement that so far has only its resource.
 
 A rule is evaluated only if it is one comparison of the node's name. Any other may hold on any node.
 """
@@ -13,14 +17,20 @@ from supportable.evidence.readers.parsing.completeness import Line
 from supportable.evidence.readers.parsing.xml import Element
 from supportable.facts.patterns import lazy_pattern
 
+# `#uname eq n1`
 _BY_NAME = lazy_pattern(r"#uname (?:string:)?(eq|ne) (?:string )?([\w.-]{1,255})")
+# `location l fence1 -inf: n1`. The resource may also be `/PATTERN/` or a set, `{ a b }`.
 _CRM_LOCATION = lazy_pattern(r"location \S{1,200} (\{[^{}]{1,4000}\}|\S{1,200}) (.*)")
+# `role=Started -inf: n1`: the score, and the node or expression.
 _CRM_SCORE = lazy_pattern(r"(?:[$\w-]{1,40}=\S{1,200} ){0,4}(\S{1,200}): (.*)")
+# Older `pcs` prints `Resource: fence1`, and below it `Disabled on: n1 (score:-INFINITY)`.
 _PCS_RESOURCE = lazy_pattern(r"Resource( pattern)?:(?: (\S{1,200}))?")
 _PCS_NODE = lazy_pattern(r"(?:Node|Enabled on|Disabled on): (\S{1,255}) \(score: ?([^()]{1,20})\).*")
+# `resource 'fence1' avoids node 'n1' with score INFINITY`
 _NEWER_PCS = lazy_pattern(
     r"(?:\w{1,12} )?resource( pattern)? '([^']{1,200})'(?: (prefers|avoids) node '([^']{1,255})' with score (\w{1,20}))?(?: \(id: .*)?"
 )
+# `Rule: score=-INFINITY`, with `Expression: #uname eq n1` below it.
 _PCS_RULE = lazy_pattern(r"Rule:.{0,200}? score(?:=(\S{1,20})|-attribute=).*")
 _PCS_PART_OF_RULE = ("Expression:", "Rule:")
 
@@ -32,12 +42,12 @@ def _place_by_rule(subject: Placement, score: str | None, expression: str) -> Pl
     return placement
 
 
-def _name_subject(resource: str, *, is_pattern: bool = False) -> Placement:
+def _make_subject(resource: str, *, is_pattern: bool = False) -> Placement:
     return Placement(resource, score=None, node=None, is_pattern=is_pattern)
 
 
 def widen_shared(placements: Iterable[Placement], shared_names: Container[str | None]) -> Iterator[Placement]:
-    """Yield the scores, and those for a tag or a template as ones that any device may get."""
+    """Yield the placements. One that names a tag or a template (`shared_names`) may apply to any device, and keeps only its score."""
     for placement in placements:
         yield UNREAD_CONSTRAINT._replace(score=placement.score) if placement.resource in shared_names else placement
 
@@ -45,19 +55,21 @@ def widen_shared(placements: Iterable[Placement], shared_names: Container[str | 
 def cib_placements(location: Element) -> Iterator[Placement]:
     """Yield the scores of an `rsc_location`."""
     rules = [child for child in location.children if child.tag == "rule"]
-    subjects = [_name_subject(reference.get("id") or "") for reference in location.all("resource_ref")]
+    subjects = [_make_subject(reference.get("id") or "") for reference in location.all("resource_ref")]
     if pattern := location.get("rsc-pattern"):
-        subjects.append(_name_subject(pattern, is_pattern=True))
+        subjects.append(_make_subject(pattern, is_pattern=True))
     elif resource := location.get("rsc"):
-        subjects.append(_name_subject(resource))
+        subjects.append(_make_subject(resource))
     if len(subjects) > 1 and len(rules) > 1:
-        yield from subjects
+        yield from subjects  # Several rules for several resources are not evaluated.
         return
     for subject in subjects:
         if not rules:
             yield subject._replace(score=parse_score(location.get("score")), node=location.get("node"))
         for rule in rules:
-            words = [part.get(key) or "" for part in rule.children[:2] for key in ("attribute", "operation", "value")]
+            # A second expression is enough to keep the rule from being taken for one comparison.
+            expressions = rule.children[:2]
+            words = [part.attributes.get(key, "") for part in expressions for key in ("attribute", "operation", "value")]
             yield _place_by_rule(subject, rule.get("score"), " ".join(words))
 
 
@@ -71,21 +83,23 @@ def crm_placements(definition: str) -> Iterator[Placement]:
     if location is None:
         yield UNREAD_CONSTRAINT
         return
-    subjects = [_name_subject(word.strip("/"), is_pattern=word.startswith("/")) for word in location[1].strip("{}").split()]
-    plain, *rules = f" {location[2]}".split(" rule ")
+    subjects = [_make_subject(word.strip("/"), is_pattern=word.startswith("/")) for word in location[1].strip("{}").split()]
+    before_rules, *rules = f" {location[2]}".split(" rule ")
     if len(subjects) > 1 and len(rules) > 1:
-        yield from subjects
+        yield from subjects  # Several rules for several resources are not evaluated.
         return
-    for part in rules or [plain.strip()]:
-        scored = _CRM_SCORE.fullmatch(part)
+    for part in rules or [before_rules.strip()]:
+        match = _CRM_SCORE.fullmatch(part)
         for subject in subjects:
-            if scored is None:
+            if match and rules:
+                yield _place_by_rule(subject, score=match[1], expression=match[2])
+            elif match:
+                yield subject._replace(score=parse_score(match[1]), node=match[2].partition(" ")[0])
+            elif rules and "$id-ref" not in part:
                 # `crm` omits a rule's score if it is INFINITY.
-                yield _place_by_rule(subject, "inf", part) if rules and "$id-ref" not in part else subject
-            elif rules:
-                yield _place_by_rule(subject, scored[1], scored[2])
+                yield _place_by_rule(subject, score="inf", expression=part)
             else:
-                yield subject._replace(score=parse_score(scored[1]), node=scored[2].partition(" ")[0])
+                yield subject
 
 
 def pcs_placements(lines: Sequence[Line]) -> Iterator[Placement]:
@@ -94,12 +108,13 @@ def pcs_placements(lines: Sequence[Line]) -> Iterator[Placement]:
     for at, (_, text) in enumerate(lines):
         if heading := _PCS_RESOURCE.fullmatch(text):
             # Older versions print a set of resources without any name.
-            subject = _name_subject(heading[2], is_pattern=bool(heading[1])) if heading[2] else UNREAD_CONSTRAINT
+            subject = _make_subject(heading[2], is_pattern=bool(heading[1])) if heading[2] else UNREAD_CONSTRAINT
         elif newer := _NEWER_PCS.fullmatch(text):
-            subject = _name_subject(newer[2], is_pattern=bool(newer[1]))
-            if newer[3]:
-                sign = "-" if newer[3] == "avoids" else ""
-                yield subject._replace(score=parse_score(sign + newer[5]), node=newer[4])
+            pattern_mark, resource, verb, node_name, score = newer.groups()
+            subject = _make_subject(resource, is_pattern=bool(pattern_mark))
+            if verb:
+                sign = "-" if verb == "avoids" else ""
+                yield subject._replace(score=parse_score(sign + score), node=node_name)
         elif subject is UNREAD_CONSTRAINT:
             yield subject
         elif node := _PCS_NODE.fullmatch(text):
@@ -109,5 +124,6 @@ def pcs_placements(lines: Sequence[Line]) -> Iterator[Placement]:
 
 
 def _find_only_expression(following: Sequence[Line]) -> str:
+    """Return the expression in the two lines below a rule, or an empty string if they show several parts of a rule or none."""
     parts = [text for _, text in following if text.startswith(_PCS_PART_OF_RULE)]
     return parts[0].removeprefix("Expression:").partition("(id:")[0].strip() if len(parts) == 1 else ""

@@ -1,7 +1,11 @@
-"""The facts that cluster properties and node attributes show, for the readers of all Pacemaker formats.
+"""Turns cluster properties and node attributes into facts, for the readers of all Pacemaker formats.
 
-The agents for SAP HANA keep its version and replication mode there, as `hana_SID_NAME`. The mode is `srmode` of each node (scale-up),
-`glob_srmode` (scale-out) or `site_srMode_SITE` (SAPHanaSR-angi): SUSE/SAPHanaSR 9ca24b18, SAPHanaSR_upgrade_to_angi(7).
+Most of this is about SAP HANA, whose agents keep its version and replication mode in attributes named `hana_SID_NAME`. SID names a HANA
+*system*, of which a cluster may run several. For example, `hana_ha1_srmode=sync` gives `replication.timing` the value `synchronous`.
+Such facts are yielded as a `Hint`, which counts only if the cluster's application turns out to be SAP HANA.
+
+The mode is `srmode` of each node (scale-up), `glob_srmode` (scale-out) or `site_srMode_SITE` (SAPHanaSR-angi): SUSE/SAPHanaSR 9ca24b18,
+SAPHanaSR_upgrade_to_angi(7).
 """
 
 from __future__ import annotations
@@ -16,10 +20,11 @@ from supportable.facts.fact import Source
 from supportable.facts.patterns import lazy_pattern
 
 HANA = ("sap-hana",)
+# `2.00.059.00.1636704142`
 HANA_VERSION = lazy_pattern(r"(?<!\S)[0-9]\.[0-9]{2}\.[0-9]{3}\.[0-9]{2}(?:\.[0-9]{1,12})?(?!\S)")
 TIMINGS = {"sync": "synchronous", "syncmem": "synchronous", "async": "asynchronous"}
 """The value of `replication.timing` for each replication mode of SAP HANA."""
-_OF_HANA = lazy_pattern(r"hana_(\w{3})_(.+)")
+_HANA_ATTRIBUTE = lazy_pattern(r"hana_(\w{3})_(.+)")
 
 
 class Attribute(NamedTuple):
@@ -31,16 +36,17 @@ class Attribute(NamedTuple):
     node: str = ""
 
 
-def _named(attribute: Attribute) -> Named:
+def _as_named(attribute: Attribute) -> Named:
+    """Return an attribute in the form in which the packs' table of known properties looks it up."""
     return Named(f"{attribute.name}={attribute.value}", attribute.source, {"seconds": attribute.value.removesuffix("s")})
 
 
 def attribute_facts(attributes: Sequence[Attribute]) -> Iterator[Found]:
     """Yield what all the properties and attributes of one output show together."""
-    yield from shown_by("property", map(_named, attributes))
+    yield from shown_by("property", map(_as_named, attributes))
     systems: dict[str, list[Attribute]] = {}
     for attribute in attributes:
-        if match := _OF_HANA.fullmatch(attribute.name.casefold()):
+        if match := _HANA_ATTRIBUTE.fullmatch(attribute.name.casefold()):
             source = attribute.source._replace(place=f"attribute {attribute.name}")
             systems.setdefault(match[1], []).append(attribute._replace(name=match[2], source=source))
     for system in systems.values():
@@ -49,11 +55,12 @@ def attribute_facts(attributes: Sequence[Attribute]) -> Iterator[Found]:
 
 
 def _versions(system: Sequence[Attribute]) -> Iterator[Hint]:
-    """Yield the versions. They give way to `HDB version`, which has one more number."""
+    """Yield the versions with the lowest rank, so that they give way to `HDB version`, which has one more number."""
     for attribute in system:
         if attribute.name == "version" and HANA_VERSION.fullmatch(attribute.value):
             for observation in product_facts(HANA[0], attribute.value, attribute.source):
-                yield Hint(*observation[:6], INSTALLED, HANA)
+                field, version, source, item, written, named_by = observation[:6]
+                yield Hint(field, version, source, item, written, named_by, rank=INSTALLED, applications=HANA)
 
 
 def replication_timing(systems: Sequence[Sequence[Attribute]]) -> Iterator[Hint]:
@@ -62,10 +69,14 @@ def replication_timing(systems: Sequence[Sequence[Attribute]]) -> Iterator[Hint]
     One asynchronous system decides for the cluster. Modes that differ within one system are all yielded, so that the fact is disputed.
     """
     modes_by_system = [_modes_in_cluster(system) for system in systems]
-    asynchronous = [modes for modes in modes_by_system if {mode.value for mode in modes} == {"async"}]
+    asynchronous = [modes for modes in modes_by_system if _is_asynchronous(modes)]
     for modes in asynchronous or modes_by_system:
         for mode in modes:
             yield Hint("replication.timing", TIMINGS[mode.value], mode.source, written=mode.value, rank=RUNS, applications=HANA)
+
+
+def _is_asynchronous(modes: list[Attribute]) -> bool:
+    return {mode.value for mode in modes} == {"async"}
 
 
 def _modes_in_cluster(system: Sequence[Attribute]) -> list[Attribute]:
@@ -74,7 +85,7 @@ def _modes_in_cluster(system: Sequence[Attribute]) -> list[Attribute]:
     values = {(attribute.node, attribute.name): attribute.value for attribute in system}
     own_sites = _sites_of_cluster(system)
     modes: list[Attribute] = []
-    of_primary: list[Attribute] = []
+    primary_modes: list[Attribute] = []
     for attribute in system:
         if attribute.value not in TIMINGS:
             continue
@@ -84,19 +95,23 @@ def _modes_in_cluster(system: Sequence[Attribute]) -> list[Attribute]:
             site = attribute.name.removeprefix("site_srmode_")
             # In a cluster for disaster recovery, one site follows the production cluster: SAPHanaSR_with_DR_HA(7).
             follows_outsider = values.get(("", f"site_srpoll_{site}")) == "dr" and attribute.value == "async"
-            if not site or follows_outsider or (own_sites and site not in own_sites):
+            is_outside_cluster = bool(own_sites) and site not in own_sites
+            if not site or follows_outsider or is_outside_cluster:
                 continue
             is_primary = values.get(("", f"site_srr_{site}")) == "p"
         else:
             continue
-        (of_primary if is_primary else modes).append(attribute)
+        if is_primary:
+            primary_modes.append(attribute)
+        else:
+            modes.append(attribute)
     # The primary only has a copy of the secondary's mode, for the time after a takeover.
-    return modes or of_primary
+    return modes or primary_modes
 
 
 def _sites_of_cluster(system: Sequence[Attribute]) -> set[str]:
     """Return the sites of the cluster's nodes, if the attributes show at least two. Any other site may replicate asynchronously."""
     of_nodes = {attribute.value for attribute in system if attribute.name == "site"}
-    with_role = {attribute.value for attribute in system if attribute.name in ("glob_prim", "glob_sec") and attribute.value != "-"}
+    with_role = {attribute.value for attribute in system if attribute.name in ("glob_prim", "glob_sec")} - {"-"}
     with_name_server = {attribute.name.removeprefix("site_mns_") for attribute in system if attribute.name.startswith("site_mns_")}
     return next((sites for sites in (of_nodes, with_role, with_name_server) if len(sites) > 1), set())

@@ -1,4 +1,7 @@
-"""The model of a Pacemaker constraint that the readers of a CIB, `crm configure show` and `pcs config` share.
+"""Parses Pacemaker's constraints from a CIB (its XML configuration), `crm configure show` and `pcs config`, and turns them into facts.
+
+Which constraints matter is not decided here. Each is described by a few parameters, such as the agents and roles of two colocated
+resources, and looked up in the packs' *signs*: their table of what a name or setting in the evidence shows.
 
 Only location constraints and colocations of two resources are read. The forms follow the test suite of ClusterLabs/pcs (0.10 and 0.12)
 and the examples in the manual pages of SUSE/SAPHanaSR.
@@ -20,8 +23,11 @@ from supportable.facts.patterns import lazy_pattern
 
 _NAME = r"([\w.-]{1,200})"
 _SCORE = r"([+-]?\w{1,10}|mandatory)"
+# `colocation c 2000: ip:Started db:Master`
 _CRM_COLOCATION = lazy_pattern(rf"colocation \S{{1,200}} {_SCORE}: {_NAME}(?::(\w{{1,12}}))? {_NAME}(?::(\w{{1,12}}))?")
+# `Started resource 'ip' with Promoted resource 'db'`
 _PCS_COLOCATION = lazy_pattern(rf"(?:(\w{{1,12}}) )?resource '{_NAME}' with (?:(\w{{1,12}}) )?resource '{_NAME}'(?: \(id: .{{1,400}}\))?")
+# `ip with db (score:2000) (rsc-role:Started) (with-rsc-role:Master)`
 _OLDER_PCS_COLOCATION = lazy_pattern(
     rf"{_NAME} with {_NAME} \(score:{_SCORE}\)(?: \(rsc-role:(\w{{1,12}})\))?(?: \(with-rsc-role:(\w{{1,12}})\))?(?: \(.{{1,400}}\))?"
 )
@@ -53,17 +59,18 @@ Constraint = Location | Colocation
 
 
 def constraint_facts(constraints: Iterable[Constraint], resources: Sequence[Resource]) -> Iterator[Found]:
-    """Yield what the constraints show by their signs."""
+    """Yield the facts that the packs' signs attach to these constraints."""
     agents: dict[str, set[str]] = {}
     for resource in resources:
         for name in (resource.name, *resource.parents):
             agents.setdefault(name, set()).add(resource.agent)
-    # Which member of a group is the reason for a constraint cannot be told.
+    # A group of different agents is left out, because a constraint does not say which member it is meant for.
     only_agent = {name: next(iter(used)) for name, used in agents.items() if len(used) == 1}
-    yield from shown_by("settings", [_named(constraint, only_agent) for constraint in constraints])
+    yield from shown_by("settings", [_describe(constraint, only_agent) for constraint in constraints])
 
 
-def _named(constraint: Constraint, agents: Mapping[str, str]) -> Named:
+def _describe(constraint: Constraint, agents: Mapping[str, str]) -> Named:
+    """Describe a constraint for the signs. `agents` has the agent of each resource, group and clone."""
     if isinstance(constraint, Location):
         return Named("location", constraint.source._replace(place="location constraint"), {"rules": str(constraint.rules)})
     parameters = {
@@ -105,9 +112,9 @@ def pcs_colocations(lines: Sequence[Line], file: str) -> Iterator[Colocation]:
         following = lines[at + 1][1] if at + 1 < len(lines) else ""
         if older := _OLDER_PCS_COLOCATION.fullmatch(text):
             dependent, primary, score, dependent_role, primary_role = older.groups("")
-        elif (newer := _PCS_COLOCATION.fullmatch(text)) and (scored := _PCS_SCORE.match(following)):
+        elif (newer := _PCS_COLOCATION.fullmatch(text)) and (score_match := _PCS_SCORE.match(following)):
             dependent_role, dependent, primary_role, primary = newer.groups("")
-            score = scored[1]
+            score = score_match[1]
         else:
             continue
         yield Colocation(Source(file, number), score, dependent, dependent_role, primary, primary_role)
@@ -116,15 +123,15 @@ def pcs_colocations(lines: Sequence[Line], file: str) -> Iterator[Colocation]:
 def pcs_locations(lines: Iterable[Line], file: str) -> list[Location]:
     """Return the constraints with rules in the lines under `Location Constraints`. A rule inside another is indented further."""
     locations: list[Location] = []
-    top_level: int | None = None
+    rule_indent: int | None = None  # The indentation of the current constraint's own rules.
     for number, line in lines:
         indent = len(line) - len(line.lstrip())
         is_rule = line.lstrip().startswith(("Rule:", "Rule ("))
-        if top_level is not None and indent < top_level:
-            top_level = None
-        elif is_rule and top_level is None and indent:
-            top_level = indent
+        if rule_indent is not None and indent < rule_indent:
+            rule_indent = None
+        elif is_rule and rule_indent is None and indent:
+            rule_indent = indent
             locations.append(Location(Source(file, number), 1))
-        elif is_rule and indent == top_level:
+        elif is_rule and indent == rule_indent:
             locations[-1] = locations[-1]._replace(rules=locations[-1].rules + 1)
     return locations

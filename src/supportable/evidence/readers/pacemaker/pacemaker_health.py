@@ -1,4 +1,9 @@
-"""Finds offline members and failed fence devices in the three forms of Pacemaker's status.
+"""Finds offline members and failed fence devices in the three forms of Pacemaker's status: text, the XML of `crm_mon`, and a CIB.
+
+In text, these lines show that the member `n2` is offline and that the device `fence1` has failed:
+
+    OFFLINE: [ n2 ]
+    fence1 (stonith:fence_xvm): FAILED n1
 
 A failure stays on record until it is cleaned up, so a device that runs again has not failed.
 """
@@ -35,14 +40,16 @@ def faults_in_text(lines: Iterable[Line], file: str) -> Iterator[Observation]:
                 yield from _observe(FaultKind.OFFLINE_NODE, machine_name(name), source)
         elif action := _FAILED_ACTION.match(line):
             failed.add(action[1])
-        elif (device := status_resource(line, source)) and device.is_fencing_device and not device.disabled:
+        elif device := status_resource(line, source):
+            if not device.is_fencing_device or device.disabled:
+                continue
             words = line.split()
             if "FAILED" in words:
                 failed.add(device.name)
             elif "Started" in words:
                 running.add(device.name)
             devices.setdefault(device.name, source)
-    yield from _observe_devices(devices, failed - running)
+    yield from _observe_failed_devices(devices, failed - running)
 
 
 def faults_in_xml(root: Element, file: str) -> Iterator[Observation]:
@@ -56,13 +63,13 @@ def faults_in_xml(root: Element, file: str) -> Iterator[Observation]:
     devices: dict[str, Source] = {}
     running: set[str] = set()
     for resource in filter(_is_device_in_use, root.all("resource")):
-        name = _name_resource(resource)
+        name = _resource_name(resource)
         devices.setdefault(name, Source(file, resource.line))
         if boolean(resource.get("failed")):
             failed.add(name)
         elif boolean(resource.get("active")):
             running.add(name)
-    yield from _observe_devices(devices, failed - running)
+    yield from _observe_failed_devices(devices, failed - running)
 
 
 def _is_device_in_use(resource: Element) -> bool:
@@ -89,12 +96,12 @@ def faults_in_cib(cib: Element, resources: Sequence[Resource], file: str) -> Ite
             yield from _observe(FaultKind.OFFLINE_NODE, machine_name(node.get("uname")), source)
             continue
         for history in state.all("lrm_resource"):
-            if _runs(history):
-                running.add(_name_resource(history))
+            if _is_running(history):
+                running.add(_resource_name(history))
             elif any(map(_is_failure, history.children)):
-                failed.add(_name_resource(history))
+                failed.add(_resource_name(history))
     devices = {device.name: device.source for device in resources if device.is_fencing_device and not device.disabled}
-    yield from _observe_devices(devices, failed - running)
+    yield from _observe_failed_devices(devices, failed - running)
 
 
 def _is_offline(state: Element) -> bool:
@@ -102,7 +109,7 @@ def _is_offline(state: Element) -> bool:
     return state.get("crmd") in ("offline", "0") or boolean(state.get("in_ccm")) is False
 
 
-def _runs(history: Element) -> bool:
+def _is_running(history: Element) -> bool:
     """Return whether the last operation on a node found or left the resource running."""
     last = max(history.children, key=_order_operation, default=None)
     return last is not None and last.get("operation") != "stop" and last.get("rc-code") == "0"
@@ -110,6 +117,7 @@ def _runs(history: Element) -> bool:
 
 def _order_operation(operation: Element) -> tuple[int, str, bool]:
     # A pending operation has -1. The failure of a recurring one shares its number with its success.
+    """Return a key that sorts operations by their call number, and a failure after a success with the same number."""
     number = (operation.get("call-id") or "").replace("-1", "")
     return len(number), number, _is_failure(operation)
 
@@ -119,12 +127,12 @@ def _is_failure(operation: Element) -> bool:
     return (operation.get("id") or "").endswith("_last_failure_0") and operation.get("rc-code") != "0"
 
 
-def _name_resource(element: Element) -> str:
+def _resource_name(element: Element) -> str:
     """Return a resource's name without the number of a clone's instance."""
     return (element.get("id") or "").partition(":")[0]
 
 
-def _observe_devices(devices: dict[str, Source], failed: set[str]) -> Iterator[Observation]:
+def _observe_failed_devices(devices: dict[str, Source], failed: set[str]) -> Iterator[Observation]:
     for name, source in devices.items():
         if name in failed:
             yield from _observe(FaultKind.FAILED_DEVICE, name, source)

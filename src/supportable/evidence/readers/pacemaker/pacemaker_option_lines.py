@@ -30,15 +30,21 @@ _AGAIN = "run `pcs property config` or `crm configure show` and save the complet
 def recognises(evidence: Evidence) -> bool:
     """Match some lines, of which one sets one of these options."""
     lines = plain(evidence.head).decode("utf-8", "replace").split("\n")
-    return len(lines) <= _LINES_MAX and any(form.fullmatch(line.strip()) for line in lines for form in _FORMS)
+    if len(lines) > _LINES_MAX:
+        return False
+    return any(form.fullmatch(line.strip()) for line in lines for form in _FORMS)
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the options. Conflicting lines are both yielded, so that the conflict is reported later."""
-    lines = enumerate(lines_of(evidence, _AGAIN), 1)
-    options = [(match, number) for number, line in lines for form in _FORMS if (match := form.fullmatch(line.strip()))]
+    options: list[tuple[re.Match[str], int]] = []
+    for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
+        for form in _FORMS:
+            if option := form.fullmatch(line.strip()):
+                options.append((option, number))
     given = {match[1]: match[2] for match, _ in options}
     defaults = {match[1] for match, _ in options if match[0].endswith(PRINTED_DEFAULT)}
+    # An option with two names (`stonith-enabled`, `fencing-enabled`) may be printed under both, of which only one is in effect.
     ignored = list_idle_defaults(given, defaults)
     ignored |= ignored_options(given.keys() - ignored, given.get("dc-version", ""))
     for match, number in options:

@@ -1,5 +1,8 @@
 """Converts Pacemaker cluster options to observations, for the readers of several commands.
 
+>>> [(fact.field, fact.value) for fact in configured({"stonith-enabled": ("off", Source("a"))}, Source("a"), whole=False)]
+[('cluster.fencing_enabled', False)]
+
 An unset option is `ABSENT` rather than its default, which differs between versions. This is reported only if the option list is complete.
 """
 
@@ -32,7 +35,7 @@ _WRITTEN_BY_THE_CLUSTER = {
     "cluster.sbd": ("have-watchdog",),
 }
 WATCHDOG_TIMEOUTS = ("stonith-watchdog-timeout", "fencing-watchdog-timeout")
-NEW_NAMES = {names[0]: names[1] for names in (OPTIONS["cluster.fencing_enabled"], WATCHDOG_TIMEOUTS)}
+NEW_NAMES = {"stonith-enabled": "fencing-enabled", "stonith-watchdog-timeout": "fencing-watchdog-timeout"}
 PRINTED_DEFAULT = " (default)"
 """What `pcs property config --all` appends to an option that is not set."""
 
@@ -51,7 +54,9 @@ def ignored_options(options: Container[str], dc_version: str) -> set[str]:
     numbers = re.match(r"([0-9]{1,3})\.([0-9]{1,3})\.([0-9]{1,3})", dc_version)
     if numbers is None:
         return set()
-    return {old if tuple(map(int, numbers.groups())) >= (3, 0, 2) else new for old, new in NEW_NAMES.items() if new in options}
+    if tuple(map(int, numbers.groups())) >= (3, 0, 2):
+        return {old for old, new in NEW_NAMES.items() if new in options}
+    return {new for new in NEW_NAMES.values() if new in options}
 
 
 def list_idle_defaults(options: Container[str], defaults: Container[str]) -> set[str]:
@@ -70,23 +75,32 @@ def list_idle_defaults(options: Container[str], defaults: Container[str]) -> set
 
 
 def configured(given: Given, listed: Source, *, whole: bool) -> Iterator[Observation]:
-    """Yield the facts for these options. `listed` is the source to cite for unset options."""
-    given = {
-        option: setting for option, setting in given.items() if option not in ignored_options(given, given.get("dc-version", ("",))[0])
-    }
-    is_version_1 = given.get("dc-version", ("", None))[0].startswith("1.")
-    for field, options in {**OPTIONS, **_WRITTEN_BY_THE_CLUSTER}.items():
-        older = OLDER_NAMES.get(field, "")
-        if older in given and not any(option in given for option in options):
+    """Yield the facts for these options. If they are the `whole` list, an unset option is `ABSENT`, and cites the source `listed`."""
+    dc_version = _dc_version(given)
+    ignored = ignored_options(given, dc_version)
+    given = {option: setting for option, setting in given.items() if option not in ignored}
+    for field, spellings in {**OPTIONS, **_WRITTEN_BY_THE_CLUSTER}.items():
+        options = [option for option in spellings if option in given]
+        older_name = OLDER_NAMES.get(field, "")
+        if not options and older_name in given:
             # Later versions ignore the old name, so its effect is unknown without a version.
-            options = (older,) if is_version_1 else ()
+            if not dc_version.startswith("1."):
+                continue
+            options = [older_name]
         for option in options:
-            parsed = value(field, given[option][0]) if option in given else None
+            text, source = given[option]
+            parsed = value(field, text)
             if parsed is not None:
-                yield Observation(field, parsed, given[option][1])
-        if field in OPTIONS and whole and options and not any(option in given for option in options):
-            yield Observation(field, ABSENT, listed._replace(place=f"no property {' or '.join(options)}"))
+                yield Observation(field, parsed, source)
+        if not options and whole and field in OPTIONS:
+            yield Observation(field, ABSENT, listed._replace(place=f"no property {' or '.join(spellings)}"))
     yield from watchdog(given, listed, whole=whole)
+
+
+def _dc_version(given: Given) -> str:
+    """Return Pacemaker's version on the designated controller, or an empty string."""
+    text, _ = given.get("dc-version", ("", None))
+    return text
 
 
 def watchdog(given: Given, listed: Source, *, whole: bool) -> Iterator[Observation]:
@@ -95,18 +109,21 @@ def watchdog(given: Given, listed: Source, *, whole: bool) -> Iterator[Observati
     Pacemaker calculates a negative timeout itself. An unset timeout is zero since 2.0 (check_sbd_timeout(), lib/common/watchdog.c, and the
     default since 2.0.5).
     """
-    in_use = given.get("have-watchdog")
-    if in_use is None or boolean(in_use[0]) is None:
+    if "have-watchdog" not in given:
         return
-    if not boolean(in_use[0]):
-        yield Observation("cluster.watchdog_fencing", False, in_use[1])
+    sbd_text, sbd_source = given["have-watchdog"]
+    has_sbd = boolean(sbd_text)
+    if has_sbd is None:
+        return
+    if not has_sbd:
+        yield Observation("cluster.watchdog_fencing", False, sbd_source)
         return
     timeouts = [given[option] for option in WATCHDOG_TIMEOUTS if option in given]
     for text, source in timeouts:
         seconds = re.match(r"\s*[+-]?[0-9]{1,9}", text)
         if seconds is not None:
             yield Observation("cluster.watchdog_fencing", int(seconds[0]) != 0, source)
-    version = value("cluster.version", given.get("dc-version", ("", None))[0])
+    version = value("cluster.version", _dc_version(given))
     if whole and not timeouts and re.match(r"[2-9]\.", str(version)):
         place = f"no {WATCHDOG_TIMEOUTS[0]}, which Pacemaker {version} treats as 0"
         yield Observation("cluster.watchdog_fencing", False, listed._replace(place=place), from_absence=True)

@@ -1,5 +1,8 @@
 """The model of a Pacemaker resource that the readers of all its formats share, and the facts that resources show.
 
+What an agent means is not decided here. Each is looked up in the packs' *signs*: their table of what a name in the evidence shows, such as
+that `ocf:suse:SAPHana` shows SAP HANA.
+
 Parameters may hold passwords. They are only compared, and never become part of a fact or its source.
 """
 
@@ -21,8 +24,11 @@ _STONITH = "stonith"
 _PATH_MAX = 1000
 # `pcs` puts the quotes around the pair or around the value, depending on its version.
 _PAIR = lazy_pattern(r"""(?<!\S)(?:"([\w-]{1,80})=([^"]{0,4000})"|([\w-]{1,80})=(?:"([^"]{0,4000})"|(\S{0,4000})))""")
+# `* fence1 (stonith:fence_xvm): Started n1`: the name, the agent and the state.
 _STATUS = lazy_pattern(r"(?:\* )?(\S{1,200}?)[ \t]{0,80}\(((?:ocf|systemd|lsb|service|upstart|nagios|stonith):[\w.:@/-]{1,120})\)(.*)")
+# `Container bundle set: web [image]`, `podman container: web [image]`
 _BUNDLE_STATUS = lazy_pattern(r"(?:\* )?(?:Container bundle|(docker|podman|rkt) container)(?: set)?: (\S{1,200}) \[")
+# In a state: `Stopped (disabled)`, `(target-role:Stopped)`.
 _DISABLED = lazy_pattern(r"\([^()]{0,100}\b(?:disabled|target-role: ?Stopped)\b")
 
 
@@ -66,7 +72,9 @@ def agent_name(written: str) -> str:
     ('ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr2', 'systemd:nginx')
     """
     parts = [part for part in written.split(":") if part]
-    return ":".join(["ocf", "heartbeat", parts[-1]] if parts and parts[:-1] in ([], ["ocf"]) else parts)
+    if parts and parts[:-1] in ([], ["ocf"]):
+        return f"ocf:heartbeat:{parts[-1]}"
+    return ":".join(parts)
 
 
 def bundle(name: str, technology: str | None, source: Source) -> Resource:
@@ -85,7 +93,13 @@ def pairs_in(text: str) -> dict[str, str]:
     >>> pairs_in('Attributes: a=1 b="2 3" "c=4 5"')
     {'a': '1', 'b': '2 3', 'c': '4 5'}
     """
-    return {pair[1] or pair[3]: pair[2] or pair[4] or pair[5] or "" for pair in _PAIR.finditer(text)}
+    pairs = {}
+    for name_in_quotes, value_in_quotes, name, quoted_value, plain_value in _PAIR.findall(text):
+        if name_in_quotes:
+            pairs[name_in_quotes] = value_in_quotes
+        else:
+            pairs[name] = quoted_value or plain_value
+    return pairs
 
 
 def is_stopped(*settings: Mapping[str, str]) -> bool:
@@ -102,7 +116,8 @@ def operation(name: str, settings: Mapping[str, str]) -> tuple[str, bool]:
 def status_resource(line: str, source: Source) -> Resource | None:
     """Return the resource in a line of `crm_mon` or `pcs status`. An orphan is no longer configured.
 
-    >>> status_resource("* f:0 (stonith:fence_xvm): Stopped (disabled)", Source("a"))[::4]
+    >>> device = status_resource("* f:0 (stonith:fence_xvm): Stopped (disabled)", Source("a"))
+    >>> device.name, device.disabled
     ('f', True)
     """
     if container := _BUNDLE_STATUS.match(line):
@@ -128,7 +143,11 @@ def without_resources(resources: Sequence[Resource], source: Source) -> Iterator
 
 
 def _with_context(resources: Sequence[Resource], *, whole: bool) -> Iterator[Named]:
-    """Yield each resource with its parameters and, under names that begin with `@`, what the rest of the configuration says of it."""
+    """Yield each resource with its parameters, and with these further ones that signs can test.
+
+    `@distinct-NAME`: how many different values the resources of this agent have for the parameter NAME.
+    `@cloned`: whether it is in a clone. `@monitor`: see `_monitoring`. `@fstype`: the file system that holds its `directory`.
+    """
     values: dict[tuple[str, str], set[str]] = {}
     for resource in resources:
         for name, text in resource.parameters.items():
@@ -163,7 +182,9 @@ def _fence_agent(resources: Sequence[Resource]) -> Iterator[Observation]:
     """Yield the kind of the fence agents, if they have only one: a second kind may serve guests, and says nothing about the members."""
     kinds = {kind_of(device.agent_type): device for device in reversed(resources) if device.can_fence}
     kinds.pop(None, None)
-    for kind, device in kinds.items():
-        if kind is not None and len(kinds) == 1:
-            source = device.source._replace(place=f"agent {device.agent}")
-            yield Observation("cluster.fence_agent", kind, source, written=device.agent_type)
+    if len(kinds) != 1:
+        return
+    kind, first_device = kinds.popitem()
+    if kind is not None:
+        source = first_device.source._replace(place=f"agent {first_device.agent}")
+        yield Observation("cluster.fence_agent", kind, source, written=first_device.agent_type)

@@ -1,5 +1,10 @@
 """Parses `crm_mon -1` text, which also appears in `pcs status` and `crm report`: stack, version, name, quorum and members.
 
+    Stack: corosync
+    Current DC: n1 (version 2.1.2-ada5c3b36e2) - partition with quorum
+    2 nodes configured
+    Online: [ n1 n2 ]
+
 The member list is complete only if its length matches the node count, which includes remote nodes that are listed elsewhere.
 """
 
@@ -7,6 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import accumulate
+from typing import NamedTuple
 
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import Named, shown_by
@@ -25,42 +31,59 @@ _CONTROLLER = lazy_pattern(
 )
 _CONFIGURED = lazy_pattern(r"([0-9]{1,5}) [Nn]odes? (?:and [0-9]{1,6} resources? )?configured\b.*")
 _MEMBERS = lazy_pattern(r"(?:Online|OFFLINE): \[ (.*) \]")
-_NAMES = lazy_pattern(r"(?:Online|OFFLINE): \[(?: \w[\w.-]{0,255}| \([0-9]{1,12}\))+ \]")
+_WHOLE_MEMBER_LIST = lazy_pattern(r"(?:Online|OFFLINE): \[(?: \w[\w.-]{0,255}| \([0-9]{1,12}\))+ \]")
+# Where a lost line break joins two lines, as in `2 nodes configuredOnline: [ n1 n2 ]`.
 _GLUED = lazy_pattern(r"(?:(?<=configured)|(?<= \]))(?=Online: |OFFLINE: |Full list )")
+# `Node n2: standby`
 _ONE_MEMBER = lazy_pattern(r"Node (\S{1,255})(?: \([0-9]{1,12}\))?: .*")
+# `Clone Set: db-clone [db]`
 _CLONE = lazy_pattern(r"(?:Clone|Master/Slave) Set: \S{1,200} \[(\S{1,200})\].*")
 _NODE_TITLE = lazy_pattern(r"Node:? ([\w.-]{1,255})(?: \([0-9]{1,12}\))?:")
 _ATTRIBUTE = lazy_pattern(r"(?:\+ )?([\w.#-]{1,200}) ?: (\S{1,200}).*")
 _TITLES = {"Version": "cluster.version", "Cluster name": "cluster.name"}
-_NUMBER = lazy_pattern(r"\([0-9]{1,12}\)")
+# A node's id, which may follow its name: `n1 (1)`.
+_NODE_ID = lazy_pattern(r"\([0-9]{1,12}\)")
+
+
+class _NodeCount(NamedTuple):
+    total: int
+    source: Source
+
+
+class _Controller(NamedTuple):
+    name: str
+    source: Source
 
 
 def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
     """Yield the facts from the lines."""
-    configured: tuple[int, int] | None = None
+    node_count: _NodeCount | None = None
+    controller: _Controller | None = None
     names: list[str] = []
+    first_name_line = 0
     resources: list[Resource] = []
     clones: list[Named] = []
-    first, stacked = 0, False
-    controller, named, place = "", 0, "nodes"
-    for number, words in _statements(lines):
+    has_stack_line = False
+    for number, words in _logical_lines(lines):
         title, _, text = words.partition(": ")
-        if title == "Stack" and configured is None:
-            stacked = True
+        is_in_summary = node_count is None
+        if title == "Stack" and is_in_summary:
+            has_stack_line = True
             yield Observation("cluster.service", "pacemaker", Source(file, number, title))
             yield from _observe("cluster.stack", text.removesuffix(" (Pacemaker is running)"), Source(file, number, title))
-        elif title in _TITLES and configured is None:
+        elif title in _TITLES and is_in_summary:
             yield from _observe(_TITLES[title], text, Source(file, number, title))
         elif match := _CONTROLLER.fullmatch(words):
-            if not stacked and match["version"]:
-                yield Observation("cluster.service", "pacemaker", Source(file, number, "Current DC"))
-            yield Observation("cluster.have_quorum", match["quorum"] == "with", Source(file, number, "Current DC"))
-            yield from _observe("cluster.version", match["version"], Source(file, number, "Current DC"))
-            controller, named = machine_name(match["node"]), number
+            source = Source(file, number, "Current DC")
+            if not has_stack_line and match["version"]:
+                yield Observation("cluster.service", "pacemaker", source)
+            yield Observation("cluster.have_quorum", match["quorum"] == "with", source)
+            yield from _observe("cluster.version", match["version"], source)
+            controller = _Controller(machine_name(match["node"]), source)
         elif match := _CONFIGURED.fullmatch(words):
-            configured = (int(match[1]), number)
+            node_count = _NodeCount(int(match[1]), Source(file, number, "nodes configured"))
         elif match := _MEMBERS.fullmatch(words):
-            names += [name for name in match[1].split() if not _NUMBER.fullmatch(name)]
+            names += [name for name in match[1].split() if not _NODE_ID.fullmatch(name)]
         elif match := _ONE_MEMBER.fullmatch(words):
             names.append(match[1])
         elif resource := status_resource(words, Source(file, number)):
@@ -69,40 +92,54 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
             clones.append(Named("clone", Source(file, number, "name of a clone"), {"resource": match[1]}))
         elif words == "Resource management is DISABLED ***":
             yield Observation("cluster.maintenance_mode", True, Source(file, number, "Resource management is DISABLED"))
-        first = first or (number if names else 0)
+        if names and not first_name_line:
+            first_name_line = number
+
     yield from resource_facts(resources)
     yield from shown_by("settings", clones)
-    yield from faults_in_text(_statements(lines), file)
+    yield from faults_in_text(_logical_lines(lines), file)
     yield from attribute_facts(list(_node_attributes(lines, file)))
-    if controller and not names:
+    if not names and controller and controller.name:
         # The designated controller is always a member.
-        names, first, place = [controller], named, "Current DC"
+        yield from _list_members([controller.name], controller.source, node_count)
+    else:
+        yield from _list_members(names, Source(file, first_name_line, "nodes"), node_count)
+
+
+def _list_members(names: list[str], source: Source, node_count: _NodeCount | None) -> Iterator[Found]:
+    """Yield a complete list if the names add up to the count, single members if they are fewer, and nothing if they are more."""
     members = tuple(dict.fromkeys(machine_name(name) for name in names))
-    # Remote nodes are counted as configured and listed elsewhere, so only a cluster without them adds up.
-    if configured is not None and len(members) == configured[0] and members and all(members):
-        yield Listed("nodes", members, Source(file, configured[1], "nodes configured"))
-    elif configured is None or len(members) < configured[0]:
-        yield from nodes_named(members, Source(file, first, place), whole=False)
+    if node_count is None or len(members) < node_count.total:
+        yield from nodes_named(members, source, whole=False)
+    elif len(members) == node_count.total and members and all(members):
+        yield Listed("nodes", members, node_count.source)
 
 
 def _node_attributes(lines: list[str], file: str) -> Iterator[Attribute]:
     """Yield the `NAME : VALUE` lines below each node's title, as `crm_mon -A` prints them."""
     node = ""
-    for number, words in _statements(lines):
+    for number, words in _logical_lines(lines):
         if title := _NODE_TITLE.fullmatch(words):
             node = title[1]
         elif node and (pair := _ATTRIBUTE.fullmatch(words)):
             yield Attribute(pair[1], pair[2], Source(file, number), node)
 
 
-def _statements(lines: list[str]) -> Iterator[Line]:
+def _logical_lines(lines: list[str]) -> Iterator[Line]:
     """Yield the logical lines, rejoining those wrapped by email and splitting those joined by a ticket system."""
     for number, line in enumerate(lines, 1):
         words = " ".join(line.split()).lstrip("*\u2022 ")
         if words.startswith(("Current DC:", "Online: [", "OFFLINE: [")):
-            longer = accumulate((rest.strip() for rest in lines[number : number + 3]), "{} {}".format, initial=words)
-            words = next((candidate for candidate in longer if _CONTROLLER.fullmatch(candidate) or _NAMES.fullmatch(candidate)), words)
+            words = _complete_line(words, following=lines[number : number + 3])
         yield from ((number, part) for part in _GLUED.split(words))
+
+
+def _complete_line(start: str, following: list[str]) -> str:
+    """Append as many of the following lines as make a whole `Current DC` line or list of nodes. If none do, return `start`."""
+    for candidate in accumulate((line.strip() for line in following), "{} {}".format, initial=start):
+        if _CONTROLLER.fullmatch(candidate) or _WHOLE_MEMBER_LIST.fullmatch(candidate):
+            return candidate
+    return start
 
 
 def _observe(name: str, words: str | None, source: Source) -> Iterator[Observation]:

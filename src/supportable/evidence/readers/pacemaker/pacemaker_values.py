@@ -22,8 +22,8 @@ _BOOLEANS = {
 _STACKS = {"classic openais (with plugin)": "openais"}
 _PACKAGE = r"(\d[\w.+~]{0,80}(?:-[\w.+~]{1,80})?)"
 # The revision is a hash, `node: ` and a hash (before 1.0), or the version of the source once more (SUSE).
-_BUILT = lazy_pattern(rf"{_PACKAGE}-(?:node:|[0-9a-f]{{7,40}}|\d[\w.]{{0,60}}\+[\w.+~]{{1,80}})(?: .*)?", re.ASCII)
-_PLAIN = lazy_pattern(_PACKAGE, re.ASCII)
+_WITH_REVISION = lazy_pattern(rf"{_PACKAGE}-(?:node:|[0-9a-f]{{7,40}}|\d[\w.]{{0,60}}\+[\w.+~]{{1,80}})(?: .*)?", re.ASCII)
+_WITHOUT_REVISION = lazy_pattern(_PACKAGE, re.ASCII)
 # Before 1.0 the revision was written like this. Pacemaker began with 0.6.0, "formerly part of Heartbeat" (its ChangeLog, 2008-01-14), so
 # a 2.1.3 written like this is the version of Heartbeat, fifteen years before Pacemaker's own 2.1.3.
 _BY_HEARTBEAT = lazy_pattern(r"[2-9]\.\S*(?:-node: .*| tip)", re.ASCII)
@@ -61,7 +61,7 @@ def version(text: str | None) -> str | None:
     '2.0.1+20190304.9e909a5bd-1.4'
     """
     written = (text or "").strip()[:300]
-    match = _BUILT.fullmatch(written) or _PLAIN.fullmatch(written)
+    match = _WITH_REVISION.fullmatch(written) or _WITHOUT_REVISION.fullmatch(written)
     return match[1] if match and not _BY_HEARTBEAT.fullmatch(written) else None
 
 

@@ -1,4 +1,14 @@
-"""Reads `pcs config`: cluster options, fencing devices and members.
+"""Reads `pcs config`: cluster options, resources, fencing devices and members.
+
+    Cluster Name: web
+    Corosync Nodes:
+     n1 n2
+    Stonith Devices:
+     Resource: fence (class=stonith type=fence_xvm)
+    Cluster Properties:
+     stonith-enabled: true
+
+Pasted text may be truncated, so a section generally counts as complete only if another follows it and all its lines are recognised.
 
 The real sample is from Red Hat Insights and was taken on a remote node, where `pcs` leaves the member list empty. An unset option is
 `ABSENT` only if the properties are known to be complete. Since 0.11.6, `pcs` omits empty sections (CHANGELOG.md of ClusterLabs/pcs), so a
@@ -8,7 +18,7 @@ missing `Stonith Devices` section between the resources and the next section mea
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from supportable.evidence.fencing.records import UNREAD_CONSTRAINT, Detail, Level, Placement
@@ -42,8 +52,9 @@ _HEADING = re.compile(
     r"|Node Attributes|UID/GID|Quorum):(?: (.*))?"
 )
 _NAMES = re.compile(r"[\w.-]{1,255}(?: [\w.-]{1,255})*")
+# `stonith-enabled: true`, `stonith-enabled=true (default)`
 _PROPERTY = re.compile(r"([a-z][\w-]{1,80})(?:: ?|=)(.{0,400}?)(?: \(default\))?")
-_RESOURCE = re.compile(r"Resource: \S{1,200} \(class=(?!stonith)\w{1,20}(?: provider=[\w.-]{1,80})? type=[\w.@:/\\-]{1,120}\)")
+_NON_FENCING_RESOURCE = re.compile(r"Resource: \S{1,200} \(class=(?!stonith)\w{1,20}(?: provider=[\w.-]{1,80})? type=[\w.@:/\\-]{1,120}\)")
 
 
 class _Section(NamedTuple):
@@ -55,6 +66,24 @@ class _Section(NamedTuple):
     lines: list[Line]
 
 
+class _Output:
+    """The sections of one output, in their order and by title."""
+
+    def __init__(self, file: str, lines: list[str]) -> None:
+        self.file = file
+        self._lines = lines
+        self.sections = _sections(lines)
+        self.by_title = {section.title: section for section in reversed(self.sections)}  # Of two with one title, the first.
+        self.first_line = self.sections[0].line if self.sections else 1
+        self.last_title = self.sections[-1].title if self.sections else ""
+
+    def indented_lines(self, title: str) -> list[Line]:
+        """Return the lines of a section with their indentation, or none if it is missing."""
+        if title not in self.by_title:
+            return []
+        return [(number, self._lines[number - 1]) for number, _ in self.by_title[title].lines]
+
+
 def recognises(evidence: Evidence) -> bool:
     """Match text with one of the headings that only `pcs config` prints."""
     return _OPENS.search(plain(evidence.head)) is not None
@@ -62,81 +91,93 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the configuration. Raise `UnreadableEvidence` for binary data, or if an unrecognised line prevented a conclusion."""
-    lines = lines_of(evidence, _AGAIN)
-    listed = _sections(lines)
-    sections = {section.title: section for section in reversed(listed)}
-    last = listed[-1].title if listed else ""
-    file, understanding = evidence.name, LineChecker(evidence.name, _AGAIN)
-    yield Observation("cluster.service", "pacemaker", Source(file, listed[0].line if listed else 1, "pcs config"))
-    name = sections.get("Cluster Name")
-    if name is not None and (cluster_name := value("cluster.name", name.inline_text)) is not None:
-        yield Observation("cluster.name", cluster_name, Source(file, name.line, "Cluster Name"))
-    nodes = sections.get("Corosync Nodes")
+    file = evidence.name
+    output = _Output(file, lines_of(evidence, _AGAIN))
+    checker = LineChecker(file, _AGAIN)
+    yield Observation("cluster.service", "pacemaker", Source(file, output.first_line, "pcs config"))
+    if heading := output.by_title.get("Cluster Name"):
+        name = value("cluster.name", heading.inline_text)
+        if name is not None:
+            yield Observation("cluster.name", name, Source(file, heading.line, "Cluster Name"))
+
     members: list[str] = []
-    # All names are on one line. A second line is either wrapped or unrelated.
-    if nodes is not None and nodes.lines and understanding.of(nodes.lines[:1], _NAMES) and understanding.of(nodes.lines[1:]):
-        members = [machine_name(word) for word in nodes.lines[0][1].split()]
-        yield from nodes_named(members, Source(file, nodes.line, nodes.title), whole=last != nodes.title)
-    resources, devices = (_resources(sections.get(title), lines, file) for title in ("Resources", "Stonith Devices"))
-    attributes = list(_attributes(listed, file))
-    all_devices = _find_all_devices(listed, file, understanding)
-    levels = _levels(sections.get("Fencing Levels"), last)
+    if nodes := output.by_title.get("Corosync Nodes"):
+        members = _member_names(nodes, checker)
+        yield from nodes_named(members, Source(file, nodes.line, nodes.title), whole=output.last_title != nodes.title)
+    attributes = list(_attributes(output.sections, file))
+    yield from _read_resources_and_fencing(output, members, attributes, checker)
+
+    if properties := output.by_title.get("Cluster Properties"):
+        has_end = output.last_title != properties.title or _may_end_with(properties, output.sections)
+        yield from _properties(properties, file, whole=has_end and checker.of(properties.lines, _PROPERTY))
+    yield from attribute_facts(attributes)
+    if quorum := output.by_title.get("Quorum"):
+        yield from quorum_device(quorum.lines, file)
+    checker.settle()
+
+
+def _member_names(nodes: _Section, checker: LineChecker) -> list[str]:
+    """Return the names, which are all on one line. A second line is either wrapped or unrelated, and then none are returned."""
+    first, others = nodes.lines[:1], nodes.lines[1:]
+    if first and checker.of(first, _NAMES) and checker.of(others):
+        _, text = first[0]
+        return [machine_name(word) for word in text.split()]
+    return []
+
+
+def _read_resources_and_fencing(output: _Output, members: list[str], attributes: list[Attribute], checker: LineChecker) -> Iterator[Found]:
+    resource_lines = output.indented_lines("Resources")
+    resources = pcs_resources(resource_lines, output.file)
+    devices = pcs_resources(output.indented_lines("Stonith Devices"), output.file)
+    complete_device_list = _find_all_devices(output.sections, output.file, checker)
+    levels = _levels(output)
+    placements: Iterable[Placement] = [UNREAD_CONSTRAINT] if levels is None else _placements(output.by_title, resources + devices)
     yield from fencing_facts(
-        # A device in a group or clone is in both sections, and only `Resources` shows what it is in.
+        # A device in a group or clone is in both sections. The later entry wins, and only `Resources` shows the group or clone.
         devices + resources,
-        all_devices or Source(file, listed[0].line if listed else 1),
-        Detail.CONFIGURATION if all_devices else Detail.EXCERPT,
+        complete_device_list or Source(output.file, output.first_line),
+        Detail.CONFIGURATION if complete_device_list else Detail.EXCERPT,
         members=members,
         levels=levels or (),
-        placements=_placements(sections, resources + devices) if levels is not None else [UNREAD_CONSTRAINT],
+        placements=placements,
         attributes=attributes,
     )
-    listing = sections["Resources"].lines if "Resources" in sections else []
-    understood = all(AGENT.fullmatch(text) or VALUES.fullmatch(text) for _, text in listing)
-    yield from resource_facts(resources + devices, whole=bool(resources) and understood and last != "Resources")
-    # `pcs` prints the resources between the nodes and the fencing devices, so a count of those means that nothing is cut off.
-    if all_devices and not listing and "Pacemaker Nodes" in sections:
-        yield from without_resources(resources, all_devices)
-    yield from constraint_facts(_constraints(sections, lines, file), resources)
-    properties = sections.get("Cluster Properties")
-    if properties is not None:
-        whole = (last != properties.title or _may_end_with(properties, listed)) and understanding.of(properties.lines, _PROPERTY)
-        yield from _properties(properties, file, whole=whole)
-    yield from attribute_facts(attributes)
-    if "Quorum" in sections:
-        yield from quorum_device(sections["Quorum"].lines, file)
-    understanding.settle()
+
+    texts = (line.strip() for _, line in resource_lines)
+    is_understood = all(AGENT.fullmatch(text) or VALUES.fullmatch(text) for text in texts)
+    yield from resource_facts(resources + devices, whole=bool(resources) and is_understood and output.last_title != "Resources")
+    # `pcs` prints the resources between the nodes and the fencing devices, so with both of those, no resource is cut off.
+    if complete_device_list and not resource_lines and "Pacemaker Nodes" in output.by_title:
+        yield from without_resources(resources, complete_device_list)
+    yield from constraint_facts(_constraints(output), resources)
 
 
-def _resources(section: _Section | None, lines: list[str], file: str) -> list[Resource]:
-    return [] if section is None else pcs_resources([(number, lines[number - 1]) for number, _ in section.lines], file)
+def _constraints(output: _Output) -> Iterator[Constraint]:
+    yield from pcs_locations(output.indented_lines("Location Constraints"), output.file)
+    if section := output.by_title.get("Colocation Constraints"):
+        yield from pcs_colocations(section.lines, output.file)
 
 
-def _constraints(sections: dict[str, _Section], lines: list[str], file: str) -> Iterator[Constraint]:
-    if section := sections.get("Location Constraints"):
-        yield from pcs_locations([(number, lines[number - 1]) for number, _ in section.lines], file)
-    if section := sections.get("Colocation Constraints"):
-        yield from pcs_colocations(section.lines, file)
-
-
-def _may_end_with(properties: _Section, listed: list[_Section]) -> bool:
+def _may_end_with(properties: _Section, sections: list[_Section]) -> bool:
     """Whether this is an output of 0.11.6 or later from its first line up to the last property that every cluster has.
 
     Such an output ends with the properties unless there are tags or options of quorum (pcs/config.py, config_show()).
     """
-    return (
-        listed[0].title == "Cluster Name"
-        and bool(properties.inline_text)
-        and any(text.startswith("have-watchdog=") for _, text in properties.lines)
-    )
+    has_start = sections[0].title == "Cluster Name"
+    is_new_format = bool(properties.inline_text)  # `Cluster Properties: cib-bootstrap-options`
+    has_last_property = any(text.startswith("have-watchdog=") for _, text in properties.lines)
+    return has_start and is_new_format and has_last_property
 
 
-def _levels(section: _Section | None, last: str) -> list[Level] | None:
+def _levels(output: _Output) -> list[Level] | None:
     """Return the fencing levels, or `None` if some may be lost."""
+    section = output.by_title.get("Fencing Levels")
     if section is None:
         return []
     is_understood = all(PCS_TARGET.fullmatch(text) or PCS_LEVEL.fullmatch(text) for _, text in section.lines)
-    return list(pcs_levels(section.lines)) if is_understood and section.title != last else None
+    if not is_understood or section.title == output.last_title:
+        return None
+    return list(pcs_levels(section.lines))
 
 
 def _placements(sections: dict[str, _Section], resources: list[Resource]) -> Iterator[Placement]:
@@ -150,21 +191,26 @@ def _placements(sections: dict[str, _Section], resources: list[Resource]) -> Ite
         yield UNREAD_CONSTRAINT
 
 
-def _find_all_devices(listed: list[_Section], file: str, understanding: LineChecker) -> Source | None:
-    """Return where all fencing devices are listed. Without their section there are none, if the surrounding sections are intact."""
-    titles = [section.title for section in listed]
+def _find_all_devices(sections: list[_Section], file: str, checker: LineChecker) -> Source | None:
+    """Return the source for the complete list of fencing devices, or `None` if some may be lost."""
+    titles = [section.title for section in sections]
     if "Stonith Devices" in titles:
-        fencing = listed[titles.index("Stonith Devices")]
-        if fencing is not listed[-1] and understanding.of(fencing.lines, FENCING_DEVICE, VALUES):
+        fencing = sections[titles.index("Stonith Devices")]
+        if fencing is not sections[-1] and checker.of(fencing.lines, FENCING_DEVICE, VALUES):
             return Source(file, fencing.line, "Stonith Devices")
         return None
-    before = [section for section in listed if section.title in ("Pacemaker Nodes", "Resources")]
-    if titles[:3] != ["Cluster Name", "Corosync Nodes", "Pacemaker Nodes"] or before[-1] is listed[-1]:
+
+    # Without their section there are no devices, provided that the text is intact around the place where it would be.
+    if titles[:3] != ["Cluster Name", "Corosync Nodes", "Pacemaker Nodes"]:
         return None
-    if understanding.of(before[0].lines[:1], _NAMES) and all(
-        understanding.of(lines, _RESOURCE, VALUES) for lines in (before[0].lines[1:], *(section.lines for section in before[1:]))
-    ):
-        return Source(file, before[-1].line, "no Stonith Devices")
+    preceding = [section for section in sections if section.title in ("Pacemaker Nodes", "Resources")]
+    if preceding[-1] is sections[-1]:
+        return None
+    lines = [line for section in preceding for line in section.lines]
+    name_lines = preceding[0].lines[:1]
+    resource_lines = lines[len(name_lines) :]
+    if checker.of(name_lines, _NAMES) and checker.of(resource_lines, _NON_FENCING_RESOURCE, VALUES):
+        return Source(file, preceding[-1].line, "no Stonith Devices")
     return None
 
 
@@ -182,9 +228,9 @@ def _properties(section: _Section, file: str, *, whole: bool) -> Iterator[Found]
     yield from configured(given, Source(file, section.line, "Cluster Properties"), whole=whole)
 
 
-def _attributes(listed: list[_Section], file: str) -> Iterator[Attribute]:
+def _attributes(sections: list[_Section], file: str) -> Iterator[Attribute]:
     """Yield the properties of every set, and the attributes of the nodes, which `pcs` prints as `NODE: NAME=VALUE ...`."""
-    for section in listed:
+    for section in sections:
         for number, text in section.lines:
             if section.title == "Cluster Properties" and (match := _PROPERTY.fullmatch(text)):
                 yield Attribute(match[1], match[2].strip(), Source(file, number, f"property {match[1]}"))

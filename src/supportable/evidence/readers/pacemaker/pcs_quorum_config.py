@@ -1,5 +1,12 @@
 """Reads `pcs quorum config`, which also ends `pcs config`: the quorum device and its heuristics.
 
+    Device:
+      Model: net
+        algorithm: ffsplit
+        host: arbiter
+      Heuristics:
+        mode: on
+
 No sample was available; the format follows `quorum_config_to_str()` in ClusterLabs/pcs (pcs/quorum.py, 0.9 to 0.12). The output can be
 empty and has no end marker, so a missing device is not reported as absent.
 """
@@ -24,7 +31,7 @@ _OPENS = re.compile(
 _PAIR = re.compile(r"[\w-]{1,80}: .{1,400}")
 _TITLE = re.compile("Options:|Device:|Heuristics:")
 # The only device model requires both (corosync-qdevice(8)), so text without them is truncated.
-_OF_MODEL = ("algorithm: ", "host: ")
+_REQUIRED_OPTIONS = ("algorithm: ", "host: ")
 _HEURISTICS = {"mode: on": True, "mode: sync": True, "mode: off": False}
 
 
@@ -35,26 +42,36 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts about the quorum device. Raise `UnreadableEvidence` if an unrecognised line prevented a conclusion."""
-    understanding = LineChecker(evidence.name, _AGAIN)
-    yield from quorum_device(numbered(lines_of(evidence, _AGAIN)), evidence.name, understanding)
-    understanding.settle()
+    checker = LineChecker(evidence.name, _AGAIN)
+    yield from quorum_device(numbered(lines_of(evidence, _AGAIN)), evidence.name, checker)
+    checker.settle()
 
 
-def quorum_device(lines: Sequence[Line], file: str, understanding: LineChecker | None = None) -> Iterator[Found]:
-    """Yield what the options show, and the facts about a quorum device. Absences are reported only with an `understanding`."""
+def quorum_device(lines: Sequence[Line], file: str, checker: LineChecker | None = None) -> Iterator[Found]:
+    """Yield what the options show, and the facts about a quorum device.
+
+    That a device has no heuristics is reported only if a `checker` is given and recognises every line.
+    """
     line_of = {text.strip(): number for number, text in lines}
-    options = {f"quorum.{text.partition(': ')[0]}": (text.partition(": ")[2], number) for text, number in line_of.items()}
+    options: dict[str, tuple[str, int]] = {}
+    for text, number in line_of.items():
+        name, _, setting = text.partition(": ")
+        options[f"quorum.{name}"] = (setting, number)
     yield from shown_by_settings("corosync", options, file)
-    opened = line_of.get("Device:")
-    if opened is None or not any(text.startswith("Model: ") for text in line_of):
+
+    def has_line(start: str) -> bool:
+        return any(text.startswith(start) for text in line_of)
+
+    device_line = line_of.get("Device:")
+    if device_line is None or not has_line("Model: "):
         return
-    yield Observation("cluster.quorum_devices", 1, Source(file, opened, "Device"))
-    for text, on in _HEURISTICS.items():
-        if "Heuristics:" in line_of and text in line_of:
-            yield Observation("cluster.quorum_device_heuristics", on, Source(file, line_of[text], "Heuristics, mode"))
-    model = all(any(text.startswith(option) for text in line_of) for option in _OF_MODEL)
-    if "Heuristics:" not in line_of and model and understanding is not None and understanding.of(lines, _PAIR, _TITLE):
-        yield Observation("cluster.quorum_device_heuristics", ABSENT, Source(file, opened, "Device, no Heuristics"))
+    yield Observation("cluster.quorum_devices", 1, Source(file, device_line, "Device"))
+    if "Heuristics:" in line_of:
+        for text, is_on in _HEURISTICS.items():
+            if text in line_of:
+                yield Observation("cluster.quorum_device_heuristics", is_on, Source(file, line_of[text], "Heuristics, mode"))
+    elif checker is not None and all(map(has_line, _REQUIRED_OPTIONS)) and checker.of(lines, _PAIR, _TITLE):
+        yield Observation("cluster.quorum_device_heuristics", ABSENT, Source(file, device_line, "Device, no Heuristics"))
 
 
 READER = Reader(name="pcs-quorum-config", reads="the output of `pcs quorum config`", recognises=recognises, read=read)

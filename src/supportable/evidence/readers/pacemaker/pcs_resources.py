@@ -1,4 +1,10 @@
-"""Parses the resources that `pcs config` and `pcs stonith config` print."""
+"""Parses the resources that `pcs config` and `pcs stonith config` print. Here, `ip` has the parent `web`, and one operation:
+
+Group: web
+ Resource: ip (class=ocf provider=heartbeat type=IPaddr2)
+  Attributes: ip=10.0.0.9
+  Operations: monitor interval=10s
+"""
 
 from __future__ import annotations
 
@@ -17,7 +23,7 @@ VALUES = re.compile(r"(?!Resource\b)(?:[A-Z][A-Za-z ]{2,40}|[a-z][a-z_-]{1,40}):
 _PARENT = re.compile(r"(Group|Clone|Master|Bundle): (\S{1,200})")
 _OPERATION = re.compile(r"(?:Operations: )?([a-z][a-z_-]{1,40})(?:: \S| [\w-]{1,80}=)")
 _DEPTH = 3
-"""A resource in a group in a clone."""
+"""The deepest nesting is a resource in a group in a clone."""
 
 
 class _Block(NamedTuple):
@@ -30,7 +36,7 @@ class _Block(NamedTuple):
     operations: list[tuple[str, dict[str, str]]]
 
     def add(self, text: str) -> None:
-        """Take a line of its own. Older versions print an operation on one line, newer ones its settings on the next."""
+        """Add a line below the block's heading. Older versions print an operation on one line, newer ones its settings on the next."""
         pairs = pairs_in(text)
         self.pairs.update(pairs)
         if started := _OPERATION.match(text):
@@ -42,7 +48,7 @@ class _Block(NamedTuple):
 def pcs_resources(lines: Iterable[Line], file: str) -> list[Resource]:
     """Return the resources in these lines, whose indentation shows the group or clone that each belongs to."""
     resources: list[tuple[Resource, list[_Block]]] = []
-    nested: list[_Block] = []
+    nested: list[_Block] = []  # The current block, and then those around it.
     for number, line in lines:
         text = line.strip()
         resource, parent = AGENT.fullmatch(text), _PARENT.fullmatch(text)
@@ -58,10 +64,11 @@ def pcs_resources(lines: Iterable[Line], file: str) -> list[Resource]:
             resources.append((Resource(resource[1], agent, Source(file, number), block.pairs), nested))
         elif parent is not None and parent[1] == "Bundle":
             resources.append((bundle(parent[2], None, Source(file, number)), nested))
-    return [_completed(resource, *blocks) for resource, blocks in resources]
+    return [_complete_resource(resource, *blocks) for resource, blocks in resources]
 
 
-def _completed(resource: Resource, own: _Block, *parents: _Block) -> Resource:
+def _complete_resource(resource: Resource, own: _Block, *parents: _Block) -> Resource:
+    """Add what is known only once all lines of the resource and of its parents have been read."""
     return resource._replace(
         disabled=is_stopped(own.pairs, *(parent.pairs for parent in parents)),
         parents=tuple(parent.name for parent in parents),

@@ -1,5 +1,14 @@
 """Reads `pcs status` (short or `--full`): cluster status, members, fencing devices and SBD.
 
+Most of it is the output of `crm_mon`, which `cluster_status` reads. `pcs` adds warnings, and these sections:
+
+    PCSD Status:
+      n1: Online
+      n2: Offline
+    Daemon Status:
+      corosync: active/enabled
+      sbd: active/enabled
+
 The real samples are from Red Hat Insights. The PCSD section lists all configured nodes (pcs(8), "status pcsd").
 The warning "stonith-enabled is not false" does not mean that it is set to true.
 """
@@ -25,11 +34,11 @@ _AGAIN = "run `pcs status` again and save its output"
 _SECTION = lazy_pattern(rb"(?:^|\n)(?:PCSD|Daemon) Status:\r?\n")
 _OPENS = lazy_pattern(rb"\ACluster name: [^\n]{0,300}\n(?:[^\n]{0,300}\n){0,8}?(?:Stack: |Cluster Summary:|Last updated: |WARNINGS?:)")
 # `pcs` itself, and since 0.12.2 the words of crm_verify that it passes on.
-_WITHOUT = lazy_pattern(
+_NO_DEVICES_WARNING = lazy_pattern(
     r"no stonith devices and stonith-enabled is not false|since no (?:stonith|fencing) resources have been defined", re.IGNORECASE
 )
-_DAEMON = lazy_pattern(r"(\S{1,255}): (?:Online|Offline|Unable to authenticate)\b")
-_DAEMONS = lazy_pattern(r"(?:\S{1,255}: (?:Online|Offline|Unable to authenticate)\s*)+")
+_PCSD_NODE = lazy_pattern(r"(\S{1,255}): (?:Online|Offline|Unable to authenticate)\b")
+_PCSD_LINE = lazy_pattern(r"(?:\S{1,255}: (?:Online|Offline|Unable to authenticate)\s*)+")
 _SERVICE = lazy_pattern(r"([\w-]{1,40}): (?:in)?active/(?:en|dis)abled")
 _SERVICES_WITHOUT_SBD = ["corosync", "pacemaker", "pcsd"]
 _ONLINE = lazy_pattern(r"(?:\* )?Online: \[ ")
@@ -42,67 +51,84 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield the facts from the output; raise `UnreadableEvidence` for binary data."""
+    """Yield the facts. Raise `UnreadableEvidence` for binary data, or if an unrecognised line prevented a conclusion."""
     lines = lines_of(evidence, _AGAIN)
-    understanding = LineChecker(evidence.name, _AGAIN)
-    findings = list(cluster_status(lines, evidence.name))
-    fields = {entry.field for entry in findings if isinstance(entry, Observation)}
-    if "cluster.service" not in fields:
-        running = next((number for number, line in enumerate(lines, 1) if _ONLINE.match(line.strip())), None)
-        if running is not None:
-            yield Observation("cluster.service", "pacemaker", Source(evidence.name, running, "Online"))
-    daemons = list(_daemons(lines, evidence.name, understanding, above=findings))
-    whole = any(isinstance(entry, Listed) for entry in daemons)
-    yield from (entry for entry in findings if not (whole and isinstance(entry, Observation) and entry.field == "nodes"))
-    yield from _fencing(lines, evidence.name, understanding)
-    yield from daemons
-    yield from _without_sbd(lines, evidence.name)
-    understanding.settle()
+    checker = LineChecker(evidence.name, _AGAIN)
+    status_facts = list(cluster_status(lines, evidence.name))
+    if not any(_is_about(fact, "cluster.service") for fact in status_facts):
+        online_line = next((number for number, line in enumerate(lines, 1) if _ONLINE.match(line.strip())), None)
+        if online_line is not None:
+            yield Observation("cluster.service", "pacemaker", Source(evidence.name, online_line, "Online"))
+    daemon_facts = list(_read_daemons(lines, evidence.name, checker, status_facts))
+    if _has_complete_list(daemon_facts):
+        # The complete list of PCSD replaces the single nodes of the status.
+        status_facts = [fact for fact in status_facts if not _is_about(fact, "nodes")]
+    yield from status_facts
+    yield from _read_fencing(lines, evidence.name, checker)
+    yield from daemon_facts
+    yield from _infer_no_sbd(lines, evidence.name)
+    checker.settle()
 
 
-def _fencing(lines: list[str], file: str, understanding: LineChecker) -> Iterator[Found]:
+def _is_about(fact: Found, field: str) -> bool:
+    return isinstance(fact, Observation) and fact.field == field
+
+
+def _has_complete_list(facts: list[Found]) -> bool:
+    return any(isinstance(fact, Listed) for fact in facts)
+
+
+def _read_fencing(lines: list[str], file: str, checker: LineChecker) -> Iterator[Found]:
     """Yield the fencing devices: none if `pcs` warns of that, or else those in the list of resources."""
     # `pcs` has overlooked devices inside groups, and warned all the same (ClusterLabs/pcs, pull request 370).
-    shown = any("(stonith:" in line for line in lines)
+    lists_device = any("(stonith:" in line for line in lines)
     for number, line in enumerate(lines, 1):
-        if not shown and _WITHOUT.search(line):
+        if not lists_device and _NO_DEVICES_WARNING.search(line):
             yield from fencing_facts([], Source(file, number, "pcs warning"), Detail.STATUS)
             return
-    yield from read_listed_devices(lines, file, understanding)
+    yield from read_listed_devices(lines, file, checker)
 
 
-def _daemons(lines: list[str], file: str, understanding: LineChecker, *, above: list[Found]) -> Iterator[Observation | Listed]:
-    section, opened = "", 0
+def _read_daemons(lines: list[str], file: str, checker: LineChecker, status_facts: list[Found]) -> Iterator[Found]:
+    """Yield that SBD runs if `Daemon Status` says so, and the nodes of `PCSD Status` unless the status has listed them all."""
+    section = ""
+    pcsd_heading_line = 0
+    pcsd_lines: list[Line] = []
     names: list[str] = []
-    daemon_lines: list[Line] = []
     for number, line in numbered(lines):
-        if line in ("PCSD Status:", "Daemon Status:"):
-            section, opened = line, number if line == "PCSD Status:" else opened
+        if line == "PCSD Status:":
+            section, pcsd_heading_line = line, number
+        elif line == "Daemon Status:":
+            section = line
         elif section == "PCSD Status:":
-            daemon_lines.append((number, line))
-            names += [machine_name(name) for name in _DAEMON.findall(line)]
-        elif section and line.strip().startswith("sbd: active/"):
+            pcsd_lines.append((number, line))
+            names += [machine_name(name) for name in _PCSD_NODE.findall(line)]
+        elif section == "Daemon Status:" and line.strip().startswith("sbd: active/"):
             yield Observation("cluster.sbd", True, Source(file, number, "Daemon Status, sbd"))
-    if names and not any(isinstance(entry, Listed) for entry in above):
-        # The list is complete only if another section follows or the same nodes appear above.
-        same = set(names) == {entry.item for entry in above if isinstance(entry, Observation) and entry.source.place == "nodes"}
-        ends = section != "PCSD Status:" or same
-        yield from nodes_named(names, Source(file, opened, "PCSD Status"), whole=understanding.of(daemon_lines, _DAEMONS) and ends)
+    if not names or _has_complete_list(status_facts):
+        return
+    observations = [fact for fact in status_facts if isinstance(fact, Observation)]
+    status_names = {fact.item for fact in observations if fact.source.place == "nodes"}
+    # The list is complete only if another section follows or the same nodes appear above.
+    has_end = section != "PCSD Status:" or set(names) == status_names
+    yield from nodes_named(names, Source(file, pcsd_heading_line, "PCSD Status"), whole=checker.of(pcsd_lines, _PCSD_LINE) and has_end)
 
 
-def _without_sbd(lines: list[str], file: str) -> Iterator[Hint]:
-    """Yield that SBD is off if the status of the daemons lacks it. Any other source outranks this, because SBD would be the last line.
+def _infer_no_sbd(lines: list[str], file: str) -> Iterator[Hint]:
+    """Yield that SBD is off if `Daemon Status` lacks it. Any other source outranks this, because a truncated text looks the same.
 
     `pcs` lists SBD whenever it is enabled or running (pcs/lib/commands/status.py, _get_local_services_status()). That was not confirmed
     for the versions whose output has no `Cluster Summary`.
     """
     stripped = [line.strip() for line in lines]
-    if "Daemon Status:" not in stripped or "Cluster Summary:" not in stripped or any(line.startswith("sbd:") for line in stripped):
+    if "Daemon Status:" not in stripped or "Cluster Summary:" not in stripped:
         return
-    opened = stripped.index("Daemon Status:") + 1
-    services = [_SERVICE.fullmatch(line) for line in takewhile(bool, stripped[opened:])]
+    if any(line.startswith("sbd:") for line in stripped):
+        return
+    heading_line = stripped.index("Daemon Status:") + 1
+    services = [_SERVICE.fullmatch(line) for line in takewhile(bool, stripped[heading_line:])]
     if [service and service[1] for service in services] == _SERVICES_WITHOUT_SBD:
-        yield Hint("cluster.sbd", False, Source(file, opened, "Daemon Status, no sbd"), rank=INSTALLED, from_absence=True)
+        yield Hint("cluster.sbd", False, Source(file, heading_line, "Daemon Status, no sbd"), rank=INSTALLED, from_absence=True)
 
 
 READER = Reader(name="pcs-status", reads="the output of `pcs status`, short or `--full`", recognises=recognises, read=read)

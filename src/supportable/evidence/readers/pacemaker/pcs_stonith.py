@@ -1,5 +1,10 @@
 """Reads the fencing devices from `pcs stonith status` and `pcs stonith config`; only the latter shows their hosts.
 
+`status` prints lines such as `* fence1 (stonith:fence_xvm): Started n1`, and `config` prints:
+
+    Resource: fence1 (class=stonith type=fence_xvm)
+      Attributes: pcmk_host_list=n1
+
 No sample can be redistributed; the formats are those of the same lines in `pcs status` and `pcs config`. Neither has an end marker. Status
 lines can be an excerpt, so they are counted only if the file or prompt names the command.
 """
@@ -37,19 +42,24 @@ def read(evidence: Evidence) -> Iterator[Found]:
     lines = [(number, line.strip()) for number, line in indented if line.strip()]
     if not lines:
         return
-    source, understanding = Source(evidence.name, lines[0][0], "pcs stonith"), LineChecker(evidence.name, _AGAIN)
+    first_number, first_text = lines[0]
+    source = Source(evidence.name, first_number, "pcs stonith")
     yield Observation("cluster.service", "pacemaker", source)
-    form, others = (FENCING_DEVICE, (VALUES, _LEVEL)) if FENCING_DEVICE.fullmatch(lines[0][1]) else (_STATUS, (_NONE, _LEVEL))
-    if form is FENCING_DEVICE:
+
+    checker = LineChecker(evidence.name, _AGAIN)
+    if FENCING_DEVICE.fullmatch(first_text):
         devices = pcs_resources(indented, evidence.name)
+        detail = Detail.DEVICES
+        is_whole = checker.of(lines, FENCING_DEVICE, VALUES, _LEVEL)
     else:
-        devices = [device for number, line in lines if (device := status_resource(line, Source(evidence.name, number)))]
+        resources = (status_resource(line, Source(evidence.name, number)) for number, line in lines)
+        devices = [resource for resource in resources if resource]
+        detail = Detail.STATUS
+        may_be_excerpt = bool(devices) and "stonith" not in evidence.name.rpartition("/")[2]
+        is_whole = not may_be_excerpt and checker.of(lines, _STATUS, _NONE, _LEVEL)
     yield from resource_facts(devices)
-    named = form is FENCING_DEVICE or not devices or "stonith" in evidence.name.rpartition("/")[2]
-    detail = Detail.DEVICES if form is FENCING_DEVICE else Detail.STATUS
-    is_whole = named and understanding.of(lines, form, *others)
     yield from fencing_facts(devices, source, detail if is_whole else Detail.EXCERPT, levels=pcs_levels(lines))
-    understanding.settle()
+    checker.settle()
 
 
 READER = Reader(name="pcs-stonith", reads="the output of `pcs stonith status` or `config`", recognises=recognises, read=read)

@@ -1,5 +1,10 @@
 """Finds the fencing devices among the resources that `pcs status`, `crm status` and `crm_mon` print.
 
+    Full List of Resources:
+      * fence1 (stonith:fence_xvm): Started n1
+      * Clone Set: db-clone [db] (promotable):
+        * Promoted: [ n1 ]
+
 Resources in clones and bundles are shown without their class. So a list shows all devices only if each clone shows its agent or is
 promotable, which a fencing device never is. The name of a clone proves nothing.
 """
@@ -17,8 +22,8 @@ from supportable.evidence.readers.reader import Found
 from supportable.facts.fact import Source
 from supportable.facts.patterns import lazy_pattern
 
-_RESOURCES = lazy_pattern(r"(?:Full list of|Active) resources:", re.IGNORECASE)
-_SET = lazy_pattern(r"(?:\* )?(?:Clone|Master/Slave) Set: \S{1,200} \[(\S{1,200})\].*")
+_LIST_HEADING = lazy_pattern(r"(?:Full list of|Active) resources:", re.IGNORECASE)
+_CLONE = lazy_pattern(r"(?:\* )?(?:Clone|Master/Slave) Set: \S{1,200} \[(\S{1,200})\].*")
 _PROMOTABLE = lazy_pattern(r"Master/Slave Set|\(promotable\b")
 _INSTANCES = lazy_pattern(r"(?:\* )?(?:Started|Stopped|Masters|Slaves|Promoted|Unpromoted)(?: \([a-z ]{1,40}\))?: \[ .* \]")
 _BUNDLE = lazy_pattern(r"(?:\* )?(?:Container bundle|Bundle)\b")
@@ -30,22 +35,28 @@ _NONE_CONFIGURED = lazy_pattern(r"(?:\* |[0-9]{1,6} nodes? and )?0 [Rr]esources?
 _CONFIGURED = lazy_pattern(r"\b([0-9]{1,6}) resources?(?: instances?)? configured")
 
 
-def read_listed_devices(lines: list[str], file: str, understanding: LineChecker) -> Iterator[Found]:
-    """Yield the devices of a status, as all of them if its list is whole."""
+def read_listed_devices(lines: list[str], file: str, checker: LineChecker) -> Iterator[Found]:
+    """Yield the fencing devices of a status: as a complete list if none can be hidden or cut off, and otherwise as an excerpt."""
     # Word processors turn the asterisks into bullets.
     lines = [line.replace("\u2022", "*") for line in lines]
     resources: list[Resource] = []
     for number, line in enumerate(lines, 1):
         if resource := status_resource(" ".join(line.split()), Source(file, number)):
             resources.append(resource)
-    opened = _find_line(_RESOURCES, lines)
-    first = opened or (resources[0].source.line if resources else _find_line(_SET, lines))
-    if not first:
-        if without_any := _find_line(_NONE_CONFIGURED, lines):
-            yield from fencing_facts([], Source(file, without_any, "no resources"), Detail.STATUS)
+    heading_line = _find_line(_LIST_HEADING, lines)
+    first_line: int | None
+    if heading_line:
+        first_line = heading_line
+    elif resources:
+        first_line = resources[0].source.line
+    else:
+        first_line = _find_line(_CLONE, lines)
+    if not first_line:
+        if zero_count_line := _find_line(_NONE_CONFIGURED, lines):
+            yield from fencing_facts([], Source(file, zero_count_line, "no resources"), Detail.STATUS)
         return
-    source = Source(file, first, "resources of class stonith")
-    if opened and _is_whole(lines, opened, understanding):
+    source = Source(file, first_line, "resources of class stonith")
+    if heading_line and _is_whole(lines, heading_line, checker):
         yield from fencing_facts(resources, source, Detail.STATUS)
     else:
         yield from fencing_facts([*resources, hidden_resource(source)], source, Detail.EXCERPT)
@@ -55,28 +66,33 @@ def _find_line(form: re.Pattern[str], lines: list[str]) -> int | None:
     return next((number for number, line in enumerate(lines, 1) if form.fullmatch(line.strip())), None)
 
 
-def _is_whole(lines: list[str], opened: int, understanding: LineChecker) -> bool:
-    """Return whether a list hides no agent, and either has all configured instances or is a full list that another section follows."""
-    is_full = "full" in lines[opened - 1].lower()
-    listed: list[Line] = []
-    for number, line in enumerate(lines[opened:], opened + 1):
+def _is_whole(lines: list[str], heading_line: int, checker: LineChecker) -> bool:
+    """Return whether the list below this heading hides no agent and is not cut off.
+
+    It is not cut off if it is a `Full list` that another section follows, or has as many instances as the summary counts.
+    """
+    is_full = "full" in lines[heading_line - 1].lower()
+    list_lines: list[Line] = []
+    for number, line in enumerate(lines[heading_line:], heading_line + 1):
         words = line.strip()
         if line[:1].isalpha() and _HEADING.fullmatch(words):
             if is_full:
-                return understanding.of(listed, _RESOURCE, _SET, _INSTANCES)
+                return checker.of(list_lines, _RESOURCE, _CLONE, _INSTANCES)
             break
-        clone = _SET.fullmatch(words)
-        if _BUNDLE.match(words) or (clone and not _PROMOTABLE.search(words) and not _shows_its_agent(clone[1], lines[number : number + 1])):
+        if _BUNDLE.match(words):
             return False
-        listed.append((number, line))
-    configured = _CONFIGURED.search("\n".join(lines[:opened]))
-    primitives = sum(status_resource(line.strip(), Source("")) is not None for _, line in listed)
-    return configured is not None and int(configured[1]) == primitives + _count_clone_instances(listed)
+        clone = _CLONE.fullmatch(words)
+        if clone and not _PROMOTABLE.search(words) and not _shows_its_agent(clone[1], below=lines[number : number + 1]):
+            return False
+        list_lines.append((number, line))
+    configured = _CONFIGURED.search("\n".join(lines[:heading_line]))
+    primitives = sum(status_resource(line.strip(), Source("")) is not None for _, line in list_lines)
+    return configured is not None and int(configured[1]) == primitives + _count_clone_instances(list_lines)
 
 
-def _count_clone_instances(listed: list[Line]) -> int:
+def _count_clone_instances(list_lines: list[Line]) -> int:
     """Count the nodes in lines such as `Started: [ a b ]`."""
-    lists = [line.partition("[")[2].partition("]")[0] for _, line in listed if _INSTANCES.fullmatch(line.strip())]
+    lists = [line.partition("[")[2].partition("]")[0] for _, line in list_lines if _INSTANCES.fullmatch(line.strip())]
     return len(" ".join(lists).split())
 
 

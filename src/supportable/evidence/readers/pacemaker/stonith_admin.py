@@ -1,5 +1,8 @@
 """Reads `stonith_admin --list NODE`: the devices with which the local node could fence that one.
 
+    fence1
+    1 fence device found
+
 No sample can be redistributed; the format follows tools/stonith_admin.c of Pacemaker. Only the command names the node.
 """
 
@@ -14,6 +17,7 @@ from supportable.evidence.readers.reader import DevicesFound, Evidence, Found, R
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "paste the output of `stonith_admin --list NODE` with its prompt and command"
+# An output is named after its command, as in `stonith_admin_--list_n2`.
 _COMMAND = re.compile(r"""stonith_admin_(?:--list[_=]|-l_?)["']?(?P<node>(?:[^\W_]|[.-]|_(?!-)){1,255}?)["']?(?:\.txt)?""")
 # Pacemaker 1 prints "No devices found" and "1 devices found".
 _COUNT = re.compile(r"(?P<count>No|[0-9]{1,4}) (?:fence )?devices? found")

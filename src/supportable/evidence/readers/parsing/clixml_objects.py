@@ -1,5 +1,11 @@
 """Parses PowerShell CLIXML (`Export-Clixml`) into objects with properties, type names and line numbers.
 
+>>> (node,) = read_clixml(Evidence("a.xml", b'<Objs><Obj><Props><S N="Name">n1</S><I32 N="Id">2</I32></Props></Obj></Objs>'))
+>>> node.word("name"), node.get("Id").number
+('n1', 2)
+
+Printed tables and JSON are converted to the same objects (`printed_object`, `json_object`), so that one reader serves all three forms.
+
 Objects are views of the XML. References (`Ref`, `TNRef`) are resolved on access, so cycles are harmless. Serialised .NET data (`BA`) and
 secure strings (`SS`) are never decoded. `get` returns an object for an empty (`Nil`) property and `None` for a missing one.
 """
@@ -18,12 +24,17 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 _ESCAPES = re.compile(r"(?:_x[0-9A-Fa-f]{4}_)+")
 _PREFIX = re.compile(r"(?:Deserialized\.|Selected\.|CSV:)*")
+# The tags of CLIXML for lists, for values without readable text, and for integers. `S` is a string, `B` a Boolean, and `Db` a double.
 _LISTS = ("LST", "IE", "STK", "QUE")
 _OPAQUE = ("BA", "SS", "Nil")
 _NUMBERS = ("I16", "I32", "I64", "U16", "U32", "U64", "By", "SB")
+_PROPERTY_SETS = ("Props", "MS")
+_TAGS_OF_JSON_WORDS = {"null": "Nil", "true": "B", "false": "B"}
 
 
 class _Document(NamedTuple):
+    """The objects and the lists of type names in one export, by the `RefId` with which later elements refer to them."""
+
     file: str
     objects: dict[str, Element]
     types: dict[str, tuple[str, ...]]
@@ -88,41 +99,57 @@ class PowerShellObject(NamedTuple):
         return {"true": True, "false": False}.get(self.element.text) if self.element.tag == "B" else None
 
     def is_collected_as(self, item: str) -> bool:
-        """Whether the object is from this item of the Windows collector, whose list is not filtered, unlike a user's own."""
+        """Whether our Windows collector exported the object, as this `item`. Its lists are never filtered, while a user's own may be."""
         return f"/{self.file}".endswith(f"/commands/{item}.xml")
 
     def get(self, name: str) -> PowerShellObject | None:
         """Return the property (`Props`, then `MS`) or dictionary entry of this name, `None` if there is none; case does not matter."""
         folded = name.casefold()
-        for box in self.element.children:
-            if box.tag in ("Props", "MS"):
-                for child in box.children:
+        for container in self.element.children:
+            if container.tag in _PROPERTY_SETS:
+                for child in container.children:
                     if (child.get("N") or "").casefold() == folded:
-                        return self._resolved(child)
-            elif box.tag == "DCT":
-                for entry in box.children:
+                        return self._resolve(child)
+            elif container.tag == "DCT":
+                for entry in container.children:
                     named = {child.get("N"): child for child in entry.children}
                     if "Key" in named and "Value" in named and named["Key"].text.casefold() == folded:
-                        return self._resolved(named["Value"])
+                        return self._resolve(named["Value"])
         return None
 
     def word(self, name: str) -> str:
         """Return a property as text (for an object, its name), or an empty string if it is missing or empty."""
         value = self.get(name)
-        inner = value.get("Name") if value is not None else None
-        return (value.text if value is not None else None) or (inner.text if inner is not None else None) or ""
+        if value is None:
+            return ""
+        if text := value.text:
+            return text
+        inner_name = value.get("Name")
+        if inner_name is None:
+            return ""
+        return inner_name.text or ""
 
     @property
     def names(self) -> list[str]:
         """The names of the properties."""
-        return [child.get("N") or "" for box in self.element.children if box.tag in ("Props", "MS") for child in box.children]
+        names: list[str] = []
+        for container in self.element.children:
+            if container.tag in _PROPERTY_SETS:
+                names += [child.get("N") or "" for child in container.children]
+        return names
 
     def members(self) -> tuple[list[str], bool]:
         """Return the items of a list, exported or printed as `{A, B}`, and whether it is complete. PowerShell truncates long lists."""
         printed = re.fullmatch(r"\{(.*)\}", self.text or "")
-        texts = printed[1].split(",") if printed is not None else [member.word("Name") or member.text or "" for member in self.items()]
-        whole = ["" if text.strip().endswith(("...", "…")) else text.strip() for text in texts]
-        return [text for text in whole if text], bool(whole) and all(whole)
+        texts: list[str] = []
+        if printed is not None:
+            texts = printed[1].split(",")
+        else:
+            for member in self.items():
+                texts.append(member.word("Name") or member.text or "")
+        uncut = [text for text in map(str.strip, texts) if not text.endswith(("...", "…"))]
+        names = [text for text in uncut if text]
+        return names, bool(names) and len(names) == len(texts)
 
     def at(self, *path: str) -> PowerShellObject | None:
         """Return the value at this property path, or `None` if a property is missing."""
@@ -133,14 +160,14 @@ class PowerShellObject(NamedTuple):
 
     def items(self) -> Iterator[PowerShellObject]:
         """Yield the members of a list, nothing for any other value."""
-        for box in self.element.children:
-            if box.tag in _LISTS:
-                for child in box.children:
-                    member = self._resolved(child)
+        for container in self.element.children:
+            if container.tag in _LISTS:
+                for child in container.children:
+                    member = self._resolve(child)
                     if member is not None:
                         yield member
 
-    def _resolved(self, element: Element) -> PowerShellObject | None:
+    def _resolve(self, element: Element) -> PowerShellObject | None:
         if element.tag == "Ref":
             target = self.document.objects.get(element.get("RefId") or "")
             return None if target is None else PowerShellObject(target, self.document)
@@ -207,15 +234,17 @@ def observed(field: str, value: Value | Absence, seen: PowerShellObject, place: 
 def printed_object(file: str, properties: Mapping[str, tuple[str, int]], line: int = 1) -> PowerShellObject:
     """Build an object from printed properties and their line numbers. Empty text becomes `Nil`."""
     line = min((line for _, line in properties.values()), default=line)
-    whole, box = Element("Obj", {}, line), Element("Props", {}, line)
-    whole.children.append(box)
+    root, container = Element("Obj", {}, line), Element("Props", {}, line)
+    root.children.append(container)
     for name, (text, at) in properties.items():
-        truth = text in ("True", "False")
-        tag = "B" if truth else "S"
-        value = Element(tag if text else "Nil", {"N": name}, at)
-        value.text = text.lower() if truth else text
-        box.children.append(value)
-    return PowerShellObject(whole, _Document(file, {}, {}))
+        if text in ("True", "False"):
+            value = Element("B", {"N": name}, at)
+            value.text = text.lower()
+        else:
+            value = Element("S" if text else "Nil", {"N": name}, at)
+            value.text = text
+        container.children.append(value)
+    return PowerShellObject(root, _Document(file, {}, {}))
 
 
 def json_object(file: str, node: Node) -> PowerShellObject:
@@ -226,13 +255,14 @@ def json_object(file: str, node: Node) -> PowerShellObject:
 def _element_from_json(node: Node, name: str) -> Element:
     line = node.place.line or 1
     if isinstance(node, Scalar):
-        value = Element("S" if node.quoted else {"null": "Nil", "true": "B", "false": "B"}.get(node.text, "S"), {"N": name}, line)
+        tag = "S" if node.quoted else _TAGS_OF_JSON_WORDS.get(node.text, "S")
+        value = Element(tag, {"N": name}, line)
         value.text = node.text
         return value
-    whole, box = Element("Obj", {"N": name}, line), Element("LST" if isinstance(node, Items) else "Props", {}, line)
-    whole.children.append(box)
+    root, container = Element("Obj", {"N": name}, line), Element("LST" if isinstance(node, Items) else "Props", {}, line)
+    root.children.append(container)
     if isinstance(node, Items):
-        box.children += [_element_from_json(item, "") for item in node.items]
+        container.children += [_element_from_json(item, "") for item in node.items]
     elif isinstance(node, Table):
-        box.children += [_element_from_json(value, key.text) for key, value in node.pairs]
-    return whole
+        container.children += [_element_from_json(value, key.text) for key, value in node.pairs]
+    return root

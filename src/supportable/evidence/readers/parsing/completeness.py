@@ -1,5 +1,11 @@
 """Tracks unrecognised lines, so that readers draw no conclusions from incomplete text.
 
+>>> checker = LineChecker("nodes.txt", again="run it again")
+>>> checker.of(numbered(["n1 Up", "n2 Down"]), re.compile("n[0-9] (Up|Down)"))
+True
+>>> checker.of(numbered(["n1 Up", "(snip)"]), re.compile("n[0-9] (Up|Down)"))
+False
+
 An absence, a count or a complete list depends on what the text does not contain. Readers report these only if every relevant line matches a
 known pattern, because a wrapped, truncated or newer line could change the result.
 """
@@ -24,11 +30,17 @@ _COUNTS = (
     "workload.fewest_database_copies",
     "nodes.mounted_databases",
 )
+"""The fields that count lines of an output, so that a lost line makes them wrong."""
 _Form = re.Pattern[str] | Callable[[str], object]
+"""A pattern for a whole line, or a function that tests one."""
 
 
 class LineChecker:
-    """Records the first unrecognised line of a text."""
+    """Records the first unrecognised line of a text.
+
+    A reader asks `of` before each conclusion that needs all lines, and calls `settle` after its last fact. That raises an error if any
+    check failed, with `again` as the advice to the user.
+    """
 
     __slots__ = ("_again", "_file", "_first")
 
@@ -59,11 +71,11 @@ class LineChecker:
 
 def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterator[Observation | Listed]:
     """Yield a complete node list if it is `whole` and every node has a name. Otherwise yield the named nodes individually."""
-    once = tuple(dict.fromkeys(names))
-    if whole and once and all(once):
-        yield Listed("nodes", once, source)
+    unique = tuple(dict.fromkeys(names))
+    if whole and unique and all(unique):
+        yield Listed("nodes", unique, source)
     else:
-        yield from (Observation(field="nodes", value=name, source=source, item=name) for name in once if name)
+        yield from (Observation(field="nodes", value=name, source=source, item=name) for name in unique if name)
 
 
 def valid_for_partial_text(found: Iterable[Found]) -> Iterator[Found]:
@@ -79,12 +91,14 @@ def valid_for_partial_text(found: Iterable[Found]) -> Iterator[Found]:
         elif isinstance(entry, (LinkAddresses, Interface, Part, NodeEntry)):
             # A lost line hides a link or a part, or puts an address below another interface.
             continue
-        elif not (isinstance(entry, (Observation, Hint)) and _by_absence(entry)):
+        elif isinstance(entry, (Observation, Hint)) and _needs_all_lines(entry):
+            continue
+        else:
             yield entry
 
 
-def _by_absence(entry: Observation | Hint) -> bool:
-    """Whether a fact was inferred from missing lines."""
+def _needs_all_lines(entry: Observation | Hint) -> bool:
+    """Whether a fact is an absence or a count, which a lost line could change."""
     return entry.value is ABSENT or entry.field in _COUNTS or entry.from_absence
 
 

@@ -1,4 +1,11 @@
-"""Parses JSON (UTF-8, or UTF-16 with a byte-order mark) into nodes with line numbers, for the readers of JSON formats."""
+"""Parses JSON (UTF-8, or UTF-16 with a byte-order mark) into nodes with line numbers, for the readers of JSON formats.
+
+>>> tree = read_json(Evidence("facts.json", b'{"os": {"name": "SLES"}}'), again="export it again")
+>>> text_at(tree, "os", "name"), line_of(tree)
+('SLES', 1)
+
+The YAML parser does the work, because it keeps line numbers.
+"""
 
 from __future__ import annotations
 
@@ -27,44 +34,51 @@ def read_json(evidence: Evidence, again: str) -> Node:
     data = _BREAKS.sub(b" ", plain(evidence.data))
     tree, problems = read_marked(data, evidence.name)
     if tree is None or problems:
-        first = problems[0] if problems else None
-        place = first.place if first is not None and first.place is not None else Place(evidence.name, 1)
+        if not problems:
+            raise UnreadableEvidence("it is empty", Place(evidence.name, 1), again)
+        first = problems[0]
+        reported_line = None if first.place is None else first.place.line
         # The parser reports truncation on the line after the last one.
-        line = min(place.line or 1, data.count(b"\n") + (not data.endswith(b"\n")) or 1)
-        raise UnreadableEvidence(first.message if first is not None else "it is empty", Place(evidence.name, line), again)
+        last_line = data.removesuffix(b"\n").count(b"\n") + 1
+        raise UnreadableEvidence(first.message, Place(evidence.name, min(reported_line or 1, last_line)), again)
     return tree
 
 
 def read_document(evidence: Evidence, says: Callable[[Node, str], Iterable[Found]], *, again: str) -> Iterator[Found]:
-    """Yield the findings of `says` for a document. If it is truncated, yield what its start proves, then raise like `read_json`."""
+    """Yield the facts that the function `says` finds, given the document's tree and the file's name.
+
+    If the document is truncated, yield what its start proves, and then raise like `read_json`.
+    """
     try:
         tree = read_json(evidence, again)
     except UnreadableEvidence:
-        beginning, problems = read_marked(_closed(_BREAKS.sub(b" ", plain(evidence.data))), evidence.name)
+        beginning, problems = read_marked(_close_brackets(_BREAKS.sub(b" ", plain(evidence.data))), evidence.name)
         if beginning is not None and not problems:
             yield from valid_for_partial_text(says(beginning, evidence.name))
         raise
     yield from says(tree, evidence.name)
 
 
-def _closed(data: bytes) -> bytes:
+def _close_brackets(data: bytes) -> bytes:
     """Cut JSON after the last complete value and close the open brackets.
 
-    >>> _closed(b'[{"a": "x,]", "b": 12')
+    >>> _close_brackets(b'[{"a": "x,]", "b": 12')
     b'[{"a": "x,]"}]'
     """
-    closing, end, lacking = b"", 0, b""
+    closing = b""  # The brackets that would close the text read so far.
+    end, closing_at_end = 0, b""  # The last place to cut, and the brackets to add there.
+    # A token is a bracket, a comma or a string, which may be unclosed.
     for token in re.finditer(rb'"(?:[^"\\]|\\.)*+"?|[][{},]', data):
         if token[0] in (b"[", b"{"):
             closing = (b"]" if token[0] == b"[" else b"}") + closing
         elif token[0] in (b"]", b"}"):
             closing = closing[1:]
-            end, lacking = token.end(), closing
+            end, closing_at_end = token.end(), closing
         elif token[0] == b",":
-            end, lacking = token.start(), closing
+            end, closing_at_end = token.start(), closing
         if not 0 < len(closing) <= DEPTH_MAX:
             break
-    return data[:end] + lacking
+    return data[:end] + closing_at_end
 
 
 def at(node: Node | None, *path: str) -> Node | None:
@@ -77,7 +91,9 @@ def at(node: Node | None, *path: str) -> Node | None:
 def scalar(node: Node | None, *path: str) -> Scalar | None:
     """Return the scalar at this key path, or `None` for a mapping, a list, `null` or a missing key."""
     value = at(node, *path)
-    return value if isinstance(value, Scalar) and (value.quoted or value.text != "null") else None
+    if isinstance(value, Scalar) and (value.quoted or value.text != "null"):
+        return value
+    return None
 
 
 def text_at(node: Node | None, *path: str) -> str:
@@ -94,7 +110,9 @@ def is_null(node: Node | None, *path: str) -> bool:
 
 def rows(node: Node | None) -> list[Table]:
     """Return the objects of a list, or the one object."""
-    return [item for item in (node.items if isinstance(node, Items) else [node]) if isinstance(item, Table)]
+    if isinstance(node, Items):
+        return [item for item in node.items if isinstance(item, Table)]
+    return [node] if isinstance(node, Table) else []
 
 
 def line_of(node: Node) -> int:

@@ -1,6 +1,15 @@
-"""Finds lists of kernel modules and drivers by their rows, so that they need no title, may stand anywhere, and may be in any language.
+"""Finds lists of kernel modules and drivers in any text, and returns the lines that each spans. Other modules read their contents.
 
-A name with a few numbers could be a row of any table. Such rows count only beside a title, or beside a name that the packs know.
+A list is found by its rows, so it needs no title, may stand anywhere, and may be in any language:
+
+    drbd 643072 2                                  lsmod
+    drbd 643072 2 - Live 0x0000000000000000 (OE)   /proc/modules
+    Modules linked in: drbd(OE) xfs                a kernel trace
+    WdFilter 5 328010 0                            fltmc, the file system filters of Windows
+    disk  Disk Driver  Kernel  1/2/2020            driverquery
+
+A name with a few numbers could be a row of any table. So a list counts only if one of its rows is *certain*: a title, a
+row whose form is unmistakable, or a row with a name that the packs (the vendors' rules and vocabulary) know.
 """
 
 import re
@@ -26,8 +35,10 @@ _SIZE_DIGITS = 5
 """A smaller number may be a year."""
 TRACE_TITLE = "Modules linked in:"
 _TRACED = lazy_pattern(r"(?a)(?P<name>[\w-]{1,64})(?P<taints>(?:\([A-Za-z+-]{1,20}\)){0,3})")
+# `dm_mod`, `drbd(OE)` and `ext4` are not prose.
 _UNLIKE_A_WORD = lazy_pattern(r"[_(]|[a-z][0-9]")
 
+# The dashes below the titles of `fltmc` and `fltmc instances`.
 _FILTER_RULE = lazy_pattern(r"-{30}\s+-{13}\s+-{12}\s+-{5}|-{20}\s+-{37}\s+-{12}\s+-{21,22}\s+-{5}[ -]*")
 _ALTITUDE = r"[0-9]{4,6}(?:\.[0-9]{1,12})?"
 _FILTER = rf"(?a){FOUND_AT}(?P<name>[0-9]{{0,4}}[A-Za-z][\w.-]{{0,63}}(?: [A-Za-z][\w.-]{{0,30}}){{0,4}})\s+"
@@ -49,6 +60,7 @@ _DRIVER_ROW = lazy_pattern(
     rf'(?:{_GAP}{START_MODE}{_GAP}(?P<state>{DRIVER_STATE})\b.*|{_GAP}[0-9]{{1,4}}[./-][0-9]{{1,2}}[./-].*|(?P<undated>[\s",;]*))'
 )
 _DRIVER_TITLES = lazy_pattern(r'"?Module Name[\s",;]{1,20}Display Name.*')
+# Something in the wrapped end of a driver's row.
 _REST_OF_DRIVER = lazy_pattern(r"\b(?:Running|Stopped|TRUE|FALSE)\b|\\|\.sys\b")
 _ROW_MAX = 4000
 _STRAY_LINES_MAX = 4
@@ -81,6 +93,7 @@ class _Row(NamedTuple):
     listing: Listing
     is_certain: bool
     has_title_above: bool = False
+    """Whether it is the line of dashes or equals signs below the titles."""
 
 
 def stripped_lines(data: bytes) -> list[str]:
@@ -95,31 +108,47 @@ def listings_in(lines: Sequence[str], *wanted: Listing) -> list[Span]:
     [(1, 3)]
     """
     spans: list[Span] = []
-    stray_lines = 0
+    stray_lines = 0  # The lines since the last row that are neither rows nor empty.
     for at, line in enumerate(lines):
         if not line:
             continue
         last = spans[-1] if spans else None
-        is_near_trace = last is not None and last.listing is Listing.TRACE and at - last.end <= _STRAY_LINES_MAX
-        row = _row(line, below_trace=is_near_trace and all(map(traced_modules, lines[spans[-1].end : at])))
+        below_trace = False
+        if last is not None and last.listing is Listing.TRACE:
+            below_trace = at - last.end <= _STRAY_LINES_MAX and all(map(traced_modules, lines[last.end : at]))
+        row = _classify_line(line, below_trace=below_trace)
+
         if row is None:
-            if last is not None and last.listing in OF_DRIVERS and last.end == at and _REST_OF_DRIVER.search(line):
-                spans[-1] = last._replace(end=at + 1)
+            if last is not None and last.end == at:
+                is_wrapped_driver = last.listing in OF_DRIVERS and _REST_OF_DRIVER.search(line)
+                if is_wrapped_driver:
+                    spans[-1] = last._replace(end=at + 1)
             stray_lines += 1
             continue
-        # A line of another output, such as a date, may look like a row.
-        follows_chance = last is not None and not last.is_certain and stray_lines > 0 and row.is_certain and row.listing is Listing.MODULES
-        if last is None or last.listing is not row.listing or stray_lines > _STRAY_LINES_MAX or follows_chance:
-            last = Span(row.listing, at - 1 if row.has_title_above and stray_lines else at, at)
-            spans.append(last)
-        spans[-1] = last._replace(end=at + 1, is_certain=last.is_certain or row.is_certain)
+
+        if last is not None and last.listing is row.listing and stray_lines <= _STRAY_LINES_MAX:
+            # A line of another output, such as a date, may look like a row of modules. It must not join a real list further down.
+            is_certain_module = row.is_certain and row.listing is Listing.MODULES
+            follows_lookalike = is_certain_module and not last.is_certain and stray_lines > 0
+            if not follows_lookalike:
+                spans[-1] = last._replace(end=at + 1, is_certain=last.is_certain or row.is_certain)
+                stray_lines = 0
+                continue
+        start = at - 1 if row.has_title_above and stray_lines else at
+        spans.append(Span(row.listing, start, end=at + 1, is_certain=row.is_certain))
         stray_lines = 0
-    return [span for span in spans if span.is_certain and (not wanted or span.listing in wanted)]
+
+    certain = [span for span in spans if span.is_certain]
+    if not wanted:
+        return certain
+    return [span for span in certain if span.listing in wanted]
 
 
 def module_row(line: str) -> re.Match[str] | None:
     """Match a row of `/proc/modules` or `lsmod`."""
-    return _PROC_ROW.fullmatch(line) or _LSMOD_ROW.fullmatch(line) if len(line) <= _ROW_MAX else None
+    if len(line) > _ROW_MAX:
+        return None
+    return _PROC_ROW.fullmatch(line) or _LSMOD_ROW.fullmatch(line)
 
 
 def traced_modules(line: str) -> list[re.Match[str]]:
@@ -130,33 +159,36 @@ def traced_modules(line: str) -> list[re.Match[str]]:
     """
     names = re.split(rf"{TRACE_TITLE}|kernel:|[\]>]", line.partition("[last")[0])[-1]
     matches = [_TRACED.fullmatch(word) for word in names.split()]
-    is_list = TRACE_TITLE in line or all(matches)
-    return [match for match in matches if match and is_list]
+    if TRACE_TITLE not in line and not all(matches):
+        return []
+    return [match for match in matches if match]
 
 
-def _row(line: str, *, below_trace: bool) -> _Row | None:
+def _classify_line(line: str, *, below_trace: bool) -> _Row | None:
+    """Return the kind of row that a line is, or `None`. The title of a trace goes first, then the tables, then the rest of a trace."""
     if TRACE_TITLE in line:
         return _Row(Listing.TRACE, is_certain=True)
-    row = _table_row(line) if len(line) <= _ROW_MAX else None
+    row = _classify_table_row(line) if len(line) <= _ROW_MAX else None
     # Plain words below a trace may be prose, so they count only if the list goes on after them.
-    if row is None and below_trace and any(_UNLIKE_A_WORD.search(module[0]) for module in traced_modules(line)):
+    may_continue_trace = row is None and below_trace
+    if may_continue_trace and any(_UNLIKE_A_WORD.search(module[0]) for module in traced_modules(line)):
         return _Row(Listing.TRACE, is_certain=True)
     return row
 
 
-def _table_row(line: str) -> _Row | None:
+def _classify_table_row(line: str) -> _Row | None:
     if _MODULE_TITLE.fullmatch(line) or _PROC_ROW.fullmatch(line):
         return _Row(Listing.MODULES, is_certain=True)
     if row := _LSMOD_ROW.fullmatch(line):
-        return _Row(Listing.MODULES, len(row["size"]) >= _SIZE_DIGITS and _is_known(Trace.MODULE, row["name"]))
+        return _Row(Listing.MODULES, is_certain=len(row["size"]) >= _SIZE_DIGITS and _is_known(Trace.MODULE, row["name"]))
     if _FILTER_RULE.fullmatch(line):
         return _Row(Listing.FILTERS, is_certain=True, has_title_above=True)
     if row := FILTER_ROW.fullmatch(line):
-        return _Row(Listing.FILTERS, not row["legacy"] and _is_known(Trace.DRIVER, row["name"]))
-    return _driver_row(line)
+        return _Row(Listing.FILTERS, is_certain=not row["legacy"] and _is_known(Trace.DRIVER, row["name"]))
+    return _classify_driver_row(line)
 
 
-def _driver_row(line: str) -> _Row | None:
+def _classify_driver_row(line: str) -> _Row | None:
     is_quoted = line.startswith('"')
     listing = Listing.QUOTED_DRIVERS if is_quoted else Listing.DRIVERS
     if _DRIVER_RULE.fullmatch(line):

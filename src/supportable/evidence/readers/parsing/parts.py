@@ -1,6 +1,12 @@
 """Splits a loose file from a SUSE supportconfig (`ha.txt`, `basic-environment.txt`, ...) into the files and outputs that it contains.
 
-Its commands are recognised by content. Of the files in it, only those that the layout lists are read: the others include old CIBs.
+Each part begins with a heading:
+
+    #==[ Command ]======================================#
+    # /bin/uname -a
+
+The output of every command is kept. An embedded file is kept only if `SUPPORTCONFIG` lists its path, because the others include old CIBs
+(Pacemaker configurations).
 """
 
 from __future__ import annotations
@@ -13,10 +19,10 @@ from supportable.evidence.layouts.sections import file_name, sections, trimmed
 from supportable.evidence.layouts.vendor_archives import SUPPORTCONFIG
 from supportable.evidence.readers.reader import Evidence
 
-_FIRST = re.compile(
+_FIRST_HEADING = re.compile(
     rb"\A(?:[^\n]{0,400}\n){0,40}?#==\[ (?:Command|Configuration File|Verification|Note|Log File|System|Summary) \]=*#?\r?\n"
 )
-_LISTED = {path.partition(SECTION)[2] for path in SUPPORTCONFIG.paths()}
+_WANTED_FILES = {path.partition(SECTION)[2] for path in SUPPORTCONFIG.paths()}
 
 
 class Part(NamedTuple):
@@ -33,17 +39,18 @@ class Part(NamedTuple):
 
 def parts(evidence: Evidence) -> tuple[Part, ...] | None:
     """Return the parts of a file that holds several, `None` for any other."""
-    if b"#==[ " not in evidence.head or _FIRST.match(evidence.head) is None:
+    if b"#==[ " not in evidence.head or _FIRST_HEADING.match(evidence.head) is None:
         return None
     found = []
     has_cib = False
     for section, text in sections([evidence.data]):
-        if section.kind != "Command" and section.title not in _LISTED:
+        if section.kind != "Command" and section.title not in _WANTED_FILES:
             continue
         data, lines_before = trimmed(section, b"".join(text))
         # The running CIB comes before its copy on disk.
         is_cib = data.startswith(b"<cib")
-        if data.strip() and not (is_cib and has_cib and section.kind != "Command"):
+        is_copy_of_cib = is_cib and has_cib and section.kind != "Command"
+        if data.strip() and not is_copy_of_cib:
             found.append(Part(f"{evidence.name}/{file_name(section.title)}", data, lines_before))
         has_cib |= is_cib
     return tuple(found)

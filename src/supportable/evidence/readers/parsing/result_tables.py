@@ -1,4 +1,9 @@
-"""Finds query results in text, in the layouts of SSMS, sqlcmd, psql, mysql, SQL*Plus and CSV.
+"""Finds query results in text, in the layouts of SSMS, sqlcmd, psql, mysql, SQL*Plus and CSV. For example, as a table and as a pair:
+
+     name | size            -[ RECORD 1 ]
+    ------+------           size | 3
+     a    |    3
+    (1 row)
 
 The caller provides the known columns, each with a value pattern. A line with a known title starts a table. A known title followed by a
 matching value is a pair, as in `SHOW STATUS` and the vertical layouts of mysql and psql. Cells that do not match their pattern are dropped.
@@ -14,12 +19,18 @@ from typing import NamedTuple
 from supportable.facts.patterns import lazy_pattern
 
 _LONGEST_LINE = 20_000
+# A line of dashes, or of the frame of a box.
 _RULE = lazy_pattern(r"(?=.*[-─═])[-+|,;:= \t─═┌┬┐├┼┤└┴┘]+")
+# `-[ RECORD 1 ]` of psql, `*** 1. row ***` of mysql.
 _RECORD = lazy_pattern(r"[-─]\[ RECORD (\d{1,9}) \].*|\*{3,} (\d{1,9})\. row \*{3,}")
+# `(2 rows)`, `2 rows in set (0.00 sec)`, `(2 Zeilen betroffen)`
 _FOOTER = lazy_pattern(r"\(?(\d{1,9}) (?:rows?|row\(s\)|Zeilen?)(?: affected| in set| selected| betroffen)?[).]?(?: \(.*\))?")
+# `1>`, `SQL>`, `MariaDB [(none)]>`, `postgres=#`
 _PROMPT = lazy_pattern(r"(?:\d{1,3}|SQL|mysql|\w{1,20} \[[^\]]{0,80}\]|\s*-)>|[\w-]{1,63}[=-][*!]?[#>]|Completion time:")
 _FILTER = lazy_pattern(r"\b(?:where|top|limit)\b", re.IGNORECASE)
+# `size | 3`, `size: 3`, `| size | 3 |`
 _PAIR = lazy_pattern(r"""[|│]?\s*["']?([@\w]{1,64})["']?(?:[,;]|\s*[|│:]|\s)\s*(?:(?:boolean|string|integer)\s)?(.*)""")
+# A title that is the expression of the query: `serverproperty('edition')`, `@@global.wsrep_on`.
 _PROPERTY = lazy_pattern(r"serverproperty\('(\w+)'\)|@@(?:global\.)?(\w+)")
 _USUAL_ALIASES = dict.fromkeys(("replica", "replicaname", "replicaserver"), "replicaservername")
 _SEPARATORS = "\t|│,;"
@@ -100,6 +111,7 @@ class _Layout(NamedTuple):
     starts: list[int]
 
     def cells(self, line: str, columns: Columns) -> list[str] | None:
+        """Return one cell for each title, or `None` if the line cannot be split into so many."""
         count = len(self.titles)
         if self.separator:
             cells = split(line, self.separator)
@@ -113,120 +125,165 @@ class _Layout(NamedTuple):
             cells = _cut(line, self.starts)
             if sum(map(bool, cells)) > 1:
                 return cells
-        return next((cells for cells in (columns.words(line), re.split(r"\s{2,}", line.strip())) if len(cells) == count), None)
+        for cells in (columns.words(line), re.split(r"\s{2,}", line.strip())):
+            if len(cells) == count:
+                return cells
+        return None
 
 
 def _cut(line: str, starts: Sequence[int]) -> list[str]:
     return [line[start:end].strip() for start, end in zip([0, *starts[1:]], [*starts[1:], None], strict=True)]
 
 
-def _layout(line: str, below: str, columns: Columns) -> _Layout | None:
+def _parse_header(line: str, below: str, columns: Columns) -> _Layout | None:
     """Return the table layout if this line is a header, or `None`."""
-    separator, starts = separator_of(line), []
-    ruled = _RULE.fullmatch(below) is not None
+    separator = separator_of(line)
+    is_underlined = _RULE.fullmatch(below) is not None
+    starts: list[int] = []
     if separator:
         names = split(line, separator)
     else:
         names = line.replace('"', "").split()
-        dashes = [run.start() for run in re.finditer("-+", below)] if ruled else []
-        if len(dashes) > 1 and "  " in line and not any(line[start - 1 : start].strip() for start in dashes[1:]):
-            starts, names = dashes, _cut(line, dashes)
-        if not ruled and "  " in line.strip():
+        if is_underlined and "  " in line:
+            dashes = [run.start() for run in re.finditer("-+", below)]
+            cuts_a_word = any(line[start - 1 : start].strip() for start in dashes[1:])
+            if len(dashes) > 1 and not cuts_a_word:
+                starts, names = dashes, _cut(line, dashes)
+        elif not is_underlined and "  " in line.strip():
             names = re.split(r"\s{2,}", line.strip())
+
     titles = [title_of(name) for name in names]
-    known = sum(title in columns.forms for title in titles)
-    # A sentence or a query may mention a column, too.
-    technical = sum("_" in name and title in columns.forms for name, title in zip(names, titles, strict=True))
-    plain = all(re.fullmatch(r"[\w@.#()' -]{0,128}", name) for name in names) and not titles[0].startswith("select") if known else False
-    return _Layout(titles, separator, starts) if plain and (ruled or separator or known == len(titles) or technical > 1) else None
+    known_names = [name for name, title in zip(names, titles, strict=True) if title in columns.forms]
+    if not known_names:
+        return None
+    # A sentence or a query may mention a column, too. So the names must look like titles, and the line like a header.
+    if titles[0].startswith("select") or not all(re.fullmatch(r"[\w@.#()' -]{0,128}", name) for name in names):
+        return None
+    are_names_convincing = len(known_names) == len(titles) or sum("_" in name for name in known_names) > 1
+    if is_underlined or separator or are_names_convincing:
+        return _Layout(titles, separator, starts)
+    return None
 
 
-def _pair(line: str) -> tuple[str, str]:
+def _parse_pair(line: str) -> tuple[str, str]:
+    """Return the title and the value of a line such as `size | 3`, or two empty strings."""
     match = _PAIR.fullmatch(line.strip())
     return (title_of(match[1]), match[2].strip("|│ \t").strip("\"'")) if match else ("", "")
 
 
 class _Scan:
-    """One pass over the lines of a text."""
+    """One pass over the lines of a text. Each line is the first of these that fits.
+
+    1. A footer, `(2 rows)`, ends the result.
+    2. The heading of a record, `-[ RECORD 2 ]`, starts a row of pairs.
+    3. A rule, `+---+`, is skipped.
+    4. A prompt or query, `SQL> select ...`, ends the result.
+    5. A pair, `size | 3`, adds a cell to the row of pairs.
+    6. A header, `name | size`, starts a table.
+    7. A row, `a | 3`, is added to the table.
+    8. Any other line ends the table after an empty line, and otherwise makes it incomplete.
+    """
 
     def __init__(self, columns: Columns) -> None:
         self.results: list[Result] = []
         self._columns = columns
         self._relevant = re.compile("|".join((*columns.forms, *_USUAL_ALIASES, "where", "top", "limit")))
+        # The result being read. A table has a layout, and a result of pairs has a record: the row being filled.
+        self._result: Result | None = None
         self._layout: _Layout | None = None
-        self._open: Result | None = None
         self._record: Row | None = None
-        self._variable = ""
-        self._filtered = False
-        self._needs_end = False
+        self._awaits_bottom_frame = False  # A table in a box is truncated without it.
+        # What earlier lines said about later ones.
+        self._pending_variable = ""
+        self._is_next_result_filtered = False
 
     def take(self, number: int, line: str, below: str, *, after_gap: bool) -> None:
-        """Read one line that is not empty."""
+        """Read one line that is not empty. `below` is the next such line, and `after_gap` means that the one above is empty."""
         text = line.strip()
-        if self._open is None and not self._variable and not self._relevant.search(text.lower().replace("_", "").replace(" ", "")):
+        is_idle = self._result is None and not self._pending_variable
+        if is_idle and not self._relevant.search(text.lower().replace("_", "").replace(" ", "")):
             return
         if footer := _FOOTER.fullmatch(" ".join(text.split())):
-            self._needs_end = False
-            self.close(whole=self._open is not None and len(self._open.rows) == int(footer[1]))
+            self._awaits_bottom_frame = False
+            self.close(whole=self._result is not None and len(self._result.rows) == int(footer[1]))
         elif record := _RECORD.fullmatch(text):
-            if "1" in record.groups():
+            if "1" in record.groups():  # The first record of another result.
                 self.close()
             self._record = None
         elif _RULE.fullmatch(text):
-            if self._layout and self._open and self._open.rows and text[0] in "+└":
-                self._needs_end = False
+            is_below_rows = self._layout and self._result and self._result.rows
+            if is_below_rows and text[0] in "+└":
+                self._awaits_bottom_frame = False
         elif _PROMPT.match(text) or text.lower().startswith("select "):
             self.close()
-            self._filtered = self._filtered or _FILTER.search(text) is not None
+            if _FILTER.search(text):
+                self._is_next_result_filtered = True
         elif self._take_pair(number, text):
-            pass
-        elif layout := _layout(line, below, self._columns):
+            return
+        elif layout := _parse_header(line, below, self._columns):
             # SQL*Plus repeats the titles on each page.
             if layout != self._layout or layout.separator:
                 self.close()
                 self._start(layout.titles)
-                self._layout, self._needs_end = layout, text.startswith(("|", "│")) and "+" in below
-        elif not (self._layout and self._take_row(number, line, self._layout)):
-            if self._layout and self._open and not after_gap:
-                self._open.whole, self._open.stray = False, self._open.stray or number
-            elif self._layout:
-                self.close()
-            self._filtered = self._filtered or _FILTER.match(text) is not None
+                self._layout = layout
+                self._awaits_bottom_frame = text.startswith(("|", "│")) and "+" in below
+        elif self._layout and self._take_row(number, line, self._layout):
+            return
+        else:
+            self._take_other_line(number, text, after_gap=after_gap)
 
     def close(self, *, whole: bool = True) -> None:
-        """End the open result."""
-        if self._open is not None:
-            self._open.whole = self._open.whole and whole and not self._needs_end
-        self._open, self._layout, self._record, self._needs_end = None, None, None, False
+        """End the result being read."""
+        if self._result is not None and (not whole or self._awaits_bottom_frame):
+            self._result.whole = False
+        self._result = self._layout = self._record = None
+        self._awaits_bottom_frame = False
 
     def _start(self, titles: list[str]) -> Result:
-        self._open = Result(titles, whole=not self._filtered)
-        self._filtered = False
-        self.results.append(self._open)
-        return self._open
+        self._result = Result(titles, whole=not self._is_next_result_filtered)
+        self._is_next_result_filtered = False
+        self.results.append(self._result)
+        return self._result
 
     def _take_row(self, number: int, line: str, layout: _Layout) -> bool:
+        """Add the line to the table if one of its cells fits its column, and return whether one does."""
         cells = zip(layout.titles, layout.cells(line, self._columns) or (), strict=False)
+        # Reversed, so that the first of two columns with the same title wins.
         row = {title: Cell(text, number) for title, text in reversed(list(cells)) if self._columns.fits(title, text)}
-        if row and self._open is not None:
-            self._open.rows.append(row)
+        if row and self._result is not None:
+            self._result.rows.append(row)
         return bool(row)
 
+    def _take_other_line(self, number: int, text: str, *, after_gap: bool) -> None:
+        if self._layout and self._result and not after_gap:
+            self._result.whole = False
+            self._result.stray = self._result.stray or number
+        elif self._layout:
+            self.close()
+        if _FILTER.match(text):  # A further line of a query.
+            self._is_next_result_filtered = True
+
     def _take_pair(self, number: int, line: str) -> bool:
-        title, value = _pair(line)
+        """Read the line if it is a pair or the first half of one, and return whether it is."""
+        title, value = _parse_pair(line)
         # `SHOW STATUS\G` prints the name and the value on a line each.
-        if ":" in line and (title == "variablename" or (title == "name" and title_of(value) in self._columns.forms)):
-            self._variable = title_of(value)
-            return True
-        if title in ("value", "variablevalue") and self._variable:
-            title, self._variable = self._variable, ""
+        if ":" in line:
+            names_variable = title == "variablename" or (title == "name" and title_of(value) in self._columns.forms)
+            if names_variable:
+                self._pending_variable = title_of(value)
+                return True
+        if title in ("value", "variablevalue") and self._pending_variable:
+            title, self._pending_variable = self._pending_variable, ""
         if not self._columns.fits(title, value):
             return False
-        if any(title_of(word) in self._columns.forms.keys() - {title} for word in re.findall(r"\w+", value)) and "://" not in value:
+        # If the value has the title of another column, the line is rather a header. A URL may have any word.
+        other_titles = self._columns.forms.keys() - {title}
+        if "://" not in value and any(title_of(word) in other_titles for word in re.findall(r"\w+", value)):
             return False
+
         if self._layout is not None:
             self.close()
-        result = self._open or self._start([])
+        result = self._result or self._start([])
         if self._record is None or title in self._record:
             self._record = {}
             result.rows.append(self._record)

@@ -1,5 +1,9 @@
 """Parses untrusted XML into elements with line numbers, for the readers of XML formats.
 
+>>> node = read_xml(Evidence("cib.xml", b'<cib><nodes><node uname="n1"/></nodes></cib>')).at("nodes", "node")
+>>> node.get("uname"), node.line
+('n1', 1)
+
 A document type declaration is refused, so there are no entities to expand and nothing external to fetch
 (OWASP "XML External Entity Prevention"). Depth, element count and attribute count are limited.
 """
@@ -56,10 +60,11 @@ class Element:
 
 
 class _Refused(Exception):
-    pass
+    """Stops the parser from inside one of its handlers."""
 
 
-def _foreign(head: bytes) -> str | None:
+def _unsupported_encoding(head: bytes) -> str | None:
+    """Return the encoding that the XML declaration names, unless it is one of `_ENCODINGS`."""
     declared = _DECLARED.match(head[:400])
     name = declared.group(1).decode().lower() if declared else "utf-8"
     return None if name in _ENCODINGS else name
@@ -72,9 +77,11 @@ def root_tag(head: bytes) -> str | None:
     'cib'
     """
     tags: list[str] = []
-    if not head.lstrip(b"\xef\xbb\xbf \t\r\n").startswith(b"<") and not head.startswith((b"\xff\xfe", b"\xfe\xff")):
+    is_utf_16 = head.startswith((b"\xff\xfe", b"\xfe\xff"))
+    if not is_utf_16 and not head.lstrip(b"\xef\xbb\xbf \t\r\n").startswith(b"<"):
         return None
-    parser = expat.ParserCreate(None if _foreign(head) is None else "iso-8859-1")
+    # ISO 8859-1 accepts any byte, so the tag is found even if the declared encoding is not supported.
+    parser = expat.ParserCreate(None if _unsupported_encoding(head) is None else "iso-8859-1")
 
     def start(tag: str, _attributes: dict[str, str]) -> None:
         tags.append(tag.rpartition(":")[2])
@@ -98,14 +105,14 @@ def read_xml(evidence: Evidence, encoding: str | None = None) -> Element:
 
 def read_beginning(evidence: Evidence, encoding: str | None = None) -> tuple[Element, list[Element], UnreadableEvidence | None]:
     """Return the well-formed start of a document, its unclosed elements, and the syntax error if any. Other errors are raised."""
-    foreign = _foreign(evidence.data) if encoding is None else None
-    if foreign is not None:
-        raise UnreadableEvidence(f"its encoding `{foreign}` is not supported", Place(evidence.name, 1), "save the file as UTF-8")
+    unsupported = _unsupported_encoding(evidence.data) if encoding is None else None
+    if unsupported is not None:
+        raise UnreadableEvidence(f"its encoding `{unsupported}` is not supported", Place(evidence.name, 1), "save the file as UTF-8")
     parser = expat.ParserCreate(encoding)
     parser.buffer_text = True
-    root = Element("", {}, 0)
-    stack = [root]
-    texts: list[list[str]] = [[]]
+    root = Element("", {}, 0)  # Its only child will be the document element.
+    stack = [root]  # The open elements.
+    texts: list[list[str]] = [[]]  # The pieces of text of each open element.
     count = 0
 
     def refuse(what: str) -> None:

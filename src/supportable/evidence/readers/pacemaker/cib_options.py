@@ -1,0 +1,115 @@
+"""Reads the cluster options in the `crm_config` section of a CIB, Pacemaker's XML configuration.
+
+    <crm_config>
+      <cluster_property_set id="cib-bootstrap-options">
+        <nvpair id="a" name="stonith-enabled" value="false"/>
+      </cluster_property_set>
+    </crm_config>
+
+This gives `cluster.fencing_enabled` the value `False`. An unset option is `ABSENT`, because defaults differ between versions. An option
+that depends on a rule is not reported, because rules can depend on the time.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from supportable.evidence.readers.pacemaker.pacemaker_options import OLDER_NAMES, OPTIONS, WATCHDOG_TIMEOUTS, ignored_options, watchdog
+from supportable.evidence.readers.pacemaker.pacemaker_values import parse_score, value
+from supportable.evidence.readers.parsing.xml import Element
+from supportable.facts.fact import ABSENT, Observation, Source
+
+# The cluster sets these itself, so a missing one is unknown rather than absent.
+_WRITTEN_BY_THE_CLUSTER = {
+    "cluster.name": "cluster-name",
+    "cluster.stack": "cluster-infrastructure",
+    "cluster.version": "dc-version",
+    # "set automatically by the cluster according to whether SBD is detected to be in use" (pacemaker eaa71db837)
+    "cluster.sbd": "have-watchdog",
+}
+_BOOTSTRAP = "cib-bootstrap-options"
+
+
+class _Setting(NamedTuple):
+    text: str
+    source: Source
+
+
+_Settings = dict[str, _Setting | None]
+"""The effective setting of each option that is set. It is `None` if the value depends on a rule or is not in the file."""
+
+
+def read_options(config: Element, file: str, *, is_pacemaker_1: bool, is_intact: bool) -> Iterator[Observation]:
+    """Yield the facts of a `crm_config`. `is_intact` means that no part of the section was cut off or left out."""
+    settings, is_complete = _find_settings(config, file, is_intact=is_intact)
+    version = settings.get("dc-version")
+    for ignored in ignored_options(settings, version.text if version else ""):
+        settings.pop(ignored, None)
+
+    for field, option in _WRITTEN_BY_THE_CLUSTER.items():
+        yield from _observe(field, settings.get(option))
+    for field, spellings in OPTIONS.items():
+        given = [settings[spelling] for spelling in spellings if spelling in settings]
+        if not given and OLDER_NAMES.get(field) in settings:
+            if not is_pacemaker_1:
+                continue
+            given = [settings[OLDER_NAMES[field]]]
+        if None in given:
+            continue
+        for setting in given:
+            yield from _observe(field, setting)
+        if not given and is_complete:
+            yield Observation(field, ABSENT, Source(file, config.line, f"no nvpair {' or '.join(spellings)}"))
+
+    known = {option: setting for option, setting in settings.items() if setting is not None}
+    is_timeout_unknown = any(settings[option] is None for option in WATCHDOG_TIMEOUTS if option in settings)
+    yield from watchdog(known, Source(file, config.line), whole=is_complete and not is_timeout_unknown)
+
+
+def _observe(field: str, setting: _Setting | None) -> Iterator[Observation]:
+    if setting is None:
+        return
+    parsed = value(field, setting.text)
+    if parsed is not None:
+        yield Observation(field, parsed, setting.source)
+
+
+def _find_settings(config: Element, file: str, *, is_intact: bool) -> tuple[_Settings, bool]:
+    """Return the first value of each option in Pacemaker's own order of the sets, and whether no other option can be set."""
+    pairs_by_id = {pair.get("id"): pair for pair in config.all("nvpair") if pair.get("id")}
+    sets = [child for child in config.children if child.tag == "cluster_property_set"]
+    if not is_intact:
+        # A missing set could take precedence over any set except the bootstrap options.
+        sets = [property_set for property_set in sets if property_set.get("id") == _BOOTSTRAP]
+    set_ids = {property_set.get("id") for property_set in sets if property_set.get("id")}
+
+    settings: _Settings = {}
+    # A reference (`id-ref`) to something that the file lacks could set any option, so nothing after it is taken.
+    for property_set in sorted(sets, key=_rank_set):
+        reference = property_set.get("id-ref")
+        if reference is not None:
+            if reference not in set_ids:
+                return settings, False
+            continue
+        has_rule = property_set.child("rule") is not None
+        for child in property_set.children:
+            if child.tag != "nvpair":
+                continue
+            pair = pairs_by_id.get(child.get("id-ref"), child)
+            option, text = child.get("name") or pair.get("name"), pair.get("value")
+            if option is None:
+                return settings, False
+            if has_rule or text is None:
+                settings.setdefault(option, None)
+            elif option not in settings:
+                settings[option] = _Setting(text, Source(file, pair.line, f"nvpair {option}"))
+    return settings, is_intact
+
+
+def _rank_set(property_set: Element) -> tuple[bool, int]:
+    """`cib-bootstrap-options` comes first, then the higher score, then the place in the file.
+
+    See pcmk__cmp_nvpair_blocks() in lib/common/nvpair.c of ClusterLabs/pacemaker.
+    """
+    return property_set.get("id") != _BOOTSTRAP, -(parse_score(property_set.get("score")) or 0)
