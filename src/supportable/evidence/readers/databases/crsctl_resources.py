@@ -1,5 +1,13 @@
 """Reads `crsctl status resource -t` of Oracle Grid Infrastructure: Clusterware, the nodes that are up, and RAC.
 
+    Name           Target  State        Server                   State details
+    ora.sales.db
+          1        ONLINE  ONLINE       n1                       STABLE
+          2        ONLINE  ONLINE       n2                       STABLE
+
+This gives the nodes n1 and n2, and a database with two instances, which is RAC. Facts about the database are yielded as hints:
+they count only if a later step finds that Oracle Database is the cluster's application.
+
 Oracle Restart prints the same table on a single server, so the table alone does not show a cluster. A node that is down has no rows, so the
 list of nodes is never complete. No sample can be redistributed; the format follows published examples.
 """
@@ -21,10 +29,10 @@ _OWN_RESOURCE = re.compile(rb"(?m)^[ \t]{0,12}ora\.\S{1,200}\r?\n\s{0,40}(?:[0-9
 _RESOURCE = re.compile(r"([\w.$#+-]{1,200})(?:\([\w.]{1,80}\))?")
 _ROW = re.compile(r"(?:(?P<instance>[0-9]{1,3}) +)?O(?:N|FF)LINE +(?P<state>ONLINE|OFFLINE|INTERMEDIATE|UNKNOWN)\b *(?P<rest>.*)")
 # Clusterware writes host names in lower case. A name that fills its column goes on below, and is not read.
-# The details, which follow an empty column, begin with a capital or have other signs.
+# The details, which follow an empty column, begin with a capital or have other characters.
 _SERVER = re.compile(r"([a-z][a-z0-9_-]{0,22})(?: |$)")
 # A cluster has these even with one node; Oracle Restart has none of them.
-_OF_A_CLUSTER = re.compile(r"ora\.(?:.+\.vip|net[0-9]+\.network|LISTENER_SCAN[0-9]+\.lsnr|crsd)")
+_CLUSTER_RESOURCE = re.compile(r"ora\.(?:.+\.vip|net[0-9]+\.network|LISTENER_SCAN[0-9]+\.lsnr|crsd)")
 _DATABASE = re.compile(r"ora\..+\.db")
 _APPLICATION = "oracle-database"
 _AGAIN = "run `crsctl status resource -t` again and save its output"
@@ -47,15 +55,28 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the cluster software and its nodes if the table is of a cluster, and the database if there is one."""
-    rows = list(_rows(evidence))
-    servers = {row.server: row.source for row in reversed(rows) if row.server}
-    of_cluster = [row for row in rows if len(servers) > 1 or _OF_A_CLUSTER.fullmatch(row.resource)]
-    if of_cluster:
-        yield Observation("cluster.service", "oracle-clusterware", of_cluster[0].source)
-        for server in sorted(servers):
-            yield from nodes_named([server], servers[server], whole=False)
+    rows = list(_parse_rows(evidence))
+    yield from _cluster_facts(rows)
+    yield from _database_facts([row for row in rows if _DATABASE.fullmatch(row.resource)])
+
+
+def _cluster_facts(rows: list[_Row]) -> Iterator[Found]:
+    """Yield Clusterware and its nodes, if the rows name several servers or a resource that only a cluster has."""
+    first_mentions = {row.server: row.source for row in reversed(rows) if row.server}
+    if len(first_mentions) > 1:
+        cluster_rows = rows
+    else:
+        cluster_rows = [row for row in rows if _CLUSTER_RESOURCE.fullmatch(row.resource)]
+    if cluster_rows:
+        yield Observation("cluster.service", "oracle-clusterware", cluster_rows[0].source)
+        for server in sorted(first_mentions):
+            yield from nodes_named([server], first_mentions[server], whole=False)
+
+
+def _database_facts(rows: list[_Row]) -> Iterator[Found]:
+    """Yield Oracle Database for each database, and RAC for one whose rows have different instance numbers."""
     first_rows: dict[str, _Row] = {}
-    for row in (row for row in rows if _DATABASE.fullmatch(row.resource)):
+    for row in rows:
         first = first_rows.setdefault(row.resource, row)
         if row is first:
             yield Hint(PRODUCT, _APPLICATION, row.source, applications=(_APPLICATION,))
@@ -65,19 +86,22 @@ def read(evidence: Evidence) -> Iterator[Found]:
             yield Hint("workload.topology", "real-application-clusters", row.source, applications=(_APPLICATION,))
 
 
-def _rows(evidence: Evidence) -> Iterator[_Row]:
+def _parse_rows(evidence: Evidence) -> Iterator[_Row]:
+    """Yield each row of states, with the name of the resource that stands on a line above it."""
     resource = ""
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
         text = line[:1000].strip()
         if row := _ROW.fullmatch(text):
-            server = _SERVER.match(row["rest"])
-            yield _Row(resource, row["instance"] or "", server[1] if server else "", Source(evidence.name, number, resource or None))
+            server_cell = _SERVER.match(row["rest"])
+            server = server_cell[1] if server_cell else ""
+            yield _Row(resource, row["instance"] or "", server, Source(evidence.name, number, resource or None))
         elif text.startswith("..."):
             # The rows below an omission may be those of another resource.
             resource = ""
         elif "." in text and (name := _RESOURCE.fullmatch(text)):
             resource = name[1]
         elif text.islower() and not line[0].isspace() and _RESOURCE.fullmatch(text):
+            # A name without a dot counts only in lower case and at the start of the line.
             resource = text
 
 

@@ -1,4 +1,7 @@
-"""Converts facts about database servers into observations, treating each server as a separate machine.
+"""Combines what one text says about database servers into facts about the application and about each machine.
+
+A reader makes a `Server` of each version line or result row, and passes them all to `server_facts`. The same version line twice
+is one server. Two different versions without host names are two machines, which get the placeholder names "server 1" and "server 2".
 
 If servers differ, `evidence/concluding/node_versions.py` gives each its own version. The mapping from version numbers to releases and
 service packs is pack data (`builds` and `derived`).
@@ -40,12 +43,12 @@ def product_facts(product: str, version: str, source: Source, *, exact: bool = T
 
 
 def server_facts(servers: Sequence[Server], *, nodes_listed: bool = False) -> Iterator[Observation]:
-    """Yield the facts of the application and of each machine. If the nodes are listed, unnamed servers add no further nodes."""
-    distinct = _merged(servers)
-    for field in dict.fromkeys(field for server in distinct for field in server.facts if not field.startswith("nodes.")):
-        reported = [server.facts[field] for server in distinct if field in server.facts]
-        if len(reported) == len(distinct) or len({observation.value for observation in reported}) > 1:
-            yield from reported
+    """Yield the facts of the application, then those of each machine.
+
+    `nodes_listed` means that the text names the cluster's nodes elsewhere, so that unnamed servers must not add further nodes.
+    """
+    distinct = _merge_duplicates(servers)
+    yield from _application_facts(distinct)
     for number, server in enumerate(distinct, 1):
         machine = server.machine
         if not machine and len(distinct) > 1:
@@ -59,9 +62,24 @@ def server_facts(servers: Sequence[Server], *, nodes_listed: bool = False) -> It
                 yield observation._replace(field=ON_NODE[field], item=machine)
 
 
-def _merged(servers: Sequence[Server]) -> list[Server]:
+def _application_facts(servers: Sequence[Server]) -> Iterator[Observation]:
+    """Yield the fields that every server reports, and those on which servers differ.
+
+    An edition that only one of two servers shows is left out, because the other server may have another.
+    """
+    for field in dict.fromkeys(field for server in servers for field in server.facts):
+        if field.startswith("nodes."):
+            continue
+        observations = [server.facts[field] for server in servers if field in server.facts]
+        values = {observation.value for observation in observations}
+        if len(observations) == len(servers) or len(values) > 1:
+            yield from observations
+
+
+def _merge_duplicates(servers: Sequence[Server]) -> list[Server]:
     """Merge entries that can describe the same server, because a text often repeats the version or has the edition in another result."""
     distinct: list[Server] = []
+    # Named servers come first, so that an unnamed entry can join one. An entry that fits several servers is dropped.
     for server in sorted(servers[:_SERVERS_MAX], key=lambda server: not server.machine):
         same = [other for other in distinct if _can_be_one(server, other)]
         if not same:
@@ -75,6 +93,7 @@ def _merged(servers: Sequence[Server]) -> list[Server]:
 
 
 def _can_be_one(server: Server, other: Server) -> bool:
+    """Whether `server` is unnamed or has the name of `other`, and the two agree on every field that both have."""
     if server.machine and server.machine.casefold() != other.machine.casefold():
         return False
     return all(other.facts[field].value == reported.value for field, reported in server.facts.items() if field in other.facts)

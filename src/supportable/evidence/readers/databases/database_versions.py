@@ -1,5 +1,7 @@
 """Reads the version lines of MariaDB, MySQL, PostgreSQL, Oracle Database and SAP HANA.
 
+`postgres (PostgreSQL) 14.5` gives the product `postgresql`, the version 14.5 and its release. `_VERSION_LINES` lists all forms.
+
 No sample can be redistributed; the formats follow published examples. The client versions of `psql` and SQL*Plus are ignored. That of
 `mariadb` gives only the release, and only if there is no server version. Startup messages in logs are ignored, because they include earlier
 versions.
@@ -16,24 +18,33 @@ from supportable.evidence.readers.parsing.texts import lines_of, plain
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import OF_CLIENT, Observation, Source
 
-_THREE = r"(?P<version>\d{1,2}\.\d{1,2}\.\d{1,3})"
-_TWO = r"(?P<version>\d{1,2}\.\d{1,2}(?:\.\d{1,2})?)"
-_PACKAGED = rf"{_TWO}(?: \([^()\n]{{1,80}}\))?"
-_FIVE = r"\d{1,2}(?:\.\d{1,6}){4}"
-_CELL = r"""(?:^[ ]{0,200}|[|│\t"'][ ]{0,200}|(?i:version)(?:\(\))?:?[ ]{1,200})"""
-_MARIADB = rf"(?:5\.5\.5-)?{_THREE}(?:-\d{{1,3}})?-MariaDB"
-_OF_MYSQL = rf"(?:Server version:\s{{1,9}}|mysqld {{1,2}}Ver ){_THREE}[^\n]{{0,80}}?"
+_THREE_NUMBERS = r"(?P<version>\d{1,2}\.\d{1,2}\.\d{1,3})"
+_POSTGRESQL_NUMBER = r"(?P<version>\d{1,2}\.\d{1,2}(?:\.\d{1,2})?)"
+# "14.5 (Ubuntu 14.5-1)"
+_PACKAGED = rf"{_POSTGRESQL_NUMBER}(?: \([^()\n]{{1,80}}\))?"
+_FIVE_NUMBERS = r"\d{1,2}(?:\.\d{1,6}){4}"
+# What stands before a value: the start of a line, a table's border, a quote, or the label "version".
+_CELL_START = r"""(?:^[ ]{0,200}|[|│\t"'][ ]{0,200}|(?i:version)(?:\(\))?:?[ ]{1,200})"""
+# "10.6.12-MariaDB" or "5.5.5-10.6.12-MariaDB"
+_MARIADB = rf"(?:5\.5\.5-)?{_THREE_NUMBERS}(?:-\d{{1,3}})?-MariaDB"
+_MYSQL_BANNER = rf"(?:Server version:\s{{1,9}}|mysqld {{1,2}}Ver ){_THREE_NUMBERS}[^\n]{{0,80}}?"
+# The row `version`, with the row `version_comment` below it.
 _MYSQL_VARIABLES = (
-    rf"\bversion[ |\t]{{1,200}}{_THREE}[^\n]{{0,200}}\n[| ]{{0,20}}version_comment[ |\t]{{1,200}}MySQL (?:Community|Enterprise)"
+    rf"\bversion[ |\t]{{1,200}}{_THREE_NUMBERS}[^\n]{{0,200}}\n[| ]{{0,20}}version_comment[ |\t]{{1,200}}MySQL (?:Community|Enterprise)"
 )
 _MARIADB_CLIENT = re.compile(rf"\b(?:Distrib|(?:mariadb|mysql) from) {_MARIADB}")
 _MARIADB_PROMPT = re.compile(r"^MariaDB \[[^\]\n]{1,80}\]>", re.MULTILINE)
+# "PostgreSQL 14.5 on x86_64-pc-linux-gnu", but not a log's "starting PostgreSQL 14.5 on ...".
 _POSTGRESQL = rf"(?<!starting )\bPostgreSQL {_PACKAGED}(?: on \w{{2,20}}-\w|, compiled by)"
+# "Oracle Database 19c Enterprise Edition Release 19.0.0.0.0", perhaps followed by "Version 19.21.0.0.0".
 _ORACLE = (
-    r"Oracle (?:AI )?Database \d\d(?:[cg]|ai) (?P<edition>[\w ]{0,40}?)\s?Release\s(?P<base>" + _FIVE + ")"
-    rf"(?:[^\n]{{0,80}}?\s{{1,90}}Version (?P<version>{_FIVE}))?"
+    r"Oracle (?:AI )?Database \d\d(?:[cg]|ai) (?P<edition>[\w ]{0,40}?)\s?Release\s(?P<base>" + _FIVE_NUMBERS + ")"
+    rf"(?:[^\n]{{0,80}}?\s{{1,90}}Version (?P<version>{_FIVE_NUMBERS}))?"
 )
-_ORACLE_PATCH = rf"^ {{0,20}}\d{{6,9}};Database (?:\w{{3,9}} \d{{4}} )?(?:Release|Patch Set) Update(?: Revision)? ?: (?P<version>{_FIVE})"
+# "35643107;Database Release Update : 19.21.0.0.231017"
+_ORACLE_PATCH = (
+    rf"^ {{0,20}}\d{{6,9}};Database (?:\w{{3,9}} \d{{4}} )?(?:Release|Patch Set) Update(?: Revision)? ?: (?P<version>{_FIVE_NUMBERS})"
+)
 _HANA = r"HDB version info:\s{1,40}version:\s{1,40}(?P<version>\d\.\d\d(?:\.\d{1,12}){2,3})"
 _GRID_HOME = re.compile(r";(?:ACFS|TOMCAT|DBWLM) ")
 _RAC = re.compile(r"With the [^\n]{0,80}Real Application Clusters")
@@ -41,7 +52,7 @@ _EDITIONS = {"Enterprise Edition": "enterprise", "EE": "enterprise", "Standard E
 _Facts = Callable[[re.Match[str], Source], Iterator[Observation]]
 
 
-def _product(product: str) -> _Facts:
+def _facts_for(product: str) -> _Facts:
     return lambda found, source: product_facts(product, found["version"], source)
 
 
@@ -55,12 +66,13 @@ def oracle_version(version: str, source: Source) -> Iterator[Observation]:
     if numbers[-1] > 99:
         # A patch has a date as its last number, where the server prints 0.
         version = f"{version.rpartition('.')[0]}.0"
-    yield from product_facts("oracle-database", version, source, exact=numbers[0] < 18 or numbers[1] > 0)
-    if 18 <= numbers[0] <= 21 and numbers[1]:
-        yield Observation(field="workload.cumulative_update", value=numbers[1], source=source, written=version)
+    major, update = numbers[:2]
+    yield from product_facts("oracle-database", version, source, exact=major < 18 or update > 0)
+    if 18 <= major <= 21 and update:
+        yield Observation(field="workload.cumulative_update", value=update, source=source, written=version)
 
 
-def _oracle(found: re.Match[str], source: Source) -> Iterator[Observation]:
+def _oracle_banner(found: re.Match[str], source: Source) -> Iterator[Observation]:
     yield from oracle_version(found["version"] or found["base"], source)
     for name, edition in _EDITIONS.items():
         if found["edition"].startswith(name):
@@ -77,34 +89,40 @@ def _oracle_patch(found: re.Match[str], source: Source) -> Iterator[Observation]
 
 
 # Each entry: a required substring, the pattern, the source label, and the function that yields the facts.
-_LINES: tuple[tuple[str, str, str, _Facts], ...] = (
-    ("-MariaDB", rf"(?:{_CELL}|d {{1,2}}Ver )(?<!Version: '){_MARIADB}", "server version", _product("mariadb")),
-    ("MySQL ", rf"{_OF_MYSQL}MySQL (?:Community|Enterprise) Server", "server version", _product("mysql")),
-    ("MySQL ", _MYSQL_VARIABLES, "SHOW VARIABLES", _product("mysql")),
-    ("Percona ", rf"(?:{_OF_MYSQL}|version_comment[ |\t]{{1,200}})Percona (?:Server|XtraDB)", "server version", _percona),
-    ("PostgreSQL ", _POSTGRESQL, "version()", _product("postgresql")),
-    ("(PostgreSQL)", rf"\b(?:postgres|postmaster|pg_ctl) \(PostgreSQL\) {_TWO}", PROGRAM_ON_PATH, _product("postgresql")),
-    ("psql (", rf"^psql \([^\n]{{1,80}}?, server {_TWO}", "psql banner", _product("postgresql")),
-    ("psql (", rf'^psql \({_PACKAGED}\)\n(?:SSL [^\n]{{1,200}}\n)?Type "help"', "psql banner", _product("postgresql")),
-    ("Database ", _ORACLE, "v$version", _oracle),
+_VERSION_LINES: tuple[tuple[str, str, str, _Facts], ...] = (
+    ("-MariaDB", rf"(?:{_CELL_START}|d {{1,2}}Ver )(?<!Version: '){_MARIADB}", "server version", _facts_for("mariadb")),
+    ("MySQL ", rf"{_MYSQL_BANNER}MySQL (?:Community|Enterprise) Server", "server version", _facts_for("mysql")),
+    ("MySQL ", _MYSQL_VARIABLES, "SHOW VARIABLES", _facts_for("mysql")),
+    ("Percona ", rf"(?:{_MYSQL_BANNER}|version_comment[ |\t]{{1,200}})Percona (?:Server|XtraDB)", "server version", _percona),
+    ("PostgreSQL ", _POSTGRESQL, "version()", _facts_for("postgresql")),
+    ("(PostgreSQL)", rf"\b(?:postgres|postmaster|pg_ctl) \(PostgreSQL\) {_POSTGRESQL_NUMBER}", PROGRAM_ON_PATH, _facts_for("postgresql")),
+    ("psql (", rf"^psql \([^\n]{{1,80}}?, server {_POSTGRESQL_NUMBER}", "psql banner", _facts_for("postgresql")),
+    ("psql (", rf'^psql \({_PACKAGED}\)\n(?:SSL [^\n]{{1,200}}\n)?Type "help"', "psql banner", _facts_for("postgresql")),
+    ("Database ", _ORACLE, "v$version", _oracle_banner),
     (";Database ", _ORACLE_PATCH, "opatch lspatches", _oracle_patch),
-    ("HDB version info", _HANA, "HDB version", _product("sap-hana")),
+    ("HDB version info", _HANA, "HDB version", _facts_for("sap-hana")),
 )  # fmt: skip
 
 
 def servers_in(lines: Sequence[str], file: str) -> list[Server]:
-    """Return a server for each version line."""
+    """Return a server for each version line. If there is none, MariaDB's client or its prompt stands in for one."""
     text = "\n".join(lines)
     servers = []
-    for word, form, place, facts in _LINES:
-        line, counted = 1, 0
-        for match in re.finditer(form, text, re.MULTILINE) if word in text else ():
-            line, counted = line + text.count("\n", counted, match.start()), match.start()
-            servers.append(server_of(facts(match, Source(file, line, place))))
-    if not servers and (client := _MARIADB_CLIENT.search(text) or _MARIADB_PROMPT.search(text)):
-        source = Source(file, text.count("\n", 0, client.start()) + 1, OF_CLIENT)
-        servers.append(server_of(product_facts("mariadb", client.groupdict().get("version", ""), source, exact=False)))
-    return servers
+    for substring, pattern, place, facts_of in _VERSION_LINES:
+        if substring not in text:
+            continue
+        line, counted_to = 1, 0
+        for match in re.finditer(pattern, text, re.MULTILINE):
+            line += text.count("\n", counted_to, match.start())
+            counted_to = match.start()
+            servers.append(server_of(facts_of(match, Source(file, line, place))))
+    if servers:
+        return servers
+    client = _MARIADB_CLIENT.search(text) or _MARIADB_PROMPT.search(text)
+    if client is None:
+        return []
+    source = Source(file, text.count("\n", 0, client.start()) + 1, OF_CLIENT)
+    return [server_of(product_facts("mariadb", client.groupdict().get("version", ""), source, exact=False))]
 
 
 def recognises(evidence: Evidence) -> bool:

@@ -1,4 +1,12 @@
-"""Reads Galera settings in `my.cnf` or `galera.cnf`, and interprets Galera's status variables.
+"""Reads a Galera cluster's name and nodes from `my.cnf` or `galera.cnf` (`read`), and from query results (`galera_facts`).
+
+    [galera]
+    wsrep_cluster_name = shop
+    wsrep_cluster_address = gcomm://db1,db2,db3
+
+This gives the topology `galera-cluster`, the name "shop" and three nodes. Both inputs become a `Row`, whose keys have no
+underscores: `wsrep_on` is `wsrepon`. Other server options are passed on if a *sign* reads them: that is an entry in the packs'
+data which says what a setting shows.
 
 No sample can be redistributed; the formats follow published examples. MariaDB, MySQL and Percona all use Galera, so the product is not
 inferred.
@@ -31,31 +39,42 @@ COLUMNS = {
 }
 """The status variables and the columns of `mysql.wsrep_cluster_members` that are read, with the patterns of their values."""
 
-_SETTING = lazy_pattern(r"""\s*(?:loose[-_])?([\w-]{1,60})(?:\s*(=)\s*(?:"([^"]*)"|'([^']*)'|([^#"']*)))?\s*(?:#.*)?""")
-_OPENS = lazy_pattern(rb"^[ \t]{0,40}(?:loose[-_])?wsrep[-_](?:on|provider|cluster[-_](?:address|name))[ \t]{0,40}=", re.MULTILINE)
+_CLUSTER_VARIABLES = ("wsrepclustersize", "wsrepincomingaddresses", "wsrepon", "wsrepclusteraddress", "wsrepclusterstatus")
+"""Any of these shows a cluster. The first that a server has is cited."""
+_OFF_VALUES = {"wsrepon": ("off", "0", "false"), "wsrepprovider": ("none",), "wsrepclustersize": ("0",)}
+
+# `wsrep_on`, `wsrep_on = ON` or `loose-wsrep-cluster-name = "shop"  # a comment`
+_OPTION = lazy_pattern(
+    r"\s*(?:loose[-_])?(?P<name>[\w-]{1,60})"
+    r"""(?:\s*(?P<equals>=)\s*(?:"(?P<double_quoted>[^"]*)"|'(?P<single_quoted>[^']*)'|(?P<bare>[^#"']*)))?\s*(?:#.*)?"""
+)
+_GALERA_OPTION = lazy_pattern(rb"^[ \t]{0,40}(?:loose[-_])?wsrep[-_](?:on|provider|cluster[-_](?:address|name))[ \t]{0,40}=", re.MULTILINE)
 _SERVER_SECTION = lazy_pattern(r"\[(?:galera|server|mysqld|mariadbd?)(?:-[0-9.]{1,8})?\]")
 _NO_ADDRESS = ("auto", "unspecified", "0.0.0.0")  # noqa: S104 - a value that is read, nothing is bound to it
 
 
-def _hosts(addresses: Sequence[str]) -> list[str]:
-    """Return the host of each address, or an empty string if it has none. Several servers on one host keep their ports."""
+def _hosts_of(addresses: Sequence[str]) -> list[str]:
+    """Return the host of each address, or an empty string if it has none. If hosts repeat, IPv4 addresses keep their ports.
+
+    >>> _hosts_of(["db1:3306", "AUTO"]), _hosts_of(["10.0.0.1:3306", "10.0.0.1:3307"])
+    (['db1', ''], ['10.0.0.1:3306', '10.0.0.1:3307'])
+    """
     hosts = [machine_name(address.partition(":")[0]) for address in addresses]
     hosts = ["" if host.lower() in _NO_ADDRESS else host for host in hosts]
     if len(set(hosts)) == len(hosts):
         return hosts
-    return [
-        address if host and re.fullmatch(r"[0-9.]{7,15}:[0-9]{1,5}", address) else host
-        for host, address in zip(hosts, addresses, strict=True)
-    ]
+    for index, address in enumerate(addresses):
+        if hosts[index] and re.fullmatch(r"[0-9.]{7,15}:[0-9]{1,5}", address):
+            hosts[index] = address
+    return hosts
 
 
 def _is_off(row: Row) -> bool:
-    off = {"wsrepon": ("off", "0", "false"), "wsrepprovider": ("none",), "wsrepclustersize": ("0",)}
-    return any(title in row and row[title].text.lower() in values for title, values in off.items())
+    return any(title in row and row[title].text.lower() in values for title, values in _OFF_VALUES.items())
 
 
-def _cluster(row: Row, sign: Cell, file: str) -> Iterator[Observation]:
-    yield Observation("workload.topology", "galera-cluster", Source(file, sign.line, "wsrep"))
+def _cluster_facts(row: Row, cited: Cell, file: str) -> Iterator[Observation]:
+    yield Observation("workload.topology", "galera-cluster", Source(file, cited.line, "wsrep"))
     if "wsrepclustername" in row and (name := plain_words(row["wsrepclustername"].text)):
         yield Observation("cluster.name", name, Source(file, row["wsrepclustername"].line, "wsrep_cluster_name"))
 
@@ -66,77 +85,100 @@ def _configured_nodes(row: Row, file: str) -> Iterator[Observation | Listed]:
     The list is treated as complete if it includes this node, or if it has at least three entries and this node's address is not set.
     """
     cell = row["wsrepclusteraddress"]
-    hosts = _hosts([address.strip() for address in cell.text.removeprefix("gcomm://").partition("?")[0].split(",")])
+    hosts = _hosts_of([address.strip() for address in cell.text.removeprefix("gcomm://").partition("?")[0].split(",")])
     local_names = [row[title].text.partition(":")[0] for title in ("wsrepnodeaddress", "wsrepnodename") if title in row]
-    among = any(host.partition(":")[0] in local_names for host in hosts)
-    whole = len(set(hosts)) == len(hosts) > 1 and (among or ("wsrepnodeaddress" not in row and len(hosts) > 2))
+    has_this_node = any(host.partition(":")[0] in local_names for host in hosts)
+    probably_has_this_node = "wsrepnodeaddress" not in row and len(hosts) > 2
+    whole = len(set(hosts)) == len(hosts) > 1 and (has_this_node or probably_has_this_node)
     yield from nodes_named(hosts, Source(file, cell.line, "wsrep_cluster_address"), whole=whole)
 
 
-def _members(row: Row, file: str, *, named: bool) -> Iterator[Observation | Listed]:
-    """Yield the members that the status shows. An arbitrator's address is empty (percona/galera, pull request 230)."""
+def _live_nodes(row: Row, file: str, *, has_member_table: bool) -> Iterator[Observation | Listed]:
+    """Yield the number of arbitrators, and the nodes in `wsrep_incoming_addresses` unless the table of members names them.
+
+    An arbitrator's address is empty (percona/galera, pull request 230), so `db1:3306,,db2:3306` is two nodes and an arbitrator.
+    """
     cell = row["wsrepincomingaddresses"]
-    source, addresses = Source(file, cell.line, "wsrep_incoming_addresses"), cell.text.split(",")
-    hosts = _hosts([address for address in addresses if address])
-    primary = "wsrepclusterstatus" not in row or row["wsrepclusterstatus"].text.lower() == "primary"
-    whole = primary and ("wsrepclustersize" not in row or int(row["wsrepclustersize"].text) == len(addresses))
-    if whole and ("wsrepclustersize" in row or "" in addresses[:-1]):
+    source = Source(file, cell.line, "wsrep_incoming_addresses")
+    addresses = cell.text.split(",")
+    hosts = _hosts_of([address for address in addresses if address])
+    is_primary = "wsrepclusterstatus" not in row or row["wsrepclusterstatus"].text.lower() == "primary"
+    has_size = "wsrepclustersize" in row
+    whole = is_primary and (not has_size or int(row["wsrepclustersize"].text) == len(addresses))
+    if whole and (has_size or "" in addresses[:-1]):
         yield Observation("cluster.quorum_devices", len(addresses) - len(hosts), source)
-    if not named:
+    if not has_member_table:
         yield from nodes_named(hosts, source, whole=whole and len(set(hosts)) == len(hosts))
 
 
 def galera_facts(results: Sequence[Result], file: str) -> Iterator[Observation | Listed]:
-    """Yield the facts from the results of `SHOW STATUS`, `SHOW VARIABLES` and `mysql.wsrep_cluster_members`."""
-    tables = [result for result in results if {"nodename", "nodeincomingaddress"} <= {*result.titles}]
-    for result in tables:
-        source = Source(file, min(cell.line for cell in result.rows[0].values()), "wsrep_cluster_members")
-        yield Observation("workload.topology", "galera-cluster", source)
-        names = [machine_name(row["nodename"].text) if "nodename" in row else "" for row in result.rows if "nodeincomingaddress" in row]
-        yield from nodes_named(names, source, whole=result.whole and len(set(names)) == len(names))
-    # One server's variables can span several results. A repeated variable belongs to another server or another time.
-    servers: list[Row] = [{}]
-    for row in (row for result in results for row in result.rows):
-        variables = {title: cell for title, cell in row.items() if title.startswith("wsrep")}
-        if variables.keys() & servers[-1].keys():
-            servers.append({})
-        servers[-1] |= variables
-    live = any("wsrepincomingaddresses" in row for row in servers)
+    """Yield the facts from the results of `SHOW STATUS`, `SHOW VARIABLES` and `mysql.wsrep_cluster_members`.
+
+    The nodes come from the first of these that the text has: the table of members, the live addresses, the configured addresses.
+    """
+    member_tables = [result for result in results if {"nodename", "nodeincomingaddress"} <= {*result.titles}]
+    for table in member_tables:
+        yield from _member_table_facts(table, file)
+    servers = _variables_by_server(results)
+    has_live_addresses = any("wsrepincomingaddresses" in row for row in servers)
     for row in servers:
-        signs = ("wsrepclustersize", "wsrepincomingaddresses", "wsrepon", "wsrepclusteraddress", "wsrepclusterstatus")
-        sign = next((row[title] for title in signs if title in row and row[title].text.lower() != "disconnected"), None)
-        if sign is None or _is_off(row):
+        cells = [row[title] for title in _CLUSTER_VARIABLES if title in row]
+        cited = next((cell for cell in cells if cell.text.lower() != "disconnected"), None)
+        if cited is None or _is_off(row):
             continue
-        yield from _cluster(row, sign, file)
+        yield from _cluster_facts(row, cited, file)
         if "wsrepincomingaddresses" in row:
-            yield from _members(row, file, named=bool(tables))
-        elif "wsrepclusteraddress" in row and not (live or tables):
+            yield from _live_nodes(row, file, has_member_table=bool(member_tables))
+        elif "wsrepclusteraddress" in row and not (has_live_addresses or member_tables):
             yield from _configured_nodes(row, file)
 
 
+def _member_table_facts(table: Result, file: str) -> Iterator[Observation | Listed]:
+    source = Source(file, min(cell.line for cell in table.rows[0].values()), "wsrep_cluster_members")
+    yield Observation("workload.topology", "galera-cluster", source)
+    members = [row for row in table.rows if "nodeincomingaddress" in row]
+    names = [machine_name(row["nodename"].text) if "nodename" in row else "" for row in members]
+    yield from nodes_named(names, source, whole=table.whole and len(set(names)) == len(names))
+
+
+def _variables_by_server(results: Sequence[Result]) -> list[Row]:
+    """Gather each server's variables, which can span several results. A repeated one belongs to another server or another time."""
+    servers: list[Row] = [{}]
+    for result in results:
+        for row in result.rows:
+            variables = {title: cell for title, cell in row.items() if title.startswith("wsrep")}
+            if variables.keys() & servers[-1].keys():
+                servers.append({})
+            servers[-1] |= variables
+    return servers
+
+
 def recognises(evidence: Evidence) -> bool:
-    """Match text that sets one of Galera's main options, or in a server's section one that a sign reads."""
+    """Match text that sets one of Galera's main options, or whose server section has an option that a sign reads."""
     head = plain(evidence.head)
-    if _OPENS.search(head):
+    if _GALERA_OPTION.search(head):
         return True
-    options = _read_options(head.decode("utf-8", "replace").split("\n"), for_server=False)
+    options = _read_options(head.decode("utf-8", "replace").split("\n"), starts_in_server_section=False)
     return bool(_select_for_signs(options))
 
 
-def _read_options(lines: Iterable[str], *, for_server: bool) -> list[ServerOption]:
-    """Return the last value of each option in the server's sections. With `for_server`, the lines above any section count too."""
+def _read_options(lines: Iterable[str], *, starts_in_server_section: bool) -> list[ServerOption]:
+    """Return the last value of each option in the server's sections, such as `[mysqld]`."""
     options = {}
+    in_server_section = starts_in_server_section
     is_below_include = False
     for offset, line in enumerate(lines):
         if line.lstrip().startswith("["):
-            for_server = _SERVER_SECTION.match(line.strip().lower()) is not None
+            in_server_section = _SERVER_SECTION.match(line.strip().lower()) is not None
         elif _includes_folder(line):
             is_below_include = True
-        elif for_server and (setting := _SETTING.fullmatch(" ".join(line[:5000].split()))):
-            name = setting[1].replace("-", "_").lower()
-            # An option without a value is switched on.
-            text = (setting[3] or setting[4] or setting[5] or "") if setting[2] else "ON"
-            options[name] = ServerOption(name, text.strip(), offset, is_below_include)
+        elif in_server_section and (option := _OPTION.fullmatch(" ".join(line[:5000].split()))):
+            name = option["name"].replace("-", "_").lower()
+            if option["equals"]:
+                value = option["double_quoted"] or option["single_quoted"] or option["bare"]
+            else:
+                value = "ON"  # An option without a value is switched on.
+            options[name] = ServerOption(name, (value or "").strip(), offset, is_below_include)
     return list(options.values())
 
 
@@ -152,13 +194,13 @@ def _select_for_signs(options: Sequence[ServerOption]) -> tuple[ServerOption, ..
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the cluster that the server's sections configure, and the options that signs read."""
     lines = list(lines_of(evidence, "copy the file from the server again"))
-    options = _read_options(lines, for_server=True)
+    options = _read_options(lines, starts_in_server_section=True)
     row: Row = {title_of(option.name): Cell(option.value, option.offset + 1) for option in options}
     if _is_off(row):
         return
     address = row.get("wsrepclusteraddress")
     if address is not None and address.text.startswith("gcomm://"):
-        yield from _cluster(row, address, evidence.name)
+        yield from _cluster_facts(row, address, evidence.name)
         yield from _configured_nodes(row, evidence.name)
     for_signs = _select_for_signs(options)
     if for_signs or address:

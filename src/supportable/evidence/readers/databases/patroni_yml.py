@@ -1,5 +1,12 @@
 """Reads `patroni.yml`: the cluster name, this machine's member name, and the PostgreSQL release.
 
+    scope: shop
+    name: db1
+    postgresql:
+      bin_dir: /usr/lib/postgresql/15/bin
+
+This gives the cluster "shop", the member db1 and PostgreSQL 15. Other settings are looked up in the packs' tables.
+
 The keys follow Patroni's docs/yaml_configuration.rst, and the tests run the real program. The file is read line by line, so that redacted
 copies work too. The release comes from `bin_dir`, because a data directory keeps its name after an upgrade.
 """
@@ -19,7 +26,7 @@ from supportable.facts.fact import THIS_MACHINE, Observation, Source
 _SECTIONS = re.compile(rb"(?m)^(scope|restapi|bootstrap|postgresql):(?:\s|$)")
 _SETTING = re.compile(r"""(scope|name|[ \t]{0,12}bin_dir):[ \t]{1,40}(["']?)([\w./-]{1,200})\2(?:[ \t]{1,80}#.*)?[ \t]{0,80}""")
 _PAIR = re.compile(r"( {0,40})(\w{1,80}):(?: {1,40}([^\s#]{1,400}))?(?:[ \t].*)?")
-_NUMBERED = re.compile(r"(?:postgres(?:ql)?|pgsql|pg)[/-]?([0-9]{1,2}(?:\.[0-9]{1,2})?)/")
+_RELEASE_IN_PATH = re.compile(r"(?:postgres(?:ql)?|pgsql|pg)[/-]?([0-9]{1,2}(?:\.[0-9]{1,2})?)/")
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -32,7 +39,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the configuration."""
     yield from patroni(Source(evidence.name, 1, "Patroni configuration"))
     lines = lines_of(evidence, "collect `patroni.yml` again")
-    yield from shown_by_settings("patroni", _settings(lines), evidence.name)
+    yield from shown_by_settings("patroni", _section_settings(lines), evidence.name)
     for number, line in enumerate(lines, 1):
         if (setting := _SETTING.fullmatch(line)) is None:
             continue
@@ -42,23 +49,26 @@ def read(evidence: Evidence) -> Iterator[Found]:
             yield Observation("cluster.name", name, source)
         elif key == "name" and (name := machine_name(value)):
             yield Hint("nodes", name, source, THIS_MACHINE)
-        elif key == "bin_dir" and (match := _NUMBERED.search(value)) and (release := release_numbered("postgresql-*", match[1])):
-            yield Observation("workload.release", release, source, written=value)
+        elif key == "bin_dir" and (match := _RELEASE_IN_PATH.search(value)):
+            if release := release_numbered("postgresql-*", match[1]):
+                yield Observation("workload.release", release, source, written=value)
 
 
-def _settings(lines: Sequence[str]) -> dict[str, tuple[str, int]]:
+def _section_settings(lines: Sequence[str]) -> dict[str, tuple[str, int]]:
     """Return the value and line of each key directly inside a top-level section, as `section.key`."""
     settings: dict[str, tuple[str, int]] = {}
-    section, indent = "", ""
+    section, section_indent = "", ""
     for number, line in enumerate(lines, 1):
         if (pair := _PAIR.fullmatch(line.rstrip())) is None:
             continue
-        if not pair[1]:
-            section, indent = pair[2], ""
+        indent, key, value = pair.groups("")
+        if not indent:
+            section, section_indent = key, ""
             continue
-        indent = indent or pair[1]
-        if pair[1] == indent:
-            settings[f"{section}.{pair[2]}"] = ((pair[3] or "").strip("\"'"), number)
+        # The section's first key shows how far its direct keys are indented.
+        section_indent = section_indent or indent
+        if indent == section_indent:
+            settings[f"{section}.{key}"] = (value.strip("\"'"), number)
     return settings
 
 

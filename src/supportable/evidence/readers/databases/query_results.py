@@ -1,5 +1,12 @@
 """Reads query results from SQL Server, MariaDB with Galera, PostgreSQL and Oracle, and any version lines between them.
 
+     application_name |   state   | sync_state
+    ------------------+-----------+------------
+     db2              | streaming | async
+
+This gives PostgreSQL with streaming replication. The columns of PostgreSQL and Oracle are interpreted here, the others in `galera` and
+`sql_server_results`. Titles are compared in lower case and without underscores: `sync_state` is `syncstate`.
+
 No sample can be redistributed; the layouts follow published client output. `result_tables` finds the rows.
 """
 
@@ -8,7 +15,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.databases import database_versions, galera, sql_server_modules, sql_server_results, sql_server_version
+from supportable.evidence.readers.databases import (
+    database_versions,
+    galera,
+    sql_server_groups,
+    sql_server_modules,
+    sql_server_results,
+    sql_server_version,
+)
 from supportable.evidence.readers.databases.database_servers import Server, product_facts, server_facts, server_of
 from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.parsing.completeness import LineChecker
@@ -18,7 +32,7 @@ from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.facts.fact import Listed, Observation, Source
 from supportable.facts.patterns import lazy_pattern
 
-_FORMS = {
+_VALUE_PATTERNS = {
     **galera.COLUMNS,
     **sql_server_results.COLUMNS,
     "serverversion": r"[0-9]{1,2}\.[0-9]{1,2}(?:\.[0-9]{1,2})?(?: \(.{1,80}\))?",
@@ -33,16 +47,16 @@ _FORMS = {
     "versionfull": r"[0-9]{2}(?:\.[0-9]{1,2}){4}",
     "clusterdatabase": "(?i:true|false)",
 }
-_COLUMNS = Columns({title: lazy_pattern(form) for title, form in _FORMS.items()}, sql_server_results.PHRASES)
+_COLUMNS = Columns({title: lazy_pattern(form) for title, form in _VALUE_PATTERNS.items()}, sql_server_results.PHRASES)
 # Programs that stream the log without being a standby, and typical subscription names.
 _NO_STANDBY = lazy_pattern(r"pg_(?:basebackup|receive|recvlogical)|barman|debezium|(?:.*_|my)?sub(?:scription)?(?:[_0-9]|$)", re.IGNORECASE)
 # MySQL's `Server version:` normalises to the same title. A key of YAML or JSON, as LXD has it, is no result of a query.
 _POSTGRESQL_SETTING = lazy_pattern(r"""\bserver_version(?:_num|\b(?!["']?[ \t]*:))|\. row \*{3,40}\s+server_version:""")
-_OF_REPLICATION = {"sentlsn", "replaylsn", "latestendlsn", "clientaddr", "senderhost"}
-_LISTING = frozenset(("replicaservername", "membertypedesc", "nodeincomingaddress"))
+_REPLICATION_COLUMNS = {"sentlsn", "replaylsn", "latestendlsn", "clientaddr", "senderhost"}
+_NODE_LIST_COLUMNS = frozenset(("replicaservername", "membertypedesc", "nodeincomingaddress"))
 _AGAIN = "run the query again and save its output"
-_HEAD = 500
-_LONGEST = 20_000
+_HEAD_LINES = 500
+_LINES_MAX = 20_000
 """The maximum number of lines searched for results. Anything longer is a log or a dump."""
 
 
@@ -50,6 +64,7 @@ def _postgresql_version(row: Row, file: str) -> Iterator[Observation]:
     if cell := row.get("serverversion"):
         yield from product_facts("postgresql", cell.text.partition(" ")[0], Source(file, cell.line, "server_version"))
     elif cell := row.get("serverversionnum"):
+        # 150005 is 15.5, and 90624 is 9.6.24.
         major, rest = divmod(int(cell.text), 10_000)
         version = f"{major}.{rest}" if major > 9 else f"{major}.{rest // 100}.{rest % 100}"
         yield from product_facts("postgresql", version, Source(file, cell.line, "server_version_num"))
@@ -57,12 +72,16 @@ def _postgresql_version(row: Row, file: str) -> Iterator[Observation]:
 
 def _row_facts(row: Row, file: str) -> Iterator[Observation]:
     """Yield the facts from a row of `pg_stat_replication`, `pg_stat_wal_receiver` or `v$parameter`."""
-    state = (row.get("state") or row.get("status")) if row.keys() & _OF_REPLICATION else None
-    if cell := row.get("syncstate") or state:
+    cell = row.get("syncstate")
+    # Many results have a `state` or `status`, so these count only beside a column of the replication views.
+    if cell is None and row.keys() & _REPLICATION_COLUMNS:
+        cell = row.get("state") or row.get("status")
+    if cell:
         source = Source(file, cell.line, "pg_stat_replication")
         yield Observation("workload.product", "postgresql", source)
-        streams = "state" not in row or row["state"].text != "backup"
-        if streams and not ("applicationname" in row and _NO_STANDBY.match(row["applicationname"].text)):
+        is_backup = "state" in row and row["state"].text == "backup"
+        is_other_program = "applicationname" in row and _NO_STANDBY.match(row["applicationname"].text)
+        if not is_backup and not is_other_program:
             yield Observation("workload.topology", "streaming-replication", source)
     if cell := row.get("clusterdatabase"):
         yield from observed_by_name("evidence/query-results", f"cluster_database {cell.text}", Source(file, cell.line, "v$parameter"), None)
@@ -76,24 +95,25 @@ def _row_servers(rows: Sequence[Row], file: str, *, postgresql: bool) -> Iterato
             yield server_of(database_versions.oracle_version(cell.text, Source(file, cell.line, "version_full")))
 
 
-def _in_results(lines: Sequence[str], file: str) -> tuple[list[Server], list[Observation | Listed], list[Result]]:
+def _read_results(lines: Sequence[str], file: str) -> tuple[list[Server], list[Observation | Listed], list[Result]]:
     """Return the servers, the other facts, and the parsed results."""
-    results = results_in(lines[:_LONGEST], _COLUMNS)
+    results = results_in(lines[:_LINES_MAX], _COLUMNS)
     for result in results:
-        result.whole = result.whole and len(lines) <= _LONGEST
-    results += sql_server_results.by_values(lines[:_LONGEST], _COLUMNS, results)
-    rows, text = [row for result in results for row in result.rows], "\n".join(lines[:_LONGEST])
+        result.whole = result.whole and len(lines) <= _LINES_MAX
+    results += sql_server_results.identify_cells_by_value(lines[:_LINES_MAX], _COLUMNS, results)
+    rows = [row for result in results for row in result.rows]
+    text = "\n".join(lines[:_LINES_MAX])
     servers = list(_row_servers(rows, file, postgresql=_POSTGRESQL_SETTING.search(text) is not None))
     servers += sql_server_results.property_servers(results, file, queried="serverproperty" in text.lower())
-    facts = [*galera.galera_facts(results, file), *sql_server_results.cluster_facts(results, file)]
+    facts = [*galera.galera_facts(results, file), *sql_server_groups.cluster_facts(results, file)]
     return servers, facts + [fact for row in rows for fact in _row_facts(row, file)], results
 
 
 def recognises(evidence: Evidence) -> bool:
     """Match text that starts with a result containing facts, or with server names next to their versions."""
     # The titles of `SELECT *` in sqlcmd, and their dashes, are longer than the usual head.
-    lines = plain(evidence.data[:65536]).decode("utf-8", "replace").split("\n", _HEAD)[:_HEAD]
-    servers, facts, results = _in_results(lines, evidence.name)
+    lines = plain(evidence.data[:65536]).decode("utf-8", "replace").split("\n", _HEAD_LINES)[:_HEAD_LINES]
+    servers, facts, results = _read_results(lines, evidence.name)
     if servers or facts or sql_server_modules.modules_in(lines, evidence.name):
         return True
     return bool(sql_server_results.machines_by_line(results)) and sql_server_version.recognises(evidence)
@@ -102,20 +122,21 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts from the results and the version lines."""
     lines = lines_of(evidence, _AGAIN)
-    servers, facts, results = _in_results(lines, evidence.name)
+    servers, facts, results = _read_results(lines, evidence.name)
     sql_server_results.refuse_managed_service(results, evidence.name)
     servers += sql_server_version.servers_in(lines, evidence.name, sql_server_results.machines_by_line(results))
     servers += database_versions.servers_in(lines, evidence.name)
     yield from server_facts(servers, nodes_listed=any(isinstance(fact, Listed) or fact.field == "nodes" for fact in facts))
     yield from facts
-    yield from sql_server_results.replica_signs(results, evidence.name)
+    yield from sql_server_groups.replica_signs(results, evidence.name)
     yield from sql_server_version.system_signs(lines, evidence.name)
-    yield from sql_server_modules.module_facts(lines[:_LONGEST], evidence.name)
-    understanding = LineChecker(evidence.name, _AGAIN)
+    yield from sql_server_modules.module_facts(lines[:_LINES_MAX], evidence.name)
+    # A line that is no row may hide a node, so it is reported if its result lists nodes.
+    checker = LineChecker(evidence.name, _AGAIN)
     for result in results:
-        if result.stray and _LISTING.intersection(result.titles):
-            understanding.doubt(result.stray)
-    understanding.settle()
+        if result.stray and _NODE_LIST_COLUMNS.intersection(result.titles):
+            checker.doubt(result.stray)
+    checker.settle()
 
 
 READER = Reader(

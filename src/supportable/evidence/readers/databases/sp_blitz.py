@@ -1,4 +1,9 @@
-"""Reads the findings of `sp_Blitz @CheckServerInfo = 1`: SQL Server's version, its system and cluster, and dangerous modules.
+r"""Reads the findings of `sp_Blitz @CheckServerInfo = 1`: SQL Server's version, its system and cluster, and dangerous modules.
+
+    Version: 13.0.6300.2. Patch Level: SP3. Edition: Standard Edition (64-bit). AlwaysOn Enabled: 1. AlwaysOn Mgr Status: 1
+    The cluster nodes are:  PRIMARY=N1\A, SECONDARY=N2\A - High Availability solution used is AlwaysOn Availability Group (AG)
+
+This gives the version, service pack and edition, and an availability group on the nodes N1 and N2.
 
 No sample was available; the wording follows its source (BrentOzarULTD/SQL-Server-First-Responder-Kit, checks 53, 85, 130, 172, 179).
 Findings are matched by their details, which are the same in a grid, CSV and Markdown.
@@ -34,7 +39,9 @@ _SERVER_NAME = re.compile(
 # Without the view of the host, the procedure names a pair of releases and adds "era".
 _WINDOWS = re.compile(r"You're running (Windows Server [^,/]{1,60})(?<! era), version [0-9]")
 _LINUX = re.compile(r"You're running the ([^,]{1,40}) distribution of Linux, version ([0-9.]{1,5})")
-_CLUSTER = re.compile(r"The cluster nodes are: ([^:]{1,2000}?) - High Availability solution used is AlwaysOn (FCI|Failover|Availability)")
+_CLUSTER = re.compile(
+    r"The cluster nodes are: (?P<nodes>[^:]{1,2000}?) - High Availability solution used is AlwaysOn (?P<solution>FCI|Failover|Availability)"
+)
 _TOPOLOGIES = {"Availability": "availability-group", "Failover": "failover-cluster-instance"}
 _MODULE = re.compile(r"\b([A-Za-z]:\\[^\"|:]{1,260}) - suspected dangerous third party module")
 _SEARCHED = 4_000_000
@@ -53,12 +60,12 @@ def read(evidence: Evidence) -> Iterator[Found]:
     # A finding may be wrapped, so the lines are searched as one.
     lines = [" ".join(line.split()) for line in lines_of(evidence, _AGAIN)]
     text = " ".join(filter(None, lines))
-    ends = list(accumulate(len(line) + 1 if line else 0 for line in lines))
+    line_ends = list(accumulate(len(line) + 1 if line else 0 for line in lines))
 
     def findings(form: re.Pattern[str]) -> list[tuple[re.Match[str], Source]]:
-        return [(match, Source(evidence.name, bisect(ends, match.start()) + 1, "sp_Blitz")) for match in form.finditer(text)]
+        return [(match, Source(evidence.name, bisect(line_ends, match.start()) + 1, "sp_Blitz")) for match in form.finditer(text)]
 
-    rows = [_row(match, source) for match, source in findings(_SERVICE)]
+    rows = [_property_row(match, source) for match, source in findings(_SERVICE)]
     refuse_managed_service([Result([], rows)], evidence.name)
     servers = [list(property_facts(row, evidence.name, "sp_Blitz")) for row in rows]
     clusters = findings(_CLUSTER) if len(servers) < 2 else []
@@ -69,26 +76,30 @@ def read(evidence: Evidence) -> Iterator[Found]:
         for match, source in findings(_LINUX):
             servers[0] += release_in_words(f"{match[1]} {match[2]}", source, THIS_MACHINE, with_pack=True)
         # The name of a failover cluster instance is not that of a node.
-        if clusters and clusters[0][0][2] == "Availability":
+        solutions = [match["solution"] for match, _ in clusters]
+        if solutions and solutions[0] == "Availability":
             machine = next((machine_of(match[1]) for match, _ in findings(_SERVER_NAME)), THIS_MACHINE)
     yield from server_facts([server_of(facts, machine) for facts in servers])
     for match, source in clusters:
-        yield from _cluster(match, source)
+        yield from _cluster_facts(match, source)
     modules = findings(_MODULE)
     yield from (Observation("workload.product", "sql-server", source) for _, source in modules[:1])
     yield from software_in(library(match[1], "", source) for match, source in modules)
 
 
-def _row(found: re.Match[str], source: Source) -> Row:
-    return {title: Cell(text, source.line or 1) for title, text in found.groupdict().items() if text}
+def _property_row(found: re.Match[str], source: Source) -> Row:
+    """Return the finding as if `SERVERPROPERTY` had been queried: the groups of `_SERVICE` are named after its columns."""
+    line = source.line or 1
+    return {title: Cell(text, line) for title, text in found.groupdict().items() if text}
 
 
-def _cluster(found: re.Match[str], source: Source) -> Iterator[Found]:
+def _cluster_facts(found: re.Match[str], source: Source) -> Iterator[Found]:
     """Yield the topology and some of the nodes. A mixture of instances and groups lists network names too, and gives neither."""
     yield Observation("workload.product", "sql-server", source)
-    if found[2] in _TOPOLOGIES:
-        yield Observation("workload.topology", _TOPOLOGIES[found[2]], source)
-        yield from nodes_named([machine_of(node.partition("=")[2].strip()) for node in found[1].split(",")], source, whole=False)
+    if found["solution"] in _TOPOLOGIES:
+        yield Observation("workload.topology", _TOPOLOGIES[found["solution"]], source)
+        instances = [node.partition("=")[2].strip() for node in found["nodes"].split(",")]
+        yield from nodes_named(map(machine_of, instances), source, whole=False)
 
 
 READER = Reader(name="sp-blitz", reads="the server information of `sp_Blitz`", recognises=recognises, read=read)

@@ -1,4 +1,10 @@
-"""Finds the files that SQL Server has loaded in a result of `sys.dm_os_loaded_modules`, for third-party software."""
+r"""Finds the files that SQL Server has loaded in a result of `sys.dm_os_loaded_modules`, for third-party software.
+
+    name                        | company
+    C:\Program Files\Acme\a.dll | Acme Inc.
+
+Each row becomes an `Entry` with its path and company. `windows_software` decides which product it belongs to.
+"""
 
 from __future__ import annotations
 
@@ -18,26 +24,37 @@ _NO_COMPANY = ("NULL", "")
 
 def modules_in(lines: Sequence[str], file: str) -> list[Entry]:
     """Return the files in a text that names the view, or that has its columns `name` and `company`."""
-    paths = {number: match[0] for number, line in filled_lines(lines) if (match := _COLUMNS.forms["name"].search(line))}
+    paths: dict[int, str] = {}
+    for number, line in filled_lines(lines):
+        if match := _COLUMNS.forms["name"].search(line):
+            paths[number] = match[0]
     if not paths:
         return []
     results = [result for result in results_in(lines, _COLUMNS) if {"name", "company"} <= set(result.titles)]
-    rows = [row for result in results for row in result.rows if "name" in row]
+    all_rows = [row for result in results for row in result.rows]
+    rows = [row for row in all_rows if "name" in row]
     if not rows and not _names_view(lines):
         return []
     # A wrapped line may have lost its company, or a part of it. Its file can then only be looked up by name.
-    is_damaged = any(result.stray or any("name" not in row for row in result.rows) for result in results)
+    is_damaged = len(rows) < len(all_rows) or any(result.stray for result in results)
     companies = {row["name"].line: row["company"].text for row in rows if "company" in row}
     entries = []
     for number, path in paths.items():
         company = companies.get(number, "")
-        entry = library(path, "" if company in _NO_COMPANY else company, Source(file, number))
-        entries.append(entry._replace(company="", path="") if is_damaged or not rows else entry)
+        if company in _NO_COMPANY:
+            company = ""
+        entry = library(path, company, Source(file, number))
+        if is_damaged or not rows:
+            entry = entry._replace(company="", path="")
+        entries.append(entry)
     return entries
 
 
 def module_facts(lines: Sequence[str], file: str) -> Iterator[Observation | Hint]:
-    """Yield the components among the files, and SQL Server if the query is shown. The collector lists the files of any instance."""
+    """Yield the third-party software among the files, and the product SQL Server if the text names the view.
+
+    The files alone do not show the cluster's application, because our collector lists those of any instance.
+    """
     entries = modules_in(lines, file)
     if entries and _names_view(lines):
         yield Observation("workload.product", "sql-server", entries[0].source._replace(place=_VIEW))

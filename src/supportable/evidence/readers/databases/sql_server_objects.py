@@ -1,5 +1,7 @@
 """Extracts SQL Server's version and edition from the registry, and its availability groups from dbatools.
 
+An instance with `PatchLevel: 13.3.6300.2` and `Edition: Standard Edition` gives version 13.0.6300.2, service pack 3 and that edition.
+
 The inputs are each instance's `Setup` key (from `Get-ItemProperty` or the collector), `Get-DbaAvailabilityGroup` and `Get-DbaAgReplica`.
 The registry puts the service pack in the second number (13.3.6300.2), whereas the server reports 13.0.6300.2. Clustered instances take
 precedence, because others may only serve a backup or monitoring tool.
@@ -20,32 +22,44 @@ from supportable.evidence.readers.windows.clixml_windows import named_machine
 from supportable.facts.fact import Observation, Source
 from supportable.facts.instances import UNCLUSTERED
 
-_LEVEL = re.compile(r"([0-9]{1,2})\.(5?)([0-9])\.([0-9]{1,5}\.[0-9]{1,5})")
+_PATCH_LEVEL = re.compile(r"(?P<major>[0-9]{1,2})\.(?P<r2>5?)(?P<service_pack>[0-9])\.(?P<build>[0-9]{1,5}\.[0-9]{1,5})")
 _CLUSTER_TYPES = {"wsfc": "mscs"}
 """`External` is mostly Pacemaker, but not always."""
 
 
 def sql_server(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | Hint]:
-    """Yield the facts from the objects of one output."""
-    instances = objects["sql-instance"]
-    clustered = [instance for instance in instances if instance.word("ClusterName") or instance.word("HADR_Enabled") == "1"]
-    topology = list(_topology(clustered))
-    counted = clustered or [instance for instance in instances if not instance.word("Edition").startswith("Express")]
-    if instances and not counted:
-        # The services of these instances show no application either.
+    """Yield the facts from the PowerShell objects of one output, which are grouped by kind."""
+    yield from _registry_facts(objects["sql-instance"])
+    for group in objects["sql-group"]:
+        yield from _group_facts(group)
+    yield from _replica_facts(objects["sql-replica"])
+
+
+def _registry_facts(instances: Sequence[PowerShellObject]) -> Iterator[Observation | Hint]:
+    """Yield the facts of the clustered instances or, if there are none, of all instances but Express."""
+    clustered = [instance for instance in instances if any(_cluster_setup(instance))]
+    common_topology = list(_topology_hints(clustered))
+    relevant = clustered
+    if not clustered:
+        relevant = [instance for instance in instances if not instance.word("Edition").startswith("Express")]
+    if instances and not relevant:
+        # Only Express is installed, so SQL Server's services must not make it the cluster's application either.
         yield no_application(Source(instances[0].file, instances[0].line))
-    for instance in counted:
+    for instance in relevant:
         name = (plain_words(instance.word("InstanceName")) or "").upper()
         if not clustered:
             name = UNCLUSTERED + name
-        facts = list(_instance(instance))
-        if facts and len(clustered) > 1 and not topology:
-            facts += [Observation(hint.field, hint.value, hint.source) for hint in _topology([instance])]
+        facts = list(_instance_facts(instance))
+        if facts and len(clustered) > 1 and not common_topology:
+            # The instances are set up differently, so each gets its own topology.
+            facts += [Observation(hint.field, hint.value, hint.source) for hint in _topology_hints([instance])]
         yield from (observation._replace(instance=name) for observation in facts)
-    yield from topology
-    for group in objects["sql-group"]:
-        yield from _group(group)
-    yield from _replicas(objects["sql-replica"])
+    yield from common_topology
+
+
+def _cluster_setup(instance: PowerShellObject) -> tuple[bool, bool]:
+    """Return whether an instance has a network name in a cluster, and whether Always On is enabled."""
+    return bool(instance.word("ClusterName")), instance.word("HADR_Enabled") == "1"
 
 
 def reported_version(patch_level: str) -> str | None:
@@ -54,17 +68,18 @@ def reported_version(patch_level: str) -> str | None:
     >>> reported_version("13.3.6300.2"), reported_version("10.53.6000.34")
     ('13.0.6300.2', '10.50.6000.34')
     """
-    level = _LEVEL.fullmatch(patch_level)
+    level = _PATCH_LEVEL.fullmatch(patch_level)
     if level is None:
         return None
-    minor = "50" if level[2] else "0"
-    return f"{level[1]}.{minor}.{level[4]}"
+    minor = "50" if level["r2"] else "0"
+    return f"{level['major']}.{minor}.{level['build']}"
 
 
-def _instance(instance: PowerShellObject) -> Iterator[Observation]:
-    level = _LEVEL.fullmatch(instance.word("PatchLevel"))
-    seen, name = instance.get("PatchLevel") or instance, plain_words(instance.word("InstanceName")) or "Setup"
-    source = Source(seen.file, seen.line, f"registry, {name}")
+def _instance_facts(instance: PowerShellObject) -> Iterator[Observation]:
+    level = _PATCH_LEVEL.fullmatch(instance.word("PatchLevel"))
+    cited = instance.get("PatchLevel") or instance
+    name = plain_words(instance.word("InstanceName")) or "Setup"
+    source = Source(cited.file, cited.line, f"registry, {name}")
     edition = list(edition_of(instance.word("Edition"), source))
     version, machine = reported_version(instance.word("PatchLevel")), named_machine(instance)
     if level is None or version is None or not edition:
@@ -74,15 +89,18 @@ def _instance(instance: PowerShellObject) -> Iterator[Observation]:
         if observation.field == "workload.release":
             yield observation._replace(field="nodes.workload_release", item=machine)
     yield Observation("nodes.workload_build", version, source, machine)
-    yield Observation("workload.service_pack", int(level[3]), source, written=level[0])
+    yield Observation("workload.service_pack", int(level["service_pack"]), source, written=level[0])
     yield from edition
 
 
-def _topology(clustered: Sequence[PowerShellObject]) -> Iterator[Hint]:
-    """Yield the topologies that all these instances are set up for. They give way to the cluster's resources, which show what is in use."""
+def _topology_hints(clustered: Sequence[PowerShellObject]) -> Iterator[Hint]:
+    """Yield the topologies that all these instances are set up for.
+
+    They are hints of the rank `INSTALLED`, which any other source overrules: the cluster's resources show what is really in use.
+    """
     if not clustered or any(instance.get("ClusterName") is None for instance in clustered):
         return
-    setups = {(bool(instance.word("ClusterName")), instance.word("HADR_Enabled") == "1") for instance in clustered}
+    setups = {_cluster_setup(instance) for instance in clustered}
     if len(setups) > 1:
         return
     has_network_name, has_always_on = setups.pop()
@@ -96,14 +114,14 @@ def _topology(clustered: Sequence[PowerShellObject]) -> Iterator[Hint]:
         yield Hint("workload.topology", topology, source, rank=INSTALLED, applications=("sql-server",))
 
 
-def _in_a_group(seen: PowerShellObject, command: str) -> Iterator[Observation]:
-    yield observed("workload.product", "sql-server", seen, command)
-    yield observed("workload.topology", "availability-group", seen, command)
+def _product_and_topology(cited: PowerShellObject, command: str) -> Iterator[Observation]:
+    yield observed("workload.product", "sql-server", cited, command)
+    yield observed("workload.topology", "availability-group", cited, command)
 
 
-def _group(group: PowerShellObject) -> Iterator[Observation]:
+def _group_facts(group: PowerShellObject) -> Iterator[Observation]:
     command = "Get-DbaAvailabilityGroup"
-    yield from _in_a_group(group, command)
+    yield from _product_and_topology(group, command)
     service = _CLUSTER_TYPES.get(group.word("ClusterType").casefold())
     if service is not None:
         yield observed("cluster.service", service, group.get("ClusterType") or group, f"{command} ClusterType")
@@ -120,20 +138,23 @@ def _group(group: PowerShellObject) -> Iterator[Observation]:
         yield observed("workload.replicas", len(names), replicas, f"{command} AvailabilityReplicas")
 
 
-def _replicas(replicas: Sequence[PowerShellObject]) -> Iterator[Observation]:
+def _replica_facts(replicas: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield each group's number of replicas, if its primary is listed. Each queried instance repeats the replicas."""
     command = "Get-DbaAgReplica"
     groups: dict[str, dict[str, PowerShellObject]] = {}
     for replica in replicas:
         groups.setdefault(replica.word("AvailabilityGroup"), {}).setdefault(replica.word("Name").casefold(), replica)
     if replicas:
-        yield from _in_a_group(replicas[0], command)
+        yield from _product_and_topology(replicas[0], command)
     for members in groups.values():
-        first, modes = next(iter(members.values())), [member.word("AvailabilityMode") for member in members.values()]
+        first = next(iter(members.values()))
+        modes = [member.word("AvailabilityMode") for member in members.values()]
         if "ConfigurationOnly" in modes:
             yield observed("workload.configuration_only_replica", True, first, f"{command} AvailabilityMode")
         # Without the name of the group, a second primary shows a second group.
-        if len(members) > 1 and "" not in members and sum(member.word("Role") == "Primary" for member in members.values()) == 1:
+        primaries = [member for member in members.values() if member.word("Role") == "Primary"]
+        has_unnamed_replica = "" in members
+        if len(members) > 1 and not has_unnamed_replica and len(primaries) == 1:
             yield observed("workload.replicas", len(members), first, command)
             if all(mode.endswith(("Commit", "Only")) for mode in modes):
                 yield observed("workload.synchronous_replicas", modes.count("SynchronousCommit"), first, f"{command} AvailabilityMode")

@@ -1,5 +1,9 @@
 """Reads `Summary.txt` of SQL Server Setup: the machine, its system, and the release and edition of its instances.
 
+The file has lines such as `Requested action: RunDiscovery`, and a table of features, whose last two columns are Clustered and Configured:
+
+    SQL Server 2016  A  MSSQL13.A  Database Engine Services  1033  Standard Edition  13.3.6300.2  Yes  Yes
+
 The format follows Microsoft's pages and published logs in English. The table of features shows the state before the action, so only a
 discovery gives a build. Older versions of Setup do not know later releases of Windows; the system counts only with its build number.
 """
@@ -23,7 +27,9 @@ from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
 
 _PAIR = re.compile(r"([A-Z][A-Za-z ]{1,30}): {1,40}(\S.{0,199})")
-_ENGINE = re.compile(r"SQL Server 20[0-9]{2} .{1,120} Database Engine Services .{1,160}? ([0-9.]{8,20}) {1,20}(Yes|No)\b")
+_ENGINE = re.compile(
+    r"SQL Server 20[0-9]{2} .{1,120} Database Engine Services .{1,160}? (?P<version>[0-9.]{8,20}) {1,20}(?P<clustered>Yes|No)\b"
+)
 _SYSTEM = re.compile(r"OS version: (?:Microsoft )?(Windows Server [^(:]{1,60}) \([0-9.]{5,12}\)")
 _PACKAGE = re.compile(r"SQL Server (20[0-9]{2})( R2)?")
 _TABLE, _AFTER_TABLE = "Product features discovered:", "Package properties:"
@@ -31,9 +37,9 @@ _ROW_START = re.compile(r"\s{0,20}SQL Server 20[0-9]{2} ")
 _ROW_MAX = 400
 _PLACE = "Setup summary"
 _DISCOVERY = "RunDiscovery"
-_KEEPING = (_DISCOVERY, "Patch", "RemovePatch", "Repair")
+_ACTIONS_THAT_KEEP = (_DISCOVERY, "Patch", "RemovePatch", "Repair")
 """The actions after which the instances have the same release and edition as before."""
-_CLUSTERING = ("InstallFailoverCluster", "CompleteFailoverCluster", "AddNode")
+_ACTIONS_THAT_CLUSTER = ("InstallFailoverCluster", "CompleteFailoverCluster", "AddNode")
 _AGAIN = "run `setup.exe /q /action=RunDiscovery`, and use the `Summary.txt` that it writes"
 
 
@@ -52,18 +58,23 @@ def read(evidence: Evidence) -> Iterator[Observation]:
             values.setdefault(pair[1], SourcedText(pair[2], Source(evidence.name, number, _PLACE)))
     words = {label: value.text for label, value in values.items()}
     machine, action = machine_name(words.get("Machine name")), words.get("Requested action")
-    # The name of the system is the only value that is long enough to be wrapped.
-    from_system = dropwhile(lambda line: not line.lstrip().startswith("OS version:"), (line for _, line in lines))
-    if "OS version" in values and (system := _SYSTEM.match(" ".join(" ".join(islice(from_system, 2)).split()))):
+    if "OS version" in values and (system := _SYSTEM.match(_unwrap_os_version(lines))):
         yield from (fact._replace(item=machine) for fact in windows_named(system[1], values["OS version"].source))
     if words.get("OS clustered") == "Yes":
         yield Observation("cluster.service", "mscs", values["OS clustered"].source)
-    if action in _KEEPING:
+    if action in _ACTIONS_THAT_KEEP:
         exact = action == _DISCOVERY
-        instances = (_instance(engine, Source(evidence.name, number, _PLACE), exact=exact) for engine, number in _engines(lines))
+        instances = (_instance_facts(engine, Source(evidence.name, number, _PLACE), exact=exact) for engine, number in _engines(lines))
         yield from server_facts([server_of(facts, machine) for facts in instances])
-    elif action in ("Install", "Upgrade", *_CLUSTERING) and words.get("Final result", "").startswith("Passed"):
-        yield from server_facts([server_of(_installed(values), machine)])
+    elif action in ("Install", "Upgrade", *_ACTIONS_THAT_CLUSTER) and words.get("Final result", "").startswith("Passed"):
+        yield from server_facts([server_of(_package_facts(values), machine)])
+
+
+def _unwrap_os_version(lines: Sequence[Line]) -> str:
+    """Return the line `OS version:` joined with the next. It has the only value that is long enough to be wrapped."""
+    from_there = dropwhile(lambda line: not line.lstrip().startswith("OS version:"), (line for _, line in lines))
+    two_lines = " ".join(islice(from_there, 2))
+    return " ".join(two_lines.split())
 
 
 def _engines(lines: Sequence[Line]) -> list[tuple[re.Match[str], int]]:
@@ -77,20 +88,27 @@ def _engines(lines: Sequence[Line]) -> list[tuple[re.Match[str], int]]:
     has_end = _AFTER_TABLE in texts
     table = lines[texts.index(_TABLE) : texts.index(_AFTER_TABLE) if has_end else None]
     rows = rejoined(table, _ROW_START.match, longest=_ROW_MAX)
-    engines = [(engine, number) for number, row in rows if (engine := _ENGINE.match(row))]
+    engines = []
+    for number, row in rows:
+        if engine := _ENGINE.match(row):
+            engines.append((engine, number))
+    clustered = [(engine, number) for engine, number in engines if engine["clustered"] == "Yes"]
+    if clustered:
+        return clustered
     is_whole = has_end and all(row.endswith((" Yes", " No")) for _, row in rows)
-    return [(engine, number) for engine, number in engines if engine[2] == "Yes"] or (engines if is_whole else [])
+    return engines if is_whole else []
 
 
-def _instance(engine: re.Match[str], source: Source, *, exact: bool) -> Iterator[Observation]:
-    if version := reported_version(engine[1]):
+def _instance_facts(engine: re.Match[str], source: Source, *, exact: bool) -> Iterator[Observation]:
+    if version := reported_version(engine["version"]):
         yield from product_facts("sql-server", version, source, exact=exact)
     yield from edition_of(engine[0], source)
-    if engine[2] == "Yes":
+    if engine["clustered"] == "Yes":
         yield Observation("workload.topology", "failover-cluster-instance", source)
 
 
-def _installed(values: Mapping[str, SourcedText]) -> Iterator[Observation]:
+def _package_facts(values: Mapping[str, SourcedText]) -> Iterator[Observation]:
+    """Yield the release and edition that a successful installation or upgrade has put on the machine."""
     name = values.get("ProductName")
     package = _PACKAGE.fullmatch(name.text) if name else None
     if name is None or package is None:
@@ -101,7 +119,7 @@ def _installed(values: Mapping[str, SourcedText]) -> Iterator[Observation]:
         yield Observation("workload.release", release, name.source)
     if edition := values.get("Installation edition"):
         yield from edition_of(edition.text if " Edition" in edition.text else f"{edition.text} Edition", edition.source)
-    if values["Requested action"].text in _CLUSTERING:
+    if values["Requested action"].text in _ACTIONS_THAT_CLUSTER:
         yield Observation("workload.topology", "failover-cluster-instance", values["Requested action"].source)
 
 

@@ -1,5 +1,10 @@
 """Reads SQL Server's `SELECT @@VERSION` and the start of its error log: release, version, edition, updates and machine.
 
+    Microsoft SQL Server 2016 (SP2-CU15-GDR) (KB4583461) - 13.0.5865.1 (X64)
+        Standard Edition (64-bit) on Windows Server 2016 Datacenter 10.0 <X64> (Build 14393: )
+
+The first line gives the release, updates and version, and the last line the edition and the operating system. Either is enough.
+
 No sample was available; the format follows Microsoft's @@VERSION page and published examples. The updates are in parentheses
 (`SP2-CU15-GDR`), and `RTM` means none. `(Hypervisor)` is ignored, because it also appears on hosts.
 """
@@ -23,23 +28,27 @@ from supportable.facts.patterns import lazy_pattern
 
 EDITION = r"(Enterprise Evaluation|(?:Enterprise |Standard )?Developer|Enterprise|Standard|Express|Web) Edition"
 _VERSION = re.compile(
-    r"Microsoft SQL Server (20[0-9]{2})(\sR2)?\s{1,3}(?:\((?!KB)([A-Z0-9-]{2,30})\)\s{0,3})?(?:\(KB[0-9]{5,9}\)\s{0,3})?"
-    r"-\s{1,3}([0-9]{1,3}(?:\.[0-9]{1,5}){3})\s"
+    r"Microsoft SQL Server (?P<year>20[0-9]{2})(?P<r2>\sR2)?\s{1,3}"
+    r"(?:\((?!KB)(?P<updates>[A-Z0-9-]{2,30})\)\s{0,3})?(?:\(KB[0-9]{5,9}\)\s{0,3})?"
+    r"-\s{1,3}(?P<version>[0-9]{1,3}(?:\.[0-9]{1,5}){3})\s"
 )
 # Programs print the text with its tabs and line ends escaped.
 _EDITION = lazy_pattern(rf"(?:\b|\\[nt]){EDITION}\b")
-# People shorten the line after the edition. One that ends sooner may have lost an `R2`.
+# The name of Windows ends at its version ("10.0"). In a line that was cut short, it must end with an edition or a year
+# from 2016 on, because "Windows Server 2012" may have lost its `R2`.
 _AFTER_WINDOWS = r"(?: [0-9]{1,2}\.[0-9]|(?:(?<=Standard)|(?<=Datacenter)|(?<=201[69])|(?<=202[0-9]))\s{0,80}$)"
-_SYSTEM = lazy_pattern(r" on (?:Linux \(((?:[^()]|\([^()]{1,40}\)){1,80})\)|(Windows Server .{1,60}?)" + _AFTER_WINDOWS + ")")
+_SYSTEM = lazy_pattern(
+    r" on (?:Linux \((?P<linux>(?:[^()]|\([^()]{1,40}\)){1,80})\)|(?P<windows>Windows Server .{1,60}?)" + _AFTER_WINDOWS + ")"
+)
 _ANY_WINDOWS = lazy_pattern(r"\(64-bit\) on (Windows [^<]{1,60}) <X64> \(Build ([0-9]{4,5})\b")
 _WINDOWS_NT = lazy_pattern(r" on (Windows NT [0-9]\.[0-9]) <\w{3,4}> \(Build ([0-9]{4,5})\b")
 # Later releases of Windows give this build to programs that do not know them (Microsoft, "Operating system version changes in
 # Windows 8.1 and Windows Server 2012 R2").
 _BUILD_FOR_OLD_PROGRAMS = "9200"
 _KNOW_LATER_WINDOWS = ((10, 50, 6220), (11, 0, 5058))
-"""The first versions of these releases that public outputs show with `Windows NT 6.3`; from 12.0 on, the first one does."""
-# Desktops have the same builds of Windows, and these editions.
-_ON_DESKTOPS = lazy_pattern(r"(?:Developer|Express|Evaluation) Edition")
+"""The first versions of SQL Server 2008 R2 and 2012 that public outputs show with `Windows NT 6.3`. From 12.0 on, all know it."""
+# Desktop Windows has the same build numbers as Windows Server. With one of these editions, a build does not show a server.
+_DESKTOP_EDITIONS = lazy_pattern(r"(?:Developer|Express|Evaluation) Edition")
 _LAST_LINE = lazy_pattern(r" Edition[^\n]{0,40} \(64-bit\) on (?:Windows|Linux) [^\n]{1,100} <X64>")
 _NAME_BEFORE = lazy_pattern(r"([\w.\\$-]{1,255})\t")
 _FIRMWARE = lazy_pattern(r"System Manufacturer: '([^'\n]{1,120})', System Model: '([^'\n]{1,120})'")
@@ -67,34 +76,51 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 
 def system_signs(lines: Sequence[str], file: str) -> Iterator[Found]:
-    """Yield what the name and build of Windows show by their signs, if the text has one server."""
-    systems = [(match, number) for number, line in enumerate(lines, 1) if (match := _ANY_WINDOWS.search(line))]
-    if len({match[0] for match, _ in systems}) == 1:
-        match, number = systems[0]
-        yield from shown_by_settings("@@VERSION", {"system": (match[1], number), "build": (match[2], number)}, file)
+    """Look up the name and build of Windows in the packs' table of signs, provided that all servers in the text show the same."""
+    systems = []
+    for number, line in enumerate(lines, 1):
+        if match := _ANY_WINDOWS.search(line):
+            systems.append((match, number))
+    if len({system[0] for system, _ in systems}) == 1:
+        first, number = systems[0]
+        name, build = first.groups()
+        yield from shown_by_settings("@@VERSION", {"system": (name, number), "build": (build, number)}, file)
 
 
 def servers_in(lines: Sequence[str], file: str, machines: Mapping[int, str]) -> list[Server]:
     """Return a server for each version in a text; `machines` are the names that columns give, by line."""
     text = "\n".join(lines)
-    versions = list(_VERSION.finditer(text)) or list(_LAST_LINE.finditer(text))
-    servers, line, counted = [], 1, 0
-    for at, match in enumerate(versions):
-        line, counted = line + text.count("\n", counted, match.start()), match.start()
-        source = Source(file, line, "@@VERSION")
-        facts = [Observation("workload.product", "sql-server", source)]
-        start = match.start() if match.re is _VERSION else max(match.start() - 30, text.rfind("\n", 0, match.start()) + 1)
-        part = text[start : min(versions[at + 1].start() if at + 1 < len(versions) else len(text), start + _LOG_START)]
-        if match.re is _VERSION:
-            facts += _version(match, source)
-        # The edition and operating system are on the same line or the next three, depending on the client.
-        count = 4 + match[0].count("\n") if match.re is _VERSION else 1
-        for number, words in enumerate(part.split("\n", count)[:count], line):
-            facts += _edition_and_system(words, source._replace(line=number), match[4] if match.re is _VERSION else "")
-        facts += _log(part, source)
-        named = _NODE_NAME.search(part) or _SERVER_NAME.search(part) or _NAME_BEFORE.match(lines[line - 1])
-        servers.append(server_of(facts, machines.get(line) or machine_of(named[1] if named else "")))
+    matches = list(_VERSION.finditer(text)) or list(_LAST_LINE.finditer(text))
+    boundaries = [*(match.start() for match in matches), len(text)]
+    servers = []
+    line, counted_to = 1, 0
+    for match, next_start in zip(matches, boundaries[1:], strict=True):
+        line += text.count("\n", counted_to, match.start())
+        counted_to = start = match.start()
+        if match.re is not _VERSION:
+            # A match of `_LAST_LINE` starts at " Edition", so go back in its line to include the edition's name.
+            start = max(start - 30, text.rfind("\n", 0, start) + 1)
+        section = text[start : min(next_start, start + _LOG_START)]
+        facts = _section_facts(match, section, Source(file, line, "@@VERSION"))
+        name = _NODE_NAME.search(section) or _SERVER_NAME.search(section) or _NAME_BEFORE.match(lines[line - 1])
+        instance = name[1] if name else ""
+        servers.append(server_of(facts, machines.get(line) or machine_of(instance)))
     return servers
+
+
+def _section_facts(match: re.Match[str], section: str, source: Source) -> list[Observation]:
+    """Return the facts in one server's section of the text, which opens with a `match` of `_VERSION` or `_LAST_LINE`."""
+    facts = [Observation("workload.product", "sql-server", source)]
+    version, line_count = "", 1
+    if match.re is _VERSION:
+        facts += _version_facts(match, source)
+        version = match["version"]
+        # The edition and operating system are on the same line or the next three, depending on the client.
+        line_count = 4 + match[0].count("\n")
+    for number, line in enumerate(section.split("\n", line_count)[:line_count], source.line or 1):
+        facts += _edition_and_system(line, source._replace(line=number), version)
+    facts += _error_log_facts(section, source)
+    return facts
 
 
 def machine_of(instance: str) -> str:
@@ -127,36 +153,48 @@ def windows_named(text: str, source: Source) -> Iterator[Observation]:
             yield Observation(field=field, value=value, source=source, item=THIS_MACHINE, written=text)
 
 
-def _version(found: re.Match[str], source: Source) -> Iterator[Observation]:
-    release = f"sql-server-{found[1]}{'-r2' if found[2] else ''}"
+def _version_facts(found: re.Match[str], source: Source) -> Iterator[Observation]:
+    release = f"sql-server-{found['year']}{'-r2' if found['r2'] else ''}"
     if release in FIELDS["workload.release"].values:
         yield Observation("workload.release", release, source)
-    yield Observation("workload.version", found[4], source)
-    if found[3]:
-        yield from update_facts(found[3], source, "SP", "CU")
+    yield Observation("workload.version", found["version"], source)
+    if found["updates"]:
+        yield from update_facts(found["updates"], source, "SP", "CU")
 
 
 def _knows_later_windows(version: str) -> bool:
     numbers = tuple(map(int, version.split("."))) if version else ()
-    return numbers >= (12,) or any(numbers[:2] == first[:2] and numbers >= first for first in _KNOW_LATER_WINDOWS)
+    if numbers >= (12,):
+        return True
+    return any(numbers[:2] == first[:2] and numbers >= first for first in _KNOW_LATER_WINDOWS)
 
 
 def _edition_and_system(line: str, source: Source, version: str) -> Iterator[Observation]:
     yield from edition_of(line, source)
     system = _SYSTEM.search(line)
-    if system is not None and system[1]:
-        yield from release_in_words(system[1], source, THIS_MACHINE, with_pack=True)
-    elif system is not None:
-        yield from windows_named(system[2], source)
-    elif (kernel := _WINDOWS_NT.search(line)) and int(kernel[2]) in server_builds() and not _ON_DESKTOPS.search(line):
-        if kernel[2] == _BUILD_FOR_OLD_PROGRAMS and not _knows_later_windows(version):
-            return
-        # The build number is more specific than the NT version before it.
-        release = server_builds()[int(kernel[2])].release
-        yield Observation(field="nodes.os.release", value=release, source=source, item=THIS_MACHINE, written=f"Build {kernel[2]}")
+    if system is None:
+        yield from _release_from_build(line, source, version)
+    elif system["linux"]:
+        yield from release_in_words(system["linux"], source, THIS_MACHINE, with_pack=True)
+    else:
+        yield from windows_named(system["windows"], source)
 
 
-def _log(text: str, start: Source) -> Iterator[Observation]:
+def _release_from_build(line: str, source: Source, version: str) -> Iterator[Observation]:
+    """Yield the release for `on Windows NT 6.3 <X64> (Build 9600: )`. The build is more specific than the NT version before it."""
+    kernel = _WINDOWS_NT.search(line)
+    if kernel is None:
+        return
+    build = kernel[2]
+    if int(build) not in server_builds() or _DESKTOP_EDITIONS.search(line):
+        return
+    if build == _BUILD_FOR_OLD_PROGRAMS and not _knows_later_windows(version):
+        return
+    release = server_builds()[int(build)].release
+    yield Observation(field="nodes.os.release", value=release, source=source, item=THIS_MACHINE, written=f"Build {build}")
+
+
+def _error_log_facts(text: str, start: Source) -> Iterator[Observation]:
     """Yield the facts from the error log lines after the version."""
 
     def source(found: re.Match[str]) -> Source:

@@ -1,5 +1,8 @@
 """Extracts facts from `Get-ExchangeServer`, `Get-MailboxServer`, `Get-DatabaseAvailabilityGroup` and the `ExSetup.exe` version.
 
+A server with `AdminDisplayVersion: Version 15.2 (Build 858.5)` gives Exchange 2019, that build and its cumulative update.
+The parameter `command` says where an object is from, for citing it. `machine` is the node that the facts are about.
+
 AdminDisplayVersion identifies only the cumulative update; the file version also reflects security updates. A `Nil`
 DatabaseAvailabilityGroup means that the server is in no group, whereas a missing property means unknown.
 """
@@ -39,16 +42,21 @@ def exchange_server(server: PowerShellObject, command: str, machine: str | None)
 
     Domain is ignored: it is only the DNS suffix, which an Edge server outside any domain also has.
     """
-    yield from _version(server, f"{command}.AdminDisplayVersion")
+    yield from _version_facts(server, f"{command}.AdminDisplayVersion")
     edition = server.get("Edition")
     if edition is not None and edition.text in EDITIONS:
         yield observed("workload.edition", EDITIONS[edition.text], edition, f"{command}.Edition")
-    if machine is None:
-        return
+    if machine is not None:
+        yield from _node_facts(server, command, machine)
+
+
+def _node_facts(server: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
+    """Yield the roles, the release and the Active Directory site of a server that is a cluster node."""
     role = server.get("ServerRole")
-    roles = {name.strip() for name in (role.text or "").split(",")} - {"", "None"} if role is not None else set()
-    if role is not None and roles and all(name.isalpha() for name in roles):
-        yield observed("nodes.only_mailbox_role", roles == {"Mailbox"}, role, f"{command}.ServerRole", machine)
+    if role is not None:
+        roles = {name.strip() for name in (role.text or "").split(",")} - {"", "None"}
+        if roles and all(name.isalpha() for name in roles):
+            yield observed("nodes.only_mailbox_role", roles == {"Mailbox"}, role, f"{command}.ServerRole", machine)
     # Since 2013, ServerRole shows only `Mailbox` for a server that also has this role, so the dedicated property is needed.
     messaging = server.get("IsUnifiedMessagingServer")
     if messaging is not None and messaging.truth is not None:
@@ -57,16 +65,14 @@ def exchange_server(server: PowerShellObject, command: str, machine: str | None)
     build = _build_of(version) if version is not None else None
     if version is not None and build is not None and build.release is not None:
         yield observed("nodes.workload_release", build.release, version, f"{command}.AdminDisplayVersion", machine)
-    site = server.get("Site")
-    name = site.get("Name") if site is not None else None
-    words = plain_words(name.text) if name is not None else None
-    if name is not None and words:
-        yield observed("nodes.ad_site", words, name, f"{command}.Site.Name", machine)
+    site = server.at("Site", "Name")
+    if site is not None and (site_name := plain_words(site.text)):
+        yield observed("nodes.ad_site", site_name, site, f"{command}.Site.Name", machine)
 
 
 def mailbox_server(server: PowerShellObject, command: str) -> Iterator[Observation]:
     """Yield the facts from one `Get-MailboxServer` object."""
-    yield from _version(server, f"{command}.AdminDisplayVersion")
+    yield from _version_facts(server, f"{command}.AdminDisplayVersion")
     group = server.get("DatabaseAvailabilityGroup")
     if group is None:
         return
@@ -78,30 +84,36 @@ def mailbox_server(server: PowerShellObject, command: str) -> Iterator[Observati
 
 
 def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observation | Listed | InGroup]:
-    """Yield the facts of `Get-DatabaseAvailabilityGroup`. Of several groups, other evidence tells which is meant."""
+    """Yield the facts of `Get-DatabaseAvailabilityGroup`.
+
+    With several groups, each fact is wrapped in an `InGroup`, and a later step picks the user's group by other evidence.
+    """
     if len(groups) == 1:
-        yield from _availability_group(groups[0])
+        yield from _group_facts(groups[0])
         return
     for group in groups:
-        members, _ = _members(group)
-        facts: tuple[Observation | Listed | Hint, ...] = (*_availability_group(group), *settings_of({"availability-group": [group]}))
+        members, _ = _member_names(group)
+        facts: tuple[Observation | Listed | Hint, ...] = (*_group_facts(group), *settings_of({"availability-group": [group]}))
         for entry in facts:
             yield InGroup(machine_name(group.word("Name")), tuple(members), entry, entry.source)
 
 
-def _availability_group(group: PowerShellObject) -> Iterator[Observation | Listed]:
+def _group_facts(group: PowerShellObject) -> Iterator[Observation | Listed]:
     command = "Get-DatabaseAvailabilityGroup"
     yield observed("workload.topology", "database-availability-group", group, command)
     mode = group.get("DatacenterActivationMode")
     if mode is not None and mode.text in _ACTIVATION_MODES:
         yield observed("cluster.dac_mode", _ACTIVATION_MODES[mode.text], mode, f"{command}.DatacenterActivationMode")
-    names, whole = _members(group)
+    names, whole = _member_names(group)
     servers = _get_servers(group) or group
     yield from nodes_named(names, Source(servers.file, servers.line, DAG_MEMBERS), whole=whole)
     witness = group.get("WitnessServer")
-    name = machine_name((witness.text or "").partition(".")[0]).casefold() if witness is not None else ""
-    is_member = name in {member.partition(".")[0].casefold() for member in names}
-    if witness is not None and name and (is_member or whole):
+    if witness is None:
+        return
+    witness_host = machine_name((witness.text or "").partition(".")[0]).casefold()
+    is_member = witness_host in {member.partition(".")[0].casefold() for member in names}
+    # Only a complete list shows that the witness is no member.
+    if witness_host and (is_member or whole):
         yield observed("cluster.witness.is_member", is_member, witness, f"{command}.WitnessServer")
 
 
@@ -110,14 +122,19 @@ def _get_servers(group: PowerShellObject) -> PowerShellObject | None:
     return group.get("Servers") or group.get("MemberServers")
 
 
-def _members(group: PowerShellObject) -> tuple[list[str], bool]:
+def _member_names(group: PowerShellObject) -> tuple[list[str], bool]:
     """Return the names of a group's servers, and whether the list is complete."""
     servers = _get_servers(group)
     if servers is None:
         return [], False
-    texts, whole = servers.members()
-    names = [machine_name(re.split(r"[/\\]", text)[-1]) for text in texts]
-    return [name for name in names if name], whole and all(names)
+    paths, whole = servers.members()
+    names = [machine_name(_last_part(path)) for path in paths]
+    is_complete = whole and all(names)
+    return [name for name in names if name], is_complete
+
+
+def _last_part(path: str) -> str:
+    return re.split(r"[/\\]", path)[-1]
 
 
 def setup_file(file: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
@@ -127,8 +144,8 @@ def setup_file(file: PowerShellObject, command: str, machine: str) -> Iterator[O
     if version is None or build is None:
         return
     place = f"{command}.FileVersion"
-    yield from _product(build, version, place)
-    yield from _updates(build, version, place)
+    yield from _product_facts(build, version, place)
+    yield from _update_facts(build, version, place)
     if file.is_collected_as("ExSetup") and build[:2] >= _WITHOUT_SERVICE_PACKS and build.cumulative_update is not None:
         yield observed("workload.service_pack", 0, version, place)
     yield observed("nodes.workload_build", str(build), version, place, machine)
@@ -139,7 +156,8 @@ def setup_file(file: PowerShellObject, command: str, machine: str) -> Iterator[O
 def is_setup_file(file: PowerShellObject) -> bool:
     """Return whether an object describes `ExSetup.exe`."""
     names = (file.get("OriginalFilename"), file.get("InternalName"), file.get("FileName"))
-    return any(re.split(r"[\\/]", name.text or "")[-1].casefold() == "exsetup.exe" for name in names if name is not None)
+    paths = [name.text for name in names if name is not None]
+    return any(_last_part(path).casefold() == "exsetup.exe" for path in paths if path)
 
 
 def server_name(server: PowerShellObject) -> str:
@@ -147,16 +165,16 @@ def server_name(server: PowerShellObject) -> str:
     return machine_name(*(name.text for name in (server.get("Name"), server.get("Fqdn")) if name is not None))
 
 
-def _version(server: PowerShellObject, place: str) -> Iterator[Observation]:
+def _version_facts(server: PowerShellObject, place: str) -> Iterator[Observation]:
     version = server.get("AdminDisplayVersion")
     build = _build_of(version) if version is not None else None
     if version is None or build is None:
         # The default table cuts the version short.
         yield observed("workload.product", "exchange-server", server, place)
         return
-    yield from _product(build, version, place)
+    yield from _product_facts(build, version, place)
     yield observed("workload.build", str(build), version, place)
-    yield from _updates(build, version, place)
+    yield from _update_facts(build, version, place)
 
 
 def _build_of(version: PowerShellObject) -> ExchangeBuild | None:
@@ -168,13 +186,13 @@ def _build_of(version: PowerShellObject) -> ExchangeBuild | None:
     return exchange_build(".".join(str(part.number) if part is not None else "" for part in parts))
 
 
-def _product(build: ExchangeBuild, seen: PowerShellObject, place: str) -> Iterator[Observation]:
-    yield observed("workload.product", "exchange-server", seen, place)
+def _product_facts(build: ExchangeBuild, cited: PowerShellObject, place: str) -> Iterator[Observation]:
+    yield observed("workload.product", "exchange-server", cited, place)
     if build.release is not None:
-        yield observed("workload.release", build.release, seen, place)
+        yield observed("workload.release", build.release, cited, place)
 
 
-def _updates(build: ExchangeBuild, seen: PowerShellObject, place: str) -> Iterator[Observation]:
+def _update_facts(build: ExchangeBuild, cited: PowerShellObject, place: str) -> Iterator[Observation]:
     """Yield the update levels of a build, if the build is in the tables."""
     for field, number in (
         ("workload.cumulative_update", build.cumulative_update),
@@ -182,4 +200,4 @@ def _updates(build: ExchangeBuild, seen: PowerShellObject, place: str) -> Iterat
         ("workload.update_rollup", build.update_rollup),
     ):
         if number is not None:
-            yield observed(field, number, seen, place)
+            yield observed(field, number, cited, place)

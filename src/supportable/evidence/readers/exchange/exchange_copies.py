@@ -1,4 +1,11 @@
-"""Extracts the availability group, its members and the number of database copies from `Get-MailboxDatabaseCopyStatus`.
+r"""Extracts the availability group, its members and the number of database copies from `Get-MailboxDatabaseCopyStatus`.
+
+    Name     Status   CopyQueueLength
+    ----     ------   ---------------
+    DB1\EX1  Mounted  0
+    DB1\EX2  Healthy  0
+
+This gives a database availability group with the nodes EX1 and EX2.
 
 Each object is one copy. Without arguments or with `-Server`, the command shows one server, and with a name it shows one database; neither
 gives the maximum number of copies. With `*` it shows the organisation, which can have several groups.
@@ -33,46 +40,52 @@ class _Copy(NamedTuple):
 
 def database_copies(ps_objects: Sequence[PowerShellObject]) -> Iterator[Observation | InGroup]:
     """Yield the facts from the copies of one output."""
-    named = [_copy(ps_object) for ps_object in ps_objects]
-    copies = list({(copy.database, copy.server.casefold()): copy for copy in named if copy is not None}.values())
+    parsed = [_parse_copy(ps_object) for ps_object in ps_objects]
+    # If a copy is listed twice, its last state counts.
+    copies = list({(copy.database, copy.server.casefold()): copy for copy in parsed if copy is not None}.values())
     if not copies:
         return
     first = copies[0].seen
     yield observed("workload.product", "exchange-server", first, _COMMAND)
     has_several_databases = len({copy.database for copy in copies}) > 1
-    has_all = None not in named and (has_several_databases or first.file.rpartition("/")[2].startswith(_ALL_DATABASES))
+    asked_for_all = first.file.rpartition("/")[2].startswith(_ALL_DATABASES)
+    has_all_databases = None not in parsed and (has_several_databases or asked_for_all)
     groups = _split_groups(copies)
     if len(groups) == 1:
-        yield from _observe_group(copies, has_all=has_all)
+        yield from _observe_group(copies, has_all_databases=has_all_databases)
         return
+    # A later step picks the user's group by its members. This output does not show the groups' names.
     for group in groups:
         members = tuple(dict.fromkeys(copy.server for copy in group))
-        for entry in _observe_group(group, has_all=has_all):
+        for entry in _observe_group(group, has_all_databases=has_all_databases):
             yield InGroup("", members, entry, entry.source)
 
 
-def _observe_group(copies: Sequence[_Copy], *, has_all: bool) -> Iterator[Observation]:
+def _observe_group(copies: Sequence[_Copy], *, has_all_databases: bool) -> Iterator[Observation]:
     first = copies[0].seen
     counts = Counter(copy.database for copy in copies)
+    # Single, active copies also exist on a server that is in no group.
     if max(counts.values()) == 1 and not any(copy.status in _PASSIVE for copy in copies):
         return
     yield observed("workload.topology", "database-availability-group", first, _COMMAND)
     servers: dict[str, list[_Copy]] = {}
     for copy in copies:
         servers.setdefault(copy.server.casefold(), []).append(copy)
-    yield from (observed("nodes", held[0].server, held[0].seen, _COMMAND, held[0].server) for held in servers.values())
-    if not has_all:
+    yield from (observed("nodes", on_server[0].server, on_server[0].seen, _COMMAND, on_server[0].server) for on_server in servers.values())
+    if not has_all_databases:
         return
     # A database without its active copy shows that some servers were left out.
-    if len(servers) > 1 and {copy.database for copy in copies if copy.status in _ACTIVE} == counts.keys():
+    with_active_copy = {copy.database for copy in copies if copy.status in _ACTIVE}
+    if len(servers) > 1 and with_active_copy == counts.keys():
         yield observed("workload.database_copies", max(counts.values()), first, _COMMAND)
         yield observed("workload.fewest_database_copies", min(counts.values()), first, _COMMAND)
-    for held in servers.values():
-        if all(copy.status in (*_MOUNTED, "Dismounted") for copy in held):
-            yield observed("nodes.mounted_databases", sum(copy.status in _MOUNTED for copy in held), held[0].seen, _COMMAND, held[0].server)
+    for on_server in servers.values():
+        if all(copy.status in (*_MOUNTED, "Dismounted") for copy in on_server):
+            mounted = sum(copy.status in _MOUNTED for copy in on_server)
+            yield observed("nodes.mounted_databases", mounted, on_server[0].seen, _COMMAND, on_server[0].server)
 
 
-def _copy(ps_object: PowerShellObject) -> _Copy | None:
+def _parse_copy(ps_object: PowerShellObject) -> _Copy | None:
     database, _, server = (ps_object.word("Name") or ps_object.word("Identity")).rpartition("\\")
     return _Copy(database.casefold(), server, ps_object.word("Status"), ps_object) if database and machine_name(server) else None
 
@@ -84,6 +97,7 @@ def _split_groups(copies: Sequence[_Copy]) -> list[list[_Copy]]:
         database, server = ("database", copy.database), ("server", copy.server.casefold())
         neighbours.setdefault(database, []).append(server)
         neighbours.setdefault(server, []).append(database)
+    # Search this graph from each database. A group is named after the first database from which it was reached.
     group_of: dict[tuple[str, str], str] = {}
     groups: dict[str, list[_Copy]] = {}
     for copy in copies:

@@ -1,9 +1,15 @@
 """Reads `ExchangeSetup.log`, to which every Setup run appends, and reports the latest value of each field per machine.
 
-Four kinds of entries are misleading. `Operating system version: ... 6.2.9200.0` is the compatibility version that Windows reports to old
-programs. SmoOperatingSystemVersion describes the schema master. `Setup version` is the installed build only if Setup completed; an
-interrupted run leaves the build unknown. A run that only prepares Active Directory from a machine without Exchange does not describe an
-Exchange server.
+    [12/21/2020 13:39:58.0909] [0] Setup version: 15.1.2106.2.
+    [12/21/2020 13:40:58.0909] [1] Evaluated [Setting:DomainRole] [HasException:False] [Value:"3"] [ParentValue:""]
+
+`_parse_runs` cuts the log into runs, `_run_values` says what one run shows, and `_latest_values` lets later runs replace earlier ones.
+
+Four kinds of entries are misleading:
+- `Operating system version: ... 6.2.9200.0` is the compatibility version that Windows reports to old programs.
+- SmoOperatingSystemVersion describes the schema master.
+- `Setup version` is the installed build only if Setup completed; an interrupted run leaves the build unknown.
+- A run that only prepares Active Directory from a machine without Exchange does not describe an Exchange server.
 """
 
 from __future__ import annotations
@@ -36,7 +42,7 @@ _SETTINGS = {"ClrReleaseNumber", "ComputerDomain", "DomainRole", "LocalComputerI
 _SYSTEM = re.compile(r"Operating system version: Microsoft Windows NT (6\.[01]\.([0-9]{4}))(?:\.[0-9]{1,6})?(?: Service Pack ([0-9]))?\.")
 _ROLES = re.compile(r"The following roles are installed: ([A-Za-z ]+)")
 _TOOLS = "AdminToolsRole"
-_OF_FILES = ("workload.cumulative_update", "nodes.workload_build", "nodes.workload_release")
+_FIELDS_OF_INSTALLED_FILES = ("workload.cumulative_update", "nodes.workload_build", "nodes.workload_release")
 # Preparing Active Directory and uninstalling do not show which release is meant to run on this machine.
 _MODES_THAT_INSTALL = {"install", "upgrade", "recoverserver"}
 
@@ -51,14 +57,17 @@ class _Run:
     server: str = THIS_MACHINE
     server_line: int = 0
     system: tuple[str, str, str, int] | None = None
+    """The version of Windows, its build, its service pack, and the line."""
     roles: tuple[frozenset[str], int] | None = None
     installed: tuple[ExchangeBuild, int] | None = None
+    """The build that was there before the run, whereas `version` is that of Setup itself."""
     completed: int | None = None
+    """The line that reports success."""
     settings: dict[str, tuple[str, int]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
-class _Setting:
+class _CitedValue:
     value: Value
     line: int
     place: str
@@ -74,38 +83,47 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield the last state of each machine the log names; raise `UnreadableEvidence` when it is damaged."""
-    runs = _runs(_lines(evidence))
+    runs = _parse_runs(_decode_lines(evidence))
     if not any(run.version for run in runs):
         raise UnreadableEvidence(
             "it contains no Setup version",
             Place(evidence.name, 1),
             "collect `C:\\ExchangeSetupLogs\\ExchangeSetup.log` again; it may be truncated",
         )
-    names = {run.server.partition(".")[0].casefold(): run.server for run in runs if run.server != THIS_MACHINE}
-    states: dict[str, dict[str, list[_Setting]]] = {}
+    names = {_host_of(run): run.server for run in runs if run.server != THIS_MACHINE}
+    name_lines = {_host_of(run): run.server_line for run in runs}
+    # Assume that a run which stopped before logging the server name was on the log's only machine.
+    default_host = next(iter(names)) if len(names) == 1 else THIS_MACHINE
+    for host, values_by_field in _latest_values(runs, default_host).items():
+        machine = names.get(host, THIS_MACHINE)
+        if host in names and "workload.product" in values_by_field:
+            yield Observation("nodes", machine, Source(evidence.name, name_lines[host], "Server Name"), machine)
+        for field_name, values in values_by_field.items():
+            item = machine if field_name.startswith("nodes.") else None
+            for cited in values:
+                yield Observation(field_name, cited.value, Source(evidence.name, cited.line, cited.place), item)
+
+
+def _host_of(run: _Run) -> str:
+    """Return the server's name without its domain and in lower case, or an empty string if the run has none."""
+    return run.server.partition(".")[0].casefold()
+
+
+def _latest_values(runs: list[_Run], default_host: str) -> dict[str, dict[str, list[_CitedValue]]]:
+    """Return the values that hold after the last run, by host and field."""
+    by_host: dict[str, dict[str, list[_CitedValue]]] = {}
     for run in runs:
-        # Assume that a run which stopped before logging the server name was on the log's only machine.
-        only = next(iter(names)) if len(names) == 1 else THIS_MACHINE
-        state = states.setdefault(run.server.partition(".")[0].casefold() or only, {})
-        for name in _invalidated(run):
-            state.pop(name, None)
-        reported: dict[str, list[_Setting]] = {}
-        for name, setting in _run_settings(run):
-            reported.setdefault(name, []).append(setting)
-        state.update(reported)
-    lines = {run.server.partition(".")[0].casefold(): run.server_line for run in runs}
-    for key, state in states.items():
-        if key in names and "workload.product" in state:
-            yield Observation(field="nodes", value=names[key], source=Source(evidence.name, lines[key], "Server Name"), item=names[key])
-        for name, many in state.items():
-            item = names.get(key, THIS_MACHINE) if name.startswith("nodes.") else None
-            yield from (
-                Observation(field=name, value=setting.value, source=Source(evidence.name, setting.line, setting.place), item=item)
-                for setting in many
-            )
+        latest = by_host.setdefault(_host_of(run) or default_host, {})
+        for field_name in _outdated_fields(run):
+            latest.pop(field_name, None)
+        of_this_run: dict[str, list[_CitedValue]] = {}
+        for field_name, cited in _run_values(run):
+            of_this_run.setdefault(field_name, []).append(cited)
+        latest.update(of_this_run)
+    return by_host
 
 
-def _lines(evidence: Evidence) -> list[str]:
+def _decode_lines(evidence: Evidence) -> list[str]:
     data = evidence.data
     if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         # User names can be in any code page. Only ASCII is needed here, so decoding errors are harmless.
@@ -119,7 +137,8 @@ def _lines(evidence: Evidence) -> list[str]:
     return lines
 
 
-def _runs(lines: list[str]) -> list[_Run]:
+def _parse_runs(lines: list[str]) -> list[_Run]:
+    """Cut the log into runs. A run starts at `Starting Microsoft Exchange Server ... Setup`, or at a second `Setup version`."""
     runs = [_Run()]
     for number, line in enumerate(lines, 1):
         entry = _ENTRY.match(line)
@@ -157,81 +176,86 @@ def _runs(lines: list[str]) -> list[_Run]:
     return runs
 
 
-def _run_settings(run: _Run) -> Iterator[tuple[str, _Setting]]:
+def _run_values(run: _Run) -> Iterator[tuple[str, _CitedValue]]:
     """Yield the field values of one run. A field is yielded twice if two settings report it."""
-    yield from _product(run)
+    yield from _exchange_values(run)
     if run.mode == "" and run.prepares and run.installed is None:
         return
-    yield from _system(run)
+    yield from _windows_values(run)
     if run.roles is not None and "UnifiedMessagingRole" in run.roles[0]:
-        yield "nodes.unified_messaging", _Setting(True, run.roles[1], "installed roles")
+        yield "nodes.unified_messaging", _CitedValue(True, run.roles[1], "installed roles")
     role, line = run.settings.get("DomainRole", ("", 0))
     if role in map(str, DOMAIN_ROLES):
-        yield "nodes.domain_role", _Setting(DOMAIN_ROLES[int(role)], line, "[Setting:DomainRole]")
+        yield "nodes.domain_role", _CitedValue(DOMAIN_ROLES[int(role)], line, "[Setting:DomainRole]")
     kind, line = run.settings.get("OSProductType", ("", 0))
     if kind == str(DOMAIN_CONTROLLER):
-        yield "nodes.domain_role", _Setting("domain-controller", line, "[Setting:OSProductType]")
+        yield "nodes.domain_role", _CitedValue("domain-controller", line, "[Setting:OSProductType]")
     local, line = run.settings.get("LocalComputerIsDomainController", ("", 0))
     if local == "True":
-        yield "nodes.domain_role", _Setting("domain-controller", line, "[Setting:LocalComputerIsDomainController]")
+        yield "nodes.domain_role", _CitedValue("domain-controller", line, "[Setting:LocalComputerIsDomainController]")
     domain, line = run.settings.get("ComputerDomain", ("", 0))
     # On a stand-alone machine this is the workgroup name: Setup queries Win32_ComputerSystem, as it does for DomainRole.
-    if DOMAIN_ROLES.get(int(role) if role.isdigit() else 0) in ("member-server", "domain-controller") and (words := plain_words(domain)):
-        yield "nodes.domain", _Setting(words.casefold(), line, "[Setting:ComputerDomain]")
+    role_number = int(role) if role.isdigit() else 0
+    is_in_domain = DOMAIN_ROLES.get(role_number) in ("member-server", "domain-controller")
+    if is_in_domain and (words := plain_words(domain)):
+        yield "nodes.domain", _CitedValue(words.casefold(), line, "[Setting:ComputerDomain]")
     number, line = run.settings.get("ClrReleaseNumber", ("", 0))
     framework = dotnet_of(int(number)) if re.fullmatch("[0-9]{6,7}", number) else None
     if framework is not None:
-        yield "nodes.dotnet", _Setting(framework, line, "[Setting:ClrReleaseNumber]")
+        yield "nodes.dotnet", _CitedValue(framework, line, "[Setting:ClrReleaseNumber]")
 
 
-def _system(run: _Run) -> Iterator[tuple[str, _Setting]]:
+def _windows_values(run: _Run) -> Iterator[tuple[str, _CitedValue]]:
     """Yield the Windows version. Clients have the same build numbers, so the release needs evidence that this is a server."""
     kind, _ = run.settings.get("OSProductType", ("", 0))
     written, line = run.settings.get("WindowsBuild", ("", 0))
-    known, place = server_builds().get(int(written)) if re.fullmatch("[0-9]{1,6}", written) else None, "[Setting:WindowsBuild]"
-    if known is None and run.system is not None:
+    place = "[Setting:WindowsBuild]"
+    windows = server_builds().get(int(written)) if re.fullmatch("[0-9]{1,6}", written) else None
+    if windows is None and run.system is not None:
         version, number, pack, line = run.system
-        known, place = server_builds().get(int(number)), "Operating system version"
-        yield "nodes.os.build", _Setting(version, line, place)
-        yield "nodes.os.service_pack", _Setting(int(pack), line, place)
-    elif known is not None:
-        yield "nodes.os.build", _Setting(known.version, line, place)
+        windows, place = server_builds().get(int(number)), "Operating system version"
+        yield "nodes.os.build", _CitedValue(version, line, place)
+        yield "nodes.os.service_pack", _CitedValue(int(pack), line, place)
+    elif windows is not None:
+        yield "nodes.os.build", _CitedValue(windows.version, line, place)
     # Only the Exchange management tools can be installed on a client ("Exchange 2013 system requirements", Operating system).
-    is_server = kind in (str(DOMAIN_CONTROLLER), str(SERVER)) or (run.roles is not None and run.roles[0] != {_TOOLS})
-    if known is not None and is_server:
-        yield "nodes.os.release", _Setting(known.release, line, place)
+    has_server_role = run.roles is not None and run.roles[0] != {_TOOLS}
+    is_server = kind in (str(DOMAIN_CONTROLLER), str(SERVER)) or has_server_role
+    if windows is not None and is_server:
+        yield "nodes.os.release", _CitedValue(windows.release, line, place)
 
 
-def _product(run: _Run) -> Iterator[tuple[str, _Setting]]:
+def _exchange_values(run: _Run) -> Iterator[tuple[str, _CitedValue]]:
+    """Yield the version of Exchange after a run: the one that it installed, else the one that it found, else the one that it tried."""
     version, installs = run.version, run.mode in _MODES_THAT_INSTALL
     if version is not None and installs and run.completed is not None:
-        now, place = version, f"Setup version, completed at line {run.completed}"
-    elif run.installed is not None and not _removed(run):
-        now, place = run.installed, "locally installed version"
+        build_and_line, place = version, f"Setup version, completed at line {run.completed}"
+    elif run.installed is not None and not _has_uninstalled(run):
+        build_and_line, place = run.installed, "locally installed version"
     elif version is not None and installs:
-        now, place = version, "Setup version"
+        build_and_line, place = version, "Setup version"
     else:
         return
-    build, line = now
-    yield "workload.product", _Setting("exchange-server", line, place)
+    build, line = build_and_line
+    yield "workload.product", _CitedValue("exchange-server", line, place)
     if build.release is not None:
-        yield "workload.release", _Setting(build.release, line, place)
+        yield "workload.release", _CitedValue(build.release, line, place)
     if not _may_have_changed_files(run):
-        yield "nodes.workload_build", _Setting(str(build), line, place)
+        yield "nodes.workload_build", _CitedValue(str(build), line, place)
         if build.release is not None:
-            yield "nodes.workload_release", _Setting(build.release, line, place)
+            yield "nodes.workload_release", _CitedValue(build.release, line, place)
         if build.cumulative_update is not None:
-            yield "workload.cumulative_update", _Setting(build.cumulative_update, line, place)
+            yield "workload.cumulative_update", _CitedValue(build.cumulative_update, line, place)
 
 
-def _invalidated(run: _Run) -> tuple[str, ...]:
+def _outdated_fields(run: _Run) -> tuple[str, ...]:
     """Return the fields whose values from earlier runs this run invalidates."""
-    if _removed(run):
-        return ("workload.product", "workload.release", *_OF_FILES)
-    return _OF_FILES if _may_have_changed_files(run) else ()
+    if _has_uninstalled(run):
+        return ("workload.product", "workload.release", *_FIELDS_OF_INSTALLED_FILES)
+    return _FIELDS_OF_INSTALLED_FILES if _may_have_changed_files(run) else ()
 
 
-def _removed(run: _Run) -> bool:
+def _has_uninstalled(run: _Run) -> bool:
     return run.mode == "uninstall" and run.completed is not None
 
 

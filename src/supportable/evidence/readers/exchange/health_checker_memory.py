@@ -21,7 +21,10 @@ _MEGABYTE, _GIGABYTE = 1024**2, 1024**3
 
 
 def observe_dynamic_memory(is_detected: bool, server_type: str, source: Source, machine: str) -> Observation | Unsettled:
-    """Return what the result of the test shows."""
+    """Return whether a machine has dynamic memory, given the script's result.
+
+    Outside Hyper-V, "detected" means only that not all memory is reserved, so the question is left open (`Unsettled`).
+    """
     if not is_detected or server_type.casefold() == _HYPER_V:
         return Observation(_FIELD, is_detected, source, machine)
     reason = "the Health Checker found memory that is not reserved, so the host may take it back"
@@ -33,14 +36,17 @@ def compare_counter(result: PowerShellObject, machine: str) -> Iterator[Observat
     hardware = result.get("HardwareInformation")
     counters = result.at("OSInformation", "PerformanceCounters")
     memory = result.at("HardwareInformation", "TotalMemory")
-    if hardware is None or counters is None or memory is None or not memory.number:
+    if hardware is None or counters is None:
+        return
+    if memory is None or not memory.number:
         return
     server_type = hardware.word("ServerType")
-    # The firmware reserves a little of the memory.
-    sizes = (memory.number, round(memory.number / _GIGABYTE) * _GIGABYTE)
+    counter_name = _COUNTERS.get(server_type.casefold())
+    # The firmware reserves a little of the memory, so the counter may also have the size in whole gigabytes.
+    full_sizes = (memory.number, round(memory.number / _GIGABYTE) * _GIGABYTE)
     for counter in counters.items():
         value = counter.get("CookedValue")
-        if value is None or value.number is None or counter.word("OriginalCounterLookup") != _COUNTERS.get(server_type.casefold()):
+        if value is None or value.number is None or counter.word("OriginalCounterLookup") != counter_name:
             continue
         source = Source(value.file, value.line, "OSInformation.PerformanceCounters")
-        yield observe_dynamic_memory(value.number * _MEGABYTE not in sizes, server_type, source, machine)
+        yield observe_dynamic_memory(value.number * _MEGABYTE not in full_sizes, server_type, source, machine)

@@ -1,4 +1,8 @@
-"""Extracts the facts about one server from an exported Exchange Health Checker result."""
+"""Extracts the facts about one server from an exported Exchange Health Checker result.
+
+The result is one object that embeds the output of other commands. `ExchangeInformation.GetExchangeServer`, for example, holds
+what `Get-ExchangeServer` returned, and goes to the same function as that command's own output.
+"""
 
 from __future__ import annotations
 
@@ -20,9 +24,15 @@ SERVER_CORE = "(Server Core)"
 
 def health_checker(result: PowerShellObject) -> Iterator[Found]:
     """Yield the facts of one Health Checker result."""
-    named = result.get("ServerName")
+    name = result.get("ServerName")
     server = result.at("ExchangeInformation", "GetExchangeServer")
-    machine = machine_name(named.text if named is not None else None, server_name(server) if server is not None else None)
+    machine = machine_name(name.text if name is not None else None, server_name(server) if server is not None else None)
+    yield from _exchange_facts(result, machine)
+    yield from _machine_facts(result, machine)
+
+
+def _exchange_facts(result: PowerShellObject, machine: str) -> Iterator[Found]:
+    server = result.at("ExchangeInformation", "GetExchangeServer")
     if server is not None and not server.is_nil:
         yield from exchange_server(server, "ExchangeInformation.GetExchangeServer", machine)
     mailbox = result.at("ExchangeInformation", "GetMailboxServer")
@@ -33,9 +43,12 @@ def health_checker(result: PowerShellObject) -> Iterator[Found]:
     if setup is not None:
         yield from setup_file(setup, f"{build}.ExchangeSetup", machine)
     update = result.at(*build.split("."), "CU")
-    number = re.fullmatch(r"CU([0-9]{1,2})", (update.text if update is not None else None) or "")
-    if update is not None and number is not None:
-        yield observed("workload.cumulative_update", int(number[1]), update, f"{build}.CU")
+    if update is not None:
+        if number := re.fullmatch(r"CU([0-9]{1,2})", update.text or ""):
+            yield observed("workload.cumulative_update", int(number[1]), update, f"{build}.CU")
+
+
+def _machine_facts(result: PowerShellObject, machine: str) -> Iterator[Found]:
     place = "OSInformation.BuildInformation.OperatingSystem"
     system = result.at(*place.split("."))
     if system is not None:
@@ -61,14 +74,15 @@ def health_checker(result: PowerShellObject) -> Iterator[Found]:
 
 def _credential_guard(result: PowerShellObject, machine: str) -> Iterator[Found]:
     """Yield whether Credential Guard is configured or running, as the script decides it. Its older versions export that result."""
-    decided = result.at("OSInformation", "CredentialGuardEnabled")
+    script_result = result.at("OSInformation", "CredentialGuardEnabled")
     configured = result.at("OSInformation", "RegistryValues", "CredentialGuard")
     running = result.at("OSInformation", "CredentialGuardCimInstance")
-    if decided is not None and decided.truth is not None:
-        yield observed("nodes.credential_guard", decided.truth, decided, "OSInformation.CredentialGuardEnabled", machine)
+    if script_result is not None and script_result.truth is not None:
+        yield observed("nodes.credential_guard", script_result.truth, script_result, "OSInformation.CredentialGuardEnabled", machine)
     elif configured is not None and configured.number:
         yield observed("nodes.credential_guard", True, configured, "OSInformation.RegistryValues.CredentialGuard", machine)
     elif running is not None:
+        # One number or a list of them, in which 1 stands for Credential Guard.
         services = [service.number for service in running.items()] or [running.number]
         if None not in services:
             yield observed("nodes.credential_guard", 1 in services, running, "OSInformation.CredentialGuardCimInstance", machine)

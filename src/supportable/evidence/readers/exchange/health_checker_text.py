@@ -1,5 +1,13 @@
 """Reads the text report of the Exchange Health Checker (`HealthChecker-SERVER-TIME.txt`).
 
+    Exchange Information
+    --------------------
+        Name: EX1
+        Build Number: 15.02.2562.029
+        DAG Name: DAG01
+
+This gives the node EX1, its build of Exchange, and the topology. Other sections give its operating system and hardware.
+
 No sample was available; labels and sections follow the script (microsoft/CSS-Exchange, Diagnostics/HealthChecker/Analyzer). The script also
 reports unknown hypervisors as `Physical` (Get-ServerType.ps1), so the manufacturer and model decide that instead.
 """
@@ -8,6 +16,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from itertools import pairwise
 
 from supportable.evidence.readers.exchange.clixml_exchange import EDITIONS, setup_file
 from supportable.evidence.readers.exchange.health_checker_memory import observe_dynamic_memory
@@ -29,12 +38,14 @@ _PAIR = re.compile(r"[ \t]*([A-Z.][\w ./()-]{1,50}): (.{1,300})")
 _EXCHANGE, _SYSTEM, _HARDWARE = "Exchange Information", "Operating System Information", "Processor/Hardware Information"
 _ISSUES = "Frequent Configuration Issues"
 _TRUTHS = {"True": True, "False": False}
-_TYPES: dict[str, tuple[tuple[str, Value], ...]] = {
+_SERVER_TYPES: dict[str, tuple[tuple[str, Value], ...]] = {
     "vmware": (("nodes.virtual", True), ("nodes.hypervisor", "vmware")),
     "hyperv": (("nodes.virtual", True), ("nodes.hypervisor", "hyper-v")),
     "amazonec2": (("nodes.cloud", "aws"),),
 }
 """The facts of each type of server. Older reports write `VMWare`."""
+_Values = dict[tuple[str, str], SourcedText]
+"""The values of a report, by section and label."""
 _AGAIN = "use the .xml file that the Health Checker wrote to the same folder"
 
 
@@ -45,26 +56,44 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts about the server."""
-    values: dict[tuple[str, str], SourcedText] = {}
-    lines = lines_of(evidence, _AGAIN)
-    # Assume that lines before the first heading belong to the first section. There, `Name` counts only if `Generation Time` follows it.
-    section = _EXCHANGE
-    headed = False
-    for number, line in enumerate(lines, 1):
-        is_underlined = number < len(lines) and re.fullmatch(r"-{5,80}", lines[number].strip())
-        if is_underlined or line.strip() in (_EXCHANGE, _SYSTEM, _HARDWARE, _ISSUES):
-            section, headed = line.strip(), True
-        pair = _PAIR.fullmatch(line)
-        if pair is not None and (headed or pair[1] != "Name" or "Generation Time:" in "".join(lines[number : number + 1])):
-            values.setdefault((section, pair[1]), SourcedText(pair[2].strip(), Source(evidence.name, number, f"{section}, {pair[1]}")))
+    values = _parse_values(lines_of(evidence, _AGAIN), evidence.name)
     name = values.get((_EXCHANGE, "Name"))
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
         yield Observation(field="nodes", value=machine, source=name.source, item=machine)
+    yield from _exchange_facts(values, evidence.name, machine)
+    guard = values.get((_ISSUES, "Credential Guard Enabled"))
+    if guard is not None and (is_enabled := _read_truth(guard)) is not None:
+        yield Observation("nodes.credential_guard", is_enabled, guard.source, machine)
+    yield from _system_facts(values, machine)
+    yield from _hardware_facts(values, machine)
+    yield from _memory_facts(values, evidence.name)
+
+
+def _parse_values(lines: list[str], file: str) -> _Values:
+    """Return the first value of each label in each section. Lines before any heading are taken to be in the first section."""
+    values: _Values = {}
+    section = _EXCHANGE
+    has_heading = False
+    for number, (line, next_line) in enumerate(pairwise([*lines, ""]), 1):
+        is_underlined = re.fullmatch(r"-{5,80}", next_line.strip())
+        if is_underlined or line.strip() in (_EXCHANGE, _SYSTEM, _HARDWARE, _ISSUES):
+            section, has_heading = line.strip(), True
+        pair = _PAIR.fullmatch(line)
+        if pair is None:
+            continue
+        label = pair[1]
+        # Without a heading, `Name` is known to be the server's only if `Generation Time` follows it.
+        if has_heading or label != "Name" or "Generation Time:" in next_line:
+            values.setdefault((section, label), SourcedText(pair[2].strip(), Source(file, number, f"{section}, {label}")))
+    return values
+
+
+def _exchange_facts(values: _Values, file: str, machine: str) -> Iterator[Observation]:
     build = values.get((_EXCHANGE, "Build Number"))
     if build is not None:
-        file = printed_object(evidence.name, {"FileVersion": (build.text, build.source.line or 1)})
-        yield from setup_file(file, "Health Checker, Build Number", machine)
+        setup = printed_object(file, {"FileVersion": (build.text, build.source.line or 1)})
+        yield from setup_file(setup, "Health Checker, Build Number", machine)
     group = values.get((_EXCHANGE, "DAG Name"))
     if group is not None:
         topology: Value | Absence = ABSENT if group.text == "Standalone Server" else "database-availability-group"
@@ -73,12 +102,6 @@ def read(evidence: Evidence) -> Iterator[Found]:
     # Members may have different editions, and the product itself enforces their limits. Only a trial, which gets a warning, matters.
     if edition is not None and (trial := EDITIONS.get(edition.text.partition("Warning - ")[2])):
         yield Observation("workload.edition", trial, edition.source)
-    guard = values.get((_ISSUES, "Credential Guard Enabled"))
-    if guard is not None and (is_enabled := _read_truth(guard)) is not None:
-        yield Observation("nodes.credential_guard", is_enabled, guard.source, machine)
-    yield from _system(values, machine)
-    yield from _hardware(values, machine)
-    yield from _memory(values, evidence.name)
 
 
 def _read_truth(result: SourcedText) -> bool | None:
@@ -86,11 +109,11 @@ def _read_truth(result: SourcedText) -> bool | None:
     return _TRUTHS.get(result.text.partition(" ")[0])
 
 
-def _hardware(values: dict[tuple[str, str], SourcedText], machine: str) -> Iterator[Found]:
+def _hardware_facts(values: _Values, machine: str) -> Iterator[Found]:
     kind = values.get((_HARDWARE, "Type"))
     facts = []
     if kind is not None:
-        facts += [Observation(field, value, kind.source, machine) for field, value in _TYPES.get(kind.text.casefold(), ())]
+        facts += [Observation(field, value, kind.source, machine) for field, value in _SERVER_TYPES.get(kind.text.casefold(), ())]
     vendor, model = values.get((_HARDWARE, "Manufacturer")), values.get((_HARDWARE, "Model"))
     if vendor is not None and model is not None:
         facts += machine_kind(vendor, model, machine)
@@ -98,15 +121,16 @@ def _hardware(values: dict[tuple[str, str], SourcedText], machine: str) -> Itera
 
     is_virtual = any(fact.field == "nodes.virtual" and fact.value is True for fact in facts)
     cores = values.get((_HARDWARE, "Number of Logical Cores"))
-    if is_virtual and cores is not None and (count := re.match(r"[1-9][0-9]{0,3}\b", cores.text)):
-        yield Observation("nodes.virtual_processors", int(count[0]), cores.source, machine)
+    if is_virtual and cores is not None:
+        if count := re.match(r"[1-9][0-9]{0,3}\b", cores.text):
+            yield Observation("nodes.virtual_processors", int(count[0]), cores.source, machine)
     dynamic = values.get((_HARDWARE, "Dynamic Memory Detected"))
     if dynamic is not None and (is_detected := _read_truth(dynamic)) is not None:
         yield observe_dynamic_memory(is_detected, kind.text if kind else "", dynamic.source, machine)
 
 
-def _memory(values: dict[tuple[str, str], SourcedText], file: str) -> Iterator[Found]:
-    """Yield what the memory and the page file show, under the names of the properties that the script read."""
+def _memory_facts(values: _Values, file: str) -> Iterator[Found]:
+    """Look up the memory and the page file in the packs' tables, as if they were properties of Win32_ComputerSystem."""
     memory, page_file = values.get((_HARDWARE, "Physical Memory")), values.get((_SYSTEM, "PageFile"))
     settings: dict[str, tuple[str, int]] = {}
     if memory is not None and (size := re.match(r"([0-9]{1,5}) GB", memory.text)):
@@ -116,7 +140,7 @@ def _memory(values: dict[tuple[str, str], SourcedText], file: str) -> Iterator[F
     return shown_by_settings("Win32_ComputerSystem", settings, file)
 
 
-def _system(values: dict[tuple[str, str], SourcedText], machine: str) -> Iterator[Observation]:
+def _system_facts(values: _Values, machine: str) -> Iterator[Observation]:
     # `Version` named the system before `Product Name` did.
     for title in ("Product Name", "Version"):
         system = values.get((_SYSTEM, title))

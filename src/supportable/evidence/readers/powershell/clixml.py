@@ -1,5 +1,7 @@
 """Reads PowerShell exports (`Export-Clixml`) from Windows, Exchange, the cluster cmdlets and the Exchange Health Checker.
 
+This module finds each object's kind, such as `node` for `Get-ClusterNode`, and `powershell_facts` turns the objects into facts.
+
 Objects are identified by their type names, or by their properties if `Select-Object` has removed the types.
 """
 
@@ -32,10 +34,11 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if len(top) == 1 and top[0].is_string:
         yield from _registry_value(top[0])
         return
-    yield from observed_objects((kind, ps_object) for ps_object in _members(top) if (kind := _kind(ps_object)) is not None)
+    with_kinds = ((_kind_of(ps_object), ps_object) for ps_object in _flatten(top))
+    yield from observed_objects((kind, ps_object) for kind, ps_object in with_kinds if kind is not None)
 
 
-def _members(top: Iterable[PowerShellObject]) -> Iterator[PowerShellObject]:
+def _flatten(top: Iterable[PowerShellObject]) -> Iterator[PowerShellObject]:
     """Yield each exported object once, flattening lists that were exported as one object."""
     seen: set[int] = set()
     waiting = list(reversed(list(top)))
@@ -44,20 +47,21 @@ def _members(top: Iterable[PowerShellObject]) -> Iterator[PowerShellObject]:
         if id(ps_object.element) in seen:
             continue
         seen.add(id(ps_object.element))
-        members = list(ps_object.items()) if _kind(ps_object) is None else []
+        members = list(ps_object.items()) if _kind_of(ps_object) is None else []
         if members:
             waiting.extend(reversed(members))
         else:
             yield ps_object
 
 
-def _kind(ps_object: PowerShellObject) -> str | None:
+def _kind_of(ps_object: PowerShellObject) -> str | None:
     """Return an object's kind. An object of an unknown type has none, regardless of its properties."""
     types = ps_object.types
     kind = next(filter(None, map(kind_of_type, types)), None)
-    if kind is None and (not types or any(name in _SELECTED for name in types)):
-        return kind_of_properties(ps_object.names)
-    return kind
+    if kind is not None:
+        return kind
+    has_lost_its_type = not types or any(name in _SELECTED for name in types)
+    return kind_of_properties(ps_object.names) if has_lost_its_type else None
 
 
 def _registry_value(value: PowerShellObject) -> Iterator[Observation]:

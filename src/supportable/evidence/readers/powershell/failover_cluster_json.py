@@ -1,5 +1,7 @@
 """Reads `ConvertTo-Json` output of all supported PowerShell cmdlets, in UTF-8 or UTF-16.
 
+`[{"Name": "N1", "NodeWeight": 1}, {"Name": "N2", "NodeWeight": 1}]` gives a Windows cluster with two nodes.
+
 The document can be an object, a list, or several results under arbitrary keys. Objects are identified by their properties
 (`powershell_kinds`). No sample was available. The reader's name appears in reports and is kept for compatibility.
 """
@@ -49,10 +51,12 @@ def _objects(tree: Node, file: str) -> Iterator[tuple[str, PowerShellObject]]:
         for node in level:
             if isinstance(node, Items):
                 waiting += node.items
-            elif isinstance(node, Table) and (kind := kind_of_properties([key.text for key, _ in node.pairs])) is not None:
-                yield kind, json_object(file, node)
-            elif isinstance(node, Table) and depth < 2:
-                waiting += [value for _, value in node.pairs]
+            elif isinstance(node, Table):
+                kind = kind_of_properties([key.text for key, _ in node.pairs])
+                if kind is not None:
+                    yield kind, json_object(file, node)
+                elif depth < 2:
+                    waiting += [value for _, value in node.pairs]
 
 
 READER = Reader(

@@ -1,5 +1,11 @@
 """Reads `Export-Csv` output of the supported PowerShell cmdlets.
 
+    #TYPE Microsoft.FailoverClusters.PowerShell.ClusterNode
+    "Name","State"
+    "N1","Up"
+
+Each row becomes an object of one kind, here `node`, and `powershell_facts` turns the objects into facts.
+
 No sample was available; the format follows Microsoft's cmdlet reference and was checked with PowerShell 7. Objects are identified by the
 `#TYPE` line or by their columns. List properties are exported as their type name (`System.Object[]`) and are ignored.
 """
@@ -27,28 +33,33 @@ _AGAIN = "export the objects again with `Export-Csv FILE`, or with `Export-Clixm
 
 def recognises(evidence: Evidence) -> bool:
     """Match CSV whose type or columns are those of a known kind of object."""
-    return _head(evidence) is not None
+    return _find_header(evidence) is not None
 
 
-def _head(evidence: Evidence) -> tuple[str, str, int] | None:
+def _find_header(evidence: Evidence) -> tuple[str, str, int] | None:
     """Return the kind of object, the separator, and the number of lines before the header."""
     lines = [line.rstrip() for line in plain(evidence.head).decode("utf-8", "replace").split("\n", _LINES_ABOVE + 1)]
-    typed = None
+    kind_by_type: str | None = None
     for above, (line, below) in enumerate(pairwise(lines)):
         if (match := _TYPE.match(line)) is not None:
-            typed = kind_of_type(plain_type(match[1]))
+            kind_by_type = kind_of_type(plain_type(match[1]))
         elif (match := _TITLES.fullmatch(line)) is not None and not below.lstrip().startswith("--"):
-            titles = _names(line.split(match[1]))
-            # Use the command name only if the header is quoted as PowerShell does, because any sentence can contain a comma.
-            kind = (typed if all(titles) else None) or (
-                kind_of_output(evidence.name, titles) if line.startswith('"') else kind_of_properties(titles)
-            )
-            if kind is not None and (match[1] != "\t" or all(titles)):
-                return kind, match[1], above
+            separator = match[1]
+            titles = _property_names(line.split(separator))
+            kind: str | None
+            if kind_by_type and all(titles):
+                kind = kind_by_type
+            elif line.startswith('"'):
+                # Use the command name only if the header is quoted as PowerShell does, because any sentence can contain a comma.
+                kind = kind_of_output(evidence.name, titles)
+            else:
+                kind = kind_of_properties(titles)
+            if kind is not None and (separator != "\t" or all(titles)):
+                return kind, separator, above
     return None
 
 
-def _names(titles: list[str]) -> list[str]:
+def _property_names(titles: list[str]) -> list[str]:
     return [title.replace('"', "").replace(" ", "") for title in titles]
 
 
@@ -57,38 +68,41 @@ def read(evidence: Evidence) -> Iterator[Found]:
     # Imported lazily: most candidate files have another format.
     from supportable.evidence.readers.powershell.powershell_facts import observed_rows
 
-    lines, head = lines_of(evidence, _AGAIN), _head(evidence)
-    if head is None:
+    lines, header = lines_of(evidence, _AGAIN), _find_header(evidence)
+    if header is None:
         return
-    kind, separator, above = head
-    understanding = LineChecker(evidence.name, _AGAIN)
+    kind, separator, above = header
+    checker = LineChecker(evidence.name, _AGAIN)
     table = csv.reader((f"{line}\n" for line in lines[above:]), delimiter=separator, skipinitialspace=True, strict=True)
     ps_objects: list[tuple[str, PowerShellObject]] = []
-    whole, number = True, above + 1
+    whole = True
+    number = above + 1  # The line on which the next row starts. A quoted value can span lines.
     try:
         titles = next(table)
-        names = _names(titles)
+        names = _property_names(titles)
+        name_columns = {"Name", "NodeName"}.intersection(names)
         number = above + table.line_num + 1
         for cells in table:
             if not any(map(str.strip, cells)) or cells == titles:
-                pass
+                pass  # An empty row, or the header again.
             elif len(cells) == len(titles):
-                # A value of several lines is a description, or was broken by a mail program.
                 row = {name: (cell.strip(), number) for name, cell in zip(names, cells, strict=True) if _is_value(cell)}
                 ps_objects.append((kind, printed_object(evidence.name, row, line=number)))
-                whole = whole and all(name in row for name in names if name in ("Name", "NodeName"))
+                if not row.keys() >= name_columns:
+                    whole = False  # This object has lost its name.
             else:
-                understanding.doubt(number)
+                checker.doubt(number)
                 whole = False
             number = above + table.line_num + 1
     except csv.Error:
-        understanding.doubt(min(number, len(lines)))
+        checker.doubt(min(number, len(lines)))
         whole = False
     yield from observed_rows(ps_objects, whole=whole)
-    understanding.settle()
+    checker.settle()
 
 
 def _is_value(cell: str) -> bool:
+    """Whether a cell is usable: no list's type name, and not several lines, which are a description or were broken by a mail program."""
     return "\n" not in cell and _TYPE_NAME.fullmatch(cell) is None
 
 

@@ -1,5 +1,8 @@
 """Maps PowerShell objects to observations, for all four formats: CLIXML, JSON, CSV and printed text.
 
+The reader of each format passes pairs of a kind and an object, such as `("node", one row of Get-ClusterNode)`. This module groups
+them by kind, and hands them to the modules that know Windows, Exchange, SQL Server and vSphere.
+
 Output with several Exchange servers covers an organisation and does not show which are cluster nodes, so it gives no node facts.
 """
 
@@ -25,6 +28,7 @@ from supportable.evidence.readers.windows.cluster_roles import cluster_roles
 from supportable.evidence.readers.windows.computer_info import objects_of, observe_other_properties
 from supportable.evidence.readers.windows.failover_cluster import failover_cluster
 from supportable.evidence.readers.windows.node_views import node_view
+from supportable.evidence.readers.windows.service_lists import service_facts
 from supportable.evidence.readers.windows.windows_settings import settings_of
 from supportable.evidence.readers.windows.windows_software_objects import features, signatures, software
 from supportable.evidence.readers.windows.windows_storage import storage
@@ -49,8 +53,8 @@ def observed_objects(ps_objects: Iterable[tuple[str, PowerShellObject]]) -> Iter
         if kind == "computer-info":
             for own_kind, part in objects_of(ps_object):
                 objects[own_kind].append(part)
-    yield from _exchange(objects)
-    yield from _windows(objects)
+    yield from _exchange_facts(objects)
+    yield from _windows_facts(objects)
     yield from failover_cluster(objects)
     yield from cluster_roles(objects["resource"])
     yield from directory(objects)
@@ -70,16 +74,26 @@ def observed_rows(ps_objects: Sequence[tuple[str, PowerShellObject]], *, whole: 
     """
     servers = [ps_object for kind, ps_object in ps_objects if kind == "exchange-server"]
     if len(servers) == 1 and (name := exchange.server_name(servers[0])):
-        shown = exchange.exchange_server(servers[0], f"Get-ExchangeServer {name}", None)
-        yield from (mark_only_server(name, entry.source) for entry in shown)
-    facts = (entry for entry in observed_objects(ps_objects) if not (servers and isinstance(entry, Observation) and entry.item is not None))
+        # Mark the server's facts, so that a later step can pick its availability group among several.
+        server_facts = exchange.exchange_server(servers[0], f"Get-ExchangeServer {name}", None)
+        yield from (mark_only_server(name, entry.source) for entry in server_facts)
+    facts = observed_objects(ps_objects)
+    if servers:
+        facts = (entry for entry in facts if not _is_about_one_item(entry))
     if whole:
         yield from facts
         return
     # A host whose line was not recognised may have another version.
-    yield from valid_for_partial_text(
-        entry for entry in facts if not (isinstance(entry, Observation) and entry.field == "nodes.hypervisor_version")
-    )
+    yield from valid_for_partial_text(entry for entry in facts if not _is_hypervisor_version(entry))
+
+
+def _is_about_one_item(entry: Found) -> bool:
+    """Whether an entry is about one member of a list, such as a node, rather than about the whole system."""
+    return isinstance(entry, Observation) and entry.item is not None
+
+
+def _is_hypervisor_version(entry: Found) -> bool:
+    return isinstance(entry, Observation) and entry.field == "nodes.hypervisor_version"
 
 
 def _group_names(objects: Objects) -> Iterator[GroupName]:
@@ -90,7 +104,7 @@ def _group_names(objects: Objects) -> Iterator[GroupName]:
                 yield GroupName(name.text.strip(), Source(name.file, name.line))
 
 
-def _exchange(objects: Objects) -> Iterator[Found]:
+def _exchange_facts(objects: Objects) -> Iterator[Found]:
     for result in objects["health-checker"]:
         yield from health_checker(result)
     servers = objects["exchange-server"]
@@ -111,12 +125,12 @@ def _exchange(objects: Objects) -> Iterator[Found]:
         yield from exchange.setup_file(setup, "ExSetup.exe", THIS_MACHINE)
 
 
-def _windows(objects: Objects) -> Iterator[Found]:
+def _windows_facts(objects: Objects) -> Iterator[Found]:
     for system in objects["operating-system"]:
         yield from windows.operating_system(system, "Win32_OperatingSystem", windows.named_machine(system, "CSName"))
     for system in objects["computer-system"]:
         yield from windows.computer_system(system, "Win32_ComputerSystem", windows.named_machine(system, "Name"))
-    yield from windows.services(objects["service"])
+    yield from service_facts(objects["service"])
     yield from software(objects["service"], objects["driver"])
     yield from signatures(objects["driver-signature"])
     yield from features(objects["feature"])

@@ -1,5 +1,8 @@
 """Identifies the cmdlet that a PowerShell object came from, by type name, preceding command or properties.
 
+The answer is a *kind*. An object is a `node`, for example, if its type is `Microsoft.FailoverClusters.PowerShell.ClusterNode`, if
+`Get-ClusterNode` printed it, or if it has the properties `Name` and `NodeWeight`.
+
 One table serves CLIXML, JSON, CSV and printed text. Property names follow Microsoft's cmdlet reference, the stubs in
 dsccommunity/FailoverClusterDsc, and published examples. Two products each have a `Get-Cluster` and a `Get-VMHost`, so those names are
 ambiguous.
@@ -15,7 +18,11 @@ from supportable.facts.patterns import lazy_pattern
 
 
 class Kind(NamedTuple):
-    """A kind of object. Each entry in `identifying` is a combination of properties unique to this kind; `|` separates alternatives."""
+    """A kind of object. `command` has the commands that return it, in lower case and separated by spaces.
+
+    Each entry in `identifying` is a combination of properties that only this kind has. Spaces mean "and", and `|` means "or":
+    "Name State ProcessId|DelayedAutoStart" needs Name, State, and one of the other two.
+    """
 
     name: str
     type_name: str
@@ -150,7 +157,9 @@ KINDS = (
 
 _BY_TYPE = {kind.type_name: kind.name for kind in KINDS if kind.type_name}
 _BY_COMMAND = {command: kind.name for kind in KINDS for command in kind.command.split()}
-_IDENTIFYING = [(kind.name, [set(names.split("|")) for names in entry.split()]) for kind in KINDS for entry in kind.identifying]
+_COMBINATIONS = [(kind.name, entry.split()) for kind in KINDS for entry in kind.identifying]
+_IDENTIFYING = [(kind, [set(names.split("|")) for names in combination]) for kind, combination in _COMBINATIONS]
+"""Pairs of a kind and sets of properties. An object of that kind has at least one property from each set."""
 _PASS_THROUGH = lazy_pattern(r"f[lt]|(?:format|out|convertto|export)-\w+|(?:select|sort|where)(?:-object)?|\?|more|findstr|select-string")
 
 
@@ -171,15 +180,19 @@ def kind_of_properties(names: Collection[str]) -> str | None:
 
 def kind_of_output(file: str, names: Collection[str]) -> str | None:
     """Return the kind of object, using the command in the output's name if there is one, and the properties."""
-    command, shown = command_of(file), set(names)
-    # Both give the object of the cluster on some releases of Windows.
-    if command in _BY_COMMAND and not (_BY_COMMAND[command] == "spaces-direct" and "S2DEnabled" in shown):
-        return _BY_COMMAND[command]
-    # Windows prints the name alone; PowerCLI prints more columns unless specific ones were selected.
-    if command == "get-cluster" and (any(map(_ONLY_ON_WINDOWS.match, shown)) or (shown == {"Name"} and "|" not in file)):
-        return "cluster"
+    command, properties = command_of(file), set(names)
+    kind = _BY_COMMAND.get(command)
+    # On some releases of Windows, the commands for Storage Spaces Direct return the cluster's object.
+    is_cluster_instead = kind == "spaces-direct" and "S2DEnabled" in properties
+    if kind is not None and not is_cluster_instead:
+        return kind
+    if command == "get-cluster":
+        # Windows prints the name alone; PowerCLI prints more columns unless specific ones were selected.
+        is_windows_default = properties == {"Name"} and "|" not in file
+        if is_windows_default or any(map(_ONLY_ON_WINDOWS.match, properties)):
+            return "cluster"
     # A host of Hyper-V has neither property.
-    if command == "get-vmhost" and not shown.isdisjoint(("Version", "Build")):
+    if command == "get-vmhost" and not properties.isdisjoint(("Version", "Build")):
         return "vsphere-host"
     return kind_of_properties(names)
 
@@ -195,6 +208,9 @@ def command_of(file: str) -> str:
     >>> command_of("a/Get-Cluster_c1_|_Get-ClusterNode|ft_-a")
     'get-clusternode'
     """
-    words = file.rpartition("/")[2].casefold()
-    stages = [stage.strip("_").partition("_")[0] for stage in words.split("|")]
-    return words if words.startswith("win32_") else next((stage for stage in reversed(stages) if not _PASS_THROUGH.fullmatch(stage)), "")
+    # An output is named after its command line, with underscores for spaces. Those of a WMI class belong to its name.
+    command_line = file.rpartition("/")[2].casefold()
+    if command_line.startswith("win32_"):
+        return command_line
+    stages = [stage.strip("_").partition("_")[0] for stage in command_line.split("|")]
+    return next((stage for stage in reversed(stages) if not _PASS_THROUGH.fullmatch(stage)), "")

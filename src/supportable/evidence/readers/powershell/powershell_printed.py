@@ -1,5 +1,12 @@
 """Reads printed output (`Format-List`, `Format-Table`) of the supported PowerShell cmdlets.
 
+    Name  ID  State
+    ----  --  -----
+    N1    1   Up
+
+Each row of a table, or block of `Name : value` lines, becomes a `Row`: the text and line number of each property. It gets a
+kind, here `node`, and `powershell_facts` turns it into facts.
+
 No sample was available; the format follows Microsoft's cmdlet reference. Objects are identified by the command in the prompt or by their
 properties. Values truncated with dots are dropped. If a line is not recognised, no complete lists or absences are reported.
 """
@@ -24,8 +31,8 @@ _AGAIN = "export the objects with `Export-Clixml FILE`, or print them again with
 def recognises(evidence: Evidence) -> bool:
     """Match text whose first object is of a kind that is known."""
     lines = plain(evidence.head).decode("utf-8", "replace").split("\n")
-    rows, _ = _objects([line.removesuffix("\r") for line in lines[:200]], evidence.name, LineChecker(evidence.name, _AGAIN))
-    return bool(rows) and _kind(evidence.name, rows[0]) is not None
+    rows, _ = _parse_rows([line.removesuffix("\r") for line in lines[:200]], evidence.name, LineChecker(evidence.name, _AGAIN))
+    return bool(rows) and _kind_of(evidence.name, rows[0]) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -33,18 +40,21 @@ def read(evidence: Evidence) -> Iterator[Found]:
     # Imported lazily: most candidate files have another format.
     from supportable.evidence.readers.powershell.powershell_facts import observed_rows
 
-    understanding = LineChecker(evidence.name, _AGAIN)
-    rows, whole = _objects(lines_of(evidence, _AGAIN), evidence.name, understanding)
-    kinds = [_kind(evidence.name, row) for row in rows]
+    checker = LineChecker(evidence.name, _AGAIN)
+    rows, whole = _parse_rows(lines_of(evidence, _AGAIN), evidence.name, checker)
+    kinds = [_kind_of(evidence.name, row) for row in rows]
     # An object without identifying properties is assumed to be of the preceding kind.
     kind = next(filter(None, kinds), None)
     if kind is not None:
-        ps_objects = [(kind := row_kind or kind, printed_object(evidence.name, row)) for row_kind, row in zip(kinds, rows, strict=True)]
+        ps_objects = []
+        for row_kind, row in zip(kinds, rows, strict=True):
+            kind = row_kind or kind
+            ps_objects.append((kind, printed_object(evidence.name, row)))
         yield from observed_rows(ps_objects, whole=whole)
-    understanding.settle()
+    checker.settle()
 
 
-def _kind(name: str, row: Row) -> str | None:
+def _kind_of(name: str, row: Row) -> str | None:
     return kind_of_output(name, row) or _kind_of_table(row)
 
 
@@ -59,41 +69,52 @@ def _kind_of_table(row: Row) -> str | None:
     return None
 
 
-def _objects(lines: list[str], name: str, understanding: LineChecker) -> tuple[list[Row], bool]:
+def _parse_rows(lines: list[str], name: str, checker: LineChecker) -> tuple[list[Row], bool]:
     """Return the objects of a table or of lists, and whether every line was recognised."""
     # Accept a one-column table only after a known command, or any underlined title would match.
-    table = table_in(lines, understanding, one_column=is_known_command(name))
+    table = table_in(lines, checker, one_column=is_known_command(name))
     if table is None:
-        return _lists(lines, understanding)
+        return _parse_lists(lines, checker)
     rows, whole = table
-    above = lines[: min((number for row in rows[:1] for _, number in row.values()), default=0)]
-    listed = [row for row in _lists(above, LineChecker(name, _AGAIN))[0] if kind_of_properties(row) is not None]
-    return (listed + rows, whole) if rows and _kind(name, rows[0]) is not None else table
+    if not rows or _kind_of(name, rows[0]) is None:
+        return table
+    # Lists may stand above the table. They get a checker of their own, so that other lines there are not reported.
+    first_row_number = min((number for _, number in rows[0].values()), default=0)
+    rows_above, _ = _parse_lists(lines[:first_row_number], LineChecker(name, _AGAIN))
+    known_rows_above = [row for row in rows_above if kind_of_properties(row) is not None]
+    return known_rows_above + rows, whole
 
 
-def _lists(lines: list[str], understanding: LineChecker) -> tuple[list[Row], bool]:
+def _parse_lists(lines: list[str], checker: LineChecker) -> tuple[list[Row], bool]:
+    """Return the objects of `Format-List`, and whether every line was recognised. A repeated property starts the next object."""
     rows: list[Row] = [{}]
-    last, whole = "", True
+    open_property = ""  # The property whose value the next line may continue, if any.
+    whole = True
     for number, line in enumerate(lines, 1):
         pair = _PAIR.fullmatch(line)
         if not line.strip():
-            last = ""
+            open_property = ""
         elif pair is not None:
-            last = pair[1]
-            if last in rows[-1]:
+            open_property = pair[1]
+            if open_property in rows[-1]:
                 rows.append({})
-            rows[-1][last] = (pair[2].strip(), number)
+            rows[-1][open_property] = (pair[2].strip(), number)
         elif _LEFT_OUT.fullmatch(line):
             # Properties or whole objects were omitted.
-            last, whole = "", False
-        elif last and line.startswith("   "):
+            open_property, whole = "", False
+        elif open_property and line.startswith("   "):
             # A long value continues on indented lines.
-            rows[-1][last] = (rows[-1][last][0] + line.strip(), rows[-1][last][1])
+            text, first_number = rows[-1][open_property]
+            rows[-1][open_property] = (text + line.strip(), first_number)
         else:
-            understanding.doubt(number)
-            rows[-1].pop(last, None)
-            last, whole = "", False
-    return [{name: cell for name, cell in row.items() if not cell[0].endswith(("...", "…"))} for row in rows if row], whole
+            # This may be the rest of a wrapped value, so drop that value.
+            checker.doubt(number)
+            rows[-1].pop(open_property, None)
+            open_property, whole = "", False
+    without_cut_values: list[Row] = []
+    for row in filter(None, rows):
+        without_cut_values.append({name: cell for name, cell in row.items() if not cell[0].endswith(("...", "…"))})
+    return without_cut_values, whole
 
 
 READER = Reader(

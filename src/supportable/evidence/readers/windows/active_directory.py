@@ -1,4 +1,8 @@
-"""Extracts the domain controllers and the witness server from what the collector asks the cluster and Active Directory."""
+"""Extracts facts about the domain controllers and the witness server from the objects that our Windows collector exports.
+
+Controllers with `OperatingSystem` "Windows Server 2016 Standard" and "Windows Server 2022 Standard" give these as the directory's
+oldest and newest release. A `Hint` of the rank `INSTALLED` is a weak observation, which any other source for its field overrules.
+"""
 
 from __future__ import annotations
 
@@ -20,21 +24,21 @@ _CLIENT = re.compile(r"Windows (7|8\.1|10|11) ")
 
 def directory(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | Hint]:
     """Yield the facts from the objects of one output."""
-    yield from _releases([controller for controller in objects["domain-controller"] if controller.word("IsReadOnly") != "true"])
+    yield from _controller_releases([controller for controller in objects["domain-controller"] if controller.word("IsReadOnly") != "true"])
     for search in objects["writable-controller"]:
         yield from _writable_controller(search)
     for share in objects["witness-share"]:
-        # A share under a server's name may be in a stand-alone namespace, so it does not show the opposite.
+        # A path that begins with the domain's name is on DFS. One that begins with a server's name may be too, in a stand-alone namespace.
         server = share.word("Server").casefold()
         if "." in server and server == share.word("NodeDomain").casefold():
             yield observed(_ON_DFS, True, share, "SharePath begins with the name of the domain")
     for namespace in objects["witness-namespace"]:
-        yield from _namespace(namespace)
+        yield from _dfs_facts(namespace)
     for computer in objects["witness-server"]:
         yield from _witness_server(computer)
 
 
-def _namespace(server: PowerShellObject) -> Iterator[Observation | Hint]:
+def _dfs_facts(server: PowerShellObject) -> Iterator[Observation | Hint]:
     """Yield what the witness server says of DFS. If it has either DFS service, a share that is no root may still be replicated."""
     if server.word("IsRoot") == "true":
         yield observed(_ON_DFS, True, server, "Win32_DfsNode of the witness server")
@@ -44,7 +48,7 @@ def _namespace(server: PowerShellObject) -> Iterator[Observation | Hint]:
 
 
 def _writable_controller(search: PowerShellObject) -> Iterator[Observation | Hint]:
-    """Every node must find one, so a node that does gives way to a node that does not."""
+    """Yield whether the node found a writable controller. Every node must, so "yes" is only a hint, which another node's "no" overrules."""
     source = Source(search.file, search.line, "Get-ADDomainController -Discover -Writable")
     if search.word("Found") == "true":
         yield Hint(_WRITABLE, True, source, rank=INSTALLED)
@@ -52,7 +56,7 @@ def _writable_controller(search: PowerShellObject) -> Iterator[Observation | Hin
         yield Observation(_WRITABLE, False, source)
 
 
-def _releases(controllers: Sequence[PowerShellObject]) -> Iterator[Observation]:
+def _controller_releases(controllers: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield the oldest and the newest release, if the list covers the forest and every release in it is known."""
     if not controllers or not controllers[0].is_collected_as("Get-ADDomainController"):
         return

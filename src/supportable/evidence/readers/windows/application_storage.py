@@ -1,4 +1,6 @@
-"""Extracts how an application's program and databases are stored, from the objects that the collector makes for each file or folder.
+"""Extracts how an application's program and databases are stored, from the objects that our collector makes for each file or folder.
+
+One database file with `Compressed: True` shows that data is compressed. The opposite needs `False` on every file.
 
 A file that the node could not see, such as one on another node's disk, has no properties. Nothing is then concluded about all files.
 """
@@ -21,10 +23,11 @@ def application_storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> It
     programs, files = objects["program-storage"], objects["database-storage"]
     if file_system := _common_file_system(programs):
         yield observed("nodes.program_file_system", file_system, programs[0], "volume of the program", THIS_MACHINE)
-    if on_fat := [file for file in files if file.word("FileSystem").casefold() in _FAT_FILE_SYSTEMS]:
+    on_fat = [file for file in files if file.word("FileSystem").casefold() in _FAT_FILE_SYSTEMS]
+    if on_fat:
         yield observed("workload.file_system", "other", on_fat[0], "volumes of the databases")
     elif file_system := _common_file_system(files):
-        # The field is the whole cluster's, so this gives way to FAT on another node.
+        # The field is the whole cluster's, so this is only a hint, which FAT on another node overrules.
         source = Source(files[0].file, files[0].line, "volumes of the databases")
         yield Hint("workload.file_system", file_system, source, rank=INSTALLED, from_absence=True)
     for flag, field in _FLAGS.items():

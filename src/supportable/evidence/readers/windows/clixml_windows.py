@@ -1,17 +1,18 @@
-"""Extracts machine and cluster service facts from Windows objects such as Win32_OperatingSystem and `Get-Service` output.
+"""Extracts facts about a Windows machine from WMI objects such as Win32_OperatingSystem, and from a few cmdlets and registry keys.
 
-Only top-level entries of service and feature lists count, because entries are repeated inside others as dependencies. HypervisorPresent is
-ignored, because it is also true on physical hosts that run a hypervisor.
+An operating system with `Caption: Microsoft Windows Server 2019 Standard` gives that release and edition. Each public function takes
+one kind of object. `command` says where the object is from, for citing it, and `machine` is the node that the facts are about.
+
+HypervisorPresent is ignored, because it is also true on physical hosts that run a hypervisor.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.hypervisors import SourcedText, cloud_of_chassis, machine_kind
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
-from supportable.evidence.readers.naming.signatures import cluster_product
 from supportable.evidence.readers.naming.windows_releases import (
     AZURE_LOCAL,
     DOMAIN_CONTROLLER,
@@ -30,23 +31,18 @@ from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.facts.fact import ABSENT, Observation, Source
 from supportable.facts.fields import FIELDS
 
-_FULL_LIST_OVER = 50
-# The information store of every Exchange Mailbox server (Microsoft, "Services Installed by Exchange Setup", short names).
-_EXCHANGE_STORE = "msexchangeis"
-# JSON has the numbers of ServiceControllerStatus.
-_SERVICE_STATES = {"1": "Stopped", "4": "Running"}
-_ON_EVERY_WINDOWS = {"eventlog", "rpcss"}
-
 
 def named_machine(ps_object: PowerShellObject, *names: str) -> str:
-    """Return the host name from the first of these WMI properties that has one."""
+    """Return the host name from the first of these properties that has one, or else from those that remoting and WMI add."""
     return machine_name(*(value.text for value in map(ps_object.get, (*names, "PSComputerName", "__SERVER")) if value is not None))
 
 
 def operating_system(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the facts from one Win32_OperatingSystem object."""
-    yield from _release(system, command, machine)
     kind = system.get("ProductType")
+    if kind is None or kind.number != WORKSTATION:
+        yield from _release_facts(system, command, machine)
+        yield from _edition_facts(system, command, machine)
     if kind is not None and kind.number == DOMAIN_CONTROLLER:
         yield observed("nodes.domain_role", "domain-controller", kind, f"{command}.ProductType", machine)
     version = system.get("Version")
@@ -55,12 +51,18 @@ def operating_system(system: PowerShellObject, command: str, machine: str) -> It
     pack = system.get("ServicePackMajorVersion")
     if pack is not None and pack.number is not None and 0 <= pack.number < 100:
         yield observed("nodes.os.service_pack", pack.number, pack, f"{command}.ServicePackMajorVersion", machine)
-    written = system.get("OSArchitecture")
-    caption = system.get("Caption")
-    caption_text = caption.text if caption else None
-    architecture = architecture_of(written.text or "", caption_text or "") if written is not None else None
-    if written is not None and architecture is not None:
-        yield observed("nodes.os.architecture", architecture, written, f"{command}.OSArchitecture", machine)
+    bits = system.get("OSArchitecture")
+    if bits is not None:
+        architecture = architecture_of(bits.text or "", _text_of(system.get("Caption")))
+        if architecture is not None:
+            yield observed("nodes.os.architecture", architecture, bits, f"{command}.OSArchitecture", machine)
+
+
+def _text_of(value: PowerShellObject | None) -> str:
+    """Return a property's text, or an empty string if it is missing or empty."""
+    if value is None:
+        return ""
+    return value.text or ""
 
 
 def _with_revision(version: str, system: PowerShellObject) -> str:
@@ -73,23 +75,37 @@ def _with_revision(version: str, system: PowerShellObject) -> str:
     return f"{version}.{revision}" if is_needed and re.fullmatch("[0-9]{1,6}", revision) else version
 
 
-def _release(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
-    """Yield the release and edition. If the caption and the number disagree, yield both so that the conflict is reported."""
-    kind, caption, build, sku = (system.get(name) for name in ("ProductType", "Caption", "BuildNumber", "OperatingSystemSKU"))
-    if kind is not None and kind.number == WORKSTATION:
+def _release_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
+    """Yield the release. If the caption and the build number disagree, yield both so that the conflict is reported."""
+    caption = system.get("Caption")
+    by_caption = release_in(_text_of(caption)) if caption is not None else None
+    if by_caption == "windows-server-2003":
+        by_caption = _release_of_2003(system)
+    if caption is not None and by_caption is not None:
+        yield observed("nodes.os.release", by_caption, caption, f"{command}.Caption", machine)
+        yield from evaluation_in(_text_of(caption), Source(caption.file, caption.line, f"{command}.Caption"))
+
+    build = system.get("BuildNumber")
+    if build is None or by_caption == AZURE_LOCAL:
         return
-    named = release_in(caption.text or "") if caption is not None else None
-    if named == "windows-server-2003":
-        named = _release_of_2003(system)
-    counted = server_builds().get(build.number or 0) if build is not None and named != AZURE_LOCAL else None
-    is_server = kind is not None and kind.number in (DOMAIN_CONTROLLER, SERVER)
-    if caption is not None and named is not None:
-        yield observed("nodes.os.release", named, caption, f"{command}.Caption", machine)
-        yield from evaluation_in(caption.text or "", Source(caption.file, caption.line, f"{command}.Caption"))
-    if build is not None and counted is not None and counted.release != named and (named is not None or (caption is None and is_server)):
-        yield observed("nodes.os.release", counted.release, build, f"{command}.BuildNumber", machine)
+    by_build = server_builds().get(build.number or 0)
+    if by_build is None or by_build.release == by_caption:
+        return
+    # Desktops have the same build numbers, so the caption must show a server or, if there is none, the product type.
+    if caption is not None:
+        is_server = by_caption is not None
+    else:
+        kind = system.get("ProductType")
+        is_server = kind is not None and kind.number in (DOMAIN_CONTROLLER, SERVER)
+    if is_server:
+        yield observed("nodes.os.release", by_build.release, build, f"{command}.BuildNumber", machine)
+
+
+def _edition_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
+    """Yield the edition by the SKU number, and by the caption if that differs."""
+    sku, caption = system.get("OperatingSystemSKU"), system.get("Caption")
     by_sku = EDITIONS_BY_SKU.get(sku.number or 0) if sku is not None else None
-    by_caption = edition_in(caption.text or "") if caption is not None else None
+    by_caption = edition_in(_text_of(caption)) if caption is not None else None
     if sku is not None and by_sku is not None:
         yield observed("nodes.os.edition", by_sku, sku, f"{command}.OperatingSystemSKU", machine)
     if caption is not None and by_caption is not None and by_caption != by_sku:
@@ -119,21 +135,23 @@ def computer_system(system: PowerShellObject, command: str, machine: str) -> Ite
         if domain is not None and name:
             # Domain names are case-insensitive (RFC 4343), and tools capitalise them differently.
             yield observed("nodes.domain", name.casefold(), domain, f"{command}.Domain", machine)
+    yield from _hardware_facts(system, command, machine)
+
+
+def _hardware_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
+    """Yield what the manufacturer and model show and, for a virtual machine, its number of processors."""
     vendor, model = system.get("Manufacturer"), system.get("Model")
-    if vendor is not None and model is not None:
-        firmware = [
-            SourcedText(value.text or "", Source(value.file, value.line, f"{command}.{name}"))
-            for value, name in ((vendor, "Manufacturer"), (model, "Model"))
-        ]
-        yield from _machine(system, list(machine_kind(firmware[0], firmware[1], machine)), command, machine)
-
-
-def _machine(system: PowerShellObject, kind: list[Observation], command: str, machine: str) -> Iterator[Observation]:
-    """Yield the firmware facts and, for a virtual machine, its number of processors."""
-    yield from kind
+    if vendor is None or model is None:
+        return
+    vendor_name = SourcedText(_text_of(vendor), Source(vendor.file, vendor.line, f"{command}.Manufacturer"))
+    model_name = SourcedText(_text_of(model), Source(model.file, model.line, f"{command}.Model"))
+    facts = list(machine_kind(vendor_name, model_name, machine))
+    yield from facts
+    is_virtual = any(fact.field == "nodes.virtual" and fact.value is True for fact in facts)
     count = system.get("NumberOfLogicalProcessors")
-    virtual = any(observation.field == "nodes.virtual" and observation.value is True for observation in kind)
-    if virtual and count is not None and count.number is not None and 0 < count.number < 10_000:
+    if count is None or count.number is None:
+        return
+    if is_virtual and 0 < count.number < 10_000:
         yield observed("nodes.virtual_processors", count.number, count, f"{command}.NumberOfLogicalProcessors", machine)
 
 
@@ -143,58 +161,10 @@ def enclosure(chassis: PowerShellObject) -> Iterator[Observation]:
     return cloud_of_chassis(SourcedText(chassis.word("SMBIOSAssetTag"), source), named_machine(chassis))
 
 
-def services(listed: Iterable[PowerShellObject]) -> Iterator[Observation]:
-    """Yield the facts from a service list: Exchange, a running cluster service, or its absence from a complete list."""
-    by_machine: dict[str, list[PowerShellObject]] = {}
-    for service in listed:
-        name = service.get("MachineName") or service.get("SystemName")
-        by_machine.setdefault(machine_name(name.text if name is not None else None), []).append(service)
-    for machine, of_machine in by_machine.items():
-        names: set[str] = set()
-        known = stopped = False
-        for service in of_machine:
-            name, status = service.get("Name") or service.get("ServiceName"), service.get("State") or service.get("Status")
-            stopped = stopped or service_state(service) == "Stopped"
-            names.add((name.text or "").casefold() if name is not None else "")
-            if name is not None and (name.text or "").casefold() == _EXCHANGE_STORE:
-                # The status is ignored, because the service is stopped on a passive node.
-                yield observed("workload.product", "exchange-server", name, "Get-Service MSExchangeIS")
-            product = _cluster_product(service)
-            if name is None or product is None:
-                continue
-            # The collector tells whether the feature is only installed.
-            known = known or service.word("InCluster") != "false"
-            shown = plain_words(name.text) or "a cluster service"
-            if product == "mscs":
-                yield observed("nodes.failover_clustering_installed", True, name, f"Get-Service {shown}", machine)
-            if status is not None and service_state(service) == "Running":
-                yield observed("cluster.service", product, status, f"Get-Service {shown}.Status")
-        # A list of only running services, or with an unnamed service, does not prove that there is no cluster service.
-        if not known and stopped and "" not in names and len(names) > _FULL_LIST_OVER and names >= _ON_EVERY_WINDOWS:
-            place = f"Get-Service: none of {len(of_machine)} services is a known cluster service"
-            yield observed("cluster.service", ABSENT, of_machine[0], place)
-
-
-def service_state(service: PowerShellObject) -> str:
-    """Return whether a service or driver is `Running`, `Stopped` or in another state. WMI has its health in `Status`."""
-    state = service.word("State") or service.word("Status")
-    return _SERVICE_STATES.get(state, state)
-
-
-def _cluster_product(service: PowerShellObject) -> str | None:
-    """Return the cluster product of a service, matching its name or display name."""
-    for name in ("Name", "ServiceName", "DisplayName"):
-        value = service.get(name)
-        product = cluster_product(value.text or "") if value is not None else None
-        if product is not None:
-            return product
-    return None
-
-
 def windows_feature(feature: PowerShellObject) -> Iterator[Observation]:
     """Yield whether Windows' own cluster feature is installed; its tools (RSAT-Clustering) are another feature."""
     name, state = feature.get("Name"), feature.get("InstallState")
-    if name is None or state is None or (name.text or "").casefold() != "failover-clustering":
+    if name is None or state is None or _text_of(name).casefold() != "failover-clustering":
         return
     installed = {"Installed": True, "Available": False}.get(state.text or "")
     if installed is not None:
@@ -207,9 +177,13 @@ def device_guard(guard: PowerShellObject) -> Iterator[Observation]:
     running = guard.get("SecurityServicesRunning")
     if running is None or running.is_nil:
         return
-    printed = re.fullmatch(r"\{([0-9, ]*)\}", running.text or "")
-    numbers = printed[1].replace(" ", "").split(",") if printed is not None else [str(value.number) for value in running.items()]
-    if (printed is not None or not running.is_string) and all(number.isdigit() for number in numbers):
+    if printed_list := re.fullmatch(r"\{([0-9, ]*)\}", _text_of(running)):  # "{1, 2}"
+        numbers = printed_list[1].replace(" ", "").split(",")
+    elif running.is_string:
+        return
+    else:
+        numbers = [str(value.number) for value in running.items()]
+    if all(number.isdigit() for number in numbers):
         machine = named_machine(guard)
         yield observed("nodes.credential_guard", "1" in numbers, running, "Win32_DeviceGuard.SecurityServicesRunning", machine)
 
@@ -217,7 +191,7 @@ def device_guard(guard: PowerShellObject) -> Iterator[Observation]:
 def forest(settings: PowerShellObject) -> Iterator[Observation]:
     """Yield the functional level of a forest, which is called `Windows2016Forest` (Get-ADForest, ForestMode)."""
     mode = settings.get("ForestMode")
-    match = re.fullmatch(r"Windows(20[0-9]{2})(R2)?Forest", (mode.text if mode is not None else None) or "")
+    match = re.fullmatch(r"Windows(20[0-9]{2})(R2)?Forest", _text_of(mode))
     if match is None:
         return
     release = f"windows-server-{match[1]}{'-r2' if match[2] else ''}"
@@ -228,12 +202,15 @@ def forest(settings: PowerShellObject) -> Iterator[Observation]:
 def dotnet(key: PowerShellObject) -> Iterator[Observation]:
     """Yield the version of .NET Framework from the registry key `NDP\\v4\\Full`."""
     release = key.get("Release")
-    if release is not None and key.word("PSChildName").casefold() == "full" and (version := dotnet_of(release.number or 0)):
+    if release is None or key.word("PSChildName").casefold() != "full":
+        return
+    if version := dotnet_of(release.number or 0):
         yield observed("nodes.dotnet", version, release, "registry value Release", named_machine(key))
 
 
 def _queried_server(feature: PowerShellObject) -> str:
     """Return the queried machine, which appears only in each feature's class metadata."""
     metadata = feature.at("ServerComponentDescriptor", "__ClassMetadata")
-    names = [name.text for entry in metadata.items() if (name := entry.get("ServerName")) is not None] if metadata is not None else []
-    return machine_name(*names)
+    entries = metadata.items() if metadata is not None else ()
+    names = [entry.get("ServerName") for entry in entries]
+    return machine_name(*(name.text for name in names if name is not None))

@@ -1,5 +1,11 @@
 """Reads `cluster node` and `cluster resource` output from the legacy Windows `cluster.exe`: the cluster service and its nodes.
 
+    Listing status for all available nodes:
+
+    Node           Node ID Status
+    -------------- ------- ---------------------
+    N1                   1 Up
+
 No sample can be redistributed; the format follows published examples. The table has no end marker, so the node list is treated as
 incomplete.
 """
@@ -31,13 +37,16 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the service and the nodes."""
     lines = numbered(lines_of(evidence, _AGAIN))
-    opened = next((number for number, line in lines if line.startswith("Listing status ") or _TITLES.match(line)), 0)
-    if not opened:
+    for number, line in lines:
+        if line.startswith("Listing status ") or _TITLES.match(line):
+            heading_number, heading = number, line
+            break
+    else:
         raise UnreadableEvidence("it contains no list", Place(evidence.name, 1), _AGAIN)
-    yield Observation("cluster.service", "mscs", Source(evidence.name, opened, "cluster.exe"))
-    if "resource" in lines[opened - 1][1]:
+    yield Observation("cluster.service", "mscs", Source(evidence.name, heading_number, "cluster.exe"))
+    if "resource" in heading:
         return
-    for number, line in lines[opened:]:
+    for number, line in lines[heading_number:]:
         match = _NODE.fullmatch(line.strip())
         if match is not None and (name := machine_name(match[1])):
             yield Observation(field="nodes", value=name, source=Source(evidence.name, number, "cluster node"), item=name)

@@ -1,6 +1,9 @@
 """Extracts what only the complete list of a cluster's resources shows: the number of instances, other roles, and that no disk is shared.
 
-A user's own `Get-ClusterResource` may be filtered, so only the collector's counts. The findings give way to any other source.
+A cluster whose only resources are a Network Name, an IP Address and a File Share Witness has no shared disk and no role.
+A user's own `Get-ClusterResource` may be filtered, so only the list from our collector is used.
+
+Each conclusion is a `Hint`: any other source for its field overrules it, and it counts only if other evidence meets its `needs`.
 """
 
 from __future__ import annotations
@@ -12,6 +15,7 @@ from supportable.evidence.readers.reader import INSTALLED, Hint
 from supportable.facts.fact import ABSENT, Absence, Source, Value
 
 _Needs = tuple[tuple[str, tuple[Value | Absence, ...]], ...]
+"""Pairs of a field and the values, one of which it must have."""
 
 _INSTANCE = "SQL Server"
 _OF_EVERY_CLUSTER = {"Network Name", "Distributed Network Name", "IP Address", "IPv6 Address", "File Share Witness", "Cloud Witness"}
@@ -46,7 +50,7 @@ def _storage(types: set[str]) -> Iterator[tuple[str, Value | Absence, _Needs]]:
 
 
 def _dedication(types: set[str]) -> Iterator[tuple[str, bool, _Needs]]:
-    """Yield whether the cluster has no role. A type that is not known may or may not be one."""
+    """Yield whether the cluster serves only its Exchange group (DAG). A resource of an unknown type may or may not be a role."""
     if types <= _OF_EVERY_CLUSTER:
         yield "cluster.used_only_by_dag", True, _IN_A_DAG
     elif types & _ROLES:
@@ -54,9 +58,10 @@ def _dedication(types: set[str]) -> Iterator[tuple[str, bool, _Needs]]:
 
 
 def _instances(resources: Sequence[PowerShellObject]) -> Iterator[tuple[str, int, _Needs]]:
+    """Yield the number of SQL Server's failover cluster instances, and whether each has a resource group to itself."""
     groups = [resource.word("OwnerGroup") for resource in resources if resource.word("ResourceType") == _INSTANCE]
     if groups:
         yield "workload.instances", len(groups), _OF_SQL_SERVER
-    # Without a failover cluster instance, none shares its group.
+    # Every instance's group must be known. With no instance at all, none shares its group, so the value is true.
     if all(groups):
         yield "workload.own_group", len(set(groups)) == len(groups) and "Cluster Group" not in groups, _OF_SQL_SERVER

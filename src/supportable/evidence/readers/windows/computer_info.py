@@ -1,5 +1,7 @@
 """Converts `Get-ComputerInfo` output to Win32_OperatingSystem (`Os...`) and Win32_ComputerSystem (`Cs...`) objects.
 
+`OsName` becomes `Caption`, and `CsManufacturer` becomes `Manufacturer`, so that the code for those WMI objects can read them.
+
 The format follows published examples. Empty properties are ones that the command could not retrieve, and are ignored.
 """
 
@@ -13,7 +15,7 @@ from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.facts.fact import Observation
 
 # If two properties map to the same name, the later one wins.
-_OF_SYSTEM = {
+_WMI_NAMES = {
     "CsName": "CSName",
     "WindowsProductName": "Caption",
     "OsName": "Caption",
@@ -22,18 +24,22 @@ _OF_SYSTEM = {
     "OsArchitecture": "OSArchitecture",
     "OsServicePackMajorVersion": "ServicePackMajorVersion",
 }
-_ROLES = {"StandaloneServer": "2", "MemberServer": "3", "BackupDomainController": "4", "PrimaryDomainController": "5"}
+_ROLE_NUMBERS = {"StandaloneServer": "2", "MemberServer": "3", "BackupDomainController": "4", "PrimaryDomainController": "5"}
 
 
 def objects_of(info: PowerShellObject) -> list[tuple[str, PowerShellObject]]:
     """Return the operating system and the computer, each with its kind."""
-    cells = {name: cell for name in info.names if (cell := info.get(name)) is not None and cell.text}
-    given = {name: (str(cell.truth) if cell.truth is not None else cell.text or "", cell.line) for name, cell in cells.items()}
-    system = {name: given[shown] for shown, name in _OF_SYSTEM.items() if shown in given}
-    computer = {name.removeprefix("Cs"): cell for name, cell in given.items() if name.startswith("Cs")}
+    properties: dict[str, tuple[str, int]] = {}  # The text and line of each property.
+    for name in info.names:
+        value = info.get(name)
+        if value is not None and value.text:
+            text = value.text if value.truth is None else str(value.truth)
+            properties[name] = (text, value.line)
+    system = {wmi_name: properties[name] for name, wmi_name in _WMI_NAMES.items() if name in properties}
+    computer = {name.removeprefix("Cs"): cell for name, cell in properties.items() if name.startswith("Cs")}
     role, line = computer.get("DomainRole", ("", 0))
-    if role in _ROLES:
-        computer["DomainRole"] = (_ROLES[role], line)
+    if role in _ROLE_NUMBERS:
+        computer["DomainRole"] = (_ROLE_NUMBERS[role], line)
         computer.setdefault("PartOfDomain", (str(role != "StandaloneServer"), line))
     return [("operating-system", printed_object(info.file, system)), ("computer-system", printed_object(info.file, computer))]
 

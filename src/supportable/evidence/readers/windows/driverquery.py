@@ -1,7 +1,10 @@
-"""Reads the drivers of Windows from `driverquery`, as a table, a list or CSV, for third-party software.
+r"""Reads the drivers of Windows from `driverquery`, as a table, a list or CSV, for third-party software.
 
+    "Module Name","Display Name","Description","Driver Type","Start Mode","State","Path"
+    "AcmeMon","Acme monitor","Acme monitor","Kernel ","Auto","Running","\??\C:\Program Files\Acme\mon.sys"
+
+Each driver becomes an `Entry`, and `windows_software` finds its product. `_entries` lists the five layouts in the order of trial.
 The format follows published output. Only `/v` shows whether a driver runs and where its file is; without it, a product is only installed.
-Titles may be translated or filtered away, so values are found by their position beside the driver's type.
 """
 
 from __future__ import annotations
@@ -39,7 +42,7 @@ _STATE = re.compile(rf" {START_MODE} {{1,10}}({DRIVER_STATE})\b")
 _LINK_DATE = re.compile(r"(?:[0-9]{1,4}[./-] ?[0-9]{1,2}[./-].*)?")
 # A path is cut after 48 characters. A shorter one without its extension has lost its end.
 _PATH = re.compile(r"(?:\\\?\?\\|\b)[A-Za-z]:\\(?:.{1,260}?\.(?i:sys)\b|\S.{40,44})")
-_COLUMNS = 15
+_VERBOSE_COLUMN_COUNT = 15
 _NAME_WIDTH = 12
 _LINE_MAX = 1000
 _AGAIN = "run `driverquery /v /fo csv` again and save its output"
@@ -52,7 +55,7 @@ def recognises(evidence: Evidence) -> bool:
         return True
     if evidence.name.rpartition("/")[2].casefold().startswith("driverquery"):
         return bool(_entries(lines, evidence.name))
-    return any(entry.path for entry in _listed_by_position(lines, evidence.name))
+    return any(entry.path for entry in _read_any_list(lines, evidence.name))
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -64,12 +67,20 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 
 def _entries(lines: Sequence[str], file: str) -> list[Entry]:
+    """Return the drivers, by the first of these layouts that fits.
+
+    1. CSV with English titles.
+    2. A list with English labels: `Module Name: AcmeMon`.
+    3. CSV whose titles are translated or filtered away.
+    4. A list with translated labels.
+    5. A table, whose columns are padded with spaces.
+    """
     header = next(filter(None, map(_TITLES.match, lines)), None)
     if header and header["separator"]:
-        return list(_separated(lines, header["separator"], file, is_quoted=header[0].startswith('"')))
+        return list(_read_titled_csv(lines, header["separator"], file, is_quoted=header[0].startswith('"')))
     if _is_english_list(lines):
-        return _listed(lines, file)
-    return list(_separated_by_position(lines, file)) or list(_listed_by_position(lines, file)) or list(_table(lines, file))
+        return _read_english_list(lines, file)
+    return list(_read_any_csv(lines, file)) or list(_read_any_list(lines, file)) or list(_read_table(lines, file))
 
 
 def _is_english_list(lines: Sequence[str]) -> bool:
@@ -77,38 +88,44 @@ def _is_english_list(lines: Sequence[str]) -> bool:
     return ("Module Name", "Display Name") in pairwise(labels)
 
 
-def _by_position(values: Sequence[Line], file: str) -> Iterator[Entry]:
-    """Yield the driver that has these values: name, display name, type and date, or with `/v` a description, type, mode and state."""
+def _find_driver_by_position(values: Sequence[Line], file: str) -> Iterator[Entry]:
+    """Yield the driver among values without usable titles, by their position beside its type, such as `Kernel`.
+
+    Without `/v` the values are: name, display name, type, link date.
+    With `/v` they begin: name, display name, description, type, start mode, state. The path comes later.
+    """
     texts = [text for _, text in values]
-    for at in range(2, len(texts) - 1):
-        if not re.fullmatch(DRIVER_TYPE, texts[at]):
+    for type_index in range(2, len(texts) - 1):
+        if not re.fullmatch(DRIVER_TYPE, texts[type_index]):
             continue
-        state = _STATE.fullmatch(" " + " ".join(texts[at + 1 : at + 3]))
-        is_verbose = re.fullmatch(START_MODE, texts[at + 1]) is not None
-        first = at - 3 if is_verbose else at - 2
-        if first >= 0 and (is_verbose or _LINK_DATE.fullmatch(texts[at + 1])):
-            path = next((text for text in texts[at : first + _COLUMNS] if _PATH.match(text)), "")
-            name = texts[first].rpartition(":")[2].strip('"')
-            yield Entry(Trace.DRIVER, name, Source(file, values[first][0]), _is_running(state), texts[first + 1], path=path)
+        state = _STATE.fullmatch(" " + " ".join(texts[type_index + 1 : type_index + 3]))
+        is_verbose = re.fullmatch(START_MODE, texts[type_index + 1]) is not None
+        name_index = type_index - 3 if is_verbose else type_index - 2
+        if name_index >= 0 and (is_verbose or _LINK_DATE.fullmatch(texts[type_index + 1])):
+            number, name_cell = values[name_index]
+            name = name_cell.rpartition(":")[2].strip('"')
+            later_texts = texts[type_index : name_index + _VERBOSE_COLUMN_COUNT]
+            path = next((text for text in later_texts if _PATH.match(text)), "")
+            yield Entry(Trace.DRIVER, name, Source(file, number), _is_running(state), title=texts[name_index + 1], path=path)
 
 
 def _is_running(state: re.Match[str] | None) -> bool:
     return state is not None and state[1].casefold() == "running"
 
 
-def _separated_by_position(lines: Sequence[str], file: str) -> Iterator[Entry]:
+def _read_any_csv(lines: Sequence[str], file: str) -> Iterator[Entry]:
     for number, line in numbered(lines):
         if cell := _TYPE_CELL.search(line):
-            yield from _by_position([(number, text) for text in split(line, cell["separator"])], file)
+            yield from _find_driver_by_position([(number, text) for text in split(line, cell["separator"])], file)
 
 
-def _listed_by_position(lines: Sequence[str], file: str) -> Iterator[Entry]:
+def _read_any_list(lines: Sequence[str], file: str) -> Iterator[Entry]:
     values: list[Line] = []
     for number, line in numbered([*lines, ""]):
         if labelled := _LABELLED.fullmatch(line):
             values.append((number, labelled[1] or ""))
         elif not line:
-            yield from _by_position(values, file)
+            yield from _find_driver_by_position(values, file)
             values = []
 
 
@@ -117,14 +134,14 @@ def _entry(values: dict[str, str], source: Source) -> Entry:
     return Entry(Trace.DRIVER, name, source, is_running=state.casefold() == "running", title=title, path=path)
 
 
-def _separated(lines: Sequence[str], separator: str, file: str, *, is_quoted: bool) -> Iterator[Entry]:
+def _read_titled_csv(lines: Sequence[str], separator: str, file: str, *, is_quoted: bool) -> Iterator[Entry]:
     rows = rejoined(numbered(lines), _QUOTED.match if is_quoted else bool, longest=_LINE_MAX)
     titles = next((split(line, separator) for _, line in rows if _TITLES.match(line)), [])
     for number, line in rows:
         yield _entry(dict(zip(titles, split(line, separator), strict=False)), Source(file, number))
 
 
-def _listed(lines: Sequence[str], file: str) -> list[Entry]:
+def _read_english_list(lines: Sequence[str], file: str) -> list[Entry]:
     drivers: list[tuple[dict[str, str], Source]] = []
     for number, line in enumerate(lines, 1):
         pair = _PAIR.fullmatch(line)
@@ -135,20 +152,23 @@ def _listed(lines: Sequence[str], file: str) -> list[Entry]:
     return [_entry(values, source) for values, source in drivers]
 
 
-def _table(lines: Sequence[str], file: str) -> Iterator[Entry]:
+def _read_table(lines: Sequence[str], file: str) -> Iterator[Entry]:
     is_verbose = any(map(_STATE.search, lines)) or any("Description" in line for line in lines[:6])
     for number, line in rejoined(numbered(lines), _TYPE.search, longest=_LINE_MAX):
         row, state, path = _ROW.match(line), _STATE.search(line), _PATH.search(line)
         if row and (state or not is_verbose):
             is_running = _is_running(state)
-            yield Entry(Trace.DRIVER, _completed(row["name"]), Source(file, number), is_running, row["title"], path=path[0] if path else "")
+            yield Entry(
+                Trace.DRIVER, _complete_name(row["name"]), Source(file, number), is_running, row["title"], path=path[0] if path else ""
+            )
 
 
-def _completed(name: str) -> str:
-    """Return the name of the only known driver that starts with a name which fills its column, or else the name itself."""
+def _complete_name(name: str) -> str:
+    """Restore a name that the table has cut at 12 characters, if exactly one known driver starts with it."""
     if len(name) != _NAME_WIDTH:
         return name
-    longer = [driver for product in products() for driver in product.drivers if driver.startswith(name.casefold())]
+    known_drivers = (driver for product in products() for driver in product.drivers)
+    longer = [driver for driver in known_drivers if driver.startswith(name.casefold())]
     return name + longer[0][_NAME_WIDTH:].rstrip("*") if len(longer) == 1 else name
 
 

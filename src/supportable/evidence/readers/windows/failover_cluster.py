@@ -1,5 +1,8 @@
 """Extracts facts from `Get-Cluster`, `Get-ClusterNode`, `-Quorum`, `-Resource`, `-Group` and `-SharedVolume` objects.
 
+A quorum with `QuorumType: Majority` and `QuorumResource: File Share Witness` gives the model `node-and-file-share-majority` and a
+file share as the witness. `word(name)` returns a property's text, or an empty string; `get(name)` returns it with its line.
+
 No sample was available. The types follow the FailoverClusters module as listed in the stubs of dsccommunity/FailoverClusterDsc, and the
 cmdlet reference (learn.microsoft.com/powershell/module/failoverclusters).
 
@@ -62,28 +65,26 @@ _WITNESSES: Mapping[str, str | Absence] = {
 
 
 def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Found]:
-    """Yield the facts from the objects of one output, by kind."""
-    first = min((ps_object for kind in _KINDS for ps_object in objects[kind]), key=lambda ps_object: ps_object.line, default=None)
-    if first is not None:
+    """Yield the facts from the objects of one output, which are grouped by kind."""
+    cluster_objects = [ps_object for kind in _KINDS for ps_object in objects[kind]]
+    if cluster_objects:
+        first = min(cluster_objects, key=lambda ps_object: ps_object.line)
         yield observed("cluster.service", "mscs", first, "objects of the failover cluster cmdlets")
     for cluster in objects["cluster"]:
-        yield from _cluster(cluster)
-    by_cluster: dict[str, list[PowerShellObject]] = {}
-    for node in objects["node"]:
-        by_cluster.setdefault(node.word("Cluster").casefold(), []).append(node)
-    # A node whose cluster is not shown may belong to any.
-    for nodes in [objects["node"]] if "" in by_cluster else by_cluster.values():
-        yield from _nodes(nodes)
+        yield from _cluster_facts(cluster)
+    for nodes in _split_by_cluster(objects["node"]):
+        yield from _node_list(nodes)
     for quorum in objects["quorum"]:
-        yield from _quorum(quorum)
+        yield from _quorum_facts(quorum)
     for resource in objects["resource"]:
-        yield from _resource(resource)
+        yield from _resource_facts(resource)
     yield from _find_offline_nodes(objects["node"])
     yield from _find_failed_witness(objects["quorum"], objects["resource"])
     yield from _resource_signs(objects["resource"])
     yield from _failback(objects["group"])
     for volume in objects["shared-volume"][:1]:
         yield observed("cluster.shared_volumes", True, volume, "Get-ClusterSharedVolume")
+    # Our collector writes such an object for a command that succeeded and returned nothing.
     for nothing in objects["no-objects"]:
         if nothing.word("Command") == "Get-ClusterSharedVolume":
             yield observed("cluster.shared_volumes", False, nothing, "no volume in Get-ClusterSharedVolume")._replace(from_absence=True)
@@ -91,67 +92,93 @@ def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Itera
             yield observed("cluster.validation_report", ABSENT, nothing, "no validation report on this node")
 
 
-def _translated(field: str, value: Value, ps_object: PowerShellObject, command: str, name: str) -> Observation:
+def _split_by_cluster(nodes: Sequence[PowerShellObject]) -> list[Sequence[PowerShellObject]]:
+    by_cluster: dict[str, list[PowerShellObject]] = {}
+    for node in nodes:
+        by_cluster.setdefault(node.word("Cluster").casefold(), []).append(node)
+    if "" in by_cluster:
+        # A node whose cluster is not shown may belong to any, so all stay together.
+        return [nodes]
+    return list(by_cluster.values())
+
+
+def _observe_property(field: str, value: Value, ps_object: PowerShellObject, command: str, name: str) -> Observation:
     """Return the observation for one property, with its original text."""
     return observed(field, value, ps_object.get(name) or ps_object, f"{command} {name}")._replace(written=ps_object.word(name))
 
 
-def _cluster(cluster: PowerShellObject) -> Iterator[Observation]:
+def _cluster_facts(cluster: PowerShellObject) -> Iterator[Observation]:
     name = plain_words(cluster.word("Name"))
     if name is not None:
         yield observed("cluster.name", name, cluster.get("Name") or cluster, "Get-Cluster Name")
     if level := functional_levels().get(cluster.word("ClusterFunctionalLevel")):
-        yield _translated("cluster.functional_level", level, cluster, "Get-Cluster", "ClusterFunctionalLevel")
+        yield _observe_property("cluster.functional_level", level, cluster, "Get-Cluster", "ClusterFunctionalLevel")
     for field, shown, values in _SETTINGS:
         if cluster.word(shown) in values:
-            yield _translated(field, values[cluster.word(shown)], cluster, "Get-Cluster", shown)
+            yield _observe_property(field, values[cluster.word(shown)], cluster, "Get-Cluster", shown)
 
 
-def _nodes(nodes: Sequence[PowerShellObject]) -> Iterator[Found]:
-    given = [name for node in nodes if (name := node.get("Name") or node.get("NodeName")) is not None]
-    names = tuple(dict.fromkeys(machine_name(name.text) for name in given))
-    if given:
-        # A single node may have been selected by name.
-        whole = len(names) > 1 and len(given) == len(nodes)
-        yield from nodes_named(names, Source(given[0].file, given[0].line, "Get-ClusterNode"), whole=whole)
-
-
-def _quorum(quorum: PowerShellObject) -> Iterator[Observation]:
-    kind, witness, witness_type = quorum.word("QuorumType"), quorum.get("QuorumResource"), _witness_type(quorum)
-    seen = quorum.get("QuorumType") or witness
-    if seen is None:
+def _node_list(nodes: Sequence[PowerShellObject]) -> Iterator[Found]:
+    name_or_none = [node.get("Name") or node.get("NodeName") for node in nodes]
+    properties = [name for name in name_or_none if name is not None]
+    if not properties:
         return
-    majority = kind == "Majority" or kind.isdigit()
-    if witness is not None and witness.is_nil and (majority or not kind):
-        model: str | None = "node-majority"
-    elif majority:
-        model = {"File Share Witness": "node-and-file-share-majority"}.get(witness_type)
-        if witness_type == "Physical Disk" and kind == "Majority":
-            model = "node-and-disk-majority"
-    else:
-        model = _MODELS.get(kind)
-    if model is not None and kind:
-        written = f"{kind}, {witness_type}" if witness_type else kind
-        yield observed("cluster.quorum", model, seen, "Get-ClusterQuorum QuorumType")._replace(written=written)
-    votes = _WITNESSES.get(witness_type or model or "")
-    if votes is not None:
-        yield observed("cluster.witness.kind", votes, seen, "Get-ClusterQuorum QuorumResource")
+    names = tuple(dict.fromkeys(machine_name(name.text) for name in properties))
+    # A single node may have been selected by name.
+    whole = len(names) > 1 and len(properties) == len(nodes)
+    yield from nodes_named(names, Source(properties[0].file, properties[0].line, "Get-ClusterNode"), whole=whole)
+
+
+def _quorum_facts(quorum: PowerShellObject) -> Iterator[Observation]:
+    witness = quorum.get("QuorumResource")
+    cited = quorum.get("QuorumType") or witness
+    if cited is None:
+        return
+    quorum_type, witness_type = quorum.word("QuorumType"), _witness_type(quorum)
+    model = _quorum_model(quorum_type, witness_type, has_no_witness=witness is not None and witness.is_nil)
+    if model is not None and quorum_type:
+        written = f"{quorum_type}, {witness_type}" if witness_type else quorum_type
+        yield observed("cluster.quorum", model, cited, "Get-ClusterQuorum QuorumType")._replace(written=written)
+    witness_kind = _WITNESSES.get(witness_type or model or "")
+    if witness_kind is not None:
+        yield observed("cluster.witness.kind", witness_kind, cited, "Get-ClusterQuorum QuorumResource")
+
+
+def _quorum_model(quorum_type: str, witness_type: str, *, has_no_witness: bool) -> str | None:
+    """Return the value of `cluster.quorum`. The older types name it; with `Majority` or a number, the witness decides.
+
+    >>> _quorum_model("Majority", "File Share Witness", has_no_witness=False)
+    'node-and-file-share-majority'
+    """
+    witness_decides = quorum_type == "Majority" or quorum_type.isdigit()
+    if has_no_witness and (witness_decides or not quorum_type):
+        return "node-majority"
+    if not witness_decides:
+        return _MODELS.get(quorum_type)
+    if witness_type == "File Share Witness":
+        return "node-and-file-share-majority"
+    # With a disk, a number could also stand for `DiskOnly`.
+    if witness_type == "Physical Disk" and quorum_type == "Majority":
+        return "node-and-disk-majority"
+    return None
 
 
 def _witness_type(quorum: PowerShellObject) -> str:
     """Return the witness's resource type, inferring it from the name if only that was printed."""
-    witness, name = quorum.get("QuorumResource"), quorum.word("QuorumResource")
-    stated = witness.word("ResourceType") if witness is not None else ""
-    return stated or next((kind for form, kind in _DEFAULT_NAMES if form.fullmatch(name)), "")
+    witness = quorum.get("QuorumResource")
+    if witness is not None and witness.word("ResourceType"):
+        return witness.word("ResourceType")
+    name = quorum.word("QuorumResource")
+    return next((kind for form, kind in _DEFAULT_NAMES if form.fullmatch(name)), "")
 
 
-def _resource(resource: PowerShellObject) -> Iterator[Observation]:
+def _resource_facts(resource: PowerShellObject) -> Iterator[Observation]:
     kind, group = resource.word("ResourceType"), resource.word("OwnerGroup")
     if kind == "Storage Pool":
-        yield _translated("cluster.storage_spaces", True, resource, "Get-ClusterResource", "ResourceType")
+        yield _observe_property("cluster.storage_spaces", True, resource, "Get-ClusterResource", "ResourceType")
     if kind == "Distributed Transaction Coordinator" and group:
         where = "in-default-group" if group == _CORE_GROUP else "in-other-group"
-        yield _translated("cluster.msdtc", where, resource, "Get-ClusterResource", "OwnerGroup")
+        yield _observe_property("cluster.msdtc", where, resource, "Get-ClusterResource", "OwnerGroup")
     # A witness that was replaced may be left behind offline, and a disk votes only as a core resource.
     votes = kind.endswith(" Witness") or (kind == "Physical Disk" and resource.word("IsCoreResource") == "true")
     if votes and kind in _WITNESSES and resource.word("State") in _ONLINE:
@@ -167,8 +194,14 @@ def _find_offline_nodes(nodes: Sequence[PowerShellObject]) -> Iterator[Observati
 
 def _find_failed_witness(quorums: Sequence[PowerShellObject], resources: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield a witness that is offline or has failed, unless another one has replaced it."""
-    in_use = [witness for quorum in quorums if (witness := quorum.get("QuorumResource")) is not None and witness.word("State")]
-    witnesses = in_use or list(filter(_may_be_witness, resources))
+    witnesses = []
+    for quorum in quorums:
+        witness = quorum.get("QuorumResource")
+        if witness is not None and witness.word("State"):
+            witnesses.append(witness)
+    if not witnesses:
+        # No quorum object shows its witness's state, so look among the resources.
+        witnesses = list(filter(_may_be_witness, resources))
     if all(witness.word("State") in _OFFLINE_OR_FAILED for witness in witnesses):
         for witness in witnesses:
             name = plain_words(witness.word("Name")) or "unnamed"
@@ -184,7 +217,10 @@ def _may_be_witness(resource: PowerShellObject) -> bool:
 
 
 def _resource_signs(resources: Sequence[PowerShellObject]) -> Iterator[Found]:
-    """Yield what the resources show by their signs, and the products that their types are named after."""
+    """Look up the resources' types in the packs' table of signs, and yield the third-party products that types are named after.
+
+    A sign says what a name shows about a system. It may also ask for the other types in the resource's group (`@group-types`).
+    """
     groups = [resource.word("OwnerGroup") or resource.word("Group") for resource in resources]
     types: dict[str, set[str]] = {}
     for resource, group in zip(resources, groups, strict=True):
@@ -196,16 +232,18 @@ def _resource_signs(resources: Sequence[PowerShellObject]) -> Iterator[Found]:
         source = Source(resource.file, (resource.get("ResourceType") or resource).line)
         named.append(Named(resource.word("ResourceType"), source, parameters))
     yield from shown_by("resource_type", named)
-    for kind, source in {entry.name: entry.source for entry in reversed(named)}.items():
+    first_sources = {entry.name: entry.source for entry in reversed(named)}
+    for kind, source in first_sources.items():
         if product := product_leading(kind):
             yield from in_use(of_product(product), source._replace(place="Get-ClusterResource ResourceType"))
 
 
 def _failback(groups: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield whether any group fails back automatically. "No" requires an unfiltered list, indicated by the core cluster group."""
-    given = [value for group in groups if (value := group.get("AutoFailbackType")) is not None]
-    returning = [setting for setting in given if setting.text == "1"]
-    if returning:
-        yield observed("cluster.failback", True, returning[0], "Get-ClusterGroup AutoFailbackType")
-    elif given and all(setting.text == "0" for setting in given) and any(group.word("Name") == _CORE_GROUP for group in groups):
-        yield observed("cluster.failback", False, given[0], "Get-ClusterGroup AutoFailbackType")._replace(from_absence=True)
+    setting_or_none = [group.get("AutoFailbackType") for group in groups]
+    settings = [setting for setting in setting_or_none if setting is not None]
+    values = [setting.text for setting in settings]
+    if "1" in values:
+        yield observed("cluster.failback", True, settings[values.index("1")], "Get-ClusterGroup AutoFailbackType")
+    elif set(values) == {"0"} and any(group.word("Name") == _CORE_GROUP for group in groups):
+        yield observed("cluster.failback", False, settings[0], "Get-ClusterGroup AutoFailbackType")._replace(from_absence=True)

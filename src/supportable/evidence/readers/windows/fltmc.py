@@ -1,5 +1,11 @@
 """Reads the file system filter drivers of Windows from `fltmc filters` and `fltmc instances`, for third-party software.
 
+    Filter Name                     Num Instances    Altitude    Frame
+    ------------------------------  -------------  ------------  -----
+    acmefltr                                4       265000         0
+
+This gives the loaded third-party driver `acmefltr`.
+
 The format follows Microsoft's page on blocking legacy filter drivers, and published output.
 """
 
@@ -21,28 +27,31 @@ _LINE_MAX = 400
 
 def recognises(evidence: Evidence) -> bool:
     """Match text with a list of filters near its start."""
-    return bool(_places(evidence.name, stripped_lines(evidence.head)))
+    return bool(_list_line_indexes(evidence.name, stripped_lines(evidence.head)))
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield a component for each filter that is not a part of Windows or of a hypervisor's guest tools."""
     lines = [line.strip() for line in lines_of(evidence, "run `fltmc filters` again as an administrator")]
     filters: dict[str, Source] = {}
-    for at in _places(evidence.name, lines):
-        if name := _filter_in(lines[at]):
-            filters.setdefault(name, Source(evidence.name, at + 1, f"filter driver {name}"))
+    for index in _list_line_indexes(evidence.name, lines):
+        if name := _filter_in(lines[index]):
+            filters.setdefault(name, Source(evidence.name, index + 1, f"filter driver {name}"))
     yield from shown_by("driver", filters.items())
     for name, source in filters.items():
         if component := component_with(Trace.DRIVER, name, foreign=True):
             yield from loaded(component, source)
 
 
-def _places(file: str, lines: list[str]) -> list[int]:
-    """Return the indexes of the lines that belong to a list. Below the command, a row needs no title or known name."""
-    listed = [at for span in listings_in(lines, Listing.FILTERS) for at in range(span.start, span.end)]
+def _list_line_indexes(file: str, lines: list[str]) -> list[int]:
+    """Return the indexes of the lines that belong to a list of filters.
+
+    If none is recognised but the output is named after `fltmc`, every line that looks like a row counts.
+    """
+    listed = [index for span in listings_in(lines, Listing.FILTERS) for index in range(span.start, span.end)]
     if listed or not file.rpartition("/")[2].casefold().startswith(_COMMAND):
         return listed
-    return [at for at, line in enumerate(lines) if _filter_in(line)]
+    return [index for index, line in enumerate(lines) if _filter_in(line)]
 
 
 def _filter_in(line: str) -> str | None:

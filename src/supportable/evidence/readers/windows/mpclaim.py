@@ -1,5 +1,11 @@
 """Reads the device-specific modules (DSMs) of Windows multipath I/O from `mpclaim -s -d`, for all disks or for one.
 
+    MPIO Disk    System Disk  LB Policy    DSM Name
+    -----------------------------------------------
+    MPIO Disk0   Disk 1       RR           IBM SDDDSM
+
+This gives "IBM SDDDSM" as the node's multipath software, and as a third-party component.
+
 The format follows published output in English. Software that does not use Microsoft's multipath driver is not listed, so a machine without
 such disks is not taken to have a single path.
 """
@@ -32,7 +38,9 @@ _AGAIN = "run `mpclaim -s -d` again and save its output"
 def recognises(evidence: Evidence) -> bool:
     """Match text with the titles or a row of the table, with the module of one disk, or that says that there is no disk."""
     lines = [line.strip() for line in plain(evidence.head).decode("utf-8", "replace").split("\n") if line.strip()]
-    return any(line == _NO_DISKS or _TITLES.fullmatch(line) or _ROW.fullmatch(line) or _OF_ONE_DISK.fullmatch(line) for line in lines)
+    if _NO_DISKS in lines:
+        return True
+    return any(pattern.fullmatch(line) for pattern in (_TITLES, _ROW, _OF_ONE_DISK) for line in lines)
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
@@ -44,24 +52,27 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         if match and (name := plain_words(match["module"])):
             modules.setdefault(name, Source(evidence.name, number, f"multipath module {name}"))
     for name, source in modules.items():
-        yield from _component(name, source)
+        yield from _component_facts(name, source)
     header = next((number for number, line in lines if _TITLES.fullmatch(line)), None)
-    understanding = LineChecker(evidence.name, _AGAIN)
-    is_whole = header is not None and understanding.of(lines[header:], _ROW, _RULE) and _has_every_disk(lines)
+    checker = LineChecker(evidence.name, _AGAIN)
+    is_whole = header is not None and checker.of(lines[header:], _ROW, _RULE) and _has_every_disk(lines)
     if is_whole and (software := plain_words(", ".join(sorted(modules)))):
         yield Observation("nodes.multipath_software", software, next(iter(modules.values())), THIS_MACHINE)
-    understanding.settle()
+    checker.settle()
 
 
 def _has_every_disk(lines: Sequence[Line]) -> bool:
     """Return whether the disks are numbered from 0 without a gap. The table has no end marker."""
-    numbers = sorted(int(row["disk"]) for _, line in lines if (row := _ROW.fullmatch(line)))
+    rows = [_ROW.fullmatch(line) for _, line in lines]
+    numbers = sorted(int(row["disk"]) for row in rows if row)
     return numbers == list(range(len(numbers)))
 
 
-def _component(name: str, source: Source) -> list[Observation]:
+def _component_facts(name: str, source: Source) -> list[Observation]:
+    """Return a module as a known product or else as unknown storage software, unless the packs list it as a driver of the platform."""
     if mentioned := products_in(name):
-        return in_use(of_product(mentioned[0][2]), source)
+        _, _, product = mentioned[0]
+        return in_use(of_product(product), source)
     kind = None if signs_named("driver", name) else kind_named(_UNKNOWN_KIND)
     return in_use(of_kind(kind, name), source) if kind else []
 

@@ -1,6 +1,7 @@
-"""Extracts the parts of the cluster that one node sees, from the collector's objects.
+"""Extracts what one node sees of things that span the cluster, from the objects that our collector exports.
 
-`evidence/concluding/node_views.py` joins those of all nodes.
+Whether any cluster disk is mounted in a folder, for example, can be seen only by each disk's owner. So a node yields a `Part` for
+every disk, whose value is `None` if it cannot see that disk. `evidence/concluding/node_views.py` joins the parts of all nodes.
 """
 
 from __future__ import annotations
@@ -27,40 +28,44 @@ def node_view(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Par
     for ping in objects["round-trip"]:
         yield from _round_trip(ping)
     for flag, field in _FILE_FLAGS.items():
-        yield from _instances(objects["database-storage"], flag, field)
+        yield from _instance_parts(objects["database-storage"], flag, field)
 
 
-def _number(ps_object: PowerShellObject, name: str) -> int | None:
+def _non_negative_number(ps_object: PowerShellObject, name: str) -> int | None:
     value = ps_object.get(name)
     number = value.number if value is not None else None
     return number if number is not None and number >= 0 else None
 
 
 def _sector_sizes(copy: PowerShellObject) -> Part:
-    logical, physical = _number(copy, "LogicalSectorSize"), _number(copy, "PhysicalSectorSize")
+    logical, physical = _non_negative_number(copy, "LogicalSectorSize"), _non_negative_number(copy, "PhysicalSectorSize")
     sizes = f"{logical}/{physical}" if logical and physical else None
     source = Source(copy.file, copy.line, "Get-Disk, sector sizes")
     return Part("workload.copies_on_one_disk_type", copy.word("Server").casefold(), sizes, source, group=copy.word("Database"))
 
 
 def _round_trip(ping: PowerShellObject) -> Iterator[Part]:
-    """Yield the measured direction, and ask for the opposite one: only the other node knows how far it is from the rest."""
+    """Yield the measured time, and the opposite direction without a value, so that the other node's measurement is needed too."""
     here, there = ping.word("From").casefold(), ping.word("To").casefold()
     source = Source(ping.file, ping.line, "Win32_PingStatus ResponseTime")
-    yield Part(_ROUND_TRIP, f"{here} {there}", _number(ping, "ResponseTime"), source)
+    yield Part(_ROUND_TRIP, f"{here} {there}", _non_negative_number(ping, "ResponseTime"), source)
     yield Part(_ROUND_TRIP, f"{there} {here}", None, source)
 
 
-def _instances(files: Sequence[PowerShellObject], flag: str, field: str) -> Iterator[Part]:
-    """Yield each instance with files that this node cannot see, and each whose files are all plain and on the cluster's disks."""
+def _instance_parts(files: Sequence[PowerShellObject], flag: str, field: str) -> Iterator[Part]:
+    """Yield for each SQL Server instance whether its files have a flag such as `Compressed`.
+
+    The value is `None` if this node cannot see some of the files, and `False` if all lack the flag and are on the cluster's disks.
+    If any file has the flag, nothing is yielded: `application_storage` reports that.
+    """
     by_instance: defaultdict[str, list[PowerShellObject]] = defaultdict(list)
     for file in files:
         if file.word(flag) == "true":
             return
         by_instance[file.word("ClusterName").casefold()].append(file)
-    for name, own in by_instance.items():
-        source = Source(own[0].file, own[0].line, f"database files as the active node shows them, {flag}")
-        if any(file.word(flag) != "false" for file in own):
+    for name, instance_files in by_instance.items():
+        source = Source(instance_files[0].file, instance_files[0].line, f"database files as the active node shows them, {flag}")
+        if any(file.word(flag) != "false" for file in instance_files):
             yield Part(field, name, None, source)
-        elif name and all(file.word("IsClustered") == "true" for file in own):
+        elif name and all(file.word("IsClustered") == "true" for file in instance_files):
             yield Part(field, name, False, source)

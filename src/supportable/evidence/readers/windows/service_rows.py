@@ -1,5 +1,7 @@
 """Reads rows of `Get-Service` whose titles were filtered away, as by `findstr`, for applications and third-party software.
 
+    Running  MSSQLSERVER        SQL Server (MSSQLSERVER)
+
 No sample was available. The columns are the default ones: status, name and display name. Nothing follows from a missing service.
 """
 
@@ -25,7 +27,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield the components and the signs among the services."""
+    """Yield the third-party software among the services, and what the packs say that the running ones show, such as an application."""
     return _read_rows(lines_of(evidence, "run `Get-Service` again and save its output"), evidence.name)
 
 

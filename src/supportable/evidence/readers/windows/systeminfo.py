@@ -1,5 +1,9 @@
 """Reads Windows `systeminfo` in any language: host name, release, edition, build, architecture, domain, and hypervisor or hardware.
 
+    Host Name:     N1
+    OS Name:       Microsoft Windows Server 2019 Standard
+    OS Version:    10.0.17763 N/A Build 17763
+
 No sample can be redistributed (the public ones come from penetration tests); the format follows published output. In other languages the
 labels are translated but keep their order, so lines are identified by position and value. The domain role is translated too and is then
 skipped.
@@ -20,10 +24,10 @@ from supportable.evidence.readers.parsing.texts import lines_of, plain
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Obstacle, Source, Unsettled
 
-_OPENS = re.compile(rb"(?:\A|\n)OS Name:[ \t]{2,60}Microsoft")
-_PAIR = re.compile(r"([A-Z][A-Za-z ()]{3,30}):[ \t]{1,60}(\S.{0,250})")
+_ENGLISH_OS_NAME = re.compile(rb"(?:\A|\n)OS Name:[ \t]{2,60}Microsoft")
+_ENGLISH_PAIR = re.compile(r"([A-Z][A-Za-z ()]{3,30}):[ \t]{1,60}(\S.{0,250})")
 # A label, or an indented further value for the previous label.
-_BEGINS = re.compile(r"[A-Z][\w ()/-]{1,60}:|[ \t]+\S")
+_ENGLISH_LINE_START = re.compile(r"[A-Z][\w ()/-]{1,60}:|[ \t]+\S")
 _IN_ANY_LANGUAGE = re.compile(
     rb"\A\s{0,80}(?:[^\n:]{2,60}:[ \t]{1,60}[\w.-]{1,63}\r?\n|(?=[^\n]*\n[^\n]* [Bb]uild ))"
     # The maker's name may be in another alphabet, in any encoding.
@@ -31,13 +35,15 @@ _IN_ANY_LANGUAGE = re.compile(
     rb"[^\n:]{2,60}:[ \t]{1,60}[0-9]{1,2}\.[0-9]"
 )
 """Name, system and version, which are the first three lines; the name may be cut off."""
+# Lists that PowerShell prints can start with the same three values.
 _OF_POWERSHELL = re.compile(rb"(?m)^(?:OsName|Caption|WindowsProductName) +:")
-_LINE = re.compile(r"([^:\s][^:]{1,60}):[ \t]{1,60}(\S.{0,250})")
-_LINE_BEGINS = re.compile(r"[^:\s][^:]{1,60}:|[ \t]+\S")
+_ANY_PAIR = re.compile(r"([^:\s][^:]{1,60}):[ \t]{1,60}(\S.{0,250})")
+_ANY_LINE_START = re.compile(r"[^:\s][^:]{1,60}:|[ \t]+\S")
+# "10.0.17763 Nicht zutreffend Build 17763"
 _TRANSLATED_VERSION = re.compile(r"([0-9]{1,2}\.[0-9]{1,2}\.[0-9]{3,6}) (?:(Service Pack [0-9])\b)?[^0-9]{1,60} ([0-9]{3,6})")
 _VERSION = re.compile(r"([0-9]{1,2}\.[0-9]{1,2}\.[0-9]{3,6}) (?:N/A|Service Pack ([0-9])) Build [0-9]{3,6}")
-_LONG = re.compile(r"[^:]{2,60}:[ \t]{1,60}(?:Microsoft.{0,10} Windows|[0-9]{1,2}\.[0-9]\.[0-9]{4})")
-_REST = re.compile(r" ?\w[\w ]{0,60}")
+_NAME_OR_VERSION_LINE = re.compile(r"[^:]{2,60}:[ \t]{1,60}(?:Microsoft.{0,10} Windows|[0-9]{1,2}\.[0-9]\.[0-9]{4})")
+_WRAPPED_REST = re.compile(r" ?\w[\w ]{0,60}")
 _NARROWEST_MAIL = 70
 _ARCHITECTURES = {"x64-based PC": "x64", "X86-based PC": "x86", "Itanium-based PC": "itanium", "ARM64-based PC": "arm64"}
 
@@ -45,18 +51,20 @@ _ARCHITECTURES = {"x64-based PC": "x64", "X86-based PC": "x86", "Itanium-based P
 def recognises(evidence: Evidence) -> bool:
     """Match text with a line `OS Name:` that names a system of Microsoft, or that starts with the same lines in another language."""
     head = plain(evidence.head)
-    return _OPENS.search(head) is not None or (_IN_ANY_LANGUAGE.match(head) is not None and _OF_POWERSHELL.search(head) is None)
+    return _ENGLISH_OS_NAME.search(head) is not None or (_IN_ANY_LANGUAGE.match(head) is not None and _OF_POWERSHELL.search(head) is None)
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
     """Yield the facts about the machine."""
-    lines = _rejoined(lines_of(evidence, "run `systeminfo` again and save its output"))
-    values = _titled(lines, evidence.name) if _OPENS.search(plain(evidence.head)) else _translated(lines, evidence.name)
+    lines = _unwrap_lines(lines_of(evidence, "run `systeminfo` again and save its output"))
+    values = (
+        _english_values(lines, evidence.name) if _ENGLISH_OS_NAME.search(plain(evidence.head)) else _translated_values(lines, evidence.name)
+    )
     name = values.get("Host Name")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
         yield Observation(field="nodes", value=machine, source=name.source, item=machine)
-    yield from _system(values, machine)
+    yield from _system_facts(values, machine)
     role = values.get("OS Configuration")
     if role is not None and role.text.casefold() in DOMAIN_ROLE_WORDS:
         yield Observation(
@@ -78,32 +86,32 @@ def _credential_guard(lines: list[str], file: str, machine: str) -> Iterator[Obs
             yield Observation("nodes.credential_guard", True, Source(file, number, "Services Running"), machine)
 
 
-def _rejoined(lines: list[str]) -> list[str]:
+def _unwrap_lines(lines: list[str]) -> list[str]:
     """Rejoin the operating system name and version lines if email wrapped them."""
     rejoined = list(lines)
     for at, (line, rest) in enumerate(pairwise(lines)):
-        if _REST.fullmatch(rest) and _LONG.match(line) and len(line) + len(rest.split()[0]) >= _NARROWEST_MAIL:
+        if _WRAPPED_REST.fullmatch(rest) and _NAME_OR_VERSION_LINE.match(line) and len(line) + len(rest.split()[0]) >= _NARROWEST_MAIL:
             rejoined[at : at + 2] = f"{line.rstrip()} {rest.strip()}", ""
     return rejoined
 
 
-def _titled(lines: list[str], file: str) -> dict[str, SourcedText]:
+def _english_values(lines: list[str], file: str) -> dict[str, SourcedText]:
     values: dict[str, SourcedText] = {}
-    for number, line in unbroken(lines, _BEGINS):
-        pair = _PAIR.fullmatch(line.rstrip())
+    for number, line in unbroken(lines, _ENGLISH_LINE_START):
+        pair = _ENGLISH_PAIR.fullmatch(line.rstrip())
         if pair is not None:
             values.setdefault(pair[1], SourcedText(pair[2].strip(), Source(file, number, pair[1])))
     return values
 
 
-def _translated(lines: list[str], file: str) -> dict[str, SourcedText]:
+def _translated_values(lines: list[str], file: str) -> dict[str, SourcedText]:
     """Return the values under their English labels: the first three lines, the architecture, and the two lines above it."""
-    pairs = [
-        SourcedText(match[2].strip(), Source(file, number, match[1]))
-        for number, line in unbroken(lines, _LINE_BEGINS)
-        if (match := _LINE.fullmatch(line.rstrip())) is not None
-    ]
-    titles = ("OS Name", "OS Version") if pairs and " Windows" in pairs[0].text else ("Host Name", "OS Name", "OS Version")
+    pairs: list[SourcedText] = []
+    for number, line in unbroken(lines, _ANY_LINE_START):
+        if match := _ANY_PAIR.fullmatch(line.rstrip()):
+            pairs.append(SourcedText(match[2].strip(), Source(file, number, match[1])))
+    lacks_host_name = bool(pairs) and " Windows" in pairs[0].text
+    titles = ("OS Name", "OS Version") if lacks_host_name else ("Host Name", "OS Name", "OS Version")
     values = dict(zip(titles, pairs, strict=False))
     version = _TRANSLATED_VERSION.fullmatch(values["OS Version"].text) if "OS Version" in values else None
     if version is not None:
@@ -115,31 +123,40 @@ def _translated(lines: list[str], file: str) -> dict[str, SourcedText]:
     return values
 
 
-def _system(values: dict[str, SourcedText], machine: str) -> Iterator[Observation | Unsettled]:
-    caption, version, kind = values.get("OS Name"), values.get("OS Version"), values.get("System Type")
+def _system_facts(values: dict[str, SourcedText], machine: str) -> Iterator[Observation | Unsettled]:
+    caption, version, system_type = values.get("OS Name"), values.get("OS Version"), values.get("System Type")
     release = release_in(caption.text) if caption is not None else None
-    # 2003 R2 has the same name as 2003, and only another property distinguishes them.
-    if caption is not None and release == "windows-server-2003":
+    if caption is not None:
+        yield from _release_and_edition(caption, release, machine)
+    version_match = _VERSION.fullmatch(version.text) if version is not None else None
+    if version is not None and version_match is not None and release is not None:
+        yield Observation(field="nodes.os.build", value=version_match[1], source=version.source, item=machine)
+        yield Observation(
+            field="nodes.os.service_pack", value=int(version_match[2] or 0), source=version.source, item=machine, written=version.text
+        )
+    if system_type is not None and system_type.text in _ARCHITECTURES:
+        yield Observation(
+            field="nodes.os.architecture",
+            value=_ARCHITECTURES[system_type.text],
+            source=system_type.source,
+            item=machine,
+            written=system_type.text,
+        )
+
+
+def _release_and_edition(caption: SourcedText, release: str | None, machine: str) -> Iterator[Observation | Unsettled]:
+    if release == "windows-server-2003":
+        # 2003 R2 has the same name as 2003, and only another property distinguishes them.
         reason = "`systeminfo` does not distinguish Windows Server 2003 from 2003 R2"
         yield Unsettled(("nodes.os.release",), reason, caption.source, item=machine, obstacle=Obstacle.UNKNOWN_VALUE)
-    elif caption is not None and release is None:
+    elif release is None:
         yield from read_system_name(caption.text, caption.source, machine=machine)
-    elif caption is not None:
-        yield Observation(field="nodes.os.release", value=release or "", source=caption.source, item=machine, written=caption.text)
+    else:
+        yield Observation(field="nodes.os.release", value=release, source=caption.source, item=machine, written=caption.text)
         yield from evaluation_in(caption.text, caption.source)
-    edition = edition_in(caption.text) if caption is not None else None
-    if caption is not None and edition is not None:
+    edition = edition_in(caption.text)
+    if edition is not None:
         yield Observation(field="nodes.os.edition", value=edition, source=caption.source, item=machine, written=caption.text)
-    built = _VERSION.fullmatch(version.text) if version is not None else None
-    if version is not None and built is not None and release is not None:
-        yield Observation(field="nodes.os.build", value=built[1], source=version.source, item=machine)
-        yield Observation(
-            field="nodes.os.service_pack", value=int(built[2] or 0), source=version.source, item=machine, written=version.text
-        )
-    if kind is not None and kind.text in _ARCHITECTURES:
-        yield Observation(
-            field="nodes.os.architecture", value=_ARCHITECTURES[kind.text], source=kind.source, item=machine, written=kind.text
-        )
 
 
 def _domain(domain: SourcedText | None, role: str, machine: str) -> Iterator[Observation]:

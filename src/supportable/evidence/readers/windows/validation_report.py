@@ -1,5 +1,7 @@
 """Reads the files that `Test-Cluster` saves: the result in `Validation Data*.xml`, and only the name and date of the report for people.
 
+Each file gives one `ValidationRun`. Its result is a number made of the bits in `_Result`: 9 is "completed" and "warnings".
+
 No sample was available. The elements and bits follow Microsoft's module AzStackHci.EnvironmentChecker. The Windows collector writes those
 elements alone, with the name and time of their file. `evidence/concluding/validations.py` turns the runs into facts.
 """
@@ -41,10 +43,10 @@ class _Result(IntFlag):
 def recognises(evidence: Evidence) -> bool:
     """Match a file with a result, with the name that Windows gives a report, or with its title."""
     head = plain(evidence.head).replace(b"\xc2\xa0", b" ")
-    return _is_data(evidence) or REPORT_NAME.fullmatch(evidence.name.rpartition("/")[2]) is not None or _TITLE.search(head) is not None
+    return _is_data_file(evidence) or REPORT_NAME.fullmatch(evidence.name.rpartition("/")[2]) is not None or _TITLE.search(head) is not None
 
 
-def _is_data(evidence: Evidence) -> bool:
+def _is_data_file(evidence: Evidence) -> bool:
     head = plain(evidence.head)
     return _ROOT.match(head) is not None and (b' FileName="Validation ' in head or b"<ValidationResult" in plain(evidence.data))
 
@@ -52,10 +54,13 @@ def _is_data(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[ValidationRun]:
     """Yield the run. For a user's own file without a result, also raise `UnreadableEvidence` to explain how to provide it."""
     file = evidence.name.rpartition("/")[2]
-    named = REPORT_NAME.fullmatch(file)
-    report = read_xml(evidence._replace(data=plain(evidence.data).lstrip()), "utf-8") if _is_data(evidence) else Element("Report", {}, 1)
+    report_name = REPORT_NAME.fullmatch(file)
+    report = (
+        read_xml(evidence._replace(data=plain(evidence.data).lstrip()), "utf-8") if _is_data_file(evidence) else Element("Report", {}, 1)
+    )
+    # Only our collector writes `FileName` and `FileDate`.
     collected_name = report.get("FileName")
-    name = collected_name or (named[1] if named else file)
+    name = collected_name or (report_name[1] if report_name else file)
     # Copying a file may change its date, but not its name.
     time = time_in(name) or time_in(report.get("FileDate") or "")
     run = _with_result(ValidationRun(plain_words(name) or "a report", time, Source(evidence.name, 1, "file name")), report)
@@ -72,15 +77,16 @@ def _with_result(run: ValidationRun, report: Element) -> ValidationRun:
     code = int(value.text)
     tests = dict(_tests(channel))
     failed = frozenset(title for title, result in tests.items() if "fail" in result)
-    others = frozenset(title for title, result in tests.items() if result and not _NOT_RUN.search(result)) - failed
+    with_result = [title for title, result in tests.items() if result]
+    passed = frozenset(title for title in with_result if not _NOT_RUN.search(tests[title])) - failed
     if code & _Result.FAILURES and not failed:
         # The results are in another language, so any of the tests may have failed.
-        failed, others = others, frozenset()
+        failed, passed = passed, frozenset()
     return run._replace(
         source=Source(run.source.file, value.line, "ValidationResult"),
         result=_outcome(code),
         is_partial=bool(code & _Result.UNSELECTED_TESTS) or not code & _Result.COMPLETED,
-        passed_tests=others,
+        passed_tests=passed,
         failed_tests=failed,
     )
 

@@ -1,4 +1,10 @@
-"""Reads what `Test-Cluster` prints at the console: the result, and the date in the name of the report.
+r"""Reads what `Test-Cluster` prints at the console: the result, and the date in the name of the report.
+
+    Test Result:
+    ClusterConditionallyApproved
+    Test report file path: C:\Temp\Validation Report 2026.10.05 At 08.12.40.htm
+
+This gives a run on 2026-10-05 that passed with warnings.
 
 The format follows published transcripts in English. None of them shows a failed run; its words are from scripts that evaluate the result.
 """
@@ -21,6 +27,7 @@ _APPROVED = {"ClusterApproved": "passed", "ClusterConditionallyApproved": "passe
 _FAILED = "ClusterNotApproved"
 _PARTIAL = "HadUnselectedTests"
 _FAILED_TEST = re.compile(r"The test (?:has )?failed")
+# The options `-Include` and `-Ignore`, in a prompt or in the output's name.
 _SELECTION = re.compile(r"Test-Cluster[^\n]{0,300}[ _]-I(?:nc|gn)", re.IGNORECASE)
 _AGAIN = "run `Test-Cluster` with all tests and save its output"
 
@@ -31,7 +38,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation | ValidationRun]:
-    """Yield the last run. Raise `UnreadableEvidence` if that run does not show how a complete one ends."""
+    """Yield the last run. Raise `UnreadableEvidence` if it shows neither a failure nor that a complete validation passes."""
     text = "\n".join(lines_of(evidence, _AGAIN))
     runs = list(_RESULT.finditer(text))
     if not runs:
@@ -40,23 +47,25 @@ def read(evidence: Evidence) -> Iterator[Observation | ValidationRun]:
     source = Source(evidence.name, text.count("\n", 0, last.start(1)) + 1, "Test-Cluster")
     yield Observation("cluster.service", "mscs", source)
     flags = re.findall(r"\w+", last[1])
-    tests = text[runs[-2].end() if len(runs) > 1 else 0 : last.start()]
+    output_of_last_run = text[runs[-2].end() if len(runs) > 1 else 0 : last.start()]
     # A plain `Test-Cluster` reports unselected tests, too. They matter if the user chose them, or if one of them may have failed before.
-    may_hide_failure = _SELECTION.search(f"{evidence.name}\n{tests}") or _FAILED in text or _FAILED_TEST.search(text)
-    decisive = [flag for flag in flags if flag != _PARTIAL or may_hide_failure]
+    may_hide_failure = _SELECTION.search(f"{evidence.name}\n{output_of_last_run}") or _FAILED in text or _FAILED_TEST.search(text)
+    decisive_flags = flags
+    if not may_hide_failure:
+        decisive_flags = [flag for flag in flags if flag != _PARTIAL]
     if _FAILED in flags:
         result = "failed"
-    elif len(decisive) == 1 and decisive[0] in _APPROVED and not _FAILED_TEST.search(tests):
-        result = _APPROVED[decisive[0]]
+    elif len(decisive_flags) == 1 and decisive_flags[0] in _APPROVED and not _FAILED_TEST.search(output_of_last_run):
+        result = _APPROVED[decisive_flags[0]]
     else:
-        raise UnreadableEvidence(_doubt(flags), Place(evidence.name, source.line), _AGAIN)
+        raise UnreadableEvidence(_explain_doubt(flags), Place(evidence.name, source.line), _AGAIN)
     # The console wraps the path at any space.
     report = REPORT_NAME.search(" ".join(text[last.end() : last.end() + 2000].split()))
     name = report[1] if report else ""
     yield ValidationRun(name, time_in(name), source, result, is_partial=_PARTIAL in flags)
 
 
-def _doubt(flags: list[str]) -> str:
+def _explain_doubt(flags: list[str]) -> str:
     if _PARTIAL in flags and all(flag in (*_APPROVED, _PARTIAL) for flag in flags):
         return f"this validation left out some tests (`{_PARTIAL}`), so it does not show that a complete one passes"
     return "this result does not show that the validation passed: open the report, and set `cluster.validation` in a deployment file"

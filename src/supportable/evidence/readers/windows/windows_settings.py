@@ -1,4 +1,7 @@
-"""Passes the properties of PowerShell objects to the packs' signs, as `settings` named after their command.
+"""Looks up the properties of PowerShell objects in the packs' table of signs, which says what a setting shows about a system.
+
+A sign names a command, such as `Win32_PageFileSetting`, and values of its properties. It can also use three computed values:
+`@memory-gb`, `@fixed` (the page file has one size) and `@percent` (the page file's maximum size, as a share of the memory).
 
 Properties may hold anything. They are only compared, and never become part of a fact or its source.
 """
@@ -24,7 +27,7 @@ _COMMANDS = {
     "registry-key": "Get-ItemProperty",
 }
 _ONLY_ALONE = ("computer-system", "page-file", "availability-group")
-"""Several of these may be of other machines or groups, or add up."""
+"""The kinds that count only if the output has exactly one. Several may be of other machines or groups, and page files add up."""
 _MEGABYTE, _GIGABYTE = 1024**2, 1024**3
 
 
@@ -32,18 +35,25 @@ def settings_of(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[O
     """Yield what the objects of one output show by their signs."""
     for kind, command in _COMMANDS.items():
         listed = objects.get(kind, ())
-        for ps_object in listed if len(listed) == 1 or kind not in _ONLY_ALONE else ():
+        if kind in _ONLY_ALONE and len(listed) > 1:
+            continue
+        for ps_object in listed:
             yield from shown_by_settings(command, _settings(ps_object), ps_object.file)
 
 
 def _settings(ps_object: PowerShellObject) -> _Settings:
-    properties = {name: value for name in ps_object.names if (value := ps_object.get(name)) is not None}
+    properties: dict[str, PowerShellObject] = {}
+    for name in ps_object.names:
+        if (value := ps_object.get(name)) is not None:
+            properties[name] = value
     settings = {name: (value.text, value.line) for name, value in properties.items() if value.text}
     memory, initial, maximum = (properties.get(name) for name in ("TotalPhysicalMemory", "InitialSize", "MaximumSize"))
     if memory is not None and memory.number:
         # The firmware reserves a little of the memory.
         settings["@memory-gb"] = (str(round(memory.number / _GIGABYTE)), memory.line)
-    if initial is not None and maximum is not None and initial.number is not None and maximum.number is not None:
+    if initial is None or maximum is None:
+        return settings
+    if initial.number is not None and maximum.number is not None:
         # Windows manages a page file whose sizes are 0.
         settings["@fixed"] = (str(initial.number == maximum.number != 0).lower(), initial.line)
         if memory is not None and memory.number:

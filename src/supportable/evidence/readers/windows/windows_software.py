@@ -1,5 +1,9 @@
 """Finds third-party software among the drivers, services and libraries of Windows, for every reader that lists them.
 
+Readers pass a list of `Entry` to `software_in`. A running service with the title "Tanium Client" gives the product Tanium, as a
+*component*: an item in the system's list of third-party software. The packs' tables list such products, and as *signs* the
+drivers, companies and files that are no third-party software.
+
 A list may be filtered, so nothing follows from a missing name. Windows has hundreds of drivers of its own, so one that no pack knows counts
 only if its company or its folder shows that it comes from elsewhere.
 """
@@ -27,7 +31,10 @@ _INTERNAL_DATABASE = re.compile(r"(?i)MSSQL\$MICROSOFT(#|\.\.\.|…)")
 
 
 class Entry(NamedTuple):
-    """A driver, service or library. `title` is its display name. A driver that `has_device` runs a piece of hardware."""
+    """A driver, service or library. `title` is its display name. A driver that `has_device` runs a piece of hardware.
+
+    `trace` says which of the three it is.
+    """
 
     trace: Trace
     name: str
@@ -52,26 +59,26 @@ def shown_by_services(services: Iterable[Named]) -> Iterator[Observation | Hint]
 
 def software_in(entries: Iterable[Entry]) -> Iterator[Observation | Hint]:
     """Yield the components of one list, each with its first line that shows it running, or else installed."""
-    known: dict[str, tuple[Found, Entry]] = {}
-    foreign: dict[str, Entry] = {}
+    known_products: dict[str, tuple[Found, Entry]] = {}
+    unknown_entries: dict[str, Entry] = {}
     # A running driver says the most about its product.
     for entry in sorted(entries, key=lambda entry: (not entry.is_running, entry.trace != Trace.DRIVER)):
         if product := product_of(entry):
-            known.setdefault(product.id, (of_product(product), entry))
-        elif _is_foreign(entry):
-            foreign.setdefault(_unknown_name(entry), entry)
-    makers = tuple(name_key(software.component.maker) for software, _ in known.values() if software.component.maker)
-    for software, entry in known.values():
-        yield from _observed(software, entry)
-    for name, entry in foreign.items():
+            known_products.setdefault(product.id, (of_product(product), entry))
+        elif _is_third_party(entry):
+            unknown_entries.setdefault(_component_name(entry), entry)
+    makers = tuple(name_key(software.component.maker) for software, _ in known_products.values() if software.component.maker)
+    for software, entry in known_products.values():
+        yield from _component_facts(software, entry)
+    for name, entry in unknown_entries.items():
         kind = kind_named(_UNKNOWN_KINDS[entry.trace])
         # A further file of the same maker most likely belongs to the product that was found.
         if kind and name and not name_key(entry.company).startswith(makers):
-            yield from _observed(of_kind(kind, name, plain_words(entry.company) or ""), entry)
+            yield from _component_facts(of_kind(kind, name, plain_words(entry.company) or ""), entry)
 
 
 def product_leading(text: str) -> Product | None:
-    """Return the product whose name a text starts with. A maker's name stands only for the entry that has no other name.
+    """Return the product whose name a text starts with. A maker's name alone is enough only if the product is named like its maker.
 
     >>> product_leading("Tanium Client").name, product_leading("McAfee Agent"), product_leading("SQL Server (VEEAM)")
     ('Tanium', None, None)
@@ -95,7 +102,8 @@ def product_of(entry: Entry) -> Product | None:
     return listed or product_leading(entry.title) or product_leading(entry.company)
 
 
-def _is_foreign(entry: Entry) -> bool:
+def _is_third_party(entry: Entry) -> bool:
+    """Whether an entry that belongs to no known product is third-party software, judging by its company or else by its path."""
     if not entry.is_running or entry.has_device or entry.trace not in _UNKNOWN_KINDS:
         return False
     if entry.trace == Trace.DRIVER and signs_named("driver", entry.name):
@@ -105,12 +113,14 @@ def _is_foreign(entry: Entry) -> bool:
     return "\\" in entry.path and not signs_named("file", entry.path) and not signs_named("file", entry.name)
 
 
-def _unknown_name(entry: Entry) -> str:
+def _component_name(entry: Entry) -> str:
     """Return the company of a library, which may load dozens. A driver keeps its own name, as in a list of filters."""
-    return (plain_words(entry.company) if entry.trace == Trace.LIBRARY else None) or plain_words(entry.name) or ""
+    if entry.trace == Trace.LIBRARY and (company := plain_words(entry.company)):
+        return company
+    return plain_words(entry.name) or ""
 
 
-def _observed(found: Found, entry: Entry) -> Iterable[Observation | Hint]:
+def _component_facts(found: Found, entry: Entry) -> Iterable[Observation | Hint]:
     source = entry.source._replace(place=f"{entry.trace} {plain_words(entry.name) or found.item}")
     if not entry.is_running:
         return only_installed(found, source)

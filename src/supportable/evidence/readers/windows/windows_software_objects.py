@@ -1,4 +1,7 @@
-"""Extracts third-party software and signs from `Get-Service`, Win32_Service, Win32_SystemDriver and `Get-WindowsFeature` objects.
+"""Extracts third-party software and features from `Get-Service`, Win32_Service, Win32_SystemDriver and `Get-WindowsFeature` objects.
+
+A running service with the display name "Tanium Client" gives the software Tanium. Names are also looked up in the packs' table of
+*signs*, which says what a service, driver or feature shows about a system.
 
 A service's command line and account are never read. The collector adds `Company` and `HasDevice` to each driver.
 """
@@ -10,7 +13,7 @@ from collections.abc import Iterator, Sequence
 from supportable.evidence.readers.naming.signs import Named, shown_by
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.reader import INSTALLED, Hint
-from supportable.evidence.readers.windows.clixml_windows import service_state
+from supportable.evidence.readers.windows.service_lists import service_state
 from supportable.evidence.readers.windows.windows_software import Entry, product_of, shown_by_services, software_in
 from supportable.facts.component_tables import Trace
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
@@ -34,7 +37,8 @@ def software(services: Sequence[PowerShellObject], drivers: Sequence[PowerShellO
     yield from _cluster_parts(drivers)
     yield from _forefront(services)
     yield from shown_by_services(map(_named_service, services))
-    yield from shown_by("driver", [(entry.name, entry.source) for entry in entries if entry.trace == Trace.DRIVER and entry.is_running])
+    driver_entries = [entry for entry in entries if entry.trace == Trace.DRIVER]
+    yield from shown_by("driver", [(entry.name, entry.source) for entry in driver_entries if entry.is_running])
 
 
 def features(listed: Sequence[PowerShellObject]) -> Iterator[Observation | Hint]:
@@ -59,7 +63,10 @@ def signatures(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]:
 
 
 def _cluster_parts(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]:
-    """Yield that a node's bundle shows a running antivirus or storage driver. An unknown driver may be one, so never the opposite."""
+    """Yield that the node has third-party cluster parts, if our collector found a running antivirus or storage driver.
+
+    Their absence is never concluded, because an unknown driver may be one of them.
+    """
     for driver in drivers:
         if not driver.is_collected_as("Win32_SystemDriver") or service_state(driver) != "Running":
             continue
@@ -70,7 +77,10 @@ def _cluster_parts(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]
 
 
 def _forefront(services: Sequence[PowerShellObject]) -> Iterator[Hint]:
-    """Yield whether Forefront runs. Only the collector's list shows that it does not, and gives way to a node that has it."""
+    """Yield whether Forefront runs, as a hint that counts only on an Exchange cluster.
+
+    "No" needs our collector's unfiltered list. It has the lowest rank, so that a node which has Forefront overrules it.
+    """
     by_name = {_name(service).casefold(): service for service in services}
     if _FOREFRONT_SERVICE in by_name:
         controller = by_name[_FOREFRONT_SERVICE]

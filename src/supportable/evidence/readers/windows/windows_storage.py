@@ -1,5 +1,7 @@
 """Extracts Storage Spaces, Storage Spaces Direct and in-guest shared disks from the Windows storage cmdlets.
 
+A pool with `FriendlyName: S2D on C1`, for example, shows both Storage Spaces and Storage Spaces Direct.
+
 The inputs are `Get-ClusterStorageSpacesDirect`, `Get-StoragePool`, `Get-PhysicalDisk`, `Get-Disk` and Win32_DiskPartition. JSON has bus
 types as numbers (STORAGE_BUS_TYPE in winioctl.h). Primordial and local pools are ignored.
 """
@@ -12,9 +14,9 @@ from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.facts.fact import THIS_MACHINE, Observation
 
 _BUSES = {"6": "fibre channel", "9": "iscsi", "10": "sas", "11": "sata", "17": "nvme", "18": "scm"}
-_OF_A_SAN = {"fibre channel", "iscsi"}
-_OWN = {"sas", "sata", "nvme", "scm"}
-_OF_BASIC_DISKS = {"Installable File System", "GPT: System", "GPT: Basic Data", "Unknown", "GPT: Unknown"}
+_SAN_BUSES = {"fibre channel", "iscsi"}
+_LOCAL_BUSES = {"sas", "sata", "nvme", "scm"}
+_BASIC_PARTITION_TYPES = {"Installable File System", "GPT: System", "GPT: Basic Data", "Unknown", "GPT: Unknown"}
 """Partition types. Windows has other names for those of dynamic disks, so a type that it calls unknown is none of them."""
 _DIRECT_POOL = "S2D on "
 """The prefix of the pool name that `Enable-ClusterStorageSpacesDirect` creates."""
@@ -27,12 +29,13 @@ def storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Obser
         if state is not None and state.text in ("Enabled", "Disabled"):
             yield observed("cluster.storage_spaces_direct", state.text == "Enabled", state, "Get-ClusterStorageSpacesDirect State")
     for pool in objects["storage-pool"]:
-        direct = pool.word("FriendlyName").startswith(_DIRECT_POOL)
-        if direct or (pool.word("IsClustered"), pool.word("IsPrimordial")) == ("true", "false"):
+        is_direct = pool.word("FriendlyName").startswith(_DIRECT_POOL)
+        is_cluster_pool = pool.word("IsClustered") == "true" and pool.word("IsPrimordial") == "false"
+        if is_direct or is_cluster_pool:
             yield observed("cluster.storage_spaces", True, pool, "Get-StoragePool")
-        if direct:
+        if is_direct:
             yield observed("cluster.storage_spaces_direct", True, pool, "Get-StoragePool FriendlyName")
-    yield from _pooled([disk for disk in objects["physical-disk"] if disk.word("CannotPoolReason") == "In a Pool"])
+    yield from _san_in_pool([disk for disk in objects["physical-disk"] if disk.word("CannotPoolReason") == "In a Pool"])
     yield from _guest_storage(objects["disk"])
     yield from _basic_disks(objects["partition"])
     for disk in objects["cluster-disk"]:
@@ -43,16 +46,16 @@ def storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Obser
 def _basic_disks(partitions: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield that the cluster's disks are basic if all disks are. A dynamic disk may be a local one, so it shows nothing."""
     types = {partition.word("Type") for partition in partitions}
-    if types and types <= _OF_BASIC_DISKS and partitions[0].is_collected_as("Win32_DiskPartition"):
+    if types and types <= _BASIC_PARTITION_TYPES and partitions[0].is_collected_as("Win32_DiskPartition"):
         place = "no dynamic disk in Win32_DiskPartition"
         yield observed("nodes.cluster_disks", "basic", partitions[0], place, THIS_MACHINE)._replace(from_absence=True)
 
 
-def _pooled(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
-    of_a_san = [disk for disk in disks if _bus(disk) in _OF_A_SAN]
-    if of_a_san:
-        yield observed("cluster.san_in_pool", True, of_a_san[0], "Get-PhysicalDisk BusType")
-    elif len(disks) > 1 and all(_bus(disk) in _OWN for disk in disks):
+def _san_in_pool(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
+    san_disks = [disk for disk in disks if _bus(disk) in _SAN_BUSES]
+    if san_disks:
+        yield observed("cluster.san_in_pool", True, san_disks[0], "Get-PhysicalDisk BusType")
+    elif len(disks) > 1 and all(_bus(disk) in _LOCAL_BUSES for disk in disks):
         place = "no pooled disk of Get-PhysicalDisk is on iSCSI or Fibre Channel"
         yield observed("cluster.san_in_pool", False, disks[0], place)._replace(from_absence=True)
 

@@ -1,0 +1,91 @@
+"""Finds the cluster service, and Exchange, in a list of Windows services from `Get-Service` or Win32_Service.
+
+    Status   Name     DisplayName
+    ------   ----     -----------
+    Running  ClusSvc  Cluster Service
+
+This shows that Windows failover clustering (`mscs`) is installed and runs. A complete list without any cluster service shows that the
+machine is in no cluster. Only top-level entries count, because services are repeated inside others as dependencies.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.signatures import cluster_product
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
+from supportable.facts.fact import ABSENT, Observation
+
+# The information store of every Exchange Mailbox server (Microsoft, "Services Installed by Exchange Setup", short names).
+_EXCHANGE_STORE = "msexchangeis"
+# JSON has the numbers of ServiceControllerStatus.
+_SERVICE_STATES = {"1": "Stopped", "4": "Running"}
+_FULL_LIST_OVER = 50
+_ON_EVERY_WINDOWS = {"eventlog", "rpcss"}
+
+
+def service_facts(services: Iterable[PowerShellObject]) -> Iterator[Observation]:
+    """Yield the facts from a list of services, which may be from several machines."""
+    by_machine: dict[str, list[PowerShellObject]] = {}
+    for service in services:
+        name = service.get("MachineName") or service.get("SystemName")
+        machine = machine_name(name.text if name is not None else None)
+        by_machine.setdefault(machine, []).append(service)
+    for machine, machine_services in by_machine.items():
+        yield from _machine_facts(machine_services, machine)
+
+
+def _machine_facts(services: Sequence[PowerShellObject], machine: str) -> Iterator[Observation]:
+    names: set[str] = set()
+    has_cluster_service = has_unnamed_service = False
+    for service in services:
+        name = service.get("Name") or service.get("ServiceName")
+        if name is None:
+            has_unnamed_service = True
+            continue
+        folded_name = (name.text or "").casefold()
+        names.add(folded_name)
+        if not folded_name:
+            has_unnamed_service = True
+        if folded_name == _EXCHANGE_STORE:
+            # The status is ignored, because the service is stopped on a passive node.
+            yield observed("workload.product", "exchange-server", name, "Get-Service MSExchangeIS")
+        product = _cluster_product(service)
+        if product is None:
+            continue
+        # Our collector adds `InCluster: False` if the feature is only installed.
+        if service.word("InCluster") != "false":
+            has_cluster_service = True
+        label = plain_words(name.text) or "a cluster service"
+        if product == "mscs":
+            yield observed("nodes.failover_clustering_installed", True, name, f"Get-Service {label}", machine)
+        status = service.get("State") or service.get("Status")
+        if status is not None and service_state(service) == "Running":
+            yield observed("cluster.service", product, status, f"Get-Service {label}.Status")
+    if not has_cluster_service and not has_unnamed_service and _looks_unfiltered(services, names):
+        place = f"Get-Service: none of {len(services)} services is a known cluster service"
+        yield observed("cluster.service", ABSENT, services[0], place)
+
+
+def _looks_unfiltered(services: Sequence[PowerShellObject], names: set[str]) -> bool:
+    """Whether a list is long, has the services of every Windows, and is not limited to those that run."""
+    if len(names) <= _FULL_LIST_OVER or not _ON_EVERY_WINDOWS.issubset(names):
+        return False
+    return any(service_state(service) == "Stopped" for service in services)
+
+
+def service_state(service: PowerShellObject) -> str:
+    """Return whether a service or driver is `Running`, `Stopped` or in another state. WMI has its health in `Status`."""
+    state = service.word("State") or service.word("Status")
+    return _SERVICE_STATES.get(state, state)
+
+
+def _cluster_product(service: PowerShellObject) -> str | None:
+    """Return the cluster product of a service, matching its name or display name."""
+    for name in ("Name", "ServiceName", "DisplayName"):
+        value = service.get(name)
+        product = cluster_product(value.text or "") if value is not None else None
+        if product is not None:
+            return product
+    return None
