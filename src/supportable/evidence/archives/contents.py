@@ -1,4 +1,10 @@
-"""The kept files of a support archive by their paths in its layout, divided among its machines."""
+"""Looks up the files of a support archive by the paths that its layout lists, separately for each machine.
+
+A layout is the table of paths that are read in one kind of archive. Its paths are relative to the archive's top folder, so the file
+`report.tgz/report/n1/cib.xml` is found by `*/cib.xml`. A section of a file has the path `FILE#TITLE`, such as `ha.txt#cibadmin -Q`.
+
+Most archives are about one machine. A crm report has a folder for each node.
+"""
 
 import posixpath
 from collections.abc import Iterator
@@ -19,13 +25,13 @@ class Contents(NamedTuple):
 
     def at(self, pattern: str) -> list[KeptFile]:
         """Return the files or sections at a path of the layout. A file that could not be read stands for its sections."""
-        whole = pattern.partition(SECTION)[0]
-        return [file for path, file in self.files if path == whole or matches(pattern, path)]
+        file_path = pattern.partition(SECTION)[0]
+        return [file for path, file in self.files if path == file_path or matches(pattern, path)]
 
 
 def contents_by_machine(archive: SupportArchive) -> list[Contents]:
     """Return the contents of each machine. Files in the top folder belong to all."""
-    whole = Contents(list(_with_paths(archive)))
+    whole = Contents(list(_list_with_paths(archive)))
     machines = []
     for node in _node_folders(whole, archive.layout):
         files = [(path, file) for path, file in whole.files if posixpath.dirname(path) in ("", node)]
@@ -33,16 +39,17 @@ def contents_by_machine(archive: SupportArchive) -> list[Contents]:
     return machines or [whole]
 
 
-def _with_paths(archive: SupportArchive) -> Iterator[tuple[str, KeptFile]]:
+def _list_with_paths(archive: SupportArchive) -> Iterator[tuple[str, KeptFile]]:
+    """Yield each file with its path in the layout. A link gets the content of its target, and a broken link is left out."""
     by_name = {file.name: file for file in archive.files}
     for file in archive.files:
-        target = _followed(file, by_name, archive.root)
+        target = _follow_links(file, by_name, archive.root)
         if target is not None:
             path = file.name.removeprefix(f"{archive.root}/").removeprefix(archive.layout.prefix)
             yield f"{path}{SECTION}{file.title}" if file.title else path, target._replace(name=file.name)
 
 
-def _followed(file: KeptFile, by_name: dict[str, KeptFile], root: str) -> KeptFile | None:
+def _follow_links(file: KeptFile, by_name: dict[str, KeptFile], root: str) -> KeptFile | None:
     """Return the kept file that a link leads to. Only names are compared, so no link leads out of the archive."""
     for _ in range(_LINKS_MAX):
         if not file.link:
@@ -56,6 +63,7 @@ def _followed(file: KeptFile, by_name: dict[str, KeptFile], root: str) -> KeptFi
 
 
 def _node_folders(whole: Contents, layout: Layout) -> list[str]:
+    """Return the folders that the list of nodes names, or that have a file such as `RUNNING`. If there is none, return all folders."""
     if not layout.node_markers:
         return []
     listed = {name for file in whole.at(layout.node_list) for name in file.data.decode("utf-8", "replace").split()}

@@ -1,7 +1,9 @@
-"""Limits the time and memory that the search for support archives may take.
+"""Limits the time and memory that the search for support archives (`survey.py`) may take.
 
-Logs are unpacked only to be passed, which takes time and no memory. Their limit grows with the size of the packed file, so that it stops a
-bomb and no real archive.
+Three things are counted: the entries listed, the bytes unpacked, and the files kept in memory. Exceeding a limit raises `OverLimit`.
+
+A compressed tar must be unpacked from start to end, including the logs that nobody reads. Skipping those takes time and no memory, so
+the limit on unpacked bytes grows with the size of the packed file. It stops a zip bomb and no real archive.
 """
 
 from __future__ import annotations
@@ -22,13 +24,13 @@ from supportable.evidence.archives.members import (
 )
 
 PASSED_FACTOR = 8
-"""How many times the limit for reading may be unpacked and passed, at any ratio of compression."""
+"""This multiple of `bytes_max` may always be unpacked, at any ratio of compression."""
 STEPS_MAX = 5_000_000
 """The number of directory entries and tar headers. A file in a sos report has three."""
 
 
 class Effort:
-    """Counts what was listed, unpacked and kept for one path."""
+    """The counters for one path that the user gave. Call `enter` and `leave` around each outermost packed file."""
 
     def __init__(self, bytes_max: int | None) -> None:
         limit = BYTES_MAX if bytes_max is None else bytes_max
@@ -41,7 +43,7 @@ class Effort:
         self._packed_position: Callable[[], int] | None = None
 
     def enter(self, packed: BinaryIO) -> None:
-        """Begin a packed file that is not inside another."""
+        """Begin a packed file that is not inside another: raise the limit by its size, and let `guarded` watch how much of it is read."""
         self._unpacked_max += RATIO_MAX * packed.seek(0, 2)
         packed.seek(0)
         self._packed_position = packed.tell

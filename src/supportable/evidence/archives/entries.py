@@ -1,4 +1,8 @@
-"""Lists the entries of a tar or zip file in one pass, without reading those that nobody opens."""
+"""Lists the files and links in a tar or zip file for `survey.py`, in one pass and without reading those that nobody opens.
+
+The member `etc/os-release` of `a.tgz` becomes an `Entry` named `a.tgz/etc/os-release`, with a function that opens it. Members with
+unsafe names are left out silently: `tars.py` and `zips.py` report them when they read the same archive as loose files.
+"""
 
 from __future__ import annotations
 
@@ -34,15 +38,17 @@ def packed_entries(file: BinaryIO, kind: str, name: str, effort: Effort) -> Iter
         else:
             with tars.decompressed(file, kind) as unpacked:
                 # Unlike `read`, `read1` does not lose the bytes before a damaged place.
-                read = partial(_counted, unpacked.read1, effort)  # type: ignore[attr-defined]
-                yield from _tar_entries(_Tar(_file_of(read), effort), name)
+                read = partial(_read_and_count, unpacked.read1, effort)  # type: ignore[attr-defined]
+                yield from _tar_entries(_Tar(_as_file(read), effort), name)
                 while read(CHUNK_BYTES):  # The checksum is at the end.
                     pass
     except _FAULTS as error:
         raise Refused(_DAMAGED) from error
 
 
-class _Raw(io.RawIOBase):
+class _ReadAdapter(io.RawIOBase):
+    """Makes a raw file of a `read` function, and turns the errors of the decompressors into `Refused`."""
+
     def __init__(self, read: Callable[[int], bytes]) -> None:
         self._read = read
 
@@ -59,22 +65,22 @@ class _Raw(io.RawIOBase):
         return len(data)
 
 
-def _file_of(read: Callable[[int], bytes]) -> BinaryIO:
-    return io.BufferedReader(_Raw(read), CHUNK_BYTES)
+def _as_file(read: Callable[[int], bytes]) -> BinaryIO:
+    return io.BufferedReader(_ReadAdapter(read), CHUNK_BYTES)
 
 
-def _counted(read: Callable[[int], bytes], effort: Effort, count: int) -> bytes:
+def _read_and_count(read: Callable[[int], bytes], effort: Effort, count: int) -> bytes:
     data = read(count)
     effort.unpack(len(data))
     return data
 
 
 class _Tar:
-    """The bytes of a tar archive, which are passed only once."""
+    """A tar archive that is read forwards only, as the `Stream` of `tar_headers.py`. Each read of a header counts as a step."""
 
     def __init__(self, file: BinaryIO, effort: Effort) -> None:
         self._file = file
-        self._seeks = file.seekable()
+        self._can_seek = file.seekable()
         self._effort = effort
         self.position = 0
 
@@ -86,7 +92,7 @@ class _Tar:
         return data
 
     def read_before(self, end: int, count: int) -> bytes:
-        """Read data that reaches to `end`."""
+        """Read up to `count` bytes of a member whose data ends at the position `end`."""
         data = self._file.read(min(count, end - self.position))
         if not data and self.position < end:
             raise Stopped(_DAMAGED)
@@ -94,13 +100,13 @@ class _Tar:
         return data
 
     def go(self, position: int) -> None:
-        if self._seeks:
+        if self._can_seek:
             self.position = self._file.seek(position)
         while self.position < position:
             self.read_before(position, CHUNK_BYTES)
 
     def open(self, header: Header) -> BinaryIO:
-        return _file_of(partial(self.read_before, header.start + header.size))
+        return _as_file(partial(self.read_before, header.start + header.size))
 
 
 def _tar_entries(tar: _Tar, name: str) -> Iterator[Entry]:
@@ -112,6 +118,7 @@ def _tar_entries(tar: _Tar, name: str) -> Iterator[Entry]:
             continue
         link = header.link
         if header.kind == HARD_LINK:
+            # A hard link's target is relative to the archive's top. Make it relative to the link's folder, like a symbolic one.
             link = posixpath.relpath(f"/{link}", posixpath.dirname(f"/{header.name}"))
         yield Entry(inner, partial(tar.open, header), link)
 
@@ -126,16 +133,17 @@ def _zip_entries(file: BinaryIO, name: str, effort: Effort) -> Iterator[Entry]:
             inner, refusal = inside(name, info.orig_filename, backslash_separates=True)
             if refusal or info.orig_filename.endswith(("/", "\\")):
                 continue
-            opened = partial(_open_in_zip, archive, info, effort)
+            open_member = partial(_open_in_zip, archive, info, effort)
             is_link = stat.S_ISLNK(info.external_attr >> 16) and not zips.why_unreadable(info)
-            link = opened().read(NAME_CHARS_MAX).decode("utf-8", "replace") if is_link else ""
-            yield Entry(inner, opened, link)
+            # A zip stores the target of a link as the member's content.
+            link = open_member().read(NAME_CHARS_MAX).decode("utf-8", "replace") if is_link else ""
+            yield Entry(inner, open_member, link)
 
 
 def _open_in_zip(archive: ZipFile, info: ZipInfo, effort: Effort) -> BinaryIO:
     if reason := zips.why_unreadable(info):
         raise Refused(reason)
     try:
-        return _file_of(partial(_counted, archive.open(info).read, effort))
+        return _as_file(partial(_read_and_count, archive.open(info).read, effort))
     except _FAULTS as error:
         raise Refused(_DAMAGED) from error

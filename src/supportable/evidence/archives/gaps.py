@@ -1,4 +1,8 @@
-"""Decides which of the items that a support archive lacks were to be expected in it."""
+"""Decides which missing files of a support archive are worth reporting, and what to call them.
+
+An archive's layout lists many items (things to read, such as the package list), and most archives lack some. A missing `cib.xml`
+matters only if the other files show that the machine may have Pacemaker. Items are told apart by their `Role`.
+"""
 
 from __future__ import annotations
 
@@ -13,12 +17,16 @@ NAMES = {Role.PACKAGES: "the package list", Role.CIB: "cib.xml"}
 
 
 def expected_roles(found: Sequence[Found]) -> set[Role]:
-    """Return what an archive with these findings should have. What another file has shown instead is not missed."""
+    """Return the roles of the items that an archive should have, given what the readers found in it.
+
+    An item is not expected if another file gave its main fact, as `pcs config` shows the CIB's setting for fencing.
+    """
+    # A field also counts as shown if its value is "absent", or is one that no policy knows.
     fields = {entry.field for entry in found if isinstance(entry, Observation) or is_unknown_value(entry)}
     values = {(entry.field, entry.value) for entry in found if type(entry) is Observation}
-    present = {field for field, value in values if value is not ABSENT}
+    present_fields = {field for field, value in values if value is not ABSENT}
     runs_corosync = ("cluster.stack", "corosync") in values
-    has_pacemaker = "nodes.cluster_stack_version" in present or ("cluster.service", "pacemaker") in values
+    has_pacemaker = "nodes.cluster_stack_version" in present_fields or ("cluster.service", "pacemaker") in values
     may_have_pacemaker = runs_corosync and "nodes.cluster_stack_version" not in fields
     roles = {Role.PACKAGES}
     if "nodes.os.release" not in fields:

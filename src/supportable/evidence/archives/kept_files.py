@@ -1,4 +1,13 @@
-"""Decides by its name whether a layout may need a file, and reads the needed part of it into memory."""
+"""Keeps in memory the files of a support archive that will be read later, while the archive is passed once.
+
+A layout (`layouts/vendor_archives.py`) lists the paths to read in one kind of archive. In a tar, a file can come before those that show
+which kind it is, so a file is kept if its path ends like one in any layout:
+
+>>> may_be_listed("a.tgz/sos/etc/os-release", "os-release"), may_be_listed("a.tgz/sos/var/log/messages", "messages")
+(True, False)
+
+Of a log, only the beginning is kept. Of a supportconfig's file, only the listed sections are, such as `ha.txt#cibadmin -Q`.
+"""
 
 import codecs
 import re
@@ -19,7 +28,7 @@ from supportable.facts.fact import FileProblem
 _PATHS = [path for layout in LAYOUTS for path in layout.paths()]
 _SECTIONS = [path for path in _PATHS if SECTION in path]
 _FILES = list(dict.fromkeys(path.partition(SECTION)[0] for path in _PATHS))
-_WITH_SECTIONS = {path.partition(SECTION)[0] for path in _SECTIONS}
+_FILES_WITH_SECTIONS = {path.partition(SECTION)[0] for path in _SECTIONS}
 _LOGS = [path for layout in LAYOUTS for item in layout.items if item.role is Role.START_OF_LOG for path in item.paths]
 _ONLY_BEGINNING = (*_LOGS, *(path for layout in LAYOUTS for path in layout.dates))
 
@@ -37,15 +46,16 @@ class KeptFile(NamedTuple):
 
 
 def may_be_listed(name: str, base_name: str) -> bool:
-    """Whether a file's path ends like one in a layout. In a tar, a file can come before those that show its archive's kind."""
-    plain_names, other_names = _base_names()
-    if base_name not in plain_names and not other_names.fullmatch(base_name):
+    """Whether a file's path ends like one in a layout. Its last part, `base_name`, rules out most files quickly."""
+    plain_names, wildcard_names = _base_names()
+    if base_name not in plain_names and not wildcard_names.fullmatch(base_name):
         return False
     return any(_ends_like(path, name) for path in _FILES)
 
 
 @cache
 def _base_names() -> tuple[set[str], re.Pattern[str]]:
+    """Return the last parts of all listed paths, and one regular expression for those that have a `*`."""
     names = {path.rpartition("/")[2] for path in _FILES}
     return names, re.compile("|".join(re.escape(name).replace(r"\*", ".*") for name in names if "*" in name))
 
@@ -58,19 +68,19 @@ def _ends_like(pattern: str, name: str) -> bool:
 
 
 def kept_parts(entry: Entry, effort: Effort) -> Iterator[KeptFile]:
-    """Yield a file, or those of its sections that a layout lists."""
+    """Yield a file, or those of its sections that a layout lists. Only `Stopped`, which ends the whole archive, is raised."""
     if entry.link:
         yield KeptFile(entry.name, link=entry.link)
         return
     base_name = entry.name.rpartition("/")[2]
     try:
         with entry.open() as file:
-            if base_name in _WITH_SECTIONS:
+            if base_name in _FILES_WITH_SECTIONS:
                 yield from _listed_sections(file, entry.name, effort)
             elif any(_ends_like(path, entry.name) for path in _ONLY_BEGINNING):
                 yield KeptFile(entry.name, file.read(BEGINNING_BYTES))
             else:
-                yield _whole(entry.name, _chunks(file), effort)
+                yield _read_whole(entry.name, _chunks(file), effort)
     except Stopped:
         raise
     except Refused as refused:
@@ -80,7 +90,7 @@ def kept_parts(entry: Entry, effort: Effort) -> Iterator[KeptFile]:
 
 
 def kept_if_small(entry: Entry) -> Iterator[KeptFile]:
-    """Yield a file that a person may have written."""
+    """Yield a file unless it is unreadable, or too large to be a deployment file or waiver file that a person wrote."""
     with suppress(Refused, OSError), entry.open() as file:
         data = file.read(BEGINNING_BYTES)
         if len(data) < BEGINNING_BYTES:
@@ -91,9 +101,10 @@ def _chunks(file: BinaryIO) -> Iterator[bytes]:
     return iter(partial(file.read, CHUNK_BYTES), b"")
 
 
-def _whole(name: str, chunks: Iterator[bytes], effort: Effort) -> KeptFile:
+def _read_whole(name: str, chunks: Iterator[bytes], effort: Effort) -> KeptFile:
     guarded = filter(None, effort.guarded(chunks))
     try:
+        # The chunks already have their size, so the size that `read_limited` asks for is ignored.
         return KeptFile(name, read_limited(lambda _: next(guarded, b"")))
     except TooLarge as refused:
         return KeptFile(name, problem=FileProblem.TOO_LARGE, reason=str(refused))
@@ -105,7 +116,7 @@ def _listed_sections(file: BinaryIO, name: str, effort: Effort) -> Iterator[Kept
     for section, text in sections(_as_utf_8(_chunks(file))):
         effort.step()
         if any(matches(path, f"{base_name}{SECTION}{section.title}") for path in listed):
-            kept = _whole(name, text, effort)
+            kept = _read_whole(name, text, effort)
             data, lines_before = trimmed(section, kept.data)
             yield kept._replace(data=data, title=section.title, lines_before=lines_before)
 

@@ -1,4 +1,11 @@
-"""Types, naming and size limits shared by the readers of directories, zip archives and tar archives.
+"""What the readers of directories, zip archives and tar archives share: limits, errors, safe names, and telling an archive by its start.
+
+A member is one file in a directory or archive. Its name begins with that of the path which the user gave:
+
+>>> inside("a.zip", "./etc/os-release", backslash_separates=True)
+('a.zip/etc/os-release', None)
+>>> inside("a.zip", "../passwd", backslash_separates=True)
+('a.zip/../passwd', 'its path points outside the archive')
 
 Names and contents are untrusted. Names are escaped so that they are safe to print. A size in a header can cause a file to be rejected, but
 is never relied on: bytes are counted as they are read.
@@ -17,10 +24,12 @@ FILES_MAX = 20_000
 WANTED_FILES_MAX = 2_000
 """Files with one of the names in `_WANTED` that are read beyond `FILES_MAX`."""
 BEGINNING_BYTES = 256 * 1024
+"""How much is read of a log, or of a file that is too large."""
 DEPTH_MAX = 64
 NAME_CHARS_MAX = 1_024
 RATIO_MAX = 200
 RATIO_FROM_BYTES = MIB
+"""Up to this unpacked size, any ratio of compression is accepted."""
 CHUNK_BYTES = 64 * 1024
 BOMB = f"it expands to more than {RATIO_MAX} times its size, which suggests a zip bomb"
 
@@ -69,7 +78,7 @@ class Entry(NamedTuple):
 
 
 class Member(NamedTuple):
-    """A file in a bundle: its name, starting with the name of the user's argument, and its bytes."""
+    """A file that was read: its name, starting with the name of the user's argument, and its bytes."""
 
     name: str
     data: bytes
@@ -92,12 +101,13 @@ class OverLimit(Stopped):
 
 
 class Quota:
-    """Tracks how many more files and bytes may be read from a bundle, and how many files were skipped.
+    """Tracks how many more files and bytes may be read from one path, and how many files were skipped.
 
-    `covered` tells the files and folders that were already read as parts of support archives. They are passed at no cost.
+    Call `admits` once before each file, `spend` for its bytes, and `rest` at the end. Once a limit is reached, only `_WANTED` files are
+    admitted. `covered` tells the files and folders that were already read as parts of support archives. They are passed at no cost.
     """
 
-    __slots__ = ("_bytes_left", "_counted_all", "_files_left", "_left_out", "_reached", "_wanted_left", "bytes_max", "covered")
+    __slots__ = ("_bytes_left", "_files_left", "_is_count_exact", "_limit_reached", "_skipped", "_wanted_left", "bytes_max", "covered")
 
     def __init__(self, bytes_max: int | None = None, covered: Callable[[str], bool] | None = None) -> None:
         self.covered = covered or (lambda _: False)
@@ -105,20 +115,21 @@ class Quota:
         self._files_left = FILES_MAX
         self._wanted_left = WANTED_FILES_MAX
         self._bytes_left = self.bytes_max
-        self._left_out = 0
-        self._reached: str | None = None
-        self._counted_all = True
+        self._skipped = 0
+        self._limit_reached: str | None = None
+        self._is_count_exact = True
 
     def admits(self, name: str) -> bool:
         """Count a file by its path. Return `False` if it must be skipped."""
-        if self._reached is None and self._files_left == 0:
-            self._reached = f"{FILES_MAX:,} files"
-        if self._reached is not None:
+        if self._limit_reached is None and self._files_left == 0:
+            self._limit_reached = f"{FILES_MAX:,} files"
+        if self._limit_reached is not None:
             path = "/" + name.replace("\\", "/")
-            if self._wanted_left and self._bytes_left >= 0 and any(part in path for part in _WANTED):
+            has_room_for_wanted = self._wanted_left and self._bytes_left >= 0
+            if has_room_for_wanted and any(part in path for part in _WANTED):
                 self._wanted_left -= 1
                 return True
-            self._left_out += 1
+            self._skipped += 1
             return False
         self._files_left -= 1
         return True
@@ -127,22 +138,24 @@ class Quota:
         """Count bytes read or extracted. Raise `Stopped` if the limit is exceeded."""
         self._bytes_left -= count
         if self._bytes_left < 0:
-            self._reached = self._reached or f"{size_text(self.bytes_max)} in total"
-            self._counted_all = False
+            self._limit_reached = self._limit_reached or f"{size_text(self.bytes_max)} in total"
+            self._is_count_exact = False
             raise Stopped(f"it was not read completely: the limit of {size_text(self.bytes_max)} in total was reached")
 
     def leave(self, count: int) -> None:
         """Count skipped entries that were not examined, some of which may be directories."""
-        self._reached = self._reached or f"{FILES_MAX:,} files"
-        self._left_out += count
-        self._counted_all = False
+        self._limit_reached = self._limit_reached or f"{FILES_MAX:,} files"
+        self._skipped += count
+        self._is_count_exact = False
 
     def rest(self, name: str) -> Unopened | None:
         """Return a report of the skipped files, or `None` if there are none."""
-        if not self._left_out:
+        if not self._skipped:
             return None
-        more = f"{'' if self._counted_all else 'at least '}{self._left_out:,} more {'was' if self._left_out == 1 else 'were'}"
-        return Unopened(name, f"the limit of {self._reached} was reached, and {more} left unread")
+        at_least = "" if self._is_count_exact else "at least "
+        verb = "was" if self._skipped == 1 else "were"
+        more = f"{at_least}{self._skipped:,} more {verb}"
+        return Unopened(name, f"the limit of {self._limit_reached} was reached, and {more} left unread")
 
 
 def entries_max() -> int:
@@ -194,12 +207,13 @@ def inside(archive: str, name: str, *, backslash_separates: bool) -> tuple[str, 
     if _is_plain(name):
         return f"{archive}/{name}", None
     slashed = name.replace("\\", "/")
-    parts = [part for part in (slashed if backslash_separates else name).split("/") if part not in ("", ".")]
+    path = slashed if backslash_separates else name
+    parts = [part for part in path.split("/") if part not in ("", ".")]
     tidy = f"{archive}/{shown('/'.join(parts))}"
     if len(name) > NAME_CHARS_MAX:
         return tidy, f"its name is longer than {NAME_CHARS_MAX:,} characters"
-    drive = len(slashed) > 1 and slashed[1] == ":" and slashed[0].isascii() and slashed[0].isalpha()
-    if slashed.startswith("/") or drive or ".." in slashed.split("/"):
+    has_drive_letter = slashed[1:2] == ":" and slashed[0].isascii() and slashed[0].isalpha()
+    if slashed.startswith("/") or has_drive_letter or ".." in slashed.split("/"):
         return f"{archive}/{shown(name)}", "its path points outside the archive"
     if not parts:
         return f"{archive}/{shown(name)}", "it has no name"
@@ -209,8 +223,11 @@ def inside(archive: str, name: str, *, backslash_separates: bool) -> tuple[str, 
 def _is_plain(name: str) -> bool:
     """Whether a member's name needs neither tidying nor escapes, as nearly all do."""
     path = f"/{name}/"
-    is_odd = "/." in path or "//" in path or "\\" in name or name[1:2] == ":"
-    return not is_odd and len(name) <= NAME_CHARS_MAX and name.isprintable()
+    if "/." in path or "//" in path:  # A part may be `.` or `..`, or is empty.
+        return False
+    if "\\" in name or name[1:2] == ":":  # It may be a path of Windows.
+        return False
+    return len(name) <= NAME_CHARS_MAX and name.isprintable()
 
 
 def kind_of(head: bytes) -> str | None:
@@ -227,6 +244,7 @@ def is_tar(head: bytes) -> bool:
         return False
     if head[257:263] == b"ustar\0" or head[257:265] == b"ustar  \0":
         return True
+    # The checksum is the sum of all bytes in octal digits, with eight spaces counted in its own place.
     digits = head[148:156].strip(b" \0")
     if head[0] == 0 or not digits or digits.strip(b"01234567"):
         return False

@@ -1,4 +1,8 @@
-"""Finds out on which machine and at what time a support archive was collected."""
+"""Finds out on which machine and at what time a support archive was collected.
+
+Both come from the archive's files, such as the output of `hostname` and `date`. Failing that, they come from the name of its top folder:
+`sosreport-db1-2024-03-05-abcdefg` gives the machine `db1` and 5 March 2024.
+"""
 
 from __future__ import annotations
 
@@ -19,23 +23,26 @@ from supportable.facts.fact import Collected
 def add_provenance(record: Collected, archive: SupportArchive, contents: Contents, found: Findings) -> Collected:
     """Return the record with its node and time. File times are not used, because copying changes them."""
     record = identify(add_time(record, _list_dated_lines(archive, contents)), found)
-    named = machine_name(_in_folder_name(archive, "host").partition(".")[0])
+    host_in_name = machine_name(_in_folder_name(archive, "host").partition(".")[0])
     members = found.members()
     # A folder's name may include a label, so it never adds a node to a cluster.
-    if not record.machine and (not members or find_member([named], members)):
-        record = record._replace(machine=named)
+    if not record.machine and (not members or find_member([host_in_name], members)):
+        record = record._replace(machine=host_in_name)
     return record._replace(host=record.host or record.machine)
 
 
 def _list_dated_lines(archive: SupportArchive, contents: Contents) -> Iterator[str]:
+    """Yield the lines that may begin with the time of collection, and last the day in the folder's name."""
     for path in archive.layout.dates:
         for file in contents.at(path):
             text = unwrapped(Evidence(file.name, file.data[:2048])).data.decode("utf-8", "replace")
             yield from text.splitlines()
+    # The name has 2024-03-05, 20240305 or 240305. Without a date, the line is `20--`, which is not read as a day.
     digits = _in_folder_name(archive, "date").replace("-", "")
     yield f"20{digits[-6:-4]}-{digits[-4:-2]}-{digits[-2:]}"
 
 
 def _in_folder_name(archive: SupportArchive, group: str) -> str:
+    """Return the `host` or the `date` in the name of the archive's top folder, or an empty string."""
     match = re.fullmatch(archive.layout.folder_name, archive.root.rpartition("/")[2]) if archive.layout.folder_name else None
     return match[group] if match else ""

@@ -1,4 +1,11 @@
-"""Reads the files that a support archive's layout lists. Nothing in them raises an error."""
+"""Turns the files of a vendor's support archive, such as a sosreport, into findings: what the readers report about each file.
+
+The archive's layout lists items, each with the paths that may hold it. The package list of a sosreport, for example, is
+`installed-rpms` or else `sos_commands/rpm/package-data`. For each machine and item, the best path is read.
+
+Nothing in an archive raises an error. A file that is damaged, too large, or expected but missing becomes a gap (`FileGap`) in the
+machine's `Collected` record, which also says when and where the archive was made.
+"""
 
 from __future__ import annotations
 
@@ -36,9 +43,14 @@ _Results = list[tuple[KeptFile, FileResult]]
 
 
 class ArchiveReading:
-    """The findings of one archive, a record for each of its machines, and the user's own files in its top folder.
+    """Reads an archive when it is created. The results are in `read`, `unread` and these attributes:
 
-    Of a fragment, nothing is expected and no record is made.
+    - `found`: the findings, and a `Collected` record for each machine.
+    - `items`: a description of each file or section that was used.
+    - `names`: by file, the names that occur in it, such as those of hosts.
+    - `own_files`: the deployment files and waiver files that the user put into the top folder. The caller reads them.
+
+    A fragment is one file that was taken out of a supportconfig. Nothing is missing from it, and it gets no `Collected` record.
     """
 
     def __init__(self, archive: SupportArchive, *, is_fragment: bool = False) -> None:
@@ -49,14 +61,16 @@ class ArchiveReading:
         self._archive = archive
         self._is_fragment = is_fragment
         self._used: set[KeptFile] = set()
+        # Both are by file name. The inner dictionaries serve as ordered sets.
         self._readers: dict[str, dict[str, None]] = {}
         self._reasons: dict[str, dict[str, None]] = {}
         machines = contents_by_machine(archive)
         running = [contents.node for contents in machines if not contents.at(archive.layout.stopped_marker)]
         for contents in machines:
-            # The CIB on a stopped node's disk is history while other nodes run.
-            is_outdated = bool(running) and contents.node not in running
-            items = [item for item in archive.layout.items if not (is_outdated and item.role is Role.CIB)]
+            items = list(archive.layout.items)
+            # Pacemaker's configuration (the CIB) on a stopped node's disk is out of date while other nodes run.
+            if running and contents.node not in running:
+                items = [item for item in items if item.role is not Role.CIB]
             folder = f"{archive.root}/{contents.node}" if len(machines) > 1 else archive.root
             self._read_machine(contents, items, folder)
         self._find_own_files()
@@ -72,28 +86,28 @@ class ArchiveReading:
         return [Unread(file, "; ".join(reasons)) for file, reasons in self._reasons.items()]
 
     def _read_machine(self, contents: Contents, items: list[Item], folder: str) -> None:
+        """Read the items of one machine, and add its `Collected` record."""
         host = machine_name(contents.node)
         found: list[Found] = []
         gaps: list[FileGap] = []
-        lacking: list[Item] = []
+        items_without_result: list[Item] = []
         if fault := self._archive.fault:
-            gaps.append(self._gap(fault.file, FileProblem.DAMAGED, fault.reason))
+            gaps.append(self._record_gap(fault.file, FileProblem.DAMAGED, fault.reason))
         for item in items:
             results = _best_results(item, contents)
             if not results:
-                lacking.append(item)
+                items_without_result.append(item)
             for file, result in results:
                 findings = result.found
                 if item.role is Role.HOST:
                     host = host or _host_in(findings)
-                    findings = _about_host(findings, host)
+                    findings = _with_host_name(findings, host)
                 found += findings
-                gaps += self._use(file, result._replace(found=findings), item.role)
+                gaps += self._record_file(file, result._replace(found=findings), item.role)
         if self._is_fragment:
             return
         expected = expected_roles(found)
-        gaps += [self._missing(item, contents, folder) for item in lacking if item.role in expected]
-        unreadable = [gap for gap in gaps if gap.problem is not FileProblem.MISSING]
+        gaps += [self._record_missing(item, contents, folder) for item in items_without_result if item.role in expected]
         record = Collected(
             machine=host,
             source=Source(f"{folder}/"),
@@ -101,11 +115,12 @@ class ArchiveReading:
             kind=self._archive.layout.kind,
             gaps=tuple(dict.fromkeys(gaps)),
         )
-        for gap in unreadable:
-            record = lose_item(record, gap.name, f"{gap.name} is {gap.problem.value}")
+        for gap in gaps:
+            if gap.problem is not FileProblem.MISSING:
+                record = lose_item(record, gap.name, f"{gap.name} is {gap.problem.value}")
         self.found.append(add_provenance(record, self._archive, contents, Findings(found)))
 
-    def _use(self, file: KeptFile, result: FileResult, role: Role) -> list[FileGap]:
+    def _record_file(self, file: KeptFile, result: FileResult, role: Role) -> list[FileGap]:
         """Record the result for a file, once even if several machines share it. Return its gap, if it has one."""
         if file not in self._used:
             self._used.add(file)
@@ -118,23 +133,26 @@ class ArchiveReading:
         if result.reason is None:
             return []
         reason = f"{file_name(file.title).rpartition('/')[2]}: {result.reason}" if file.title else result.reason
-        gap = self._gap(file.name, file.problem or FileProblem.DAMAGED, reason)
+        gap = self._record_gap(file.name, file.problem or FileProblem.DAMAGED, reason)
         # A file that names a system without a policy is not damaged.
         return [] if any(map(is_unknown_value, result.found)) else [gap]
 
-    def _missing(self, item: Item, contents: Contents, folder: str) -> FileGap:
+    def _record_missing(self, item: Item, contents: Contents, folder: str) -> FileGap:
+        """Record an expected item that gave nothing: as damaged if one of its files is there, and otherwise as missing."""
         name = short_name(item)
         for path in item.paths:
             for file in contents.at(path):
                 reason = f"{name} was expected here, but the text is empty or was not recognised"
-                return self._gap(file.name, FileProblem.DAMAGED, reason, name)
+                return self._record_gap(file.name, FileProblem.DAMAGED, reason, name)
         usual = usual_file(item)
+        # If a supportconfig lacks all of `ha.txt`, name that file instead of the section in it.
         if SECTION in item.paths[0] and not contents.at(f"{usual}{SECTION}*"):
             name = usual
         reason = f"{name} is missing from the {self._archive.layout.kind.value}"
-        return self._gap(f"{folder}/{usual}", FileProblem.MISSING, reason, name)
+        return self._record_gap(f"{folder}/{usual}", FileProblem.MISSING, reason, name)
 
-    def _gap(self, file: str, problem: FileProblem, reason: str, name: str = "") -> FileGap:
+    def _record_gap(self, file: str, problem: FileProblem, reason: str, name: str = "") -> FileGap:
+        """Add a reason to those that `unread` lists for a file, and return the gap."""
         self._reasons.setdefault(file, {})[reason] = None
         return FileGap(file, name or file.rpartition("/")[2], problem)
 
@@ -157,8 +175,12 @@ def _best_results(item: Item, contents: Contents) -> _Results:
     """Return the results at the first path that gives facts without a fault, or else at the first that gives anything."""
     attempts = []
     for path in item.paths:
-        results = [(file, _result(file, item.role)) for file in contents.at(path)]
-        results = [(file, result) for file, result in results if result.known or file.problem]
+        results: _Results = []
+        for file in contents.at(path):
+            result = _read_kept_file(file, item.role)
+            # `known` names the readers that recognised the file.
+            if result.known or file.problem:
+                results.append((file, result))
         if _has_facts(results) and all(result.reason is None for _, result in results):
             return results
         if results:
@@ -170,21 +192,27 @@ def _has_facts(results: _Results) -> bool:
     return any(result.found for _, result in results)
 
 
-def _result(file: KeptFile, role: Role) -> FileResult:
+def _read_kept_file(file: KeptFile, role: Role) -> FileResult:
     if file.problem:
         return FileResult((), [], file.reason)
     name = f"{file.name}/{file_name(file.title)}" if file.title else file.name
     result = read_generated(unwrapped(Evidence(name, file.data)), file.name, file.lines_before)
     if role is Role.FILTERED:
+        # The archiving tool kept only some lines, so a missing setting shows nothing.
         return FileResult(result.known, list(valid_for_partial_text(result.found)), None)
+    # A mixed file also has output that no reader knows, which is no damage.
     return result._replace(reason=None) if role is Role.MIXED else result
 
 
 def _host_in(found: list[Found]) -> str:
-    return next((str(entry.value) for entry in found if type(entry) is Observation and entry.field == "nodes"), THIS_MACHINE)
+    """Return the first machine that the findings name."""
+    for entry in found:
+        if type(entry) is Observation and entry.field == "nodes":
+            return str(entry.value)
+    return THIS_MACHINE
 
 
-def _about_host(found: list[Found], host: str) -> list[Found]:
+def _with_host_name(found: list[Found], host: str) -> list[Found]:
     """Return findings with one name for the machine. Its files can disagree on that, such as after it was renamed."""
     renamed: list[Found] = []
     for entry in found:

@@ -1,4 +1,8 @@
-"""Recognises the top folders of support archives by the names in them, in any order."""
+"""Recognises the top folder (the root) of a support archive by the names in it, which may come in any order.
+
+Each kind of archive has a layout with groups of markers: files or folders that are typical of it. A folder is a root once a marker of
+every group was seen in it. So `a/basic-environment.txt` and `a/rpm.txt` together make `a` the root of a supportconfig.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +33,7 @@ def outermost(name: str, folders: Container[str]) -> str | None:
 
 
 class Roots:
-    """Collects markers. `layouts` has each folder with enough of them."""
+    """Collects markers as the files go by. `layouts` has the roots that are recognised so far, each with its layout."""
 
     def __init__(self, effort: Effort) -> None:
         self.layouts: dict[str, Layout] = {}
@@ -37,14 +41,14 @@ class Roots:
         self._effort = effort
 
     def see_folder(self, folder: str) -> None:
-        """Note a folder that has a file."""
+        """Note the markers in the path of a folder that has a file: `a/sos_commands/host` gives `a` the marker `sos_commands/`."""
         path = f"{folder}/"
         for marker in _FOLDER_MARKERS:
             if marker in path and (end := path.find(f"/{marker}")) > 0:
                 self._note(path[:end], marker)
 
     def see_file(self, name: str) -> None:
-        """Note a file with one of `MARKER_NAMES`."""
+        """Note a file whose name is one of `MARKER_NAMES`: `a/n1/cib.xml` gives `a` the marker `*/cib.xml`."""
         for marker in _FILE_MARKERS:
             root, *rest = name.rsplit("/", marker.count("/") + 1)
             if matches(marker, "/".join(rest)):
@@ -52,6 +56,7 @@ class Roots:
 
     def _note(self, root: str, marker: str) -> None:
         if root not in self._markers:
+            # Each candidate stays in memory, so it counts against the limits.
             self._effort.keep(len(root))
         seen = self._markers.setdefault(root, set())
         seen.add(marker)

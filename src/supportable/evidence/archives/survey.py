@@ -1,7 +1,10 @@
-"""Finds the support archives among the entries of a path, packed or not, in one pass.
+"""Finds the vendors' support archives among the files of a path, packed or not, in one pass.
 
-An archive inside another support archive is history, such as last month's crm report in a supportconfig. What lies outside all of them is
-left to `evidence/opening/walking.py`.
+Given `case.zip` with `sosreport-db1.tar.xz` and `notes.txt`, it finds the top folder (the root) of the sosreport, and keeps in memory the
+files that `reading.py` will need. `notes.txt` is a loose file: one outside all support archives. Those are left to
+`evidence/opening/walking.py`, which asks `Survey.covers` what to skip.
+
+An archive inside another support archive is history, such as last month's crm report in a supportconfig, and is ignored.
 """
 
 from collections.abc import Iterable, Iterator
@@ -20,7 +23,7 @@ from supportable.facts.patterns import lazy_pattern
 
 NESTING_MAX = 3
 """Enough for a zip with the archive of `sos collect`, which holds each node's."""
-_OPENED = ("zip", "tar", "gzip", "bzip2", "xz")
+_SUPPORTED_KINDS = ("zip", "tar", "gzip", "bzip2", "xz")
 _PACKED_NAMES = (".zip", ".tar", ".tgz", ".tbz", ".tbz2", ".txz", ".gz", ".bz2", ".xz")
 _TAR_NAME = lazy_pattern(r"(?i)\.t(?:ar\b|gz|bz|xz)[^/]*$")
 _NEAR_TOP = 2
@@ -39,20 +42,20 @@ class SupportArchive(NamedTuple):
 
 
 class Survey:
-    """The support archives in one path."""
+    """The support archives in one path. The whole search runs when it is created."""
 
     def __init__(self, entries: Iterable[Entry], bytes_max: int | None = None) -> None:
         self._effort = Effort(bytes_max)
         self._roots = Roots(self._effort)
-        self._kept: dict[str, list[KeptFile]] = {}
-        self._faults: dict[str, str] = {}
-        self._covered: set[str] = set()
+        self._kept: dict[str, list[KeptFile]] = {}  # By file name: the file, or its sections.
+        self._faults: dict[str, str] = {}  # Why a packed file or a root was not read to its end.
+        self._covered: set[str] = set()  # The roots and packed files that must not be read again as loose files.
         self.unread: list[Unread] = []
         """What could be read neither as a support archive nor as loose files."""
         self.losses: dict[str, Loss] = {}
         """The archives that were not read to their end, by name."""
         try:
-            self._visit(self._counted(entries), "", 0, set())
+            self._visit(self._count_entries(entries), "", 0, set())
         except Stopped as stopped:
             self._faults.update(dict.fromkeys(self._roots.layouts, str(stopped)))
             self.losses.update({root: _exceed_limit(root) for root in self._roots.layouts})
@@ -83,38 +86,45 @@ class Survey:
         files = [file for file in self._kept.get(name, ()) if file.title]
         return SupportArchive(name.rpartition("/")[0], SUPPORTCONFIG, files) if files else None
 
-    def _counted(self, entries: Iterable[Entry]) -> Iterator[Entry]:
+    def _count_entries(self, entries: Iterable[Entry]) -> Iterator[Entry]:
         for entry in entries:
             self._effort.step()
             yield entry
 
     def _visit(self, entries: Iterable[Entry], container: str, nesting: int, outside: set[str]) -> None:
-        """Look at each entry. Add to `outside` the folders with files that were not known to be in an archive."""
-        current = noted = root = None
+        """Look at each entry of the path, or of the packed file `container`, which is `nesting` packed files deep.
+
+        Add to `outside` the folders of the files that were in no known root when they came. Such a root may still be recognised later.
+        """
+        # Entries mostly come folder by folder, so `root` and `is_near_top` are computed again only when the folder changes.
+        current_folder = last_outside = root = None
         is_near_top = True
         for entry in entries:
             folder, _, base_name = entry.name.rpartition("/")
-            if base_name.startswith("._"):
+            if base_name.startswith("._"):  # macOS adds these.
                 continue
-            if folder != current:
-                current = folder
+            if folder != current_folder:
+                current_folder = folder
                 is_near_top = folder.count("/", len(container)) <= _NEAR_TOP
-                root = self._root_of(folder)
+                root = self._find_root(folder)
             if root is None and base_name in MARKER_NAMES:
                 self._roots.see_file(entry.name)
-                root = self._root_of(folder)
+                root = self._find_root(folder)
             may_be_top = folder == root or (root is None and is_near_top)
             if may_be_listed(entry.name, base_name):
                 self._keep(entry.name, kept_parts(entry, self._effort))
             elif may_be_top and base_name.endswith(OWN_FILES):
+                # The user may have put a deployment file into the archive's top folder.
                 self._keep(entry.name, kept_if_small(entry))
             elif root is None and (is_near_top or base_name.endswith(_PACKED_NAMES)):
                 self._look_inside(entry, nesting)
-            if root is None and folder != noted and entry.name not in self._covered and not _COMPANION.search(entry.name):
-                noted = folder
+            is_new_outside = root is None and folder != last_outside
+            if is_new_outside and entry.name not in self._covered and not _COMPANION.search(entry.name):
+                last_outside = folder
                 _add_folder(outside, folder, container)
 
-    def _root_of(self, folder: str) -> str | None:
+    def _find_root(self, folder: str) -> str | None:
+        """Return the root that holds a folder. If none is known yet, note the markers in the folder's path, which may complete one."""
         layouts = self._roots.layouts
         if layouts and (root := outermost(folder, layouts)):
             return root
@@ -134,15 +144,16 @@ class Survey:
         # A file that cannot be opened is reported as a loose file.
         with suppress(Refused, OSError), entry.open() as file:
             kind = kind_of(file.peek(512)[:512])  # type: ignore[attr-defined]
-            if kind in _OPENED:
+            if kind in _SUPPORTED_KINDS:
                 self._visit_packed(file, kind, entry.name, nesting)
 
     def _visit_packed(self, file: BinaryIO, kind: str, name: str, nesting: int) -> None:
+        """Search a packed file, and record whether it is damaged and whether it is left to be read as loose files."""
         # Imported lazily: most runs need no archive library.
         from supportable.evidence.archives.entries import packed_entries
 
         layouts = self._roots.layouts
-        count = len(layouts)
+        roots_before = len(layouts)
         outside: set[str] = set()
         fault = ""
         if nesting == 0:
@@ -151,22 +162,23 @@ class Survey:
             self._visit(packed_entries(file, kind, name, self._effort), name, nesting + 1, outside)
         except (OverLimit, TooLarge) as refused:
             fault = str(refused)
-            if len(layouts) > count:
+            if len(layouts) > roots_before:
                 self.losses[name] = _exceed_limit(name)
         except Refused as refused:
             fault = str(refused)
-            # A compressed log is no tar archive either.
-            if kind in ("zip", "tar") or outside or len(layouts) > count or _TAR_NAME.search(name):
+            # A compressed log is refused too, because it holds no tar. That is no damaged archive.
+            had_members = bool(outside) or len(layouts) > roots_before
+            if kind in ("zip", "tar") or had_members or _TAR_NAME.search(name):
                 self.losses[name] = lose_archive(name)
         if nesting == 0:
             self._effort.leave()
-        if len(layouts) == count:
-            return
+        if len(layouts) == roots_before:
+            return  # It holds no support archive.
         has_loose_files = any(outermost(folder, layouts) is None for folder in outside)
         if fault:
             self._faults[name] = fault
         elif has_loose_files and nesting == 0:
-            return
+            return  # `walking.py` opens it again for the loose files. It does not open an archive inside another.
         elif has_loose_files:
             self.unread.append(Unread(name, "only the support archive in it was read: extract it to have its other files read"))
         self._covered.add(name)

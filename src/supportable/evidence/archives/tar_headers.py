@@ -1,4 +1,12 @@
-"""Walks the headers of a tar archive.
+"""Walks the headers of a tar archive, and yields the name, kind, position and size of each entry.
+
+A tar is a sequence of 512-byte blocks: a header, the entry's data padded to whole blocks, the next header, and at last a block of zeros.
+These bytes of a header are used:
+
+    0-99 name      124-135 size      148-155 checksum      156 kind
+    157-256 target of a link         257-262 "ustar\\0"     345-499 folders before the name
+
+A long name or a large size is in an extension: an entry of its own, in the format of pax or GNU tar, that describes the next one.
 
 `tarfile` is not used, because it treats damage as the end of the archive, allocates whatever a header claims, can be made to loop or
 backtrack for hours, and takes longer for a header than decompression does for its file.
@@ -14,13 +22,14 @@ from supportable.evidence.archives.members import Stopped
 
 BLOCK = 512
 CUT = "truncated or damaged"
+# The kinds of entries, as the values of one byte. Old programs mark an ordinary file with NUL or `7`.
 FILE, HARD_LINK, SYMBOLIC_LINK, CHARACTER_DEVICE, BLOCK_DEVICE, DIRECTORY, PIPE, SPARSE = b"0123456S"
-_FILES = b"0\x007"
-_WITHOUT_DATA = b"123456"
-_PAX = b"xX"
+_FILE_KINDS = b"0\x007"
+_KINDS_WITHOUT_DATA = b"123456"
+_PAX_KINDS = b"xX"
 _PAX_KEYS = {b"path", b"linkpath", b"size", b"GNU.sparse.name", b"GNU.sparse.size", b"GNU.sparse.major"}
 _LONG_NAMES = {ord("L"): b"long name", ord("K"): b"long link"}
-_EXTENSIONS = b"xXgLK"
+_EXTENSION_KINDS = b"xXgLK"
 _EXTENSION_BYTES_MAX = 64 * 1024
 _END = bytes(BLOCK)
 _ADLER_MODULUS = 65521
@@ -50,32 +59,34 @@ class Stream(Protocol):
 def headers(stream: Stream) -> Iterator[Header]:
     """Yield the entries up to the end marker. Raise `Stopped` if there is none, because the archive may be truncated."""
     extended: dict[bytes, bytes] = {}
-    while (block := _exactly(stream, BLOCK)) != _END:
+    while (block := _read_exactly(stream, BLOCK)) != _END:
         size, kind = _checked_size(block), block[156]
-        if kind in _EXTENSIONS:
-            extended |= _extension(stream, kind, size)
+        if kind in _EXTENSION_KINDS:
+            extended |= _read_extension(stream, kind, size)
             continue
         if b"size" in extended:
             size = int(extended[b"size"])
         # As in GNU tar and `tarfile`, an entry of unknown type is assumed to have data.
-        if kind in _WITHOUT_DATA:
+        if kind in _KINDS_WITHOUT_DATA:
             size = 0
         if size < 0:
             raise Stopped(_DAMAGED)
         if kind == SPARSE:
             _skip_sparse_map(stream, block)
-        header = _header(block, extended, stream.position, size)
+        header = _parse_header(block, extended, stream.position, size)
         yield header
-        stream.go(header.start + size + -size % BLOCK)
+        padding = -size % BLOCK
+        stream.go(header.start + size + padding)
         extended = {}
 
 
-def _header(block: bytes, extended: dict[bytes, bytes], start: int, size: int) -> Header:
+def _parse_header(block: bytes, extended: dict[bytes, bytes], start: int, size: int) -> Header:
     kind, link = block[156], b""
-    name = extended.get(b"GNU.sparse.name") or extended.get(b"path") or extended.get(b"long name") or _short_name(block)
+    extended_name = extended.get(b"GNU.sparse.name") or extended.get(b"path") or extended.get(b"long name")
+    name = extended_name or _short_name(block)
     if b"GNU.sparse.size" in extended or b"GNU.sparse.major" in extended:
         kind = SPARSE
-    elif kind in _FILES:
+    elif kind in _FILE_KINDS:
         kind = DIRECTORY if size == 0 and name.endswith(b"/") else FILE
     elif kind in (HARD_LINK, SYMBOLIC_LINK):
         link = extended.get(b"linkpath") or extended.get(b"long link") or block[157:257].partition(b"\0")[0]
@@ -92,7 +103,7 @@ def _checked_size(block: bytes) -> int:
     """Return the size that a header states; raise `Stopped` if its checksum is wrong."""
     checksum = block[148:156]
     try:
-        stated, size = _number(checksum), _number(block[124:136])
+        stated, size = _parse_number(checksum), _parse_number(block[124:136])
     except ValueError:
         raise Stopped(_DAMAGED) from None
     # The checksum is the sum of all bytes, with spaces in its own place. The low half of Adler-32 is that sum, ten times as fast.
@@ -105,7 +116,7 @@ def _checked_size(block: bytes) -> int:
     return size
 
 
-def _number(field: bytes) -> int:
+def _parse_number(field: bytes) -> int:
     """Read octal digits, or the binary form that GNU tar uses for large numbers."""
     if field[0] == 0x80:
         return int.from_bytes(field[1:])
@@ -113,25 +124,25 @@ def _number(field: bytes) -> int:
 
 
 def _skip_sparse_map(stream: Stream, block: bytes) -> None:
-    """GNU tar puts more of a sparse file's map between its header and its data."""
+    """Skip the blocks with more of a sparse file's map, which GNU tar puts after its header. One byte in each says if another follows."""
     continues = block[482]
     while continues:
-        continues = _exactly(stream, BLOCK)[504]
+        continues = _read_exactly(stream, BLOCK)[504]
 
 
-def _extension(stream: Stream, kind: int, size: int) -> dict[bytes, bytes]:
+def _read_extension(stream: Stream, kind: int, size: int) -> dict[bytes, bytes]:
     """Read an extended header, which describes the next entry. Global headers hold only comments and are ignored."""
     if size < 0:
         raise Stopped(_DAMAGED)
     if size > _EXTENSION_BYTES_MAX:
         raise Stopped("a name or header in the archive is over 64 KiB, and nothing after it was read")
-    body = _exactly(stream, size + -size % BLOCK)[:size]
-    if kind in _PAX:
-        return _pax(body)
+    body = _read_exactly(stream, size + -size % BLOCK)[:size]
+    if kind in _PAX_KINDS:
+        return _parse_pax(body)
     return {_LONG_NAMES[kind]: body.partition(b"\0")[0]} if kind in _LONG_NAMES else {}
 
 
-def _pax(body: bytes) -> dict[bytes, bytes]:
+def _parse_pax(body: bytes) -> dict[bytes, bytes]:
     """Read records of the form `<length> <key>=<value>\\n`, where the length counts itself (POSIX pax, "Extended Header")."""
     records = {}
     at = 0
@@ -147,7 +158,7 @@ def _pax(body: bytes) -> dict[bytes, bytes]:
     return records
 
 
-def _exactly(stream: Stream, count: int) -> bytes:
+def _read_exactly(stream: Stream, count: int) -> bytes:
     data = stream.read(count)
     if len(data) < count:
         raise Stopped("the tar archive has no end marker: it may be truncated")

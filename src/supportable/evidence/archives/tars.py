@@ -1,4 +1,11 @@
-"""Reads tar archives: uncompressed ones in name order, compressed ones in archive order."""
+"""Reads all files of a tar archive: an uncompressed one in name order, a compressed one in archive order.
+
+Each file becomes a `Member` with its bytes, named such as `a.tar/etc/os-release`, or an `Unopened` with the reason why it was not read.
+The `Quota` limits the files and bytes of the whole path that the user gave.
+
+`_UncompressedTar` and `_CompressedTar` have the same methods. They differ in what counts against the quota: for the first, only the
+files that are read; for the second, every byte that is unpacked.
+"""
 
 from __future__ import annotations
 
@@ -52,7 +59,7 @@ _NOT_READ = {
 class _UncompressedTar:
     """An uncompressed tar file, in which seeking is free."""
 
-    sorts = True
+    can_sort = True
 
     def __init__(self, file: BinaryIO, quota: Quota) -> None:
         self._file = file
@@ -70,20 +77,20 @@ class _UncompressedTar:
         self.position += len(data)
         return data
 
-    def consumed(self) -> int:
+    def packed_position(self) -> int:
         return self.position
 
     def spend(self, count: int) -> None:
         self._quota.spend(count)
 
-    def pass_free(self, count: int) -> None:
+    def skip_without_cost(self, count: int) -> None:
         """Do nothing: seeking costs nothing."""
 
 
-class _Packed:
+class _CompressedTar:
     """A compressed tar stream. Seeking requires decompression, so skipped bytes count against the quota."""
 
-    sorts = False
+    can_sort = False
 
     def __init__(self, unpacked: BinaryIO, file: BinaryIO, quota: Quota) -> None:
         self._unpacked = unpacked
@@ -102,14 +109,14 @@ class _Packed:
         self._quota.spend(len(data))
         return data
 
-    def consumed(self) -> int:
+    def packed_position(self) -> int:
         return self._file.tell()
 
     def spend(self, count: int) -> None:
         """Do nothing: `read` has already counted these bytes."""
 
-    def pass_free(self, count: int) -> None:
-        """Pass bytes that do not count against the quota."""
+    def skip_without_cost(self, count: int) -> None:
+        """Skip a file that was already read as part of a support archive. Its bytes are credited first, because `go` counts them."""
         self._quota.spend(-count)
         self.go(self.position + count)
 
@@ -119,10 +126,10 @@ class _Xz(io.RawIOBase):
 
     def __init__(self, file: BinaryIO) -> None:
         self._file = file
-        self._decoder = self._new()
+        self._decoder = self._new_decoder()
 
     @staticmethod
-    def _new() -> lzma.LZMADecompressor:
+    def _new_decoder() -> lzma.LZMADecompressor:
         return lzma.LZMADecompressor(lzma.FORMAT_XZ, memlimit=_XZ_MEMORY_BYTES_MAX)
 
     def readable(self) -> bool:
@@ -132,10 +139,11 @@ class _Xz(io.RawIOBase):
         view = memoryview(buffer)
         while True:
             if self._decoder.eof:
+                # An xz file may have several streams, one after the other.
                 data = self._decoder.unused_data or self._file.read(CHUNK_BYTES)
                 if not data:
                     return 0
-                self._decoder = self._new()
+                self._decoder = self._new_decoder()
             elif not self._decoder.needs_input:
                 data = b""
             elif not (data := self._file.read(CHUNK_BYTES)):
@@ -154,16 +162,16 @@ def packed_members(file: BinaryIO, kind: str, name: str, quota: Quota) -> Iterat
     """Yield the members of a compressed tar archive in archive order. Other compressed files are reported as not read."""
     try:
         with decompressed(file, kind) as unpacked:
-            tar = is_tar(unpacked.read(BLOCK))
+            holds_tar = is_tar(unpacked.read(BLOCK))
     except FAULTS:
         yield Unopened(name, f"the {kind} file is {CUT}")
         return
-    if not tar:
+    if not holds_tar:
         yield Unopened(name, "a compressed file, not an archive: decompress it first")
         return
     file.seek(0)
     with decompressed(file, kind) as unpacked:
-        yield from _members(_Packed(unpacked, file, quota), name, quota)
+        yield from _members(_CompressedTar(unpacked, file, quota), name, quota)
 
 
 def decompressed(file: BinaryIO, kind: str) -> BinaryIO:
@@ -173,39 +181,43 @@ def decompressed(file: BinaryIO, kind: str) -> BinaryIO:
     return BZ2File(file) if kind == "bzip2" else io.BufferedReader(_Xz(file))  # type: ignore[return-value]
 
 
-def _members(stream: _UncompressedTar | _Packed, name: str, quota: Quota) -> Iterator[Member | Unopened]:
-    waiting: list[Header] = []
+def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+    """Yield the members, and last the damage that ended the archive, if any. The members before the damage are still read."""
+    to_read_later: list[Header] = []
     seen: set[str] = set()
     fault: str | None = None
     try:
         for entry in headers(stream):
             if quota.covered(inside(name, entry.name, backslash_separates=False)[0]):
-                stream.pass_free(entry.size)
+                stream.skip_without_cost(entry.size)
                 continue
             if entry.kind == tar_headers.DIRECTORY or not quota.admits(entry.name):
                 continue
-            if stream.sorts:
-                waiting.append(entry)
+            if stream.can_sort:
+                to_read_later.append(entry)
             else:
-                yield _member(stream, entry, name, seen)
+                yield _read_member(stream, entry, name, seen)
         _check_end(stream)
     except Refused as refused:
         fault = str(refused)
     except FAULTS:
         fault = f"the archive is {CUT}"
-    for entry in sorted(waiting, key=lambda entry: reading_order(*entry.name.split("/"))):
+    for entry in sorted(to_read_later, key=lambda entry: reading_order(*entry.name.split("/"))):
         try:
             stream.go(entry.start)
-            yield _member(stream, entry, name, seen)
+            yield _read_member(stream, entry, name, seen)
         except (Refused, *FAULTS) as error:
-            yield Unopened(inside(name, entry.name, backslash_separates=False)[0], str(error) if isinstance(error, Refused) else CUT)
+            inner, _ = inside(name, entry.name, backslash_separates=False)
+            yield Unopened(inner, str(error) if isinstance(error, Refused) else CUT)
     if fault:
         yield Unopened(name, fault)
 
 
-def _member(stream: _UncompressedTar | _Packed, entry: Header, name: str, seen: set[str]) -> Member | Unopened:
+def _read_member(stream: _UncompressedTar | _CompressedTar, entry: Header, name: str, seen: set[str]) -> Member | Unopened:
+    """Read the entry at the stream's position in the archive `name`, and add its name to `seen`."""
     inner, reason = inside(name, entry.name, backslash_separates=False)
-    reason = reason or ("its name appears twice in the archive, and only the first entry was read" if inner in seen else None)
+    if not reason and inner in seen:
+        reason = "its name appears twice in the archive, and only the first entry was read"
     seen.add(inner)
     if not reason and entry.kind != tar_headers.FILE:
         reason = _NOT_READ.get(entry.kind, "neither a file nor a directory")
@@ -215,7 +227,7 @@ def _member(stream: _UncompressedTar | _Packed, entry: Header, name: str, seen: 
     if reason:
         return Unopened(inner, reason, has_content=entry.kind == tar_headers.FILE)
     try:
-        data = _unpacked(stream, entry)
+        data = _read_data(stream, entry)
     except Stopped:
         raise
     except Refused as refused:
@@ -224,24 +236,26 @@ def _member(stream: _UncompressedTar | _Packed, entry: Header, name: str, seen: 
     return Unopened(inner, reason) if reason else Member(inner, data)
 
 
-def _unpacked(stream: _UncompressedTar | _Packed, entry: Header) -> bytes:
+def _read_data(stream: _UncompressedTar | _CompressedTar, entry: Header) -> bytes:
+    """Return an entry's bytes. Raise `Refused` as soon as they expand like a zip bomb."""
     end = entry.start + entry.size
     # Allow for the decompressor's read-ahead of one chunk, or the first bytes of a file would have an infinite ratio.
-    before = stream.consumed() - CHUNK_BYTES
+    before = stream.packed_position() - CHUNK_BYTES
 
     def read(count: int) -> bytes:
         chunk = stream.read(min(count, end - stream.position))
         if not chunk and stream.position < end:
             raise Stopped(f"the archive is {CUT}")
         stream.spend(len(chunk))
-        if not may_unpack(stream.consumed() - before, stream.position - entry.start):
+        if not may_unpack(stream.packed_position() - before, stream.position - entry.start):
             raise Refused(BOMB)
         return chunk
 
     return read_limited(read)
 
 
-def _check_end(stream: _UncompressedTar | _Packed) -> None:
+def _check_end(stream: _UncompressedTar | _CompressedTar) -> None:
+    """Raise `Stopped` if anything but zeros follows the end marker."""
     while rest := stream.read(CHUNK_BYTES):
         if rest.strip(b"\0"):
             raise Stopped("data after the end of the archive was not read")

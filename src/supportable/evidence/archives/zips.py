@@ -1,4 +1,7 @@
-"""Reads the members of a zip archive in name order.
+"""Reads all files of a zip archive in name order.
+
+Each file becomes a `Member` with its bytes, named such as `a.zip/etc/os-release`, or an `Unopened` with the reason why it was not read.
+The `Quota` limits the files and bytes of the whole path that the user gave.
 
 Only stored and deflated members are read, because the standard library decompresses other methods without a memory limit. Backslashes in
 names are directory separators, as Windows tools wrote them for years.
@@ -40,7 +43,7 @@ FAULTS = (
 
 
 class CountingFile:
-    """A file wrapper that counts the bytes read and rejects an oversized central directory."""
+    """A file wrapper that counts the bytes read. It limits the size of one read, because `ZipFile` reads the table of contents at once."""
 
     def __init__(self, file: BinaryIO, contents_max: int = CONTENTS_BYTES_MAX) -> None:
         self._limit = contents_max
@@ -59,9 +62,9 @@ class CountingFile:
 
 def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened]:
     """Yield the members of a zip archive. Malformed content never raises an exception."""
-    counted = CountingFile(file)
+    counting_file = CountingFile(file)
     try:
-        archive = ZipFile(counted)
+        archive = ZipFile(counting_file)
     except Refused as refused:
         yield Unopened(name, str(refused))
         return
@@ -76,12 +79,17 @@ def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Un
                 continue
             inner, _ = inside(name, info.orig_filename, backslash_separates=True)
             if not quota.covered(inner) and quota.admits(info.orig_filename):
-                yield _member(archive, info, name, counted, quota, seen)
+                yield _read_member(archive, info, name, counting_file, quota, seen)
 
 
-def _member(archive: ZipFile, info: ZipInfo, name: str, counted: CountingFile, quota: Quota, seen: set[str]) -> Member | Unopened:
+def _read_member(
+    archive: ZipFile, info: ZipInfo, name: str, counting_file: CountingFile, quota: Quota, seen: set[str]
+) -> Member | Unopened:
+    """Read one member of the archive `name`, and add its name to `seen`."""
     inner, reason = inside(name, info.orig_filename, backslash_separates=True)
-    reason = reason or ("its name appears twice in the archive, and only the first entry was read" if inner in seen else _refusal(info))
+    if not reason and inner in seen:
+        reason = "its name appears twice in the archive, and only the first entry was read"
+    reason = reason or _find_refusal(info)
     seen.add(inner)
     if reason:
         return Unopened(inner, reason, has_content=stat.S_IFMT(info.external_attr >> 16) in (0, stat.S_IFREG))
@@ -90,7 +98,7 @@ def _member(archive: ZipFile, info: ZipInfo, name: str, counted: CountingFile, q
             quota.spend(BEGINNING_BYTES)
             with archive.open(info) as member:
                 return too_big(inner, info.file_size, member.read(BEGINNING_BYTES))
-        data = _unpacked(archive, info, counted, quota)
+        data = _read_data(archive, info, counting_file, quota)
     except Refused as refused:
         return Unopened(inner, str(refused))
     except FAULTS:
@@ -99,7 +107,8 @@ def _member(archive: ZipFile, info: ZipInfo, name: str, counted: CountingFile, q
     return Unopened(inner, reason) if reason else Member(inner, data)
 
 
-def _refusal(info: ZipInfo) -> str | None:
+def _find_refusal(info: ZipInfo) -> str | None:
+    # The upper half of the attributes is the Unix mode, or 0 if the archiver wrote none.
     kind = stat.S_IFMT(info.external_attr >> 16)
     if kind == stat.S_IFLNK:
         return "a symbolic link, which is not followed"
@@ -117,8 +126,9 @@ def why_unreadable(info: ZipInfo) -> str | None:
     return None
 
 
-def _unpacked(archive: ZipFile, info: ZipInfo, counted: CountingFile, quota: Quota) -> bytes:
-    counted.count = 0
+def _read_data(archive: ZipFile, info: ZipInfo, counting_file: CountingFile, quota: Quota) -> bytes:
+    """Return a member's bytes. Raise `Refused` as soon as they expand like a zip bomb, measured by the packed bytes really read."""
+    counting_file.count = 0
     unpacked = 0
     with archive.open(info) as member:
 
@@ -127,7 +137,7 @@ def _unpacked(archive: ZipFile, info: ZipInfo, counted: CountingFile, quota: Quo
             chunk = member.read(size)
             unpacked += len(chunk)
             quota.spend(len(chunk))
-            if not may_unpack(counted.count, unpacked):
+            if not may_unpack(counting_file.count, unpacked):
                 raise Refused(BOMB)
             return chunk
 

@@ -1,4 +1,9 @@
-"""Passes files and archives to the readers one by one, and keeps what each gave or why it gave nothing."""
+"""Passes files and archives to the readers one by one, and keeps what each gave or why it gave nothing.
+
+A finding is anything that a reader reports, with its file and line: from `etc/os-release`, for example, that the release is RHEL 9.
+Vendors' support archives, such as a sosreport, are read by their known paths. All other files are loose files, which the readers
+recognise by content. A deployment file is the YAML in which a user describes a system.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +30,7 @@ if TYPE_CHECKING:
 
 
 class WrittenFile(NamedTuple):
-    """What a deployment file gave that does not cite it: its deployment's name, the notes on its keys, and what its facts imply."""
+    """What a deployment file gave besides the findings that cite it: its deployment's name, notes on its keys, and the implied facts."""
 
     name: str | None
     keys: KeyNotes
@@ -33,21 +38,21 @@ class WrittenFile(NamedTuple):
 
 
 class FileFindings:
-    """What the readers have found so far, and the name that a deployment file has set."""
+    """What the readers have found so far. Call `add` or `add_loose_files` for each path, and then `set_aside_copies`."""
 
     def __init__(self) -> None:
         self.found: list[Found] = []
-        self.read: list[tuple[str, str]] = []
-        self.unread: list[Unread] = []
-        self.items: list[ReportItem] = []
-        self.remarks: list[Remark] = []
-        self.unplaced: list[Collected] = []
-        self.unopened: list[Unsettled] = []
-        self.written: dict[str, WrittenFile] = {}
-        self.keys = KeyNotes()
-        self.names: dict[str, list[Named]] = {}
-        self.inventories: list[str] = []
-        self.name: str | None = None
+        self.read: list[tuple[str, str]] = []  # Each file that was read to its end, with the names of its readers.
+        self.unread: list[Unread] = []  # The other files, with the reason.
+        self.items: list[ReportItem] = []  # A description of each output that a reader recognised.
+        self.remarks: list[Remark] = []  # The lines that a person wrote beside pasted output.
+        self.unplaced: list[Collected] = []  # The damaged archives in which no machine's report was found.
+        self.unopened: list[Unsettled] = []  # The fields that skipped or damaged files might have shown.
+        self.written: dict[str, WrittenFile] = {}  # The deployment files.
+        self.keys = KeyNotes()  # The notes on the keys of all deployment files.
+        self.names: dict[str, list[Named]] = {}  # By file, the names in it, such as those of hosts.
+        self.inventories: list[str] = []  # The files that are tables of many systems.
+        self.name: str | None = None  # The first name that a deployment file gave its deployment.
 
     @property
     def findings(self) -> Findings:
@@ -57,6 +62,7 @@ class FileFindings:
     def only(self, names: set[str]) -> FileFindings:
         """Return what was found in some of the files."""
         part = FileFindings()
+        # Inferred findings cite no file. They are added below, with the deployment file that implies them.
         part.found = [entry for entry in self.found if entry.source.file in names and entry.source is not INFERRED]
         part.read = [entry for entry in self.read if entry[0] in names]
         part.unread = [entry for entry in self.unread if entry.file in names]
@@ -107,13 +113,15 @@ class FileFindings:
         """Read files by their content, and return the archives among them that are damaged."""
         losses = {}
         verifier = ManifestVerifier(loose_files)
-        found, read, unread = len(self.found), len(self.read), len(self.unread)
+        first_found, first_read, first_unread = len(self.found), len(self.read), len(self.unread)
         for member in loose_files():
             if isinstance(member, Member):
                 verifier.see(member, self._add_file(unwrapped(Evidence(member.name, member.data))))
             elif survey and (fragment := survey.fragment(member.name)):
+                # A file from a supportconfig was not opened whole, but the survey has kept its useful sections.
                 self._add_archive(fragment, is_fragment=True)
             elif not self._add_inventory(member.name, member.beginning):
+                # Some formats have their facts at the start, as a server's log does.
                 result = read_oversized(member)
                 self._add_findings(unwrapped(Evidence(member.name, member.beginning)), result)
                 self.unread.append(Unread(member.name, result.reason or member.reason))
@@ -121,19 +129,24 @@ class FileFindings:
                     losses[member.damaged_archive] = lose_archive(member.damaged_archive)
                 elif not result.known:
                     self._add_unopened(member)
-        settled = verifier.settle(self.found[found:], self.read[read:], self.unread[unread:])
-        self.found[found:], self.read[read:], self.unread[unread:] = settled
+        # Of what this call has added, take back what came from files that do not match the manifest of our collector.
+        verified = verifier.settle(self.found[first_found:], self.read[first_read:], self.unread[first_unread:])
+        self.found[first_found:], self.read[first_read:], self.unread[first_unread:] = verified
         return losses
 
     def _add_unopened(self, file: Unopened) -> None:
+        """Record the fields that a skipped file might have shown."""
         # Imported lazily for fast startup: most files can be opened.
         from supportable.evidence.opening.unopened import RECORDS_MAX, describe_unopened
 
-        named = {record.field for record in self.unopened} if len(self.unopened) > RECORDS_MAX else ()
-        self.unopened += [record for record in describe_unopened(file) if record.field not in named]
+        fields_to_skip = {record.field for record in self.unopened} if len(self.unopened) > RECORDS_MAX else ()
+        self.unopened += [record for record in describe_unopened(file) if record.field not in fields_to_skip]
 
     def _record_losses(self, losses: Mapping[str, Loss], first: int) -> None:
-        """Mark the reports in damaged archives, among the findings from `first` on."""
+        """Note on each machine's report, from `self.found[first]` on, if it is inside one of the damaged archives in `losses`.
+
+        A damaged archive without any report gets a record of its own in `unplaced`.
+        """
         from supportable.evidence.archives.roots import outermost
 
         self.unopened = [record for record in self.unopened if not outermost(record.source.file, losses)]
@@ -171,8 +184,10 @@ class FileFindings:
         return True
 
     def _add_file(self, evidence: Evidence) -> list[Found]:
-        known, findings, fault = result = read_file(evidence)
-        if not known and self._add_inventory(evidence.name, evidence.head):
+        """Read one whole file, record the result, and return its findings."""
+        result = read_file(evidence)
+        readers, findings, fault = result
+        if not readers and self._add_inventory(evidence.name, evidence.head):
             return []
         self.remarks += _remarks(evidence, result, len(self.remarks))
         self._add_findings(evidence, result)
@@ -180,8 +195,8 @@ class FileFindings:
             self.unread.append(Unread(evidence.name, fault))
             self.unopened += describe_damaged(evidence.name, fault)
         else:
-            self.read.append((evidence.name, ", ".join(known)))
-        if known == ("deployment-file",):
+            self.read.append((evidence.name, ", ".join(readers)))
+        if readers == ("deployment-file",):
             reader = open_reader("deployment_file")
             inferred = [entry for entry in findings if entry.source is INFERRED]
             self._add_written(evidence.name, WrittenFile(reader.deployment_name(evidence), reader.key_notes(evidence), inferred))
@@ -194,6 +209,7 @@ class FileFindings:
         self.name = self.name or written.name
 
     def _add_findings(self, evidence: Evidence, result: FileResult) -> None:
+        """Keep a file's findings. If it is a program's output, also keep its description and the names in it."""
         result, groups = result.split_names()
         self.found += result.found
         if not result.known or result.known[0] in NEVER_QUOTED:

@@ -1,7 +1,11 @@
-"""Verifies the files of a bundle against its manifest and reports the items that were not collected.
+"""Verifies the files of a bundle against its manifest, and reports the items that were not collected.
+
+A bundle is what `supportable collect` saves of one machine. Its `MANIFEST.json`, which a reader turns into a `Collected` record, has
+the hash of each file. If `commands/cib.xml` was edited afterwards, its findings (what the readers reported) are discarded, and it is
+listed as "modified after collection".
 
 A bundle starts with its manifest, so only files in bundles are hashed. If a repacked bundle has its manifest later, the earlier files are
-read a second time. Findings from files that do not match are discarded.
+read a second time.
 """
 
 from __future__ import annotations
@@ -18,24 +22,24 @@ FOLDERS = ("commands/", "files/")
 
 
 class ManifestVerifier:
-    """Tracks the manifests in one path and the hashes of their files. `again` reopens the path."""
+    """Tracks the manifests in one path and the hashes of their files. Call `see` for each file, then `settle`. `again` reopens the path."""
 
     def __init__(self, again: Callable[[], Iterable[Member | Unopened]]) -> None:
-        self._again = again
+        self._reopen = again
         self._manifests: list[Collected] = []
-        self._early: set[str] = set()
+        self._unhashed_names: set[str] = set()
         self._digests: dict[str, str] = {}
 
     def see(self, member: Member, found: Iterable[Found]) -> None:
         """Record a file, and hash it if it is in the folder of a manifest seen so far."""
         self._manifests += [entry for entry in found if isinstance(entry, Collected)]
-        if self._belongs(member.name):
+        if self._is_in_bundle(member.name):
             self._digests[member.name] = _sha256(member.data)
         else:
-            self._early.add(member.name)
+            self._unhashed_names.add(member.name)
 
-    def _belongs(self, name: str) -> bool:
-        return any(name.startswith(_inside(manifest)) for manifest in self._manifests)
+    def _is_in_bundle(self, name: str) -> bool:
+        return any(name.startswith(_folder_prefix(manifest)) for manifest in self._manifests)
 
     def settle(
         self, found: Sequence[Found], read: Sequence[tuple[str, str]], unread: Sequence[Unread]
@@ -61,10 +65,10 @@ class ManifestVerifier:
 
     def _hash_early_files(self) -> None:
         """Reopen the path to hash the files that came before their manifest, if there are any."""
-        unhashed = {name for name in self._early if self._belongs(name)}
+        unhashed = {name for name in self._unhashed_names if self._is_in_bundle(name)}
         if not unhashed:
             return
-        for member in self._again():
+        for member in self._reopen():
             if isinstance(member, Member) and member.name in unhashed:
                 self._digests[member.name] = _sha256(member.data)
 
@@ -99,8 +103,9 @@ class ManifestVerifier:
 
 
 def _add_losses(manifest: Collected, broken: dict[str, str]) -> Collected:
+    """Return a manifest that also records the fields which its broken files should have shown."""
     for name, _ in manifest.file_hashes:
-        if _inside(manifest) + name in broken:
+        if _folder_prefix(manifest) + name in broken:
             manifest = lose_item(manifest, name, f"{name} is missing from the bundle, or was changed")
     return manifest
 
@@ -110,21 +115,21 @@ def mismatches(manifest: Collected, digests: dict[str, str]) -> dict[str, str]:
 
     Unlisted files are allowed next to the manifest, but not in `FOLDERS`.
     """
-    inside, file = _inside(manifest), manifest.source.file
-    named = {f"{inside}{name}": digest for name, digest in manifest.file_hashes}
+    inside, file = _folder_prefix(manifest), manifest.source.file
+    expected = {f"{inside}{name}": digest for name, digest in manifest.file_hashes}
     reasons: dict[str, str] = {}
-    for name, digest in named.items():
+    for name, digest in expected.items():
         if name not in digests:
             reasons[name] = f"listed in `{file}`, but missing from the bundle or could not be opened"
         elif digests[name] != digest:
             reasons[name] = f"modified after collection: its hash does not match `{file}`, so it was not read"
     for name in digests:
-        if name not in named and name.startswith(tuple(f"{inside}{folder}" for folder in FOLDERS)):
+        if name not in expected and name.startswith(tuple(f"{inside}{folder}" for folder in FOLDERS)):
             reasons[name] = f"added after collection: it is not listed in `{file}`, so it was not read"
     return reasons
 
 
-def _inside(manifest: Collected) -> str:
+def _folder_prefix(manifest: Collected) -> str:
     return f"{manifest.folder}/" if manifest.folder else ""
 
 

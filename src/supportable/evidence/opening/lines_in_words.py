@@ -1,6 +1,12 @@
-"""Finds the lines in words that stand beside or instead of output, such as `OS: Ubuntu 22.04`.
+"""Finds the remarks in pasted text: lines that a person wrote beside or instead of a program's output, such as `OS: Ubuntu 22.04`.
 
-`concluding/labelled_lines.py` reads the plain ones as facts, and `ask/mentions.py` the others.
+`concluding/labelled_lines.py` reads the plain ones as facts, and `ask/mentions.py` the others. Each line meets these tests in order:
+
+1. Output is skipped: from a line that gave a fact to the next empty line or code fence, and indented lines beside recognised output.
+2. Headings (`## OS`), comments (`; RHEL 8`) and very long lines are skipped.
+3. A short line below a heading gets it as its label: `RHEL 9` below `## OS` becomes `OS: RHEL 9`.
+4. Beside recognised output, the line must have a label (`OS: RHEL 9`), or be a sentence (`We run RHEL 9`) or a list item (`- RHEL 9`).
+5. It must have a word with which a product's name begins, such as `RHEL`.
 """
 
 from __future__ import annotations
@@ -22,52 +28,78 @@ REMARKS_MAX = 40
 """The number of lines that are interpreted, for all files together. Each takes about ten milliseconds."""
 _NAMED_FIELDS = ("nodes.os.release", "workload.product", "workload.release", "cluster.service")
 _LINE_MAX = 500
+_VALUE_WORDS_MAX = 6
 _FENCES = ("```", "~~~", "{code", "{noformat")
 # A word that is part of a path, a package or a setting names nothing, unless a release follows, as in `SLES_SAP 15.5`.
 _WORD = lazy_pattern(r"(?<![\w/.=-])([a-z]+)(?![a-z=]|_(?![a-z]{1,20} [0-9])|[./-][a-z])")
+# `OS: RHEL 9`, `- **OS:** RHEL 9` or `| OS | RHEL 9 |`
 _LABELLED = lazy_pattern(r"(?:[-*+\u2022|] *)?\**[^\W\d][\w ()/.-]{0,40}\**(?: ?:\**| \|| -) *\S.{0,100}")
+# `## OS`, `**OS**` or `OS:`
 _HEADING = lazy_pattern(r"#{2,5} +(.{1,60})|\*\*(.{1,60})\*\*:?|([^\W\d][\w ()/]{0,40}):")
+# `This is what we plan, roughly:` or `Current setup`
 _INTRODUCTION = lazy_pattern(r".{1,500}:|(?:# )?[A-Za-z ]{1,30}")
-_LISTED = lazy_pattern(r"(?:[-+\u2022*]|[0-9]{1,2}[.)]) +\S")
-_COLUMNS = lazy_pattern(r"\t|   ")
-_OF_SENTENCES = lazy_pattern(r"(?i)\b(?:i|we|our|my|is|are|am|on|runs?|running|uses?|using|with|have|has|wir|ist|mit|auf|unter) ")
+_LIST_ITEM = lazy_pattern(r"(?:[-+\u2022*]|[0-9]{1,2}[.)]) +\S")
+_COLUMN_GAP = lazy_pattern(r"\t|   ")
+_SENTENCE_WORD = lazy_pattern(r"(?i)\b(?:i|we|our|my|is|are|am|on|runs?|running|uses?|using|with|have|has|wir|ist|mit|auf|unter) ")
 
 
 def remarks_in(evidence: Evidence, result: FileResult) -> Iterator[Remark]:
-    """Yield the lines of a pasted text that are outside its outputs, that read like a person's, and that may name a product."""
+    """Yield the remarks in a file, given what the readers made of it. Secrets in them are redacted."""
     if not _may_have_remarks(evidence, result):
         return
-    cited = {entry.source.line for entry in result.found}
-    heading, section, is_in_output = "", "", False
+    has_output = bool(result.known)
+    lines_with_facts = {entry.source.line for entry in result.found}
+    heading = ""  # Set from a heading up to the next line that is not empty.
+    section = ""  # The latest heading or introduction.
+    is_in_output = False
     for number, line in enumerate(evidence.data.decode("utf-8", "replace").split("\n"), 1):
         text = line.strip()
-        # An output goes on from a line that gave a fact to the next empty line or fence.
-        is_in_output = number in cited or (is_in_output and bool(text) and not text.startswith(_FENCES))
-        is_indented = bool(result.known) and line.startswith((" ", "\t")) and not _LISTED.match(text)
-        if not text or is_in_output or is_indented:
-            heading = heading if not text else ""
+        if number in lines_with_facts:
+            is_in_output = True
+        elif not text or text.startswith(_FENCES):
+            is_in_output = False
+        if not text:
             continue
-        above, title = heading, _HEADING.fullmatch(text[:80])
-        heading = (title[1] or title[2] or title[3]) if title else ""
-        if title or _INTRODUCTION.fullmatch(text):
+        is_indented = has_output and line.startswith((" ", "\t")) and not _LIST_ITEM.match(text)
+        if is_in_output or is_indented:
+            heading = ""
+            continue
+
+        if title := _HEADING.fullmatch(text[:80]):
+            heading = title[1] or title[2] or title[3]
+            section = text[-_LINE_MAX:].strip("#*: ")
+            continue
+        label, heading = heading, ""
+        if _INTRODUCTION.fullmatch(text):
             section = text[-_LINE_MAX:].strip("#*: ")
         # A comment in a file is not about this system.
-        if title or len(text) > _LINE_MAX or text.startswith(("#", ";", "//")):
+        if len(text) > _LINE_MAX or text.startswith(("#", ";", "//")):
             continue
-        if above and len(text.split()) <= 6 and not _LABELLED.fullmatch(text) and not text.startswith("`"):
-            text = f"{above}: {text}"
+
+        if label and _is_bare_value(text):
+            text = f"{label}: {text}"
         is_labelled = _LABELLED.fullmatch(text) is not None
-        words = set(_WORD.findall(text.casefold()))
-        is_sentence = _OF_SENTENCES.search(text) and not _COLUMNS.search(text)
-        if (is_labelled or is_sentence or _LISTED.match(text) or not result.known) and not words.isdisjoint(_first_words()):
+        is_sentence = _SENTENCE_WORD.search(text) and not _COLUMN_GAP.search(text)
+        is_by_person = is_labelled or is_sentence or _LIST_ITEM.match(text)
+        if has_output and not is_by_person:
+            continue
+        if not _first_words().isdisjoint(_WORD.findall(text.casefold())):
             yield Remark(redact_with_accounts(text), Source(evidence.name, number), is_labelled, redact_with_accounts(section))
+
+
+def _is_bare_value(text: str) -> bool:
+    """Whether a line is a few words that have no label of their own, and are not code."""
+    return len(text.split()) <= _VALUE_WORDS_MAX and not _LABELLED.fullmatch(text) and not text.startswith("`")
 
 
 def _may_have_remarks(evidence: Evidence, result: FileResult) -> bool:
     # Files deep in an archive are not pasted text.
-    if len(evidence.data) > PASTED_BYTES_MAX or evidence.name.count("/") > 1 or b"\0" in evidence.head or is_document(evidence.data):
+    if len(evidence.data) > PASTED_BYTES_MAX or evidence.name.count("/") > 1:
+        return False
+    if b"\0" in evidence.head or is_document(evidence.data):
         return False
     if result.known:
+        # Our own formats, such as a deployment file, have no remarks.
         return set(result.known).isdisjoint(NEVER_QUOTED)
     # Imported lazily for fast startup: most files are known.
     from supportable.evidence.readers.not_evidence import not_evidence
@@ -77,7 +109,11 @@ def _may_have_remarks(evidence: Evidence, result: FileResult) -> bool:
 
 @per_catalogue
 def _first_words() -> frozenset[str]:
-    """Return the letters with which the names of systems, applications and cluster software begin."""
-    spellings = (spelling for field in _NAMED_FIELDS for name in names_in(field).values() for spelling in name.spellings)
-    beginnings = (re.match("[a-z]{2,}", spelling.casefold()) for spelling in spellings)
-    return frozenset(match[0] for match in beginnings if match)
+    """Return the first word, in lower case, of each name of an operating system, an application or cluster software."""
+    words = set()
+    for field in _NAMED_FIELDS:
+        for name in names_in(field).values():
+            for spelling in name.spellings:
+                if word := re.match("[a-z]{2,}", spelling.casefold()):
+                    words.add(word[0])
+    return frozenset(words)

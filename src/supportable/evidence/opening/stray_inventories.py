@@ -1,4 +1,7 @@
-"""Recognises an inventory among the files of one system, so that its user learns where to check it. `fleet/` reads inventories."""
+"""Recognises an inventory (a table of many machines) that was given as evidence of one system.
+
+It is not read here. For `servers.csv`, the user is told to run `supportable fleet check servers.csv` instead.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,8 @@ import shlex
 from supportable.facts.fact import Unread
 from supportable.facts.vocabulary import per_catalogue, table
 
-_OF_WORKBOOK = re.compile(r"(?i)(.*?\.(?:xls[xmb]?|ods|parquet))(?:/|$)")
+# A workbook is a zip, so its parts have names such as `a.xlsx/xl/workbook.xml`. The group is the workbook's own name.
+_WORKBOOK = re.compile(r"(?i)(.*?\.(?:xls[xmb]?|ods|parquet))(?:/|$)")
 _BETWEEN_CELLS = re.compile(r"[,;\t|]")
 _HEADER_LINES = 5
 """A report can have a title above its header."""
@@ -20,19 +24,20 @@ def is_inventory(name: str, head: bytes) -> bool:
     >>> is_inventory("a.csv", b"Host name;OS\\nweb1;RHEL 9"), is_inventory("a.csv", b"Name,State\\nweb1,Up")
     (True, False)
     """
-    if _OF_WORKBOOK.match(name):
+    if _WORKBOOK.match(name):
         return True
-    names, software = _headers()
+    name_headers, software_headers = _headers()
+    # A header has a row below it, so the last line is none.
     for line in head.decode(errors="replace").strip().splitlines()[:-1][:_HEADER_LINES]:
-        cells = set(map(_folded, _BETWEEN_CELLS.split(line)))
-        if cells & names and (cells - names) & software:
+        cells = set(map(_letters_of, _BETWEEN_CELLS.split(line)))
+        if cells & name_headers and (cells - name_headers) & software_headers:
             return True
     return False
 
 
 def as_inventory(name: str) -> Unread:
-    """Return why an inventory was not read, with the command that checks it. The parts of a workbook all give the same."""
-    workbook = _OF_WORKBOOK.match(name)
+    """Return why an inventory was not read, with the command that checks it. A part of a workbook is reported as the workbook."""
+    workbook = _WORKBOOK.match(name)
     file = workbook[1] if workbook else name
     return Unread(file, f"it is an inventory of many systems: {how_to_check(file)}")
 
@@ -48,7 +53,7 @@ def fleet_command(path: str) -> str:
     return f"supportable fleet check {shlex.quote(path)}"
 
 
-def _folded(header: str) -> str:
+def _letters_of(header: str) -> str:
     return re.sub(r"[\W\d_]", "", header.casefold())
 
 
@@ -57,6 +62,6 @@ def _headers() -> tuple[set[str], set[str]]:
     """Return the headers of columns that name a system, and of those that say what it runs."""
 
     def of_roles(*roles: str) -> set[str]:
-        return {_folded(header) for export in table("exports") for role in roles for header in export.headers.get(role, ())}
+        return {_letters_of(header) for export in table("exports") for role in roles for header in export.headers.get(role, ())}
 
     return of_roles("machine", "cluster"), of_roles("system", "system version", "product", "service")

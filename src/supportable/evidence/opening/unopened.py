@@ -1,4 +1,9 @@
-"""Says what a file that was not opened may show, by its name or its beginning."""
+"""Guesses which facts a file that was not opened might have shown, so that no usual value is assumed for them.
+
+The result is an `Unsettled` record for each field. A known name tells the field: a skipped `corosync.conf` leaves `cluster.transport`
+open. Any other file that may be evidence leaves open the fields of all such names, except the list of nodes.
+A log or a picture leaves none.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +17,7 @@ from supportable.facts.field_names import NODES
 from supportable.facts.patterns import lazy_pattern
 
 RECORDS_MAX = 50
-"""Beyond these, a further file is recorded only for a further field."""
+"""Once there are more records than this, the caller adds only those for a field that has none yet."""
 _REMEDY = "Provide its contents as readable files, or leave it out if it is unrelated."
 _IN_REPORTS = (Expected("cluster.validation"), Expected("nodes.dynamic_memory"))
 """What validation reports and health checks show, whose files have no fixed name."""
@@ -36,6 +41,7 @@ def describe_unopened(file: Unopened) -> list[Unsettled]:
 
 
 def _may_be_evidence(file: Unopened, name: str) -> bool:
+    """Whether a file may be text or an archive that a reader would know. `name` lacks the folder and an ending such as `.gz`."""
     if not file.has_content or name in _PRIVATE or _NO_TEXT.search(name):
         return False
     if "/var/log/" in file.name:
@@ -48,4 +54,5 @@ def _may_be_evidence(file: Unopened, name: str) -> bool:
         return False
     if packing:
         return True
+    # NUL bytes mean binary data, except in UTF-16.
     return b"\0" not in file.beginning or file.beginning.startswith((BOM_UTF16_LE, BOM_UTF16_BE))

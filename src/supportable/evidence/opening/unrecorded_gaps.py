@@ -1,6 +1,7 @@
-"""Finds evidence that a bundle lacks although its manifest records no failure.
+"""Finds evidence that a bundle (what our collector saves of one machine) lacks although its manifest records no failure.
 
-Earlier Windows collectors took missing cluster cmdlets for a machine without a cluster.
+Earlier Windows collectors took missing cluster cmdlets for a machine without a cluster. Such a bundle has `Get-Service.xml` with a
+running cluster service, but neither `Get-ClusterNode.xml` nor a failure to collect it.
 """
 
 from __future__ import annotations
@@ -23,8 +24,9 @@ def with_unrecorded_gaps(bundle: Collected, found: Sequence[Found]) -> Collected
     recorded = {name for name, _ in bundle.file_hashes} | {file.removeprefix(inside) for file, _ in bundle.lacking}
     if _SERVICES not in recorded or recorded & {_NODES, _CLUSTER}:
         return bundle
-    shown = {(entry.field, entry.value) for entry in found if type(entry) is Observation and entry.source.file == inside + _SERVICES}
-    if (SERVICE, "mscs") not in shown:
+    observations = [entry for entry in found if type(entry) is Observation]
+    service_facts = {(entry.field, entry.value) for entry in observations if entry.source.file == inside + _SERVICES}
+    if (SERVICE, "mscs") not in service_facts:
         return bundle
     return lose_item(bundle, _CLUSTER, _REASON, _REMEDY)._replace(
         lacking=(*bundle.lacking, (inside + _CLUSTER, f"not collected: {_REASON}")),

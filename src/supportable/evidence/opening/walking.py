@@ -1,7 +1,12 @@
-"""Iterates over the files in a path, which can be a file, a directory, a zip archive or a tar archive.
+"""Iterates over the files in a path (here also called a bundle), which can be a file, a directory, a zip archive or a tar archive.
+
+A path is walked twice:
+
+1. `list_bundle` yields an `Entry` for each file without opening it, so that `archives/survey.py` can find vendors' support archives.
+2. `open_bundle` reads the files that those archives do not cover, and yields a `Member` with the bytes of each.
 
 Every skipped file is yielded as `Unopened` with a reason, so that it cannot be mistaken for a checked one. Iteration is lazy, and nothing
-is written.
+is written. Below, `where` is a path on disk, and `name` is what the user is shown: `/tmp/case/n1/cib.xml` is `case/n1/cib.xml`.
 """
 
 from __future__ import annotations
@@ -47,7 +52,11 @@ _NOFOLLOW = getattr(os, "O_NOFOLLOW", 0)
 
 
 def name_paths(paths: Sequence[Path]) -> list[str]:
-    """Return the name under which each path is cited: its own, after as many folders as tell it from the others."""
+    """Return the name under which each path is cited: its last part, after as many folders as tell it from the others.
+
+    >>> name_paths([Path("/case/n1/cib.xml"), Path("/case/n2/cib.xml"), Path("/case/notes.txt")])
+    ['n1/cib.xml', 'n2/cib.xml', 'notes.txt']
+    """
     names = [_basename(path) for path in paths]
     places: dict[str, list[int]] = {}
     for place, name in enumerate(names):
@@ -63,7 +72,11 @@ def name_paths(paths: Sequence[Path]) -> list[str]:
 
 
 def name_files(files: Iterable[tuple[str, bytes]]) -> list[tuple[str, bytes]]:
-    """Return in-memory files, each that differs from an earlier one of its name in a folder such as `(2)`."""
+    """Return in-memory files with names that tell different contents apart.
+
+    >>> name_files([("a", b"x"), ("a", b"y"), ("a", b"x")])
+    [('a', b'x'), ('(2)/a', b'y'), ('a', b'x')]
+    """
     versions: dict[str, list[bytes]] = {}
     named = []
     for name, data in files:
@@ -97,11 +110,13 @@ def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: 
         if quota.covered(name):
             return
         if stat.S_ISDIR(status.st_mode):
-            members = _directory(where, _listed(where), name, quota, 1)
+            members = _read_directory(where, _listed(where), name, quota, 1)
         elif stat.S_ISREG(status.st_mode):
-            members = _file(_opened(where, status, _FLAGS), name, quota)
+            members = _read_file_or_archive(_open_checked(where, status, _FLAGS), name, quota)
         else:
-            raise UsageError(f"`{shown(where)}` is {_special(status.st_mode)}", hint="save its contents to a file and specify that file")
+            raise UsageError(
+                f"`{shown(where)}` is {_describe_special(status.st_mode)}", hint="save its contents to a file and specify that file"
+            )
     except (FileNotFoundError, NotADirectoryError, ValueError) as error:
         advice = "standard input is not read: save it to a file, and name that" if shown(where) == "-" else "check the spelling of the path"
         raise UsageError(f"no such file or directory: `{shown(where)}`", hint=advice) from error
@@ -111,7 +126,7 @@ def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: 
         ) from refused
     except OSError as error:
         hint = "ask its owner for read permission" if isinstance(error, PermissionError) else None
-        raise EvidenceError(f"`{shown(where)}` {_read_error(error)}", hint=hint) from error
+        raise EvidenceError(f"`{shown(where)}` {_describe_read_error(error)}", hint=hint) from error
     yield from members
     if rest := quota.rest(name):
         yield rest
@@ -124,7 +139,7 @@ def open_files(
     quota = Quota(bytes_max, covered)
     for name, data in files:
         if not quota.covered(_given_name(name)) and quota.admits(name):
-            yield from _file(BytesIO(data), _given_name(name), quota)
+            yield from _read_file_or_archive(BytesIO(data), _given_name(name), quota)
     if rest := quota.rest("(all files)"):
         yield rest
 
@@ -137,7 +152,7 @@ def list_bundle(path: Path, name: str = "") -> Iterator[Entry]:
         if stat.S_ISDIR(status.st_mode):
             yield from _directory_entries(where, name, 1)
         elif stat.S_ISREG(status.st_mode):
-            yield Entry(name, partial(_opened, where, status, _FLAGS))
+            yield Entry(name, partial(_open_checked, where, status, _FLAGS))
 
 
 def list_files(files: Iterable[tuple[str, bytes]]) -> Iterator[Entry]:
@@ -155,13 +170,13 @@ def _directory_entries(where: str, name: str, depth: int) -> Iterator[Entry]:
             if child.is_symlink():
                 yield Entry(inner, BytesIO, os.readlink(child.path).replace(os.sep, "/"))  # noqa: PTH115
             elif child.is_file():
-                yield Entry(inner, partial(_opened_inside, child.path))
+                yield Entry(inner, partial(_open_without_following, child.path))
             elif child.is_dir() and depth < DEPTH_MAX:
                 yield from _directory_entries(child.path, inner, depth + 1)
 
 
-def _opened_inside(where: str) -> BinaryIO:
-    return _opened(where, os.lstat(where), _FLAGS | _NOFOLLOW)
+def _open_without_following(where: str) -> BinaryIO:
+    return _open_checked(where, os.lstat(where), _FLAGS | _NOFOLLOW)
 
 
 def _given_name(name: str) -> str:
@@ -189,14 +204,15 @@ def _listed(where: str) -> tuple[list[str], int]:
 
 
 def _shorten(names: list[str], limit: int) -> int:
+    """Sort `names` and cut it to `limit`, in place. Return how many were dropped."""
     names.sort(key=reading_order)
     left = max(0, len(names) - limit)
     del names[limit:]
     return left
 
 
-def _directory(where: str, listed: tuple[list[str], int], name: str, quota: Quota, depth: int) -> Iterator[Member | Unopened]:
-    entries, left = listed
+def _read_directory(where: str, listed: tuple[list[str], int], name: str, quota: Quota, depth: int) -> Iterator[Member | Unopened]:
+    entries, omitted = listed
     for entry in entries:
         inner_where, inner = os.path.join(where, entry), f"{name}/{shown(entry)}"  # noqa: PTH118  # 20,000 `Path`s take a second
         if quota.covered(inner):
@@ -204,38 +220,38 @@ def _directory(where: str, listed: tuple[list[str], int], name: str, quota: Quot
         try:
             status = os.lstat(inner_where)
             if not stat.S_ISDIR(status.st_mode):
-                members = _entry(inner_where, status, inner, quota)
+                members = _read_entry(inner_where, status, inner, quota)
             elif depth >= DEPTH_MAX:
                 members = iter([Unopened(inner, f"a directory more than {DEPTH_MAX} levels deep, which was not searched")])
             else:
-                members = _directory(inner_where, _listed(inner_where), inner, quota, depth + 1)
+                members = _read_directory(inner_where, _listed(inner_where), inner, quota, depth + 1)
         except OSError as error:
-            members = iter([Unopened(inner, _read_error(error))])
+            members = iter([Unopened(inner, _describe_read_error(error))])
         yield from members
-    if left:
-        quota.leave(left)
+    if omitted:
+        quota.leave(omitted)
 
 
-def _entry(where: str, status: os.stat_result, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+def _read_entry(where: str, status: os.stat_result, name: str, quota: Quota) -> Iterator[Member | Unopened]:
     """Yield the contents of one directory entry. Links and special files are never opened."""
     if not quota.admits(name):
         return
     if stat.S_ISLNK(status.st_mode):
         yield Unopened(name, _LINK, has_content=False)
     elif not stat.S_ISREG(status.st_mode):
-        yield Unopened(name, f"{_special(status.st_mode)}, which is not read", has_content=False)
+        yield Unopened(name, f"{_describe_special(status.st_mode)}, which is not read", has_content=False)
     else:
         try:
-            file = _opened(where, status, _FLAGS | _NOFOLLOW)
+            file = _open_checked(where, status, _FLAGS | _NOFOLLOW)
         except Refused as refused:
             yield Unopened(name, str(refused))
         except OSError as error:
-            yield Unopened(name, _LINK if error.errno == errno.ELOOP else _read_error(error))
+            yield Unopened(name, _LINK if error.errno == errno.ELOOP else _describe_read_error(error))
         else:
-            yield from _file(file, name, quota)
+            yield from _read_file_or_archive(file, name, quota)
 
 
-def _opened(where: str, seen: os.stat_result, flags: int) -> BinaryIO:
+def _open_checked(where: str, seen: os.stat_result, flags: int) -> BinaryIO:
     """Open a file that was already checked with `stat`. Raise `Refused` if it has been replaced since."""
     file = os.fdopen(os.open(where, flags), "rb")
     status = os.fstat(file.fileno())
@@ -245,7 +261,8 @@ def _opened(where: str, seen: os.stat_result, flags: int) -> BinaryIO:
     return file
 
 
-def _file(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+def _read_file_or_archive(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+    """Yield an open file, or its members if its content shows that it is an archive. Close it afterwards."""
     with file:
         try:
             # Seeking to the end does not give the size of files in /proc.
@@ -253,13 +270,13 @@ def _file(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened
             kind = kind_of(file.read(512))
             file.seek(0)
         except OSError as error:
-            yield Unopened(name, _read_error(error))
+            yield Unopened(name, _describe_read_error(error))
             return
         if kind is None and size < 512 and _ARCHIVE_NAME.search(name):
             # Too little is left to tell what it is. A copy to a full disk leaves an empty file.
             yield Unopened(name, "it is named as an archive, but is too short to be one", damaged_archive=name)
         elif kind is None:
-            yield _plain(file, size, name, quota)
+            yield _read_plain_file(file, size, name, quota)
         elif size > BYTES_MAX:
             yield Unopened(name, f"it is {size_text(size)}; archives over {size_text(BYTES_MAX)} are not opened")
         elif kind == "zip":
@@ -275,7 +292,7 @@ def _file(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened
             yield Unopened(name, f"{kind} archives are not supported: extract it and specify the directory")
 
 
-def _plain(file: BinaryIO, size: int, name: str, quota: Quota) -> Member | Unopened:
+def _read_plain_file(file: BinaryIO, size: int, name: str, quota: Quota) -> Member | Unopened:
     try:
         if size > FILE_BYTES_MAX:
             quota.spend(BEGINNING_BYTES)
@@ -288,13 +305,13 @@ def _plain(file: BinaryIO, size: int, name: str, quota: Quota) -> Member | Unope
             return too_big(name, len(data), data)
         quota.spend(len(data))
     except OSError as error:
-        return Unopened(name, _read_error(error))
+        return Unopened(name, _describe_read_error(error))
     except Refused as refused:
         return Unopened(name, str(refused))
     return Member(name, data)
 
 
-def _special(mode: int) -> str:
+def _describe_special(mode: int) -> str:
     if stat.S_ISFIFO(mode):
         return "a named pipe"
     if stat.S_ISSOCK(mode):
@@ -302,5 +319,5 @@ def _special(mode: int) -> str:
     return "a device" if stat.S_ISCHR(mode) or stat.S_ISBLK(mode) else "neither a file nor a directory"
 
 
-def _read_error(error: OSError) -> str:
+def _describe_read_error(error: OSError) -> str:
     return f"cannot be read: {reason_of(error)}"
