@@ -1,7 +1,7 @@
-"""Decides which fencing agents count as real fencing devices.
+"""Decides which of Pacemaker's fence agents count as real fencing devices: those that can cut a failed node off from its cluster.
 
-Agents for testing and agents that only assist another device do not count; each is listed with its source. All other agents count. Names
-are as Pacemaker writes them, without `stonith:`.
+Agents for testing (`fence_dummy`) and agents that only assist another device (`fence_kdump`) do not count; each is listed with its
+source. All other agents count. Names are as Pacemaker writes them, without `stonith:`.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ HOST_PARAMETERS = {
 
 
 def fences(agent: str | None) -> bool:
-    """Return whether a device with this agent counts; one without a name does.
+    """Return whether a device with this agent counts. It does if its agent is not known (`None`).
 
     >>> fences("external/sbd"), fences("external/ssh"), fences("fence_kdump")
     (True, False, False)

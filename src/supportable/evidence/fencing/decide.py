@@ -1,4 +1,13 @@
-"""Says for each member whether Pacemaker can fence it: yes; no, and why; or not shown.
+"""Says for each member of a cluster whether Pacemaker can fence it (cut it off when it fails): yes; no, and why; or not shown.
+
+>>> setup = Setup(devices=(Device("ipmi", "fence_ipmilan", host_list="n1"),), members=("n1", "n2"))
+>>> results = decide_fencing(setup, Sbd())
+>>> results["n1"].can, results["n2"].can, results["n2"].obstacle.value
+(True, False, 'not-listed')
+
+A device fences a member if it lists that member, has no defect, and another member may execute it. If fencing levels are configured for
+the member, all devices of one level must succeed. SBD is a daemon that resets its own node, on a message on a disk or by a watchdog.
+Throughout, `None` means that the evidence does not show it.
 
 It follows the chapter "Fencing" of Pacemaker Explained, and the fencer's source (daemons/fenced, commit 0a519a6e6b). A "yes" means
 that Pacemaker would use a real device. Whether that device then works is in no configuration.
@@ -16,7 +25,7 @@ from supportable.evidence.fencing.selecting import find_executors, list_topologi
 WATCHDOG = "watchdog"
 """The device that Pacemaker adds for watchdog fencing. A resource of this name only limits its hosts."""
 _STEPS_MAX = 1_000_000
-"""Enough for 32 members, each with three devices, their levels and their constraints."""
+"""Limits the work for one cluster. Enough for 32 members, each with three devices, their levels and their constraints."""
 
 
 def decide_fencing(setup: Setup, sbd: Sbd, members_elsewhere: Sequence[str] = ()) -> dict[str, Fenceable]:
@@ -65,7 +74,7 @@ def _refuse(obstacle: Obstacle, device: str = "") -> Fenceable:
 
 
 def _choose_best(results: Sequence[Fenceable]) -> Fenceable | None:
-    """Return the result of alternatives, unless each of them fails."""
+    """Return the first success among alternatives; else `NOT_SHOWN` if one of them may succeed; else `None`."""
     for result in results:
         if result.can:
             return result
@@ -77,10 +86,14 @@ class _Fencer:
 
     def __init__(self, setup: Setup, sbd: Sbd, members: Sequence[str]) -> None:
         self.setup, self.sbd = setup, sbd
-        self.devices = {device.name: device for device in setup.devices if device.agent != WATCHDOG_AGENT or device.name == WATCHDOG}
+        self.devices: dict[str, Device] = {}
+        for device in setup.devices:
+            # A device with the watchdog's agent counts only under the watchdog's name.
+            if device.agent != WATCHDOG_AGENT or device.name == WATCHDOG:
+                self.devices[device.name] = device
         if sbd.fences_by_watchdog and (WATCHDOG not in self.devices or self.devices[WATCHDOG].disabled):
             self.devices[WATCHDOG] = Device(WATCHDOG, WATCHDOG_AGENT)
-        self.real = [name for name, device in self.devices.items() if fences(device.agent)]
+        self.real_devices = [name for name, device in self.devices.items() if fences(device.agent)]
         self.node_names = {name.lower() for name in (*members, *setup.remote_nodes)}
         self.hosts = {name: self._find_hosts(device) for name, device in self.devices.items()}
         self.executors = {name: find_executors(device, members, setup) for name, device in self.devices.items()}
@@ -89,19 +102,21 @@ class _Fencer:
         if device.agent == WATCHDOG_AGENT and not device.host_list:
             return Hosts(others=self.sbd.fences_by_watchdog or None)
         hosts = find_hosts(device)
-        strangers = hosts.listed - self.node_names
-        # Another file may spell the members differently from Pacemaker.
-        if strangers and (not self.setup.members or any(map(is_masked, strangers | self.node_names))):
+        unknown_hosts = hosts.listed - self.node_names
+        # A listed host that is no node may still be one: its name may be masked, or the members may come from another file
+        # that spells them differently. Then it is not shown whom else the device fences.
+        if unknown_hosts and (not self.setup.members or any(map(is_masked, unknown_hosts | self.node_names))):
             return hosts._replace(others=None)
         return hosts
 
     def decide(self, member: str) -> Fenceable:
         """Return the result for a member."""
         by_device = {name: self._try_device(device, member) for name, device in self.devices.items()}
-        without_levels = _choose_best([by_device[name] for name in self.real]) or self._explain(member, by_device)
+        without_levels = _choose_best([by_device[name] for name in self.real_devices]) or self._explain_refusal(member, by_device)
         results = []
         for levels in list_topologies(member, self.setup):
             results.append(self._try_levels(levels, by_device, without_levels) if levels else without_levels)
+        # If it is open which levels Pacemaker would choose, all choices must agree.
         return results[0] if len({result.can for result in results}) == 1 else NOT_SHOWN
 
     def _try_device(self, device: Device, member: str) -> Fenceable:
@@ -116,13 +131,16 @@ class _Fencer:
         if defect := _find_defect(device, self.sbd):
             return _refuse(defect, device.name)
         # A member that has failed cannot execute its own fencing. Its watchdog needs nobody.
-        peers = {may for name, may in self.executors[device.name].items() if name != member}
-        if device.agent == WATCHDOG_AGENT or not peers or True in peers:
+        peers_may_execute = {may for name, may in self.executors[device.name].items() if name != member}
+        if device.agent == WATCHDOG_AGENT or not peers_may_execute or True in peers_may_execute:
             return Fenceable(True, device.name) if is_listed else NOT_SHOWN
-        return NOT_SHOWN if None in peers else _refuse(Obstacle.BANNED, device.name)
+        return NOT_SHOWN if None in peers_may_execute else _refuse(Obstacle.BANNED, device.name)
 
     def _try_levels(self, levels: Sequence[Level], by_device: dict[str, Fenceable], without_levels: Fenceable) -> Fenceable:
-        """Pacemaker uses no device outside a member's levels, not even the watchdog (stonith_choose_peer())."""
+        """Return the result of a member's levels. `without_levels`, the result if any device could be used, only explains a failure.
+
+        Pacemaker uses no device outside a member's levels, not even the watchdog (stonith_choose_peer()).
+        """
         results = [self._try_level(level, by_device) for level in levels]
         if best := _choose_best(results):
             return best
@@ -135,8 +153,13 @@ class _Fencer:
         return _refuse(Obstacle.LEVELS, without_levels.device)
 
     def _try_level(self, level: Level, by_device: dict[str, Fenceable]) -> Fenceable:
+        """A level succeeds if all its devices do, and one of them is real: not for testing, and not only assisting."""
         results = [by_device.get(name) or self._try_missing(name) for name in level.devices]
-        real = [name for name in level.devices if name in self.real or name not in self.devices]
+        real = []
+        for name in level.devices:
+            # A name that is no known device's may be that of a real one.
+            if name in self.real_devices or name not in self.devices:
+                real.append(name)
         if not real:
             return _refuse(Obstacle.LEVELS)
         for result in results:
@@ -150,18 +173,25 @@ class _Fencer:
         may_be_hidden = is_masked(name) or not all(device.agent for device in self.devices.values())
         return NOT_SHOWN if may_be_watchdog or may_be_hidden else _refuse(Obstacle.LEVELS)
 
-    def _explain(self, member: str, by_device: dict[str, Fenceable]) -> Fenceable:
-        """Return why no device fences a member: the fault of the one that comes nearest to it."""
-        refusals = [by_device[name] for name in self.real]
+    def _explain_refusal(self, member: str, by_device: dict[str, Fenceable]) -> Fenceable:
+        """Return why no device fences a member: the fault of the device that comes nearest to working."""
+        refusals = [by_device[name] for name in self.real_devices]
+        if not refusals:
+            return self._explain_no_real_device()
+        # Nearest is a device that fails for another reason than its list of hosts.
         for refusal in refusals:
             if refusal.obstacle not in (Obstacle.MISNAMED, Obstacle.NOT_LISTED):
                 return refusal
-        if misnamed := [refusal for refusal in refusals if refusal.obstacle is Obstacle.MISNAMED]:
+        # Next is one that lists a host which is no node, above all `db1.example.org` for the member `db1`.
+        misnamed = [refusal for refusal in refusals if refusal.obstacle is Obstacle.MISNAMED]
+        if misnamed:
             return max(misnamed, key=lambda refusal: self._lists_without_domain(refusal.device, member))
-        if in_use := [refusal for refusal in refusals if not self.devices[refusal.device].disabled]:
-            return in_use[0]
-        if refusals:
-            return _refuse(Obstacle.DISABLED, refusals[0].device)
+        for refusal in refusals:
+            if not self.devices[refusal.device].disabled:
+                return refusal
+        return _refuse(Obstacle.DISABLED, refusals[0].device)
+
+    def _explain_no_real_device(self) -> Fenceable:
         if self.sbd.runs:
             return _refuse(Obstacle.SBD_UNUSED) if self.sbd.fences_by_watchdog is False else NOT_SHOWN
         for name, device in self.devices.items():

@@ -1,7 +1,10 @@
-"""Finds the hosts for which Pacemaker would use a device.
+"""Finds the hosts for which Pacemaker would use a fence device.
+
+They are in the device's `pcmk_host_list` (`n1 n2`) or `pcmk_host_map` (`n1:1;n2:2,3`, each host with its ports). Its `pcmk_host_check`
+says whether Pacemaker goes by those lists, asks the device, or uses it for all hosts. Names must be equal apart from their case: a short
+name does not stand for one with a domain.
 
 It follows can_fence_host_with_device() and build_port_aliases() in daemons/fenced/fenced_commands.c, in 2.1.5 and after 3.0.2.
-Names must be equal apart from their case: a short name does not stand for one with a domain.
 """
 
 from __future__ import annotations
@@ -14,6 +17,7 @@ from supportable.facts.patterns import lazy_pattern
 
 _STATIC, _DYNAMIC, _STATUS, _NO_CHECK = _CHECKS = ("static-list", "dynamic-list", "status", "none")
 _WORD = lazy_pattern(r"[\w.-]+")
+# One entry of a map, such as `n2:2,3`, and the sign between its host and its ports. A backslash escapes the next character.
 _MAPPING = lazy_pattern(r"(?:\\.|[^\s;])+")
 _ASSIGNMENT = lazy_pattern(r"(?<!\\)[:=]")
 # What people, templates and `sos clean` put in place of a name.

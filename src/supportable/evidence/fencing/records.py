@@ -1,4 +1,8 @@
-"""What an output shows of a cluster's fencing, and what follows for a member. No record holds a password."""
+"""The records that describe Pacemaker's fencing, by which a cluster cuts off a failed node. No record holds a password.
+
+A reader turns one output, such as `pcs config`, into a `Setup` with its devices, levels and location constraints. From that and `Sbd`,
+`decide.py` makes a `Fenceable` for each member.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +40,7 @@ class Placement(NamedTuple):
 
 
 UNREAD_CONSTRAINT = Placement("", score=None, node=None, is_pattern=True)
-"""It may keep any device from any node."""
+"""Stands for a constraint that could not be read, and so may ban any device from any node."""
 
 
 class TargetKind(Enum):
@@ -87,7 +91,7 @@ class Setup(NamedTuple):
 
 
 class Sbd(NamedTuple):
-    """What all the evidence shows of SBD; `None` where it is silent or disagrees."""
+    """What all the evidence shows of SBD, the daemon by which a node resets itself; `None` where it is silent or disagrees."""
 
     runs: bool | None = None
     has_disk: bool | None = None

@@ -1,4 +1,11 @@
-"""Finds the members that may execute a device, and the fencing levels that Pacemaker would try for a member.
+"""Finds the members of a Pacemaker cluster that may execute a fence device, and the fencing levels that are tried for a member.
+
+A location constraint (`Placement`) gives a device a score on a node, and can so ban it there. `None` means that the evidence does not
+show the answer, as with a constraint whose node could not be evaluated:
+
+>>> setup = Setup(devices=(), placements=(Placement("ipmi", -INFINITY, "n1"),))
+>>> find_executors(Device("ipmi", "fence_ipmilan"), ["n1", "n2"], setup)
+{'n1': False, 'n2': True}
 
 See register_if_fencing_device() in daemons/fenced/fenced_scheduler.c, and find_topology_for_host() in fenced_remote.c.
 """
@@ -23,6 +30,7 @@ def find_executors(device: Device, members: Sequence[str], setup: Setup) -> dict
     for placement in setup.placements:
         applies = _applies(placement, device)
         if applies is None:
+            # It may not be about this device, so its score is only possible, and on any node.
             placements.append(placement._replace(node=None))
         elif applies:
             placements.append(placement)
@@ -39,11 +47,15 @@ def _applies(placement: Placement, device: Device) -> bool | None:
 
 
 def _may_execute(member: str, placements: Sequence[Placement], *, is_opt_in: bool) -> bool | None:
+    """Add up a member's scores in the worst case and in the best. Return `None` if the two disagree."""
     certain: list[int] = []
     possible: list[int] = []
     for placement in placements:
-        if placement.node is not None and (placement.node.lower() == member.lower()) == placement.on_other_nodes:
-            continue
+        if placement.node is not None:
+            names_member = placement.node.lower() == member.lower()
+            is_for_member = not names_member if placement.on_other_nodes else names_member
+            if not is_for_member:
+                continue
         if placement.score is None:
             possible += [-INFINITY, INFINITY]
         elif placement.node is None:
@@ -99,7 +111,8 @@ def search_safely(pattern: str, name: str) -> bool | None:
     pattern = pattern.removeprefix(".*").removesuffix(".*")
     repetitions = pattern.count("*") + pattern.count("+")
     choices = pattern.count("|") + pattern.count("?")
-    if repetitions > 1 or choices > _CHOICES_MAX or len(name) > _NAME_MAX or not _PLAIN_PATTERN.fullmatch(pattern):
+    may_be_slow = repetitions > 1 or choices > _CHOICES_MAX or len(name) > _NAME_MAX
+    if may_be_slow or not _PLAIN_PATTERN.fullmatch(pattern):
         return None
     try:
         return re.search(pattern, name) is not None

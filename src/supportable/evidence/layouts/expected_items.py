@@ -1,4 +1,9 @@
-"""Says what an item of a report should have shown, if it failed or is damaged."""
+"""Records which field a file should have shown, if the file is damaged or could not be collected.
+
+A damaged `cib.xml` should have shown whether fencing is enabled. The `Unsettled` record that is made here keeps the answer from assuming
+the usual value for that field, and tells the user what to do. A file may be loose, or be an item of a report: the evidence that was
+collected on one machine at one time (`Collected`).
+"""
 
 from __future__ import annotations
 
@@ -39,7 +44,7 @@ def lose_archive(name: str) -> Loss:
 
 
 def lose_item(report: Collected, file: str, reason: str, remedy: str = COLLECT_AGAIN) -> Collected:
-    """Return a report with what one of its items, which could not be read, should have shown."""
+    """Return the report with an `Unsettled` record for one of its files that could not be read, if that file is in `EXPECTED`."""
     name = file.rpartition("/")[2]
     if name not in EXPECTED:
         return report
@@ -71,5 +76,6 @@ def miss_file(file: str, expected: Expected, reason: str, remedy: str) -> Unsett
 
 
 def _shorten(reason: str) -> str:
+    """Return the first sentence of a reason, on one line and cut to `_REASON_MAX` characters."""
     sentence = " ".join(reason.split()).partition(". ")[0].rstrip(".")
     return sentence[:_REASON_MAX] + "..." if len(sentence) > _REASON_MAX else sentence

@@ -1,4 +1,8 @@
-"""The types in which `vendor_archives` describes a support archive, and the matching of its path patterns."""
+"""The types in which `vendor_archives` describes a kind of support archive, and the matching of its path patterns.
+
+A `Layout` says how to recognise the archive, and lists the items to read. `Item("etc/os-release", "usr/lib/os-release")` reads the first
+of the two files that gives facts.
+"""
 
 import re
 from collections.abc import Iterator
@@ -10,6 +14,7 @@ from supportable.facts.fact import CollectedBy
 
 SECTION = "#"
 """Separates a file from the title of one of its sections: `ha.txt#cibadmin -Q`."""
+# Keeps `*` from matching names such as `.hidden`, `my.cnf~`, `my.cnf.bak`, `my.cnf.1`, `my.cnf.example` and the folder `old/`.
 _NO_COPY = r"(?!\.|[^/]*(?:~|[._-](?:bak|old|orig|save|rpm(?:new|save|orig))|\.\d)(?:/|$)|[^/]*\.example$|(?:old|backups?)/)"
 
 
@@ -19,6 +24,7 @@ class Role(Enum):
     SYSTEM = auto()
     PACKAGES = auto()
     CIB = auto()
+    """Pacemaker's configuration."""
     COROSYNC = auto()
     HOST = auto()
     """It names the machine itself, and no other."""
@@ -27,6 +33,7 @@ class Role(Enum):
     MIXED = auto()
     """It also has the output of commands that no reader knows, which is no damage."""
     START_OF_LOG = auto()
+    """Only its beginning is read."""
     OTHER = auto()
 
 
@@ -57,7 +64,9 @@ class Layout(NamedTuple):
     node_markers: tuple[str, ...] = ()
     """For an archive with one folder a node: the files that show that a folder is a node's."""
     node_list: str = ""
+    """For such an archive: the file with the names of the nodes."""
     stopped_marker: str = ""
+    """For such an archive: the file that shows that the cluster is stopped on a node."""
 
     def paths(self) -> Iterator[str]:
         """Yield every path that is needed to read the archive."""

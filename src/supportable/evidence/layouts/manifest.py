@@ -1,4 +1,11 @@
-"""Reads and writes the manifest of a `collect` bundle, which records what was collected, how, and what failed.
+"""Reads and writes the manifest of a bundle: the files that `supportable collect` saves of one machine.
+
+The manifest has an item for each command or file that the collector tried, with the outcome. In short:
+
+    {"schema": "supportable/collected/1", "host": "db1", "items": [
+      {"name": "commands/cib.xml", "how": "cibadmin --query", "outcome": "not-permitted"}]}
+
+For this item, `lacking` reports "not collected: not-permitted", and `remedies` says to collect again as root.
 
 The hashes detect accidental changes and edits. They do not prevent forgery, because anyone who can modify a file can also rewrite the
 manifest.
@@ -113,14 +120,14 @@ def parse_manifest(data: bytes) -> Manifest:
         raise ValueError(f"its schema is not `{SCHEMA}`")
     tool, system, host, node, when = (_text(tree, name) for name in ("tool", "system", "host", "node", "when"))
     listed = tree.get("items", [])
-    items = tuple(_item(entry) for entry in (listed if isinstance(listed, list) else [listed]))
+    items = tuple(_parse_item(entry) for entry in (listed if isinstance(listed, list) else [listed]))
     names = [item.name for item in items if item.outcome == "collected"]
     if len(set(names)) < len(names):
         raise ValueError("it lists a file twice")
     return Manifest(tool=tool, system=system, host=host, node=node, when=when, items=items)
 
 
-def _item(tree: Any) -> CollectedItem:
+def _parse_item(tree: Any) -> CollectedItem:
     if not isinstance(tree, dict):
         raise ValueError("one of its items is not an object")
     name, outcome, digest = _text(tree, "name"), _text(tree, "outcome"), _text(tree, "sha256").lower()
@@ -165,11 +172,10 @@ def lacking(file: str, manifest: Manifest) -> tuple[tuple[str, str], ...]:
     """Return (file, reason) for each failed or incomplete item, and one entry for all items not found on the machine."""
     folder = file.rpartition("/")[0]
     inside = f"{folder}/" if folder else ""
-    gaps = [
-        (f"{inside}{item.name}", f"not collected: {item.reason or item.outcome}")
-        for item in manifest.items
-        if item.outcome not in OUTCOMES[:2] and not _is_no_loss(item)
-    ]
+    gaps = []
+    for item in manifest.items:
+        if item.outcome not in ("collected", "not-here") and not _is_harmless_failure(item):
+            gaps.append((f"{inside}{item.name}", f"not collected: {item.reason or item.outcome}"))
     gaps += [
         (f"{inside}{item.name}", f"incomplete, so missing entries are treated as unknown: {item.reason}")
         for item in manifest.collected_items
@@ -183,12 +189,12 @@ def lacking(file: str, manifest: Manifest) -> tuple[tuple[str, str], ...]:
 
 def remedies(manifest: Manifest) -> tuple[str, ...]:
     """Return what to do about the items that failed, each sentence once."""
-    failed = [item for item in manifest.ended(*_REMEDIES) if not _is_no_loss(item)]
+    failed = [item for item in manifest.ended(*_REMEDIES) if not _is_harmless_failure(item)]
     return tuple(dict.fromkeys(map(_choose_remedy, failed)))
 
 
 def add_losses(report: Collected, manifest: Manifest) -> Collected:
-    """Return a bundle's record with what the failed items should have shown."""
+    """Return a bundle's record with the fields that its failed items should have shown, so that no usual value is assumed for them."""
     for item in manifest.ended(*_REMEDIES):
         report = lose_item(report, item.name, item.reason or item.outcome, _choose_remedy(item))
     return report
@@ -203,6 +209,6 @@ def _choose_remedy(item: CollectedItem) -> str:
     return _REMEDIES[item.outcome]
 
 
-def _is_no_loss(item: CollectedItem) -> bool:
+def _is_harmless_failure(item: CollectedItem) -> bool:
     """Whether an earlier collector recorded a failure for what nothing reads, or for the silence of `virt-what` on a physical machine."""
     return item.name.startswith(_NO_LONGER_COLLECTED) or (item.name, item.exit_code) == ("commands/virt-what.txt", 0)

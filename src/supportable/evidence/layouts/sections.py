@@ -1,6 +1,10 @@
-"""Splits a file of a supportconfig into its sections while it is read, so that logs in it take no memory.
+"""Splits a file of a supportconfig (SUSE's support archive) into its sections while it is read, so that logs in it take no memory.
 
-A section is `#==[ Configuration File ]===...#` or `#==[ Command ]===...#`, then `# PATH` or `# COMMAND LINE`, then the text.
+A section has two lines of header, with its kind and its title, and then its text. The title is a command line or a path:
+
+    #==[ Command ]======================================#
+    # /bin/uname -m
+    x86_64
 """
 
 from collections.abc import Iterable, Iterator
@@ -50,9 +54,11 @@ def file_name(title: str) -> str:
 
 
 def _pieces(chunks: Iterable[bytes]) -> Iterator[tuple[Section | None, bytes]]:
+    """Yield the text in pieces, each with the section that it belongs to: `None` before the first header."""
     section = None
     line = 0
-    text = b"\n"
+    text = b"\n"  # What was not yielded yet. `_HEADER` needs a line break before the first line too.
+    # The one empty chunk marks the end of the file.
     for chunk in chain(filter(None, chunks), [b""]):
         text += chunk
         start = 0

@@ -1,4 +1,8 @@
-"""Reads from its content when a report was made."""
+"""Reads when the evidence of a machine was collected, from lines such as the output of `date`.
+
+`Tue Mar  5 14:30:00 CET 2024` gives the day `2024-03-05`, the time `2024-03-05T14:30:00` and the zone `CET`. A time with a numeric
+offset, such as `2024-03-05T14:30:00+01:00`, is converted to UTC.
+"""
 
 from __future__ import annotations
 
@@ -13,11 +17,13 @@ from supportable.facts.written_dates import iso_date
 UTC_ZONE = "UTC"
 _LABEL = r" *(?:(?:Date|Time|Local time|Universal time): )?"
 _DAYS = (
+    # In this order: `Tue Mar  5 14:30:00 CET 2024`, `Tue, 05 Mar 2024` and `Tue 2024-03-05`.
     r"\w{3} (?P<month>\w{3}) +(?P<day>\d\d?) [\d:]{8} (?:\S+ ){0,2}(?P<year>\d{4})",
     r"\w{3},? +(?P<day>\d\d?) (?P<month>\w{3}) (?:[\d:]{8} \S+ )?(?P<year>\d{4})",
     r"(?:\w{3} )?(?P<year>\d{4})-(?P<month>\d\d)-(?P<day>\d\d)",
 )
 """How `date`, `timedatectl` and logs write a day."""
+# `14:30:00`, `02:30:00 PM CET` or `14:30:00.123+01:00`
 _CLOCK = (
     r"(?P<hour>\d\d)(?P<rest>:\d\d:\d\d)(?:[.,]\d+)?(?: (?P<half>[APap][Mm])\b)?"
     r"(?: ?(?P<offset>Z\b|[+-]\d\d(?::?\d\d)?)| (?P<zone>[A-Z]{3,5})(?![\w:]))?"
@@ -25,7 +31,7 @@ _CLOCK = (
 
 
 def add_time(record: Collected, lines: Iterable[str]) -> Collected:
-    """Return a record with the day of the first line that begins with one, and the time, in UTC if possible."""
+    """Return the record with the day and time of the first line that begins with a day. A later line in UTC replaces the time."""
     for line in lines:
         day = _read_day(line)
         if not day:
@@ -47,6 +53,7 @@ def _read_day(line: str) -> str:
 
 
 def _read_time(day: str, line: str) -> tuple[str, str]:
+    """Return the ISO time in a line and the name of its zone. What the line does not show is empty."""
     clock = re.search(_CLOCK, line)
     if clock is None:
         return "", ""
@@ -59,4 +66,5 @@ def _read_time(day: str, line: str) -> tuple[str, str]:
             return time.astimezone(UTC).replace(tzinfo=None).isoformat(), UTC_ZONE
     except (ValueError, OverflowError):
         return "", ""
-    return time.isoformat(), UTC_ZONE if clock["zone"] == "GMT" else clock["zone"] or ""
+    zone = clock["zone"] or ""
+    return time.isoformat(), UTC_ZONE if zone == "GMT" else zone

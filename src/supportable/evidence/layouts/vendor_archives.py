@@ -1,6 +1,9 @@
 """For each kind of support archive, the paths and sections that show the present state. Nothing else in it is read.
 
-An archive also holds examples and history, which is why only loose files are recognised by content.
+An archive also holds examples and history, which is why only files outside archives are recognised by content.
+
+Each `Item` lists alternatives, of which the first that gives facts is used. `*` stands for any part of a name, and `ha.txt#cibadmin -Q`
+is the section of `ha.txt` with that title. A folder is recognised as an archive if it has one path from each group of `markers`.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Splits the output about a whole Exchange organisation into its DAGs or its versions, if nothing tells which part is meant."""
+"""Splits the output about a whole Exchange organisation into parts that are checked separately, if nothing tells which part is meant.
+
+If the output shows database availability groups (DAGs), each is a part, named such as `group DAG1`. Otherwise the servers with the same
+release and updates are one, such as `servers EX1 and EX2`. A part is a selection of the findings: what the readers reported.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +29,7 @@ def split_organisation(found: Findings) -> dict[str, Findings]:
 
 
 def _split_groups(found: Findings, groups: Sequence[Group]) -> dict[str, Findings]:
+    """Return for each named DAG the findings without those about the members of other DAGs."""
     if find_meant_groups(groups, found).is_known:
         return {}
     servers = list_servers(found).listed
@@ -39,7 +44,7 @@ def _split_groups(found: Findings, groups: Sequence[Group]) -> dict[str, Finding
 
 
 def _split_versions(found: Findings) -> dict[str, Findings]:
-    """Each part keeps all servers, and marks its own as meant. The rules on coexistence then see the others as outsiders."""
+    """Return a part for each version. It keeps all servers, and marks its own as meant, so the rules on coexistence see the others."""
     servers = list_servers(found).listed
     if not servers or found.members() or find_meant_servers(found, servers):
         return {}
@@ -52,18 +57,20 @@ def _split_versions(found: Findings) -> dict[str, Findings]:
 
 def _group_by_version(found: Findings, servers: Mapping[Source, str]) -> list[list[Hint]]:
     """Return for each version, the oldest first, the hints that mark its servers as meant."""
+    # By server and field: its release and the levels of its updates.
     levels: dict[str, dict[str, Observation]] = {}
     for entry in found.of(Observation):
         if entry.field in LEVELS_ON_NODE and entry.source in servers:
             levels.setdefault(servers[entry.source], {})[entry.field] = entry
-    alike: dict[object, list[Hint]] = {}
-    for name in sorted(levels, key=lambda name: _order_levels(levels[name])):
-        shown = list(levels[name].values())
-        version = frozenset((entry.field, entry.value) for entry in shown)
-        alike.setdefault(version, []).append(mark_as_meant(name, shown[0].source))
-    return list(alike.values())
+    by_version: dict[object, list[Hint]] = {}
+    for name in sorted(levels, key=lambda name: _version_sort_key(levels[name])):
+        observations = list(levels[name].values())
+        version = frozenset((entry.field, entry.value) for entry in observations)
+        by_version.setdefault(version, []).append(mark_as_meant(name, observations[0].source))
+    return list(by_version.values())
 
 
-def _order_levels(levels: Mapping[str, Observation]) -> list[int]:
+def _version_sort_key(levels: Mapping[str, Observation]) -> list[int]:
+    """Return a server's release and updates as numbers. A release counts by its place in the list of known releases."""
     values = [levels[field].value if field in levels else 0 for field in LEVELS_ON_NODE]
     return [value if isinstance(value, int) else FIELDS[RELEASE].values.index(value) for value in values]

@@ -1,4 +1,7 @@
-"""Detects evidence of more than one cluster. Its facts would add up to a system that does not exist, so none of them is used."""
+"""Detects evidence of more than one cluster. Its facts would add up to a system that does not exist, so none of them is used.
+
+For example, one `cib.xml` lists the nodes db1 and db2, and another lists web1 and web2.
+"""
 
 from __future__ import annotations
 
@@ -10,8 +13,9 @@ from supportable.facts.field_names import NODES, SERVICE
 from supportable.facts.item_names import item_key
 from supportable.facts.patterns import lazy_pattern
 
+# An IPv4 or IPv6 address in place of a node's name.
 ADDRESS = lazy_pattern(r"[0-9.]+|.*:.*")
-_SHOWN = 3
+_NAMES_SHOWN_MAX = 3
 
 
 def several_clusters(found: Findings, *, written: Container[str]) -> Unread | None:
@@ -21,30 +25,31 @@ def several_clusters(found: Findings, *, written: Container[str]) -> Unread | No
     """
     shown = found.where(lambda entry: entry.source.file not in written)
     lists = [listed for listed in shown.member_lists() if len(listed.names) > 1]
-    are_named_apart = len(shown.values_of("cluster.name")) > 1 and len(shown.values_of(SERVICE)) == 1
+    has_several_cluster_names = len(shown.values_of("cluster.name")) > 1 and len(shown.values_of(SERVICE)) == 1
     first_of_format: dict[str | None, Listed] = {}
     for listed in lists:
+        # The `place` of a list's source says which part of which output it is from.
         earlier = first_of_format.setdefault(listed.source.place, listed)
-        if _list_keys(listed).isdisjoint(_list_keys(earlier)):
+        if _node_keys(listed).isdisjoint(_node_keys(earlier)):
             return _refusal(earlier, listed)
-        # Two formats may name the same machines differently, so that needs different names of clusters too.
-        if are_named_apart and _have_other_hosts(lists[0], listed):
+        # Two formats may name the same machines differently. So lists of different formats count only if the clusters' names differ too.
+        if has_several_cluster_names and _have_other_hosts(lists[0], listed):
             return _refusal(lists[0], listed)
     return None
 
 
-def _list_keys(listed: Listed) -> set[str]:
+def _node_keys(listed: Listed) -> set[str]:
     return {item_key(NODES, name) for name in listed.names}
 
 
 def _have_other_hosts(one: Listed, other: Listed) -> bool:
     """Return whether two lists share no name. An address may be that of any host."""
-    first, second = _list_keys(one), _list_keys(other)
+    first, second = _node_keys(one), _node_keys(other)
     return first.isdisjoint(second) and not any(map(ADDRESS.fullmatch, first | second))
 
 
 def _refusal(first: Listed, second: Listed) -> Unread:
-    return refuse_clusters(second.source.file, _described(first), _described(second))
+    return refuse_clusters(second.source.file, _describe_nodes(first), _describe_nodes(second))
 
 
 def refuse_clusters(file: str, first: str, second: str) -> Unread:
@@ -53,6 +58,6 @@ def refuse_clusters(file: str, first: str, second: str) -> Unread:
     return Unread(file, f"the input describes more than one cluster, so none of it was used: {first} and {second}; {advice}")
 
 
-def _described(listed: Listed) -> str:
-    more = ", ..." if len(listed.names) > _SHOWN else ""
-    return f"{', '.join(listed.names[:_SHOWN])}{more} ({listed.source._replace(place=None)})"
+def _describe_nodes(listed: Listed) -> str:
+    more = ", ..." if len(listed.names) > _NAMES_SHOWN_MAX else ""
+    return f"{', '.join(listed.names[:_NAMES_SHOWN_MAX])}{more} ({listed.source._replace(place=None)})"

@@ -1,4 +1,10 @@
-"""Splits evidence that one deployment cannot hold: several DAGs, instances that differ, or two topologies."""
+"""Splits evidence that is too varied to be checked as one system, and combines the facts of each part anew.
+
+That is the case for several of Exchange's database availability groups (DAGs), for instances of an application that differ, and for
+two topologies: a SQL Server with both a failover cluster instance and an availability group.
+
+`Findings` are what the readers reported, file by file. `Gathered` is the result of combining them for one system.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +21,7 @@ from supportable.facts.fact import Observation, Source
 
 
 def split_system(files: FileFindings, whole: Gathered) -> dict[str, Gathered]:
-    """Return each part by its name, or nothing if the evidence is of one.
+    """Return each part by its name, or nothing if the evidence needs no splitting. `whole` is all of `files`, combined.
 
     It is split by DAG or else by instance, and a part that has two topologies is split again.
     """
@@ -27,12 +33,12 @@ def split_system(files: FileFindings, whole: Gathered) -> dict[str, Gathered]:
         part.found = list(findings)
         return combine_findings(part, whole.name)
 
-    has_both = has_both_topologies(current, written)
-    if has_both:
+    has_two_topologies = has_both_topologies(current, written)
+    if has_two_topologies:
         # A replica on a failover cluster instance has that instance's network name, which is no node.
         found = without_network_names(found)
     by_name = split_organisation(found) or split_instances(found, current)
-    if has_both and not by_name:
+    if has_two_topologies and not by_name:
         by_name = split_topologies(found)
     parts = {}
     for name, findings in by_name.items():

@@ -1,4 +1,8 @@
-"""Compares what two deployment files state, before their facts are merged."""
+"""Tells whether two deployment files (the YAML in which a user describes a system) contradict each other, and so describe two systems.
+
+Two files that state RHEL 8 and RHEL 9 for the same nodes do. A file that states no operating system and only changes a setting of the
+other does not: it is taken as a correction. The files are compared before their facts are merged.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,7 @@ _RELEASE_ENDINGS = ("release", "version", "service_pack", "cumulative_update")
 
 
 class StatedFacts:
-    """The facts in each file, by field and item."""
+    """What each file states, by file, field and item. An item is a member of a list, such as a node, or `None` for the whole system."""
 
     def __init__(self, found: Findings) -> None:
         self._stated: dict[str, dict[str, dict[str | None, Observation]]] = {}
@@ -35,36 +39,42 @@ class StatedFacts:
             by_field.setdefault(stated.field, {})[stated.item] = stated
 
     def differ(self, one: str, other: str, *, nodes_may_differ: bool = False) -> bool:
-        """Return whether two files contradict each other so that they describe two systems."""
+        """Return whether two files contradict each other so that they describe two systems.
+
+        `nodes_may_differ` says that they may describe different nodes of one cluster. Then only the product and the releases count, and
+        only where a file states them for the whole system.
+        """
         first, second = self._stated.get(one, {}), self._stated.get(other, {})
         fields = [field for field in first if field in second]
         if SYSTEM not in fields:
             # A file without an operating system may add settings to the other, or correct them.
             fields = [field for field in fields if field.endswith(_RELEASE_ENDINGS)]
-        elif not nodes_may_differ and self._list_other_nodes(one, other):
+        elif not nodes_may_differ and self._have_different_nodes(one, other):
             return True
         if nodes_may_differ:
             fields = [field for field in fields if field.endswith(_RELEASE_ENDINGS) or field == PRODUCT]
-            fields = [field for field in fields if not all(map(_is_of_node, (*first[field].values(), *second[field].values())))]
-        return any(_differ(field, first[field], second[field]) for field in fields)
+            fields = [field for field in fields if not all(map(_is_about_node, (*first[field].values(), *second[field].values())))]
+        return any(_values_conflict(field, first[field], second[field]) for field in fields)
 
-    def _list_other_nodes(self, one: str, other: str) -> bool:
+    def _have_different_nodes(self, one: str, other: str) -> bool:
         """Return whether both files list all their nodes, and not the same."""
         first, second = self._members.get(one), self._members.get(other)
         if first is None or second is None:
             return False
+        # A file may give only the number of its nodes.
         if is_only_counted(first) or is_only_counted(second):
             return len(first) != len(second)
         return set(map(node_key, first)) != set(map(node_key, second))
 
 
-def _is_of_node(stated: Observation) -> bool:
+def _is_about_node(stated: Observation) -> bool:
     return bool(FIELDS[stated.field].listing or stated.seen_on)
 
 
-def _differ(field: str, first: Mapping[str | None, Observation], second: Mapping[str | None, Observation]) -> bool:
+def _values_conflict(field: str, first: Mapping[str | None, Observation], second: Mapping[str | None, Observation]) -> bool:
     """Compare the items that both files have. If they have no node in common, compare all nodes."""
     pairs = [(first[item], second[item]) for item in first if item in second]
     if not pairs and FIELDS[field].listing in (NODES, None):
         pairs = [(one, other) for one in first.values() for other in second.values()]
+    # Different values conflict only if they cannot be merged into one known fact.
     return any(one.value != other.value and isinstance(fact_of([one, other]), Unknown) for one, other in pairs)

@@ -1,4 +1,15 @@
-"""Sorts the files of several clusters by system: files belong together by their deployment's name, their machines or their bundle."""
+"""Sorts files that were given together by the system (one cluster or machine) that each describes.
+
+If `a/cib.xml` lists db1 and db2, and `b/cib.xml` lists web1 and web2, there are two systems. `a/os-release` names no machine, so it goes
+with its folder. The result is a set of file names for each system.
+
+The output of programs is sorted by the machines that it names (`files_of_each_system`). Deployment files, the YAML in which a user
+describes a system, take three steps:
+
+1. `find_named_systems` groups them by the name that they give their deployment.
+2. `separate_contradicting` takes apart those that contradict each other all the same, such as an edited copy.
+3. `add_other_files` gives each remaining file to one of these systems, or makes further systems of them.
+"""
 
 from __future__ import annotations
 
@@ -22,18 +33,22 @@ _NODES_NAMED = 4
 
 def files_of_each_system(found: Findings, files: Sequence[str]) -> list[set[str]]:
     """Return the files of each system. One that names no machine goes with its folder, and is left out if that has several systems."""
-    if len(discovered := files_by_system(found)) > 1:
+    # The files of SUSE's Trento agents have their own way of telling systems apart.
+    discovered = files_by_system(found)
+    if len(discovered) > 1:
         return [set(of_system) for of_system in discovered.values()]
     machines = _machines_by_file(found)
-    systems = _connected(list(machines.values()))
+    systems = _join_overlapping(list(machines.values()))
     system_of = {machine: number for number, members in enumerate(systems) for machine in members}
-    below: dict[str, set[int]] = {}
-    for file, named in machines.items():
+    # For each file and folder, the numbers of the systems that have a file in it.
+    systems_below: dict[str, set[int]] = {}
+    for file, file_machines in machines.items():
+        system = system_of[min(file_machines)]  # All machines of one file are in the same system.
         for path in _with_folders(file):
-            below.setdefault(path, set()).add(system_of[min(named)])
+            systems_below.setdefault(path, set()).add(system)
     sorted_files: list[set[str]] = [set() for _ in systems]
     for file in files:
-        nearest = next((below[path] for path in _with_folders(file) if path in below), set())
+        nearest = next((systems_below[path] for path in _with_folders(file) if path in systems_below), set())
         if len(nearest) == 1:
             sorted_files[min(nearest)].add(file)
     return sorted_files
@@ -60,10 +75,13 @@ def _join_nodes_of_clusters(groups: Sequence[set[str]], found: Findings) -> list
     clusters, machines = _clusters_by_file(found), _machines_by_file(found)
     systems: list[set[str]] = []
     for own in groups:
-        nodes, names = _gather(machines, own), _gather(clusters, own)
-        for earlier in systems if nodes and names else ():
-            earlier_nodes = _gather(machines, earlier)
-            if earlier_nodes and nodes.isdisjoint(earlier_nodes) and names & _gather(clusters, earlier):
+        nodes, names = _union_for(machines, own), _union_for(clusters, own)
+        if not nodes or not names:
+            systems.append(own)
+            continue
+        for earlier in systems:
+            earlier_nodes = _union_for(machines, earlier)
+            if earlier_nodes and nodes.isdisjoint(earlier_nodes) and names & _union_for(clusters, earlier):
                 earlier.update(own)
                 break
         else:
@@ -79,7 +97,7 @@ class Separated(NamedTuple):
 
 
 def separate_contradicting(named: Sequence[set[str]], files: FileFindings) -> Separated:
-    """Return the `named` systems, with one for each deployment file that contradicts another of its system."""
+    """Return the `named` systems, except that deployment files which contradict each other become systems of their own."""
     described = _DeploymentFiles(files)
     all_files = [file for file, _ in (*files.read, *files.unread)]
     groups = add_other_files(named, files, all_files) if len(named) > 1 else [set(all_files)]
@@ -103,20 +121,29 @@ class _DeploymentFiles:
         self._clusters = _clusters_by_file(found)
         self._machines = _machines_by_file(found)
         self._names = {file: (written.name or DEFAULT_NAME).casefold() for file, written in files.written.items()}
-        self._about_whole = {entry.source.file for entry in found.of(Observation) if not (entry.item or entry.seen_on)}
+        # The files that state something about the whole system, and not only about single nodes.
+        self._files_about_whole: set[str] = set()
+        for entry in found.of(Observation):
+            if not entry.item and not entry.seen_on:
+                self._files_about_whole.add(entry.source.file)
         self._designs = _files_by_design(found)
 
     def find_contradicting(self, group: set[str]) -> list[str]:
         """Return the deployment files among a system's files that contradict another."""
         written = sorted(group & self._names.keys())
-        return [file for file in written if any(self._contradict(file, other, group) for other in written if other != file)]
+        contradicting = []
+        for file in written:
+            if any(self._contradict(file, other, group) for other in written if other != file):
+                contradicting.append(file)
+        return contradicting
 
     def _contradict(self, one: str, other: str, group: set[str]) -> bool:
         if not self._have_other_nodes(one, other):
             return self._stated.differ(one, other)
         if one in self._clusters and other in self._clusters:
+            # Different nodes under the same `cluster.name` are one system, whatever else the files state.
             return self._clusters[one] != self._clusters[other] and self._stated.differ(one, other)
-        # A copy may have kept its deployment's name, so that excuses only what each file says about its own nodes.
+        # A copy may have kept its deployment's name. So with the same name, the files may differ only about their own nodes.
         has_same_name = self._names[one] == self._names[other] != DEFAULT_NAME
         return self._stated.differ(one, other, nodes_may_differ=has_same_name or self._are_members({one, other}, group))
 
@@ -124,11 +151,15 @@ class _DeploymentFiles:
         return one in self._machines and other in self._machines and self._machines[one].isdisjoint(self._machines[other])
 
     def _are_members(self, pair: set[str], group: set[str]) -> bool:
-        """Return whether two files each have one node of the same kind of cluster, or only nodes that a third may have."""
-        nodes = _gather(self._machines, pair)
-        if len(nodes) == len(pair) and any(pair <= of_design for of_design in self._designs):
+        """Return whether two files may describe nodes of one cluster.
+
+        Either each has one node, and both state the same cluster software or topology. Or both are only about nodes, and a third file,
+        which is about the whole system, lists those nodes or lists none.
+        """
+        nodes = _union_for(self._machines, pair)
+        if len(nodes) == len(pair) and any(pair <= design_files for design_files in self._designs):
             return True
-        about_whole = group & self._about_whole
+        about_whole = group & self._files_about_whole
         return about_whole.isdisjoint(pair) and any(nodes <= self._machines.get(file, nodes) for file in about_whole)
 
 
@@ -144,23 +175,27 @@ def _files_by_design(found: Findings) -> list[set[str]]:
 def add_other_files(named: Sequence[set[str]], files: FileFindings, names: Sequence[str]) -> list[set[str]]:
     """Give each other file to the only named system in its folder, or with its machines. Facts that fit none stand as their own system."""
     systems = [set(own) for own in named]
-    below: dict[str, set[int]] = {}
+    systems_below: dict[str, set[int]] = {}
     for number, own in enumerate(named):
         for path in (path for file in own for path in _with_folders(file)):
-            below.setdefault(path, set()).add(number)
-    left: set[str] = set()
+            systems_below.setdefault(path, set()).add(number)
+    unassigned: set[str] = set()
     for file in names:
-        nearest = next(below[path] for path in _with_folders(file) if path in below)
-        (systems[min(nearest)] if len(nearest) == 1 else left).add(file)
+        nearest = next(systems_below[path] for path in _with_folders(file) if path in systems_below)
+        if len(nearest) == 1:
+            systems[min(nearest)].add(file)
+        else:
+            unassigned.add(file)
 
-    outputs = left.difference(files.written)
+    # The folders did not decide about these files, so their machines do.
+    outputs = unassigned.difference(files.written)
     groups = files_of_each_system(files.only(outputs).findings, sorted(outputs))
     found = files.findings
     with_facts = Findings(found.of(Observation)).files().union(files.written)
-    groups += [{file} for file in sorted(left.difference(*groups) & with_facts)]
+    groups += [{file} for file in sorted(unassigned.difference(*groups) & with_facts)]
     machines = _machines_by_file(found)
     for group in groups:
-        sharing = [system for system in systems if _gather(machines, system) & _gather(machines, group)]
+        sharing = [system for system in systems if _union_for(machines, system) & _union_for(machines, group)]
         if len(sharing) == 1:
             sharing[0].update(group)
         else:
@@ -168,7 +203,7 @@ def add_other_files(named: Sequence[set[str]], files: FileFindings, names: Seque
     return systems
 
 
-def _gather(by_file: Mapping[str, set[str]], files: set[str]) -> set[str]:
+def _union_for(by_file: Mapping[str, set[str]], files: set[str]) -> set[str]:
     return {value for file in files for value in by_file.get(file, ())}
 
 
@@ -180,7 +215,11 @@ def system_title(deployment: Deployment) -> str:
 
 
 def _with_folders(file: str) -> list[str]:
-    """Return a file and the folders that it is in, the nearest first."""
+    """Return a file and the folders that it is in, the nearest first.
+
+    >>> _with_folders("a/b/cib.xml")
+    ['a/b/cib.xml', 'a/b', 'a', '']
+    """
     parts = file.split("/")
     return ["/".join(parts[:length]) for length in range(len(parts), -1, -1)]
 
@@ -190,15 +229,15 @@ def _clusters_by_file(found: Findings) -> dict[str, set[str]]:
 
 
 def _machines_by_file(found: Findings) -> dict[str, set[str]]:
-    """Return the machines that each file names, together with the machine of its bundle."""
+    """Return the machines that each file names. A file in a report that was collected on one machine also has that machine."""
     bundles = {report.folder: report.machine for report in found.of(Collected) if report.folder}
     machines: dict[str, set[str]] = {}
     for file, names in _list_named_machines(found).items():
         of_bundle = [bundles[folder] for folder in _with_folders(file) if folder in bundles][:1]
-        # Two clusters may use the same private addresses.
-        real = [name for name in (*names, *of_bundle) if name and not is_placeholder_name(name) and not ADDRESS.fullmatch(name)]
-        if real:
-            machines[file] = {item_key(NODES, name) for name in real}
+        for name in (*names, *of_bundle):
+            # An address identifies no machine: two clusters may use the same private addresses.
+            if name and not is_placeholder_name(name) and not ADDRESS.fullmatch(name):
+                machines.setdefault(file, set()).add(item_key(NODES, name))
     return machines
 
 
@@ -212,7 +251,7 @@ def _list_named_machines(found: Findings) -> dict[str, list[str]]:
     return by_file
 
 
-def _connected(groups: Sequence[set[str]]) -> list[set[str]]:
+def _join_overlapping(groups: Sequence[set[str]]) -> list[set[str]]:
     """Join the groups that share a member, and order them by their first name."""
     joined: list[set[str]] = []
     for group in groups:
