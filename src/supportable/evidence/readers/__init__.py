@@ -1,4 +1,6 @@
-"""The readers, which turn the bytes of a file into observations. Each format has its own module.
+"""The readers, which turn the bytes of a file into observations: values of fields, each with its file and line.
+
+Each format has its own module, such as `linux/os_release.py`. `reader.py` has their common interface.
 
 Formats are recognised by content, and by file name only if the content is ambiguous. `formats.py` lists the modules in the order in
 which they are tried. A module is imported only if one of its keywords occurs in the start or the name of a file, so unused formats

@@ -1,6 +1,13 @@
-"""Each reader's keywords, commands, files and opening lines, in the order in which readers are tried.
+"""The table of all readers, in the order in which they are tried, with what must be known of each without importing it.
 
-The collectors, `collect --script`, pasted terminals and the hints below questions take them from here, without importing a reader.
+Take the entry for `pacemaker.pcs_status`, which is the module of the reader:
+
+- Its keywords, such as `Cluster name: `. The module is imported only for a file that has one of them in its start or name.
+- `commands` and `files`: what the collectors save (`pcs status`, as `pcs_status.txt`), and what a user is asked to provide.
+- `programs`: in a pasted terminal, `# pcs ...` is a prompt, and not a comment.
+- `openings`: the lines at which this output begins, in a pasted text without prompts.
+
+The tables after `FORMATS` also help to cut a pasted text into the outputs of single commands.
 Collectors run the commands as root, so each that has a file name must be read-only.
 """
 
@@ -10,6 +17,7 @@ from supportable.evidence.readers.reader import Command, Format, Opening
 from supportable.facts.patterns import lazy_pattern
 
 ANY_FILE: tuple[bytes, ...] = (b"",)
+"""The keywords of a reader that is offered every file."""
 
 # Fragments of the property names by which `powershell_kinds` identifies objects.
 _PROPERTIES = tuple(
@@ -433,7 +441,7 @@ FIRST_LINES = (
     "session = ", "Manufacturer:  ", "Options:", " Resource: ", "Resource: ", "#TYPE ", "Hostname:  ",
     "Exchange Health Checker ", "Listing status for ", "name=",
 )  # fmt: skip
-"""How outputs begin whose first line may also stand inside another. Unlike at an `Opening`, the readers decide whether one begins."""
+"""Lines that may begin an output, or stand inside another. Unlike at an `Opening`, the readers are asked whether a new one begins."""
 FIRST_ROWS = lazy_pattern(
     r"\S{1,255}(?:(?P<olsnodes>\t(?:Active|Inactive)\t)|(?P<drbd> role:)|(?P<ansible> \| SUCCESS => ))"
     r"|(?P<ip_address>[0-9]{1,4}: \S{1,60}: <)|(?P<property> *stonith-enabled[=:])|(?P<format_list>Name {1,60}: )"

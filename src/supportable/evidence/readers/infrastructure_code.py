@@ -1,4 +1,7 @@
-"""Names the formats that describe systems to be built. They are not read: releases are often parameters, and the result may differ."""
+"""Recognises infrastructure as code, such as a Terraform configuration or an Ansible playbook, to tell the user why it is not read.
+
+Such a file describes a system to be built. Its releases are often parameters, and the result may differ.
+"""
 
 from __future__ import annotations
 

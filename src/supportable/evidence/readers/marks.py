@@ -1,4 +1,8 @@
-"""What readers note on their findings, so that the code in `evidence/concluding/` can tell where each is from."""
+"""Marks that readers put on what they report, so that the code in `evidence/concluding/` can tell where each value is from.
+
+There are two kinds. A fixed text in a source's `place` names the output, such as `postgres --version`. And a `Hint` whose field is no
+real field is a label for the entry beside it: `Hint(OF_SERVER, "EX1", source)` says that what has this source is about the server EX1.
+"""
 
 from __future__ import annotations
 
@@ -39,12 +43,12 @@ def of_server(name: str, observations: Iterable[Observation]) -> Iterator[Observ
 
 
 def mark_only_server(name: str, source: Source) -> Hint:
-    """Return the hint that an output shows this server alone. That selects its group, but does not make it a node."""
+    """Return the label that an output shows this server alone. That selects its Exchange group, but does not make it a node."""
     return Hint(OF_ONLY_SERVER, name, source)
 
 
 def of_agent(agent: str, found: Iterable[Found]) -> Iterator[Found]:
-    """Yield the findings of a discovery, each after a hint with its agent's id."""
+    """Yield what a Trento agent has reported, each entry after a label with the agent's id."""
     for entry in found:
         yield Hint(OF_AGENT, agent, entry.source)
         yield entry

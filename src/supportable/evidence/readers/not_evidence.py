@@ -1,6 +1,7 @@
 """Explains what to provide instead of files that are often mistaken for evidence.
 
-These checks run only on files that no reader recognises. Such a file is not searched for remarks either.
+`psql --version`, for example, shows only the client's version, so the user is asked for `SELECT version()`. These checks run only on
+files that no reader recognises. A file that they explain is not searched for a person's remarks either.
 """
 
 from __future__ import annotations
@@ -10,7 +11,7 @@ import re
 from supportable.evidence.readers.infrastructure_code import infrastructure_code
 from supportable.evidence.readers.reader import Evidence
 
-# The front matter of a product file, the answer of the API, and that of the older API (the project's documentation of both).
+# Life-cycle dates as endoflife.date publishes them: the front matter of a product file, the answer of its API, and that of its older API.
 _DATES = (
     re.compile(rb"\A---\r?\n(?:.*\n){1,120}?releases:\r?\n(?:[ \t]*(?:#.*)?\r?\n)*[ \t]*- releaseCycle:"),
     re.compile(rb'\A\s*\{\s*"schema_version"\s*:[^{}]{0,200}"result"\s*:\s*\{'),
@@ -47,7 +48,10 @@ def not_evidence(evidence: Evidence) -> str | None:
     """
     if any(pattern.search(evidence.head) for pattern in _DATES):
         return "it contains product life-cycle dates, not evidence: import it with `supportable policy import-dates`"
-    reason = next((reason for form, reason in _KNOWN if form.search(evidence.head)), None) or infrastructure_code(evidence)
+    for pattern, explanation in _KNOWN:
+        if pattern.search(evidence.head):
+            return explanation
+    reason = infrastructure_code(evidence)
     if reason is None and evidence.name.lower().endswith((".yaml", ".yml")) and _YAML_KEY.search(evidence.head):
         return "it is YAML, but not a deployment file, which begins with `deployment: NAME`"
     return reason

@@ -1,6 +1,10 @@
-"""The reader interface: a test that recognises a format, and a function from bytes to observations.
+"""The interface of the readers, each of which turns one format of file into findings, and the records that they yield.
 
+The usual finding is an `Observation`: the value of a field with its source, such as `nodes.os.release` = `rhel-9` from a line of
+`/etc/os-release`. The other records in `Found` mean something only together with other files, and are resolved after all are read.
 A reader reports what the evidence contains, never what that means for support. It knows nothing about policies.
+
+In order, this file has: those records; `Evidence` and `Reader`; and `Format`, which describes a reader in the table of `formats.py`.
 """
 
 from collections.abc import Callable, Iterable
@@ -31,10 +35,13 @@ NO_RULES = "other"
 
 
 class Hint(NamedTuple):
-    """An observation that applies only if the cluster's application is in `applications` and each field in `needs` has one of its values.
+    """An observation that counts only under conditions which one file cannot show. `evidence/concluding/hints.py` resolves hints.
 
-    An `INSTALLED` hint yields to any other source for its field. A hint for `workload.product` means that one of its `applications` is
-    present or, if there are none, that a complete resource list shows no application. `evidence/concluding/hints.py` resolves hints.
+    The cluster's application must be in `applications`, and each field in `needs` must have one of its values. The kind of a watchdog,
+    for example, needs `cluster.sbd` to be true. An `INSTALLED` hint yields to any other source for its field.
+
+    A hint for `workload.product` means that one of its `applications` is present or, if there are none, that a complete resource list
+    shows no application. The first six fields are those of `Observation`, so `Hint(*observation[:6])` converts one.
     """
 
     field: str
@@ -138,7 +145,7 @@ class ServerOption(NamedTuple):
 
 
 class OptionFile(NamedTuple):
-    """The options in one file that signs read. Another file can override them, which `evidence/concluding/server_options.py` decides."""
+    """The relevant options in one file of MariaDB or MySQL. `evidence/concluding/server_options.py` decides if another overrides them."""
 
     options: tuple[ServerOption, ...]
     source: Source
@@ -154,7 +161,7 @@ class GroupName(NamedTuple):
 
 
 class InGroup(NamedTuple):
-    """A finding about one of several DAGs. It counts once `evidence/concluding/exchange_groups.py` has chosen that group.
+    """A finding about one of several Exchange groups (DAGs). It counts once `evidence/concluding/exchange_groups.py` has chosen that group.
 
     `name` is empty, and `members` incomplete, if the output does not show more. `source` takes the place of the entry's own.
     """

@@ -1,4 +1,7 @@
-"""The fields that readers of evidence yield themselves, without the help of a pack's signs. A test compares them with the readers."""
+"""The fields for which the code of some reader can yield a value. A test compares this list with the readers.
+
+It tells whether a command's output could answer a question. Fields that only a policy pack's table of names (`signs`) fills are not here.
+"""
 
 from __future__ import annotations
 

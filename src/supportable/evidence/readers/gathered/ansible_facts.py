@@ -1,5 +1,10 @@
 """Reads one host's Ansible facts (`ansible -m setup`): name, operating system, architecture, hypervisor or hardware, and domain.
 
+    db1 | SUCCESS => {"ansible_facts": {"ansible_hostname": "db1", "ansible_distribution": "RedHat",
+                                        "ansible_distribution_version": "9.4"}}
+
+This gives the node db1 with RHEL 9, minor release 4.
+
 It accepts JSON with or without the `host | SUCCESS =>` prefix, fact cache files, and `ansible_facts` rendered by a template, whose names
 have no prefix. The real sample is a Windows host from ansible-cmdb; other fact names come from Ansible's `setup` modules. Virtualization
 facts are used only for guests, not for hosts.
@@ -31,6 +36,7 @@ from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, Unsettled, Value
 from supportable.files.yaml_nodes import Node, Scalar, Table
 
+# `db1 | SUCCESS => ` before the JSON.
 _PREFIX = re.compile(rb"\A\s{0,80}[^\n{}\"]{1,300}(?:\|[^\n{}\"]{1,40})=>[ \t]*(?=\{)")
 _FACT = re.compile(rb'"ansible_(?:os_family|distribution|hostname|system|system_vendor|architecture|facts|os_name)"\s{0,4}:')
 # `{{ ansible_facts | to_nice_json }}` drops the prefix. Other programs may use one of these names, so two are required.
@@ -57,11 +63,10 @@ def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
     try:
         tree = read_json(document, _AGAIN)
     except UnreadableEvidence:
-        yield from (
-            entry
-            for entry in _host_facts(_intact_facts(document), evidence.name)
-            if isinstance(entry, Unsettled) or entry.value is not ABSENT
-        )
+        # Report what the damaged file still shows, but no absence.
+        for entry in _host_facts(_intact_facts(document), evidence.name):
+            if isinstance(entry, Unsettled) or entry.value is not ABSENT:
+                yield entry
         raise
     yield from _host_facts(at(tree, "ansible_facts") or tree, evidence.name)
 
@@ -74,7 +79,8 @@ def _intact_facts(cut: Evidence) -> Table:
         for name, text in _TEXT_FACT.findall(line)
     ]
     has_second_host = cut.data.rfind(b'"ansible_facts"') > cut.data.find(b'"ansible_')
-    return Table([] if has_second_host or len({key.text for key, _ in pairs}) < len(pairs) else pairs, Place(cut.name))
+    has_repeated_fact = len({key.text for key, _ in pairs}) < len(pairs)
+    return Table([] if has_second_host or has_repeated_fact else pairs, Place(cut.name))
 
 
 def _host_facts(facts: Node, file: str) -> Iterator[Observation | Unsettled]:
@@ -83,22 +89,23 @@ def _host_facts(facts: Node, file: str) -> Iterator[Observation | Unsettled]:
     if name is not None and machine:
         yield Observation(field="nodes", value=machine, source=_source(file, name, "ansible_hostname"), item=machine)
     family = _fact(facts, "ansible_os_family")
-    system = (_windows if family is not None and family.text == "Windows" else _linux)(facts, file, machine)
-    named, version = _fact(facts, "ansible_distribution"), _fact(facts, "ansible_distribution_version")
-    if named is not None and version is not None:
-        source = _source(file, named, "ansible_distribution")
-        yield from or_other_system(system, f"{named.text} {version.text}", source=source, machine=machine)
+    is_windows = family is not None and family.text == "Windows"
+    system = _windows(facts, file, machine) if is_windows else _linux(facts, file, machine)
+    distribution, version = _fact(facts, "ansible_distribution"), _fact(facts, "ansible_distribution_version")
+    if distribution is not None and version is not None:
+        source = _source(file, distribution, "ansible_distribution")
+        yield from or_other_system(system, f"{distribution.text} {version.text}", source=source, machine=machine)
     else:
         yield from system
     yield from _hardware(facts, file, machine)
 
 
 def _linux(facts: Node, file: str, machine: str) -> Iterator[Observation]:
-    named, version = _fact(facts, "ansible_distribution"), _fact(facts, "ansible_distribution_version")
-    if named is not None and version is not None and named.text in DISTRIBUTIONS:
+    distribution, version = _fact(facts, "ansible_distribution"), _fact(facts, "ansible_distribution_version")
+    if distribution is not None and version is not None and distribution.text in DISTRIBUTIONS:
         source, variant = _source(file, version, "ansible_distribution_version"), _fact(facts, "ansible_distribution_release")
-        called = f"{named.text} {variant.text}" if variant is not None else ""
-        yield from release_of(DISTRIBUTIONS[named.text], version.text, source, machine, called=called)
+        display_name = f"{distribution.text} {variant.text}" if variant is not None else ""
+        yield from release_of(DISTRIBUTIONS[distribution.text], version.text, source, machine, called=display_name)
     if (kernel := _fact(facts, "ansible_kernel")) is not None:
         yield from running_kernel(kernel.text, _source(file, kernel, "ansible_kernel"), machine)
     kind = _fact(facts, "ansible_architecture")
@@ -108,6 +115,7 @@ def _linux(facts: Node, file: str, machine: str) -> Iterator[Observation]:
 
 
 def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
+    # A caption is the full name, such as `Microsoft Windows Server 2019 Standard`.
     captions = [fact for fact in (_fact(facts, "ansible_os_name"), _fact(facts, "ansible_distribution")) if fact is not None]
     caption = next((candidate for candidate in captions if release_in(candidate.text)), None)
     if caption is not None:
@@ -117,10 +125,11 @@ def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
             if value is not None:
                 yield Observation(field=field, value=value, source=source, item=machine, written=caption.text)
     kind = _fact(facts, "ansible_architecture")
-    if kind is not None and caption is not None and (value := architecture_of(kind.text, caption.text)) is not None:
-        yield Observation(
-            field="nodes.os.architecture", value=value, source=_source(file, kind, "ansible_architecture"), item=machine, written=kind.text
-        )
+    if kind is not None and caption is not None:
+        architecture = architecture_of(kind.text, caption.text)
+        if architecture is not None:
+            source = _source(file, kind, "ansible_architecture")
+            yield Observation(field="nodes.os.architecture", value=architecture, source=source, item=machine, written=kind.text)
     version = _fact(facts, "ansible_distribution_version")
     if version is not None and (build := _BUILD.fullmatch(version.text)) is not None:
         yield Observation(
@@ -136,12 +145,16 @@ def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
                 item=machine,
                 written=candidate.text,
             )
-    installed = _fact(facts, "ansible_os_installation_type")
-    if installed is not None and installed.text in IS_SERVER_CORE:
-        core: Value = IS_SERVER_CORE[installed.text]
+    installation_type = _fact(facts, "ansible_os_installation_type")
+    if installation_type is not None and installation_type.text in IS_SERVER_CORE:
+        core: Value = IS_SERVER_CORE[installation_type.text]
         yield Observation(
-            field="nodes.os.server_core", value=core, source=_source(file, installed, "ansible_os_installation_type"), item=machine
+            field="nodes.os.server_core", value=core, source=_source(file, installation_type, "ansible_os_installation_type"), item=machine
         )
+    yield from _windows_domain(facts, file, machine)
+
+
+def _windows_domain(facts: Node, file: str, machine: str) -> Iterator[Observation]:
     role = _fact(facts, "ansible_windows_domain_role")
     if role is not None and role.text.casefold() in DOMAIN_ROLE_WORDS:
         source = _source(file, role, "ansible_windows_domain_role")
@@ -149,27 +162,28 @@ def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
             field="nodes.domain_role", value=DOMAIN_ROLE_WORDS[role.text.casefold()], source=source, item=machine, written=role.text
         )
     member, domain = _fact(facts, "ansible_windows_domain_member"), _fact(facts, "ansible_windows_domain")
-    if member is not None and member.text == "false":
+    if member is None:
+        return
+    if member.text == "false":
         yield Observation(field="nodes.domain", value=ABSENT, source=_source(file, member, "ansible_windows_domain_member"), item=machine)
-    elif member is not None and member.text == "true" and domain is not None and (words := plain_words(domain.text)):
-        yield Observation(
-            field="nodes.domain", value=words.casefold(), source=_source(file, domain, "ansible_windows_domain"), item=machine
-        )
+    elif member.text == "true" and domain is not None:
+        source = _source(file, domain, "ansible_windows_domain")
+        if domain_name := plain_words(domain.text):
+            yield Observation(field="nodes.domain", value=domain_name.casefold(), source=source, item=machine)
 
 
 def _hardware(facts: Node, file: str, machine: str) -> Iterator[Observation]:
     role, kind = _fact(facts, "ansible_virtualization_role"), _fact(facts, "ansible_virtualization_type")
     if role is not None and role.text == "guest" and kind is not None:
         yield from observed_by_name("evidence/virtualisation", kind.text, _source(file, kind, "ansible_virtualization_type"), machine)
-    firmware = [
-        SourcedText(fact.text, _source(file, fact, name)) if (fact := _fact(facts, name)) is not None else None
-        for name in ("ansible_system_vendor", "ansible_product_name")
-    ]
-    yield from machine_kind(firmware[0], firmware[1], machine)
-    tag = _fact(facts, "ansible_chassis_asset_tag")
-    yield from cloud_of_chassis(
-        SourcedText(tag.text, _source(file, tag, "ansible_chassis_asset_tag")) if tag is not None else None, machine
-    )
+    vendor, model = _sourced_fact(facts, "ansible_system_vendor", file), _sourced_fact(facts, "ansible_product_name", file)
+    yield from machine_kind(vendor, model, machine)
+    yield from cloud_of_chassis(_sourced_fact(facts, "ansible_chassis_asset_tag", file), machine)
+
+
+def _sourced_fact(facts: Node, name: str, file: str) -> SourcedText | None:
+    fact = _fact(facts, name)
+    return SourcedText(fact.text, _source(file, fact, name)) if fact is not None else None
 
 
 def _fact(facts: Node, name: str) -> Scalar | None:

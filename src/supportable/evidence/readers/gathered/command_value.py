@@ -1,7 +1,7 @@
 """Reads short command output that is identified only by its file name or prompt, such as `systemctl_is-enabled_sbd`.
 
-Values such as `10` or `enabled` mean different things for different commands, so content is never used for recognition. No sample was
-available; the formats follow the manuals.
+A file of that name with the text `enabled` gives `cluster.sbd` = true. Such values mean different things for different commands, so
+content is never used for recognition. `_COMMANDS` has the parser for each name. No sample was available; the formats follow the manuals.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.windows.failover_cluster import WORKGROUP
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, Value
 
-_LONGEST = 4000
+_BYTES_MAX = 4000
 _OF_ANY_LENGTH = ("database_file_systems.txt", "lsblk_sbd.txt")
 """These have a line for each file or path."""
 # The unit states of `systemctl is-enabled`: systemctl(1).
@@ -46,7 +46,7 @@ def _functional_level(text: str, source: Source) -> Iterator[Observation]:
         yield Observation(field="cluster.functional_level", value=release, source=source, written=text)
 
 
-def _firmware(part: str) -> Callable[[str, Source], Iterator[Observation]]:
+def _firmware_parser(part: str) -> Callable[[str, Source], Iterator[Observation]]:
     def parse(text: str, source: Source) -> Iterator[Observation]:
         if "\n" in text:
             return
@@ -73,7 +73,7 @@ def _hana_systems(text: str, source: Source) -> Iterator[Observation]:
 
 
 def _hana_version(text: str, source: Source) -> Iterator[Observation]:
-    """Read the number alone. The whole output is recognised by its heading."""
+    """Read a version of SAP HANA that stands alone. Another reader recognises the whole output of `HDB version` by its heading."""
     # Imported lazily for fast startup: this reader is offered every file.
     from supportable.evidence.readers.databases.database_servers import product_facts
     from supportable.evidence.readers.pacemaker.pacemaker_attributes import HANA_VERSION
@@ -103,6 +103,7 @@ def _processor(text: str, source: Source) -> Iterator[Observation]:
             yield Observation(field="nodes.virtual", value=True, source=source._replace(line=number), item=THIS_MACHINE)
 
 
+# A parser with an empty table gives no facts. It only keeps the collector's file from being reported as unknown.
 _COMMANDS = (
     ("lscpu", _processor),
     ("lsblk_sbd", sbd_disk_layers),
@@ -119,8 +120,8 @@ _COMMANDS = (
     ("systemctl_is-enabled_sbd(?:[.]service)?", _word_parser("cluster.sbd", dict(_ENABLED))),
     (r"\(Get-Cluster\)\.ClusterFunctionalLevel", _functional_level),
     (r"\(Get-Cluster\)\.AdministrativeAccessPoint", _word_parser("cluster.workgroup", dict(WORKGROUP))),
-    ("dmidecode_-s_system-manufacturer", _firmware("manufacturer")),
-    ("dmidecode_-s_system-product-name", _firmware("product-name")),
+    ("dmidecode_-s_system-manufacturer", _firmware_parser("manufacturer")),
+    ("dmidecode_-s_system-product-name", _firmware_parser("product-name")),
     # `collect` takes the machine's name in its cluster from these, and writes it into the manifest.
     ("crm_node|hostname_addresses", _word_parser("nodes", {})),
     ("(?:rpm_-q|dpkg_-s|dpkg_--status)_.*", _package),
@@ -128,7 +129,7 @@ _COMMANDS = (
 """Pairs of a pattern for the file or command name and the parser for its output."""
 
 
-def _reading(name: str) -> Callable[[str, Source], Iterator[Found]] | None:
+def _find_parser(name: str) -> Callable[[str, Source], Iterator[Found]] | None:
     command = re.sub(r"\.(?:txt|out)$", "", name.rpartition("/")[2])
     if name.endswith(f"/watchdog0/{command}"):
         command = f"watchdog0/{command}"
@@ -137,17 +138,18 @@ def _reading(name: str) -> Callable[[str, Source], Iterator[Found]] | None:
 
 def recognises(evidence: Evidence) -> bool:
     """Match a short text under the name of one of the commands."""
-    fits = len(evidence.data) <= _LONGEST or evidence.name.endswith(_OF_ANY_LENGTH)
-    return fits and _reading(evidence.name) is not None and b"\0" not in plain(evidence.data)
+    fits = len(evidence.data) <= _BYTES_MAX or evidence.name.endswith(_OF_ANY_LENGTH)
+    return fits and _find_parser(evidence.name) is not None and b"\0" not in plain(evidence.data)
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts from the output."""
-    parse = _reading(evidence.name)
+    parse = _find_parser(evidence.name)
     lines = lines_of(evidence, "run the command again")
-    first = next((number for number, line in enumerate(lines, 1) if line.strip()), 0)
-    if parse is not None and first:
-        yield from parse("\n".join(lines[first - 1 :]).strip(), Source(evidence.name, first, evidence.name.rpartition("/")[2]))
+    first_line = next((number for number, line in enumerate(lines, 1) if line.strip()), None)
+    if parse is not None and first_line is not None:
+        text = "\n".join(lines[first_line - 1 :]).strip()
+        yield from parse(text, Source(evidence.name, first_line, evidence.name.rpartition("/")[2]))
 
 
 READER = Reader(

@@ -1,5 +1,9 @@
 """Reads Puppet facts (`facter --json`, `puppet facts show`): host name, operating system, architecture, and hypervisor or hardware.
 
+    {"is_virtual": true, "networking": {"hostname": "db1"}, "os": {"name": "RedHat", "release": {"full": "9.4"}}}
+
+This gives the virtual machine db1 with RHEL 9, minor release 4.
+
 The real samples are facterdb's Windows servers. `networking.domain` is ignored, because it is a DNS suffix and not domain membership.
 Hardware is reported only for physical machines, because a virtual machine's manufacturer is that of its firmware.
 """
@@ -40,10 +44,10 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the observations; raise `UnreadableEvidence` for invalid JSON."""
-    return read_document(evidence, _document, again="run `facter --json` again and save its output")
+    return read_document(evidence, _host_facts, again="run `facter --json` again and save its output")
 
 
-def _document(tree: Node, file: str) -> Iterator[Observation | Unsettled]:
+def _host_facts(tree: Node, file: str) -> Iterator[Observation | Unsettled]:
     facts = at(tree, "values") or tree
     name = scalar(facts, "networking", "hostname") or scalar(facts, "hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
@@ -70,7 +74,7 @@ def _document(tree: Node, file: str) -> Iterator[Observation | Unsettled]:
             item=machine,
             written=kind.text,
         )
-    yield from _kind(facts, file, machine)
+    yield from _platform(facts, file, machine)
 
 
 def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
@@ -80,30 +84,32 @@ def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
         source = _source(file, caption, "os.windows.product_name")
         yield from evaluation_in(caption.text, source)
         yield Observation(field="nodes.os.release", value=release, source=source, item=machine, written=caption.text)
-        named = edition_in(caption.text)
-        if named is not None:
-            yield Observation(field="nodes.os.edition", value=named, source=source, item=machine, written=caption.text)
-    elif (full := scalar(facts, "os", "release", "full")) is not None and (release := release_in(f"Windows Server {full.text}")):
-        yield Observation(
-            field="nodes.os.release", value=release, source=_source(file, full, "os.release.full"), item=machine, written=full.text
-        )
+        caption_edition = edition_in(caption.text)
+        if caption_edition is not None:
+            yield Observation(field="nodes.os.edition", value=caption_edition, source=source, item=machine, written=caption.text)
+    elif (full := scalar(facts, "os", "release", "full")) is not None:
+        release = release_in(f"Windows Server {full.text}")
+        if release:
+            source = _source(file, full, "os.release.full")
+            yield Observation(field="nodes.os.release", value=release, source=source, item=machine, written=full.text)
     if edition is not None and edition.text in _EDITIONS:
         source = _source(file, edition, "os.windows.edition_id")
         yield Observation(field="nodes.os.edition", value=_EDITIONS[edition.text], source=source, item=machine, written=edition.text)
-    installed = scalar(facts, "os", "windows", "installation_type")
-    if installed is not None and installed.text in IS_SERVER_CORE:
-        core: Value = IS_SERVER_CORE[installed.text]
+    installation_type = scalar(facts, "os", "windows", "installation_type")
+    if installation_type is not None and installation_type.text in IS_SERVER_CORE:
+        core: Value = IS_SERVER_CORE[installation_type.text]
         yield Observation(
-            field="nodes.os.server_core", value=core, source=_source(file, installed, "os.windows.installation_type"), item=machine
+            field="nodes.os.server_core", value=core, source=_source(file, installation_type, "os.windows.installation_type"), item=machine
         )
     version = scalar(facts, "kernelversion")
     number = re.fullmatch(r"[0-9]{1,2}\.[0-9]{1,2}\.([0-9]{4,6})", version.text) if version is not None else None
     # Windows 2012 R2 reports 6.2.9200 to old programs, so a build is used only if it matches the release.
-    if version is not None and number is not None and server_builds().get(int(number[1]), ("", ""))[1] == release:
+    build = server_builds().get(int(number[1])) if number is not None else None
+    if version is not None and build is not None and build.release == release:
         yield Observation(field="nodes.os.build", value=version.text, source=_source(file, version, "kernelversion"), item=machine)
 
 
-def _kind(facts: Node, file: str, machine: str) -> Iterator[Observation]:
+def _platform(facts: Node, file: str, machine: str) -> Iterator[Observation]:
     virtual, kind = scalar(facts, "is_virtual"), scalar(facts, "virtual")
     if virtual is not None and virtual.text in ("true", "false"):
         yield Observation(field="nodes.virtual", value=virtual.text == "true", source=_source(file, virtual, "is_virtual"), item=machine)
@@ -119,18 +125,19 @@ def _kind(facts: Node, file: str, machine: str) -> Iterator[Observation]:
             field="nodes.cloud", value="azure", source=_source(file, lease, "networking.dhcp"), item=machine, written=lease.text
         )
     count = scalar(facts, "processors", "count")
-    if virtual is not None and virtual.text == "true" and count is not None and re.fullmatch("[1-9][0-9]{0,3}", count.text):
+    is_virtual = virtual is not None and virtual.text == "true"
+    if is_virtual and count is not None and re.fullmatch("[1-9][0-9]{0,3}", count.text):
         yield Observation(
             field="nodes.virtual_processors", value=int(count.text), source=_source(file, count, "processors.count"), item=machine
         )
-    if virtual is None or virtual.text != "false":
-        return
-    vendor, model = scalar(facts, "dmi", "manufacturer"), scalar(facts, "dmi", "product", "name")
-    firmware = [
-        SourcedText(fact.text, _source(file, fact, name)) if fact is not None else None
-        for fact, name in ((vendor, "dmi.manufacturer"), (model, "dmi.product.name"))
-    ]
-    yield from machine_kind(firmware[0], firmware[1], machine)
+    if virtual is not None and virtual.text == "false":
+        vendor, model = _sourced_fact(facts, "dmi.manufacturer", file), _sourced_fact(facts, "dmi.product.name", file)
+        yield from machine_kind(vendor, model, machine)
+
+
+def _sourced_fact(facts: Node, dotted_name: str, file: str) -> SourcedText | None:
+    fact = scalar(facts, *dotted_name.split("."))
+    return SourcedText(fact.text, _source(file, fact, dotted_name)) if fact is not None else None
 
 
 def _source(file: str, node: Scalar, place: str) -> Source:

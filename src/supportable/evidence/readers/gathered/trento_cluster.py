@@ -1,7 +1,13 @@
-"""Converts the cluster discovery of the Trento agent, which has parts of the CIB, of `crm_mon` and of the configuration of SBD.
+"""Reads the facts about a Pacemaker cluster from the JSON that SUSE's Trento agent reports of it.
 
-The agent keeps no colocations, bundles or templates, and of a cloned group only an empty resource (trento-project/agent 04bedd7,
-internal/core/cluster/cib/data.go).
+The payload has parts of Pacemaker's configuration (the CIB), of its status (`crm_mon`), and of the settings of the fencing daemon SBD:
+
+    {"Cib": {"Configuration": {"CrmConfig": {"ClusterProperties": [...]}, "Nodes": [...], "Resources": {...}}},
+     "Crmmon": {"Nodes": [...], "NodeAttributes": {...}}, "SBD": {"Config": {...}}}
+
+They are converted to the records that the readers in `pacemaker/` use. `whole` tells those that a list is complete, so that a missing
+entry means something. The agent keeps no colocations, bundles or templates, and of a cloned group only an empty resource
+(trento-project/agent 04bedd7, internal/core/cluster/cib/data.go).
 """
 
 from __future__ import annotations
@@ -36,14 +42,15 @@ def cluster_facts(payload: Node, file: str) -> Iterator[Found]:
     """Yield the facts. A node on which the cluster is stopped reports only its name, and a host outside any cluster nothing."""
     configuration = at(payload, "Cib", "Configuration")
     if configuration is None:
-        yield from _stopped(payload, file)
+        yield from _stopped_cluster_facts(payload, file)
         return
     yield Observation("cluster.service", "pacemaker", Source(file, line_of(configuration), "Cib"))
     properties = at(configuration, "CrmConfig", "ClusterProperties")
     attributes = _attributes(properties, file)
     if properties is not None:
-        given = {option.name: (option.value, option.source) for option in reversed(attributes)}
-        yield from configured(given, Source(file, line_of(properties), "ClusterProperties"), whole=isinstance(properties, Items))
+        # Reversed, so that the first value of a name counts.
+        options = {option.name: (option.value, option.source) for option in reversed(attributes)}
+        yield from configured(options, Source(file, line_of(properties), "ClusterProperties"), whole=isinstance(properties, Items))
     nodes = at(configuration, "Nodes")
     for node in rows(nodes):
         attributes += _attributes(at(node, "InstanceAttributes"), file, text_at(node, "Uname"))
@@ -55,10 +62,10 @@ def cluster_facts(payload: Node, file: str) -> Iterator[Found]:
     if nodes is not None:
         yield from nodes_named(members, Source(file, line_of(nodes), TRENTO_MEMBERS), whole=True)
     yield from _resource_facts(at(configuration, "Resources"), members, file)
-    yield from _sbd(at(payload, "SBD", "Config"), file)
+    yield from _sbd_facts(at(payload, "SBD", "Config"), file)
 
 
-def _stopped(payload: Node, file: str) -> Iterator[Observation]:
+def _stopped_cluster_facts(payload: Node, file: str) -> Iterator[Observation]:
     written = scalar(payload, "Name")
     if written is not None and (name := value("cluster.name", written.text)) is not None:
         source = Source(file, line_of(written), "Name")
@@ -93,9 +100,11 @@ def _resource_facts(section: Node | None, members: list[str], file: str) -> Iter
 
 
 def _resource(primitive: Node, parent: Node | None, file: str) -> Resource:
+    """Convert one resource. `parent` is its group or clone, if it has one."""
+    agent = ":".join(text_at(primitive, key) for key in ("Class", "Provider", "Type"))
     return Resource(
         text_at(primitive, "Id"),
-        agent_name(":".join(text_at(primitive, key) for key in ("Class", "Provider", "Type"))),
+        agent_name(agent),
         Source(file, line_of(at(primitive, "Type") or primitive)),
         _settings(primitive, "InstanceAttributes"),
         disabled=is_stopped(_settings(primitive, "MetaAttributes"), _settings(parent, "MetaAttributes")),
@@ -109,7 +118,7 @@ def _settings(resource: Node | None, key: str) -> dict[str, str]:
     return {text_at(pair, "Name"): text_at(pair, "Value") for pair in reversed(rows(at(resource, key)))}
 
 
-def _sbd(config: Node | None, file: str) -> Iterator[Found]:
+def _sbd_facts(config: Node | None, file: str) -> Iterator[Found]:
     if not isinstance(config, Table) or not config.pairs:
         return
     settings = {name.text: (text.text.strip('"'), line_of(text)) for name, text in config.pairs if isinstance(text, Scalar)}

@@ -1,5 +1,11 @@
 """Reads the discoveries of SUSE's Trento agent: host, subscription, cloud, saptune, cluster, and SAP systems and databases.
 
+A discovery is one JSON message of the agent. `_KINDS` has the function that reads the payload of each type:
+
+    {"agent_id": "1", "discovery_type": "host_discovery", "payload": {"hostname": "db1", "os_version": "15-SP5"}}
+
+A `Hint` is a value that counts only if other evidence confirms its `needs` or `applications`, such as that the host is in a cluster.
+
 The real samples are the fixtures of trento-project/agent and trento-project/web. Only the host discovery names its machine, so
 `evidence/concluding/trento_agents.py` joins the others to it by the agent's id.
 """

@@ -1,4 +1,8 @@
-"""Parses what the collector saves about the disks and the watchdog of SBD, and about the volumes of database files."""
+"""Parses what the collector saves about the disks and the watchdog of SBD (a fencing daemon), and about the volumes of database files.
+
+`gathered/command_value.py` picks the parser by the file's name. The results are hints: values that count only if other evidence shows
+that SBD, or SQL Server, is in use.
+"""
 
 from __future__ import annotations
 
@@ -9,21 +13,29 @@ from supportable.evidence.readers.reader import Hint
 from supportable.facts.fact import THIS_MACHINE, Source
 
 _SBD_IN_USE = (("cluster.sbd", (True,)),)
+# `KNAME="sdb1" TYPE="part" FSTYPE=""`
 _BLOCK_DEVICE = re.compile(r'KNAME="(?P<name>[^"]+)" TYPE="(?P<type>[^"]+)" FSTYPE="(?P<content>[^"]*)"')
 _PLAIN_TYPES = ("disk", "part", "mpath")
-_FILE_SYSTEMS = {"btrfs": "btrfs", "zfs": "zfs", "ext2": "other", "ext3": "other", "vfat": "other"}
+_UNUSUAL_FILE_SYSTEMS = {"btrfs": "btrfs", "zfs": "zfs", "ext2": "other", "ext3": "other", "vfat": "other"}
 _USUAL_FILE_SYSTEMS = {"xfs", "ext4"}
 
 
 def sbd_disk_layers(text: str, source: Source) -> Iterator[Hint]:
-    """Read `lsblk --inverse --pairs` of the SBD disks. A disk with a file system may not be dedicated, which stays unknown."""
+    """Read from `lsblk --inverse --pairs` whether SBD's disks are plain, or lie on LVM, RAID or DRBD.
+
+    A disk with a file system may not be dedicated to SBD, so it gives no answer.
+    """
     rows = [_BLOCK_DEVICE.fullmatch(line.strip()) for line in text.split("\n")]
     for number, row in enumerate(rows, source.line or 1):
         if row and (row["type"].startswith(("lvm", "raid")) or row["name"].startswith("drbd")):
             yield Hint("cluster.sbd_disk_plain", False, source._replace(line=number), needs=_SBD_IN_USE)
             return
-    if all(row and row["type"] in _PLAIN_TYPES and row["content"] in ("", "mpath_member") for row in rows):
+    if all(row and _is_plain_disk(row) for row in rows):
         yield Hint("cluster.sbd_disk_plain", True, source, needs=_SBD_IN_USE, from_absence=True)
+
+
+def _is_plain_disk(row: re.Match[str]) -> bool:
+    return row["type"] in _PLAIN_TYPES and row["content"] in ("", "mpath_member")
 
 
 def watchdog_kind(text: str, source: Source) -> Iterator[Hint]:
@@ -34,8 +46,11 @@ def watchdog_kind(text: str, source: Source) -> Iterator[Hint]:
 
 
 def database_file_system(text: str, source: Source) -> Iterator[Hint]:
-    """Read the file system of each database file of SQL Server. An unusual one decides, and one that has no value leaves it unknown."""
+    """Read the file systems of SQL Server's database files, one on each line.
+
+    An unusual one decides: `xfs` and `btrfs` give `btrfs`. Without one, the usual ones count only if no unknown one is among them.
+    """
     kinds = text.split()
-    values = [_FILE_SYSTEMS[kind] for kind in kinds if kind in _FILE_SYSTEMS]
-    if values or _USUAL_FILE_SYSTEMS.issuperset(kinds):
-        yield Hint("workload.file_system", min(values or kinds), source, applications=("sql-server",))
+    unusual = [_UNUSUAL_FILE_SYSTEMS[kind] for kind in kinds if kind in _UNUSUAL_FILE_SYSTEMS]
+    if unusual or _USUAL_FILE_SYSTEMS.issuperset(kinds):
+        yield Hint("workload.file_system", min(unusual or kinds), source, applications=("sql-server",))

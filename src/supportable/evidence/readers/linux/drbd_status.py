@@ -1,5 +1,9 @@
 """Reads `drbdadm status`, `drbdsetup status` and `/proc/drbd`: that DRBD is loaded, and from `/proc/drbd` its protocol.
 
+DRBD replicates a disk to other machines. This line of `/proc/drbd` shows protocol C, which is synchronous:
+
+    0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----
+
 DRBD's peers need not be members of the cluster, so they are not reported as nodes. The formats follow user/v9/drbdsetup.c in
 LINBIT/drbd-utils and drbd/drbd_proc.c in LINBIT/drbd.
 """
@@ -17,13 +21,14 @@ from supportable.facts.fact import Observation, Source
 
 _MODULE = "drbd"
 _DISK = "Diskless|Attaching|Detaching|Failed|Negotiating|Inconsistent|Outdated|DUnknown|Consistent|UpToDate"
+# Lines that only DRBD prints: `version: 8.4.11 (api:1/proto:86-101)`, a device as above, or `disk:UpToDate`.
 _OWN_LINE = re.compile(
     r"(?m)^[ \t]{0,12}(?:version: [0-9]\S{1,30} \(api:[0-9]{1,3}/proto:[0-9]"
     r"|[0-9]{1,7}: cs:[A-Z]\w{3,20} (?:ro|st):[A-Z]"
     rf"|(?:volume:[0-9]{{1,5}} )?(?:minor:[0-9]{{1,7}} |replication:\w{{3,20}} )?(?:peer-)?disk:(?:{_DISK})\b)"
 )
 _PROTOCOL = re.compile(r"[0-9]{1,7}: cs:\w+ (?:ro|st):\w+/\w+ ds:\w+/\w+ ([AC]) [rs]")
-# With protocol B, a write is complete once it is in the peer's memory, which is neither.
+# With protocol B, a write is complete once it is in the peer's memory, which is neither synchronous nor asynchronous.
 _TIMING = {"A": "asynchronous", "C": "synchronous"}
 _AGAIN = "run `drbdadm status` again and save its output"
 
@@ -34,7 +39,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield the component, and the timing of each protocol that is shown."""
+    """Yield that the third-party product DRBD is loaded, and the timing of each protocol that is shown."""
     lines = lines_of(evidence, _AGAIN)
     first = next((number for number, line in enumerate(lines, 1) if _OWN_LINE.match(line)), None)
     component = component_with(Trace.MODULE, _MODULE)

@@ -1,5 +1,9 @@
 """Reads English `hostnamectl` output: host name, operating system, kernel, architecture, and hypervisor or hardware.
 
+     Static hostname: db1
+      Virtualization: vmware
+    Operating System: Red Hat Enterprise Linux 9.4 (Plow)
+
 No sample was available; the format follows hostnamectl(1) and published examples. A missing `Virtualization` line does not mean physical,
 because older versions and containers also omit it.
 """
@@ -22,6 +26,7 @@ from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unsettled
 
 _OPENS = re.compile(rb"(?:\A|\n)[ \t]{0,20}(?:Static hostname: |Icon name: computer|CPE OS Name: cpe:|Boot ID: [0-9a-f]{32})")
 _PAIR = re.compile(r"[ \t]{0,30}([A-Z][A-Za-z ]{2,30}): (.{1,300})")
+# How a line of its own begins. A line before any other text may have been wrapped, and is not used.
 _BEGINS = re.compile(r"[ \t]{0,30}[A-Z][A-Za-z .]{1,40}:")
 
 

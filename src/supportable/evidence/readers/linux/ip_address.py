@@ -1,5 +1,11 @@
 """Reads `ip -details address show`: each address, whether it is leased, and the bond or team below it.
 
+    4: bond0: <BROADCAST,MULTICAST,MASTER,UP> mtu 1500 qdisc noqueue state UP
+        bond mode active-backup miimon 100
+        inet 192.0.2.5/24 brd 192.0.2.255 scope global dynamic bond0
+
+The bond's ports are the devices whose first line has `master bond0`. It counts as redundant if it has two or more.
+
 No sample can be redistributed; the format follows ip-address(8) and published output. A VLAN is followed to its parent. What lies below a
 bridge or a tunnel stays unknown.
 """
@@ -73,6 +79,7 @@ def _devices(evidence: Evidence) -> list[_Device]:
 
 
 def _interface(line: str, device: _Device, source: Source) -> Interface | None:
+    """Return the address in a line, without what carries it, or `None` if it is not global or the line is damaged."""
     match = _ADDRESS.fullmatch(line)
     if match is None:
         return None
@@ -93,11 +100,13 @@ def _interface(line: str, device: _Device, source: Source) -> Interface | None:
 
 
 def _redundancy(device: _Device, ports: int) -> str | Absence | None:
+    """Return `bonding` or `teaming`, `ABSENT` for a single physical adapter, or `None` if the output does not show it."""
     if device.kind in _REDUNDANCY:
         return _REDUNDANCY[device.kind] if ports > 1 else None
     # Devices in software have no queue, whatever they are called.
     has_queue = device.settings.get("qdisc", "noqueue") != "noqueue"
-    is_adapter = has_queue and _ADAPTER_NAME.fullmatch(device.name) and not device.parent and not ports
+    stands_alone = not device.parent and not ports
+    is_adapter = has_queue and stands_alone and _ADAPTER_NAME.fullmatch(device.name)
     return ABSENT if is_adapter else None
 
 

@@ -1,6 +1,10 @@
 """Reads the loaded kernel modules from `lsmod`, `/proc/modules` and kernel traces, for third-party software and SUSE's support flags.
 
-`lsmod` has no taint letters, so it cannot show that a module which no pack knows is from outside the kernel. The letters follow the
+A line of `/proc/modules` may end with taint letters, which say how the module differs from the kernel's own:
+
+    vxfs 3100000 2 - Live 0xffffffffc0a00000 (POE)
+
+`lsmod` has no such letters, so it cannot show that a module which no policy pack knows is from outside the kernel. The letters follow the
 kernel's `tainted-kernels.rst` and SUSE's supportconfig script. A list may be filtered, so nothing follows from a missing module.
 """
 
@@ -24,6 +28,7 @@ _MODULES_MAX = 2000
 _FOREIGN = frozenset("OP")
 """The letters for out-of-tree and proprietary modules."""
 _UNSUPPORTED, _EXTERNAL = "N", "X"
+"""SUSE's letters for a module that nobody supports, and for one that its own vendor supports."""
 _FLAG = "module-flag"
 _AGAIN = "save `/proc/modules` again"
 
@@ -52,7 +57,8 @@ def read(evidence: Evidence) -> Iterator[Found]:
     for module in modules:
         if component := component_with(Trace.MODULE, module.name, foreign=not _FOREIGN.isdisjoint(module.taints)):
             yield from loaded(component, module.source)
-            from_outside += [module] if may_be_from_outside(component, module.name) else []
+            if may_be_from_outside(component, module.name):
+                from_outside.append(module)
     yield from shown_by("module", [(module.name, module.source) for module in modules])
     yield from _weakest_flag(modules, from_outside)
 
@@ -73,8 +79,12 @@ def _modules(evidence: Evidence) -> Iterator[_Module]:
 
 
 def _weakest_flag(modules: Sequence[_Module], from_outside: Sequence[_Module]) -> Iterator[Found]:
-    """Yield what the letters show of the support flag. The packs say on which systems they have this meaning."""
-    if unsupported := [module for module in modules if _UNSUPPORTED in module.taints.upper()]:
+    """Yield the flag "unsupported" if any module has it, or else "external" if all third-party modules have that.
+
+    The packs say on which systems the letters have this meaning.
+    """
+    unsupported = [module for module in modules if _UNSUPPORTED in module.taints.upper()]
+    if unsupported:
         yield from shown_by("settings", [Named(_FLAG, module.source, {"letter": _UNSUPPORTED}) for module in unsupported])
         return
     # A list without any of the kernel's own modules was filtered, and a trace is often cut short.

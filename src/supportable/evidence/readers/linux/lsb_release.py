@@ -1,4 +1,10 @@
-"""Reads `lsb_release -a`: the release in its description. The format follows published outputs of RHEL and SLES."""
+"""Reads the operating system's release from the `Description` line of `lsb_release -a`.
+
+    Distributor ID: SUSE
+    Description:    SUSE Linux Enterprise Server 15 SP5
+
+The format follows published outputs of RHEL and SLES.
+"""
 
 from __future__ import annotations
 

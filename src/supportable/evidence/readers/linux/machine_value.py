@@ -1,5 +1,7 @@
 """Reads small files with one value about a machine.
 
+`Red Hat Enterprise Linux release 9.4 (Plow)` gives the release, and `kvm` in a file named `virt-what` gives the hypervisor.
+
 These are the output of `systemd-detect-virt`, `virt-what`, `hostname` and `uname -a`, `/etc/redhat-release`, and files in
 /sys/class/dmi/id. `uname` and `redhat-release` are recognised by content. The others (`none`, `kvm`, `Dell Inc.`) need the original command
 or file name. Empty `virt-what` output is inconclusive: the machine is physical or has an unknown hypervisor (virt-what(1)). No sample was
@@ -23,7 +25,8 @@ from supportable.evidence.readers.parsing.texts import lines_of, plain
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
-_LONGEST = 2000
+_BYTES_MAX = 2000
+# `Linux db1 5.14.0-427.el9.x86_64 #1 SMP x86_64 GNU/Linux`. The groups are the host and the processor.
 _UNAME = re.compile(r"Linux ([\w.-]{1,255}) [0-9]\S{1,120} .{0,300}?\b(x86_64|i[3-6]86|aarch64|ppc64le|s390x|ia64)\b.{0,60}")
 _UNIX_UNAMES = (
     re.compile(r"(AIX) ([\w.-]{1,255}) ([0-9]) ([0-9]) [0-9A-F]{12}(?: .{0,200})?"),
@@ -38,18 +41,19 @@ FIRMWARE = (
 )  # fmt: skip
 """The values of /sys/class/dmi/id that are read."""
 _DMI = re.compile(rf"(?:.*/)?dmi/id/({'|'.join(FIRMWARE)})(?:\.txt)?")
+# A file that is named after its command, such as `hostname_-f` or `virt-what.txt`.
 _COMMAND = re.compile(r"(?:.*/)?(systemd-detect-virt|virt-what|hostname)(?:[_-]+(?:f|-vm|vm|-fqdn|fqdn))?(?:\.txt|\.out)?")
 _WORD = re.compile(r"[A-Za-z0-9_.-]{1,255}")
 
 
 def recognises(evidence: Evidence) -> bool:
     """Match short text that is identified by its content or by its file name."""
-    if not 0 < len(evidence.data) <= _LONGEST:
+    if not 0 < len(evidence.data) <= _BYTES_MAX:
         return False
     text = plain(evidence.data).decode("utf-8", "replace").strip()
     if "\0" in text or not text:
         return False
-    if "\n" not in text and (_UNAME.fullmatch(text) or _match_unix_uname(text) or _RELEASE.fullmatch(text)):
+    if "\n" not in text and _is_uname_or_release(text):
         return True
     if _wrapped_uname(text.split("\n")):
         return True
@@ -63,11 +67,11 @@ def read(evidence: Evidence) -> Iterator[Found]:
     lines = [(number, line.strip()) for number, line in enumerate(lines_of(evidence, "collect the file again"), 1) if line.strip()]
     number, text = lines[0] if lines else (1, "")
     uname = _UNAME.fullmatch(text) or _wrapped_uname([line for _, line in lines])
-    part, command = _DMI.fullmatch(evidence.name), _COMMAND.fullmatch(evidence.name)
+    dmi_file, command = _DMI.fullmatch(evidence.name), _COMMAND.fullmatch(evidence.name)
     if uname is not None:
         source = Source(evidence.name, number, "uname")
         name = machine_name(uname[1])
-        yield from _name(name, source)
+        yield from _node_named(name, source)
         yield Observation(field="nodes.os.architecture", value=ARCHITECTURES[uname[2]], source=source, item=name, written=uname[2])
         kernel = uname[0].split()[2]
         yield from running_kernel(kernel, source, name)
@@ -75,18 +79,22 @@ def read(evidence: Evidence) -> Iterator[Found]:
     elif unix := _match_unix_uname(text):
         source = Source(evidence.name, number, "uname")
         name = machine_name(unix[2])
-        yield from _name(name, source)
+        yield from _node_named(name, source)
         yield from read_system_name(_name_unix(unix[1], release=unix[3], version=unix[4]), source, machine=name)
     elif _RELEASE.fullmatch(text):
         source = Source(evidence.name, number, REDHAT_RELEASE if text.startswith("Red Hat") else "release")
         yield from or_other_system(release_in_words(text, source, THIS_MACHINE, with_pack=True), text, source=source, machine=THIS_MACHINE)
-    elif part is not None:
-        yield from _firmware(part[1], SourcedText(text, Source(evidence.name, number, part[1])))
+    elif dmi_file is not None:
+        yield from _firmware(dmi_file[1], SourcedText(text, Source(evidence.name, number, dmi_file[1])))
     elif command is not None and command[1] == "hostname":
-        yield from _name(machine_name(text), Source(evidence.name, number, "hostname"))
+        yield from _node_named(machine_name(text), Source(evidence.name, number, "hostname"))
     elif command is not None:
         for at, word in lines:
             yield from observed_by_name("evidence/virtualisation", word, Source(evidence.name, at, command[1]), THIS_MACHINE)
+
+
+def _is_uname_or_release(line: str) -> bool:
+    return bool(_UNAME.fullmatch(line) or _match_unix_uname(line) or _RELEASE.fullmatch(line))
 
 
 def _match_unix_uname(text: str) -> re.Match[str] | None:
@@ -111,26 +119,28 @@ def _name_unix(system: str, *, release: str, version: str) -> str:
 
 def _wrapped_uname(lines: list[str]) -> re.Match[str] | None:
     """Match `uname -a` output that email wrapped onto two lines, recognised by its last word."""
-    return _UNAME.fullmatch(" ".join(line.strip() for line in lines)) if len(lines) == 2 and lines[1].endswith("GNU/Linux") else None
+    if len(lines) != 2 or not lines[1].endswith("GNU/Linux"):
+        return None
+    return _UNAME.fullmatch(" ".join(line.strip() for line in lines))
 
 
-def _firmware(part: str, value: SourcedText) -> Iterator[Observation]:
+def _firmware(dmi_file: str, value: SourcedText) -> Iterator[Observation]:
     """Yield the facts from one DMI value. Versions are used only if they identify a hypervisor."""
-    if part == "sys_vendor":
+    if dmi_file == "sys_vendor":
         yield from machine_kind(value, None, THIS_MACHINE)
-    elif part == "product_name":
+    elif dmi_file == "product_name":
         yield from machine_kind(None, value, THIS_MACHINE)
-    elif part in ("bios_vendor", "board_vendor"):
+    elif dmi_file in ("bios_vendor", "board_vendor"):
         # The firmware can come from another product (`Bochs` under KVM), so it shows that the machine is virtual, but not the hypervisor.
         if virtual_machine(value.text.casefold(), "") is not None:
             yield Observation(field="nodes.virtual", value=True, source=value.source, item=THIS_MACHINE)
-    elif part == "product_version" and value.text.startswith("Hyper-V"):
+    elif dmi_file == "product_version" and value.text.startswith("Hyper-V"):
         yield from machine_kind(None, value, THIS_MACHINE)
-    elif part == "chassis_asset_tag":
+    elif dmi_file == "chassis_asset_tag":
         yield from cloud_of_chassis(value, THIS_MACHINE)
 
 
-def _name(name: str, source: Source) -> Iterator[Observation]:
+def _node_named(name: str, source: Source) -> Iterator[Observation]:
     if name != THIS_MACHINE and not name.startswith("localhost"):
         yield Observation(field="nodes", value=name, source=source, item=name)
 

@@ -1,5 +1,10 @@
 """Reads `/etc/os-release`: the release, and the service pack or minor release in VERSION_ID.
 
+    ID="sles"
+    VERSION_ID="15.5"
+
+This gives SLES 15 with service pack 5. If either line is missing, `PRETTY_NAME` is read instead.
+
 A system that no policy mentions is reported by its name. `ID_LIKE` is ignored, because a rebuild is a different product. The file contains
 no host name.
 """
@@ -20,13 +25,18 @@ from supportable.facts.fact import THIS_MACHINE, Interpretation, Source
 
 _ASSIGNMENT = re.compile(r"""([A-Z][A-Z0-9_]{1,40})=(["']?)([^"'$`\\]{0,400})\2[ \t]*""")
 _ONLY_ASSIGNMENTS = re.compile(rb"\A(?:(?:[A-Z][A-Z0-9_]{1,40}=[^\n]{0,400}|#[^\n]{0,400}|[ \t\r]{0,40})\n?){1,80}\Z")
-_HAS = (re.compile(rb"(?:\A|\n)(?:ID|PRETTY_NAME)="), re.compile(rb"(?:\A|\n)(?:VERSION_ID|NAME|PRETTY_NAME)="))
+_MISSING = ("", 0)
+"""The value and the line of a key that the file lacks."""
+_REQUIRED_KEYS = (re.compile(rb"(?:\A|\n)(?:ID|PRETTY_NAME)="), re.compile(rb"(?:\A|\n)(?:VERSION_ID|NAME|PRETTY_NAME)="))
 
 
 def recognises(evidence: Evidence) -> bool:
     """Match text that has only assignments, including PRETTY_NAME, or ID with a name or version."""
     head = plain(evidence.head)
-    return all(pattern.search(head) for pattern in _HAS) and _ONLY_ASSIGNMENTS.match(head[:4000].rpartition(b"\n")[0] or head) is not None
+    if not all(pattern.search(head) for pattern in _REQUIRED_KEYS):
+        return False
+    whole_lines = head[:4000].rpartition(b"\n")[0] or head
+    return _ONLY_ASSIGNMENTS.match(whole_lines) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -36,31 +46,37 @@ def read(evidence: Evidence) -> Iterator[Found]:
         match = _ASSIGNMENT.fullmatch(line)
         if match is not None:
             values[match[1]] = (match[3], number)
-    identity, version = values.get("ID", ("", 0)), values.get("VERSION_ID", ("", 0))
-    source, called = Source(evidence.name, version[1] or 1, "ID and VERSION_ID"), values.get("NAME", values.get("PRETTY_NAME", ("", 0)))[0]
-    release = list(release_of(identity[0], version[0], source, THIS_MACHINE, called=called))
-    if not (identity[0] and version[0]) and "PRETTY_NAME" in values:
-        words, at = values["PRETTY_NAME"]
-        release = list(release_in_words(words, Source(evidence.name, at, "PRETTY_NAME"), THIS_MACHINE, with_pack=True))
-    yield from release
+    identity, identity_line = values.get("ID", _MISSING)
+    version, version_line = values.get("VERSION_ID", _MISSING)
+    pretty_name, pretty_line = values.get("PRETTY_NAME", _MISSING)
+    name = values["NAME"][0] if "NAME" in values else pretty_name
+
+    source = Source(evidence.name, version_line or 1, "ID and VERSION_ID")
+    release = list(release_of(identity, version, source, THIS_MACHINE, called=name))
+    if not (identity and version) and "PRETTY_NAME" in values:
+        release = list(release_in_words(pretty_name, Source(evidence.name, pretty_line, "PRETTY_NAME"), THIS_MACHINE, with_pack=True))
     if release:
+        yield from release
         yield from shown_by_settings("os-release", values, evidence.name)
-        yield from _preview(*values.get("PRETTY_NAME", ("", 0)), file=evidence.name)
-    else:
-        system = f"{identity[0]} {version[0]}".strip() or values.get("PRETTY_NAME", ("", 0))[0]
-        reason = "ID and VERSION_ID are missing or empty"
-        if system:
-            other = other_system(system, Source(evidence.name, identity[1] or 1, "ID and VERSION_ID"), machine=THIS_MACHINE)
-            reason = other.reason
-            # The answer names the system as its maker does.
-            name = plain_words(f"{called} {version[0]}".strip()) if "NAME" in values else None
-            yield other._replace(words=name) if name and not (other.is_newer or other.choices) else other
-        hint = "if it is equivalent to a release in `supportable facts --fields`, set that release in a deployment file"
-        raise UnreadableEvidence(reason, Place(evidence.name, identity[1] or 1), hint)
+        yield from _preview(pretty_name, pretty_line, file=evidence.name)
+        return
+
+    system = f"{identity} {version}".strip() or pretty_name
+    reason = "ID and VERSION_ID are missing or empty"
+    if system:
+        unknown = other_system(system, Source(evidence.name, identity_line or 1, "ID and VERSION_ID"), machine=THIS_MACHINE)
+        reason = unknown.reason
+        # The answer names the system as its maker does.
+        makers_name = plain_words(f"{name} {version}".strip()) if "NAME" in values else None
+        if makers_name and not (unknown.is_newer or unknown.choices):
+            unknown = unknown._replace(words=makers_name)
+        yield unknown
+    hint = "if it is equivalent to a release in `supportable facts --fields`, set that release in a deployment file"
+    raise UnreadableEvidence(reason, Place(evidence.name, identity_line or 1), hint)
 
 
 def _preview(name: str, line: int, *, file: str) -> Iterator[Interpretation]:
-    """Yield the word that marks a preview. It gives no fact, which rules out "supported", as it does in a deployment file."""
+    """Yield `Beta` in the name as a word that gives no fact. As in a deployment file, such a word rules out the answer "supported"."""
     if "Beta" in name.split():
         warning = "the operating system is a preview; the rules and dates here are those of the final release"
         yield Interpretation("Beta", "", (), Source(file, line, "PRETTY_NAME"), field="nodes.os.edition", warning=warning)

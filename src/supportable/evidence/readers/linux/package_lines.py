@@ -1,4 +1,13 @@
-"""Parses one line of a package list, in each form that `rpm`, `dpkg` and the tools that call them write."""
+"""Parses one line of a package list, in each form that `rpm`, `dpkg` and the tools that call them write.
+
+Here is a line of each form, with the name of its pattern:
+
+    bash-5.1.8-9.el9.x86_64                                                  _RPM
+    ii  bash  5.1-6ubuntu1  amd64  GNU Bourne Again SHell                    _DPKG
+    bash<TAB>5.1-6ubuntu1                                                    _DPKG_QUERY
+    bash       SUSE Linux Enterprise 15       4.4-150400.25.22               _TABLE
+    {"name":"bash","version":"5.1.8","release":"9.el9","arch":"x86_64"}      _INSIGHTS
+"""
 
 from __future__ import annotations
 

@@ -1,5 +1,8 @@
 """Reads package lists for the versions of Pacemaker, corosync, cman and corosync-qdevice, and for applications and third-party products.
 
+The line `pacemaker-2.1.7-5.el9.x86_64` gives the version of the cluster stack. `package_lines.py` parses the lines. What other packages
+mean is in the policy packs, as signs: rules that map a name to facts.
+
 A filtered or cut list has the same format as a whole one. So nothing follows from a missing package unless the list has the packages of
 every Linux, all its lines were understood, and it goes on beyond the place where that package would be sorted.
 """
@@ -38,7 +41,7 @@ _OTHERS = re.compile(r"gpg-pubkey[- \t].*|\w{1,30}=\S{1,40}/.*|\|.*|\+\+\+-.*|NA
 _NOT_INSTALLED = re.compile(r"package (\S{1,100}) is not installed")
 _ON_EVERY_LINUX = (("bash",), ("coreutils", "coreutils-single"), ("glibc", "libc6"))
 """Packages that no system lacks, each with its names."""
-_WHOLE_OVER = 100
+_WHOLE_SYSTEM_OVER = 100
 _AGAIN = "list the packages again"
 
 
@@ -47,45 +50,54 @@ def recognises(evidence: Evidence) -> bool:
     text = plain(evidence.head).decode("utf-8", "replace")
     if text.startswith("Desired=Unknown/Install/") and "\nii  " in text:
         return True
-    lines = [line.strip() for line in text.split("\n") if line.strip() and not line.startswith(_TITLES)]
+    lines = []
+    for line in text.split("\n"):
+        if line.strip() and not line.startswith(_TITLES):
+            lines.append(line.strip())
     if len(evidence.data) > len(evidence.head):
-        lines = lines[:-1]
+        lines = lines[:-1]  # The last one may be cut off.
     listed = [line for line in lines if not _NOT_INSTALLED.fullmatch(line)]
     if not listed:
         return bool(lines)
     # One line may be a title that somebody wrote.
     if len(listed) > 1 and package_in(listed[0]) is None:
         del listed[0]
-    form = next((pattern for pattern in FORMS if any(pattern.fullmatch(line) for line in listed[:10])), None)
-    return form is not None and sum(form.fullmatch(line) is not None for line in listed) * 10 >= len(listed) * 8
+    # The first form that fits one of the first ten lines must fit 80 % of all.
+    for form in FORMS:
+        if any(form.fullmatch(line) for line in listed[:10]):
+            fitting = sum(form.fullmatch(line) is not None for line in listed)
+            return fitting * 10 >= len(listed) * 8
+    return False
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield what each package shows, and what follows from the missing ones if the list is complete."""
-    sources: dict[str, Source] = {}
-    others: list[Line] = []
+    sources: dict[str, Source] = {}  # Of each installed package, by its name in lower case.
+    other_lines: list[Line] = []
     kernels: list[tuple[str, str, str, Source]] = []
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
         package = package_in(line)
         if missing := _NOT_INSTALLED.fullmatch(line.strip()):
             yield from not_installed(missing[1], Source(evidence.name, number, f"no package {missing[1]}"))
         elif package is None:
-            others.append((number, line))
+            other_lines.append((number, line))
         elif package.is_installed:
             source = Source(evidence.name, number, f"package {package.name}")
             sources[package.name.casefold()] = source
             yield from package_facts(package.name, package.version, source)
             if PACKAGES.fullmatch(package.name):
                 kernels.append((package.name, package.version, package.architecture, source))
+    # The rest concludes from missing packages, which a filtered list does not allow.
     if any(sources.keys().isdisjoint(names) for names in _ON_EVERY_LINUX):
         return
-    understanding = LineChecker(evidence.name, _AGAIN)
-    is_understood = understanding.of(others, _OTHERS)
+    checker = LineChecker(evidence.name, _AGAIN)
+    is_understood = checker.of(other_lines, _OTHERS)
     if is_understood:
         yield from _combinations(sources, evidence.name)
-    is_whole_system = len(sources) > _WHOLE_OVER and max(sources) > max(FIELDS)
+    # A sorted list that was cut off before `pacemaker` says nothing about it, so some name must sort after those in `FIELDS`.
+    is_whole_system = len(sources) > _WHOLE_SYSTEM_OVER and max(sources) > max(FIELDS)
     if is_whole_system:
-        understanding.settle()
+        checker.settle()  # Raises `UnreadableEvidence` if a line was not understood.
         yield from only_installed_kernel(kernels)
         yield from _missing_versions(sources, evidence.name)
         yield from _cluster_software(sources, evidence.name)
@@ -105,7 +117,7 @@ def not_installed(name: str, source: Source) -> Iterator[Found]:
     """Yield what follows from the package manager's reply that a package is not installed."""
     if name in FIELDS:
         yield Observation(FIELDS[name], ABSENT, source, THIS_MACHINE)
-    # `rpm` says this of a name in the wrong letter case too, so the name is a key: those are compared exactly.
+    # `rpm` says this of a name in the wrong letter case too. So the name is passed as a parameter's key, which signs compare exactly.
     yield from shown_by("settings", [Named("package-query", source, {name: "missing"})])
 
 
@@ -117,7 +129,7 @@ def _combinations(sources: Mapping[str, Source], file: str) -> Iterator[Found]:
         for name, _ in sign.parameters:
             if source := sources.get(name.casefold()):
                 states[name], lines[name] = "installed", source.line or 1
-            elif max(sources) > name.casefold():
+            elif max(sources) > name.casefold():  # The list goes on beyond the place where it would be.
                 states[name] = "missing"
     for entry in shown_by("settings", [Named("packages", Source(file, 1), states, lines)]):
         yield entry._replace(from_absence=True)

@@ -1,4 +1,7 @@
-"""Reads the ids of the enabled repositories from a file in `/etc/yum.repos.d`, for the packs' signs.
+"""Reads the ids of the enabled repositories from a file in `/etc/yum.repos.d`. The policy packs say what an id shows.
+
+    [rhel-9-for-x86_64-baseos-eus-rpms]
+    enabled = 1
 
 No sample can be redistributed; the format follows the parser `yum_repos_d` of RedHatInsights/insights-core. A mirror can have any id, so
 nothing follows from a missing repository.
@@ -22,11 +25,12 @@ _TRUE = ("1", "yes", "true", "on")
 def recognises(evidence: Evidence) -> bool:
     """Match a `.repo` file with a section, or any text with a section for RPMs."""
     lines = [line.strip() for line in plain(evidence.head).decode("latin-1").split("\n")]
-    return any(_SECTION.fullmatch(line) and (evidence.name.endswith(".repo") or line.endswith("-rpms]")) for line in lines)
+    sections = filter(_SECTION.fullmatch, lines)
+    return any(evidence.name.endswith(".repo") or section.endswith("-rpms]") for section in sections)
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the repositories show. Of several signs for one field, the first in the packs counts."""
+    """Yield what the repositories show. If several give the same field, the first of the packs' rules counts."""
     fields = set()
     for entry in shown_by("settings", _enabled(evidence)):
         if entry.field not in fields:

@@ -1,6 +1,7 @@
 """Reads the products that are installed on a SUSE system, for its release, edition and extended support.
 
 They are shown by `SUSEConnect --status` and `--status-text`, and by the files of `/etc/products.d` and the link `baseproduct` among them.
+A system has one base product, such as SLES or SLES_SAP, on which the others are installed.
 No sample of the files was available; the formats follow published examples. Registration codes are not read.
 """
 
@@ -20,8 +21,11 @@ from supportable.facts.fact import THIS_MACHINE, Observation, Source
 from supportable.files.yaml_nodes import Node
 
 _SYSTEMS = ("SLES", "SLES_SAP")
+# `[{"identifier":"SLES","version":"15.5", ...`
 _STATUS = re.compile(r'\s*\[\s*\{[^{}]{0,600}"identifier"\s*:')
+# `  (SLES/15.5/x86_64)`
 _STATUS_LINE = re.compile(r"^[ \t]*\(([\w-]{1,80})/([0-9.]{1,8})/\w{1,12}\)\s*$", re.MULTILINE)
+# `baseproduct -> SLES_SAP.prod`
 _LINK = re.compile(r"\bbaseproduct -> (?:\S{0,80}/)?(\w{1,40})\.prod\b")
 _PATH = re.compile(r"(?:/etc/products\.d/)?(\w{1,40})\.prod")
 _AGAIN = "run the command again and save its complete output"
@@ -42,16 +46,17 @@ def recognises(evidence: Evidence) -> bool:
     if root_tag(evidence.head) == "product":
         return True
     text = plain(evidence.head).decode("utf-8", "replace")
-    return bool(_STATUS.match(text) or _STATUS_LINE.search(text) or _LINK.search(text) or _PATH.fullmatch(text.strip()))
+    is_status = _STATUS.match(text) or _STATUS_LINE.search(text)
+    return bool(is_status or _LINK.search(text) or _PATH.fullmatch(text.strip()))
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield what the products show; raise `UnreadableEvidence` for damaged XML or JSON."""
     if root_tag(evidence.head) == "product":
-        return _product_file(evidence)
+        return _read_product_file(evidence)
     if opens_object(plain(evidence.head)):
         return read_document(evidence, status_facts, again=_AGAIN)
-    return _printed(evidence)
+    return _read_text(evidence)
 
 
 def status_facts(status: Node, file: str) -> Iterator[Found]:
@@ -60,44 +65,46 @@ def status_facts(status: Node, file: str) -> Iterator[Found]:
     for row in rows(status):
         name, source = text_at(row, "identifier"), Source(file, line_of(row))
         products.append(_Product(name, source, text_at(row, "version"), subscription=text_at(row, "subscription_status")))
-    return _of_all(products)
+    return _facts_of_list(products)
 
 
-def _of_all(products: list[_Product]) -> Iterator[Found]:
+def _facts_of_list(products: list[_Product]) -> Iterator[Found]:
     systems = [product for product in products if product.name in _SYSTEMS]
     for product in products:
-        certain = list(_facts(product))
+        certain = list(_product_facts(product))
         yield from certain
-        # A system is the base product only because the list has no other, which a part of the list cannot show.
+        # The only operating system in the list is the base product. That rests on the list being complete, hence `from_absence`.
         if systems == [product]:
-            yield from (entry._replace(from_absence=True) for entry in _facts(product._replace(is_base=True)) if entry not in certain)
+            yield from (
+                entry._replace(from_absence=True) for entry in _product_facts(product._replace(is_base=True)) if entry not in certain
+            )
 
 
-def _product_file(evidence: Evidence) -> Iterator[Found]:
+def _read_product_file(evidence: Evidence) -> Iterator[Found]:
     root, _, fault = read_beginning(evidence)
     if fault is not None:
         raise fault
     texts = {child.tag: child.text.strip() for child in root.children}
     source = Source(evidence.name, root.line)
-    yield from _facts(_Product(texts.get("name", ""), source, texts.get("version", ""), is_base="baseproduct" in evidence.name))
+    yield from _product_facts(_Product(texts.get("name", ""), source, texts.get("version", ""), is_base="baseproduct" in evidence.name))
 
 
-def _printed(evidence: Evidence) -> Iterator[Found]:
+def _read_text(evidence: Evidence) -> Iterator[Found]:
     listed: list[_Product] = []
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
         source = Source(evidence.name, number)
         if link := _LINK.search(line):
-            yield from _facts(_Product(link[1], source, is_base=True))
+            yield from _product_facts(_Product(link[1], source, is_base=True))
         elif path := _PATH.fullmatch(line.strip()):
-            yield from _facts(_Product(path[1], source, is_base="baseproduct" in evidence.name))
+            yield from _product_facts(_Product(path[1], source, is_base="baseproduct" in evidence.name))
         elif status := _STATUS_LINE.match(line):
             listed.append(_Product(status[1], source, status[2]))
         elif listed and line.strip().startswith("Status: "):
             listed[-1] = listed[-1]._replace(subscription=line.split()[-1])
-    yield from _of_all(listed)
+    yield from _facts_of_list(listed)
 
 
-def _facts(product: _Product) -> Iterator[Observation | Hint]:
+def _product_facts(product: _Product) -> Iterator[Observation | Hint]:
     source = product.source._replace(place=f"product {product.name}")
     if product.name in _SYSTEMS:
         version = product.version if "." in product.version else f"{product.version}.0"

@@ -1,5 +1,10 @@
 """Classifies a machine from its firmware's manufacturer and model (SMBIOS type 1, Win32_ComputerSystem, /sys/class/dmi/id).
 
+>>> source = Source("dmidecode.txt")
+>>> facts = machine_kind(SourcedText("VMware, Inc.", source), SourcedText("VMware7,1", source), "db1")
+>>> [(fact.field, fact.value) for fact in facts]
+[('nodes.virtual', True), ('nodes.hypervisor', 'vmware')]
+
 Either value can be missing. No hardware facts are reported for a virtual machine. Vendors such as Microsoft make both hardware and a
 hypervisor, so their name without a model is ignored. A machine is physical if it has a model from a known server manufacturer.
 """
@@ -85,23 +90,32 @@ class SourcedText(NamedTuple):
 
 def machine_kind(vendor: SourcedText | None, model: SourcedText | None, item: str) -> Iterator[Observation]:
     """Yield whether the machine `item` is virtual, its hypervisor and cloud, or else its manufacturer and model."""
-    words = (_words(vendor), _words(model))
-    hypervisor, by = virtual_machine(*(text.casefold() for text in words)), model if words[1] else vendor
-    cloud = next((cloud for text in reversed(words) for name, cloud in _CLOUDS if text.casefold().startswith(name)), None)
-    if cloud is not None and by is not None:
-        yield Observation(field="nodes.cloud", value=cloud, source=by.source, item=item)
-    if hypervisor is not None and by is not None:
-        yield Observation(field="nodes.virtual", value=True, source=by.source, item=item)
-        if hypervisor:
-            yield Observation(field="nodes.hypervisor", value=hypervisor, source=by.source, item=item)
+    vendor_name, model_name = _usable_text(vendor), _usable_text(model)
+    hypervisor = virtual_machine(vendor_name.casefold(), model_name.casefold())
+    cloud = _cloud_in(model_name) or _cloud_in(vendor_name)
+    cited = model if model_name else vendor
+    if cloud is not None and cited is not None:
+        yield Observation(field="nodes.cloud", value=cloud, source=cited.source, item=item)
+    if hypervisor is not None and cited is not None:
+        yield Observation(field="nodes.virtual", value=True, source=cited.source, item=item)
+        if hypervisor:  # It is empty for a virtual machine with an unknown hypervisor.
+            yield Observation(field="nodes.hypervisor", value=hypervisor, source=cited.source, item=item)
         return
-    if not words[1] and words[0].casefold().startswith(_NO_HARDWARE_ALONE):
+    if not model_name and vendor_name.casefold().startswith(_NO_HARDWARE_ALONE):
         return
-    if vendor is not None and words[1] and words[0].casefold() in _SERVER_MAKERS and not _NO_SERVER.search(words[1]):
-        yield Observation(field="nodes.virtual", value=False, source=vendor.source, item=item, written=" ".join(words))
-    for field, value, text in (("hardware.vendor", vendor, words[0]), ("hardware.model", model, words[1])):
+    if vendor is not None and _is_physical_server(vendor_name, model_name):
+        yield Observation(field="nodes.virtual", value=False, source=vendor.source, item=item, written=f"{vendor_name} {model_name}")
+    for field, value, text in (("hardware.vendor", vendor, vendor_name), ("hardware.model", model, model_name)):
         if value is not None and text and not _PLACEHOLDERS.fullmatch(text):
             yield Observation(field, text, value.source)
+
+
+def _cloud_in(name: str) -> str | None:
+    return next((cloud for beginning, cloud in _CLOUDS if name.casefold().startswith(beginning)), None)
+
+
+def _is_physical_server(vendor: str, model: str) -> bool:
+    return bool(model) and vendor.casefold() in _SERVER_MAKERS and not _NO_SERVER.search(model)
 
 
 def cloud_of_chassis(tag: SourcedText | None, item: str) -> Iterator[Observation]:
@@ -140,5 +154,8 @@ def virtual_machine(vendor: str, model: str) -> str | None:
     return None
 
 
-def _words(value: SourcedText | None) -> str:
-    return (plain_words(value.text) if value is not None and not _NUMBERED.match(value.text) else None) or ""
+def _usable_text(value: SourcedText | None) -> str:
+    """Return a value on one line, or an empty string if it is missing or is no plain name."""
+    if value is None or _NUMBERED.match(value.text):
+        return ""
+    return plain_words(value.text) or ""

@@ -1,4 +1,7 @@
-"""Reads the release of the running Linux kernel, in the form that `uname -r` prints."""
+"""Reads the release of the running Linux kernel, in the form that `uname -r` prints: `5.14.0-427.13.1.el9_4.x86_64`.
+
+A package list shows it too, if only one kernel is installed. That is only a hint, which any other source overrides.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +35,7 @@ def only_installed_kernel(packages: Sequence[tuple[str, str, str, Source]]) -> I
         release = f"{version}.{architecture}"
     elif name == "kernel-default":
         # SUSE's packages end with a rebuild number, where the running kernel has its flavour.
+        # So `5.14.21-150500.55.65.1` runs as `5.14.21-150500.55.65-default`.
         release = version.rpartition(".")[0] + "-default"
     else:
         return

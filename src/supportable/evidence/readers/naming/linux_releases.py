@@ -1,5 +1,8 @@
 """Maps Linux distribution names and ids to a release with its service pack or minor release, and processor names to architectures.
 
+The name `SUSE Linux Enterprise Server 15 SP5`, and the id `sles` with the version `15.5`, both give the release `sles-15` and service
+pack 5. Which releases exist is in the policy packs.
+
 The names come from `PRETTY_NAME` in os-release, `redhat-release`, or a package's distribution. Unknown distributions give no facts.
 """
 
@@ -61,7 +64,10 @@ def linux_releases() -> dict[str, LinuxRelease]:
 
 
 def release_in_words(words: str, source: Source, item: str, *, with_pack: bool) -> Iterator[Observation]:
-    """Yield the facts in a distribution's name. Disable `with_pack` if the name may come from another service pack."""
+    """Yield the facts in a distribution's full name, for the node `item`.
+
+    Without `with_pack`, the service pack or minor release is left out. That is for a name that may come from another service pack.
+    """
     if community := _COMMUNITY.fullmatch(words):
         version = community[2] if with_pack else community[2].partition(".")[0]
         yield from release_of(community[1].lower(), version, source, item, called=words)
@@ -98,9 +104,11 @@ def release_of(identity: str, version: str, source: Source, item: str, *, called
     if numbers is None:
         return
     major, minor = numbers.groups()
-    by_name = [" ".join([*called.split()[:2], major])] if " " in called else []
-    names = (name.lower() for name in (*by_name, f"{identity} {major}.{minor or 0}", f"{identity} {major}"))
-    name = next((name for name in names if name in linux_releases()), None)
+    # The most specific key first, such as `centos stream 8`, `centos 8.0`, `centos 8`.
+    keys = [f"{identity} {major}.{minor or 0}", f"{identity} {major}"]
+    if " " in called:
+        keys.insert(0, " ".join([*called.split()[:2], major]))
+    name = next((key for key in map(str.lower, keys) if key in linux_releases()), None)
     if name is None:
         return
     release = linux_releases()[name]

@@ -1,4 +1,7 @@
-"""Reads the name of an operating system that a reader's own tables lack, in the same way as one that was typed."""
+"""Reads the name of an operating system that a reader's own tables lack, such as `AIX 7.2`, with the parser for names that users type.
+
+Only an exact reading gives facts. Any other name gives an `Unsettled` record, which says why the release is unknown.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,8 @@ from supportable.facts.field_names import SYSTEM
 def read_system_name(words: str, source: Source, *, machine: str) -> list[Observation | Unsettled]:
     """Return the facts in a name that gives one release, and otherwise the record that the release is unknown."""
     value = read_value(plain_words(words) or "", SYSTEM)
-    if SYSTEM not in value.stated or value.unread or value.has_typo or value.assumption:
+    is_inexact = value.unread or value.has_typo or value.assumption
+    if SYSTEM not in value.stated or is_inexact:
         return [other_system(words, source, machine=machine)]
     facts = {field: fact for field, fact in value.stated.items() if field.startswith("nodes.os.")}
     return [Observation(field, fact, source, item=machine, written=words) for field, fact in facts.items()]
@@ -28,10 +32,12 @@ def other_system(words: str, source: Source, *, machine: str) -> Unsettled:
         return Unsettled(
             (SYSTEM,), newer.sentence.removesuffix("."), source, item=machine, words=newer.name, obstacle=Obstacle.NEWER_RELEASE
         )
-    reason = f"{f'`{shown}`' if shown else 'its operating system'} is not a release that any known policy mentions"
+    subject = f"`{shown}`" if shown else "its operating system"
+    reason = f"{subject} is not a release that any known policy mentions"
     unknown = Unsettled((SYSTEM,), reason, source, item=machine, words=shown, obstacle=Obstacle.UNKNOWN_VALUE)
     unread = read_value(shown, SYSTEM).unread
     if len(unread) == 1 and unread[0].meanings:
+        # The name may stand for several known releases.
         return unknown._replace(choices=describe_choices(unread[0].meanings))
     return unknown
 

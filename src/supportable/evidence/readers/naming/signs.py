@@ -1,4 +1,11 @@
-"""Converts the names of resource agents, resource types, properties, packages and kernels to facts, using the `signs` table."""
+"""Converts the names of resource agents, resource types, properties, packages and kernels to facts, using the packs' signs.
+
+A sign is a rule in a policy pack: a name of some kind shows an application, or the values of some fields. The resource agent `SAPHana`,
+for example, shows that the cluster runs SAP HANA. A sign may also require parameters of the resource, or facts from other evidence.
+
+A fact that depends on the cluster's application or on other evidence is yielded as a `Hint`, which is resolved after all files are
+read. The rest are plain observations.
+"""
 
 from __future__ import annotations
 
@@ -32,8 +39,12 @@ class Named(NamedTuple):
 
     def numbers_for(self, sign: Sign) -> list[tuple[str, int]]:
         """Return the fields that a sign fills from parameters, as far as those are whole numbers."""
-        written = [(field, self.parameters.get(name, "")) for field, name in sign.numbers]
-        return [(field, int(text)) for field, text in written if text.isascii() and text.isdigit() and len(text) <= _DIGITS_MAX]
+        numbers = []
+        for field, name in sign.numbers:
+            text = self.parameters.get(name, "")
+            if text.isascii() and text.isdigit() and len(text) <= _DIGITS_MAX:
+                numbers.append((field, int(text)))
+        return numbers
 
 
 def shown_by(
@@ -46,22 +57,23 @@ def shown_by(
     by_name: dict[str, list[Named]] = {}
     for given in named:
         by_name.setdefault(given[0], []).append(Named(*given))
-    known, others = True, False
+    all_are_ordinary = True  # Every name has a sign, and none shows an application with support rules of its own.
+    runs_other_application = False  # Some name shows an application without such rules.
     for name, entries in by_name.items():
         signs = signs_named(kind, name)
-        known &= bool(signs)
+        all_are_ordinary &= bool(signs)
         for sign in signs:
             entry = next((entry for entry in entries if _fits(sign, entry, signs)), None)
             if entry is None:
                 continue
             if sign.applications == (NO_RULES,):
-                others = True
+                runs_other_application = True
             else:
-                known &= not sign.applications
-                yield from _shown(sign, (*sign.shows, *entry.numbers_for(sign)), name, entry.source_for(sign), machine)
+                all_are_ordinary &= not sign.applications
+                yield from _findings_of_sign(sign, (*sign.shows, *entry.numbers_for(sign)), name, entry.source_for(sign), machine)
     if whole and by_name:
         first = next(iter(by_name.values()))[0]
-        yield no_application(first.source, runs_others=known and others)
+        yield no_application(first.source, runs_others=all_are_ordinary and runs_other_application)
 
 
 def no_application(source: Source, *, runs_others: bool = False) -> Hint:
@@ -71,11 +83,17 @@ def no_application(source: Source, *, runs_others: bool = False) -> Hint:
 
 
 def _fits(sign: Sign, entry: Named, signs: Iterable[Sign]) -> bool:
-    """Whether an entry has a sign. An application that its parameters show takes the place of the one that its name alone shows."""
+    """Whether a sign applies to an entry. `signs` are all those for the entry's name.
+
+    A sign that shows an application by the name alone gives way to one that shows another application by the entry's parameters.
+    """
     if sign.parameters or not sign.applications:
         return sign.accepts(entry.parameters)
-    rivals = (other for other in signs if other.parameters and other.applications not in ((), sign.applications))
-    return not any(rival.accepts(entry.parameters) for rival in rivals)
+    for other in signs:
+        is_rival = other.parameters and other.applications not in ((), sign.applications)
+        if is_rival and other.accepts(entry.parameters):
+            return False
+    return True
 
 
 def shown_by_settings(name: str, settings: Mapping[str, tuple[str, int]], file: str) -> Iterator[Observation | Hint]:
@@ -88,6 +106,7 @@ def shown_by_settings(name: str, settings: Mapping[str, tuple[str, int]], file: 
 def shown_by_package(name: str, version: str, source: Source, machine: str = THIS_MACHINE) -> Iterator[Observation | Hint]:
     """Yield the facts that an installed package indicates; its version may have an epoch and the number of the packager's release."""
     for sign in signs_named("package", name):
+        # `1:2.1.7-5.el9` is version 2.1.7.
         upstream = version.rpartition(":")[2].partition("-")[0]
         if sign.version and not matches(upstream, sign.version):
             continue
@@ -96,7 +115,7 @@ def shown_by_package(name: str, version: str, source: Source, machine: str = THI
             facts.append((sign.version_in, upstream))
         if sign.release and (release := release_numbered(sign.release, upstream)):
             facts.append(("workload.release", release))
-        yield from _shown(sign, facts, name, source, machine)
+        yield from _findings_of_sign(sign, facts, name, source, machine)
 
 
 def release_numbered(series: str, version: str) -> str | None:
@@ -109,7 +128,7 @@ def release_numbered(series: str, version: str) -> str | None:
     return next((release for release in releases if release in FIELDS["workload.release"].values), None)
 
 
-def _shown(sign: Sign, facts: _Facts, name: str, source: Source, machine: str) -> Iterator[Observation | Hint]:
+def _findings_of_sign(sign: Sign, facts: _Facts, name: str, source: Source, machine: str) -> Iterator[Observation | Hint]:
     source = source._replace(place=source.place or f"{sign.kind.replace('_', ' ')} {name}")
     # Like a package, a service may belong to a tool, and not to the cluster.
     if sign.kind == "package" or (sign.kind == "service" and sign.applications):
@@ -119,7 +138,12 @@ def _shown(sign: Sign, facts: _Facts, name: str, source: Source, machine: str) -
     else:
         rank = RUNS
     if sign.applications:
-        yield Hint(PRODUCT, sign.applications[0], source, None, name, sign.source, rank, sign.applications, sign.when)
+        product = Observation(PRODUCT, sign.applications[0], source, written=name, named_by=sign.source)
+        yield Hint(*product[:6], rank=rank, applications=sign.applications, needs=sign.when)
     for field, value in facts:
-        observation = Observation(field, value, source, machine if FIELDS[field].listing else None, name, sign.source)
-        yield Hint(*observation[:6], rank, sign.applications, sign.when) if sign.applications or sign.when else observation
+        item = machine if FIELDS[field].listing else None
+        observation = Observation(field, value, source, item, written=name, named_by=sign.source)
+        if sign.applications or sign.when:
+            yield Hint(*observation[:6], rank=rank, applications=sign.applications, needs=sign.when)
+        else:
+            yield observation

@@ -1,4 +1,9 @@
-"""Looks up the names of packages, kernel modules and drivers in the packs' products, for every reader that lists them."""
+"""Finds third-party software by the names of its packages, kernel modules and drivers, for every reader that lists them.
+
+The policy packs list products with such names, their traces: the module `drbd` is a trace of DRBD. A product that was found is a
+component of the system (`Found`). A loaded module shows that it is in use. A package shows only that it is installed, so it gives
+hints, which other evidence overrides.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +22,8 @@ _UNKNOWN_KIND = "kernel-module"
 def component_with(trace: Trace, name: str, *, foreign: bool = False) -> Found | None:
     """Return the component that has this package, module or driver.
 
-    A `foreign` name may come from outside the operating system. It is a component of its own, unless a sign lists it as ordinary.
+    `foreign` says that the name may come from outside the operating system. If no product has it, it is then a component of its own,
+    unless a pack lists the name as ordinary (by a sign that shows nothing).
     """
     if product := product_with(trace, name):
         return of_product(product)

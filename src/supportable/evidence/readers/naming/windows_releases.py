@@ -1,5 +1,6 @@
 """Maps Windows captions, build numbers, SKUs and role numbers to values of `nodes.os.*` and `nodes.domain_role`.
 
+A caption is the name that Windows gives itself, such as `Microsoft Windows Server 2019 Standard`.
 Clients and semi-annual releases share build numbers with servers, so the caption takes precedence.
 """
 
@@ -45,7 +46,8 @@ AZURE_LOCAL = "azure-local"
 WORKSTATION, DOMAIN_CONTROLLER, SERVER = 1, 2, 3
 """Win32_OperatingSystem.ProductType."""
 
-_MARKS = lazy_pattern(r"®|™|\((?:R|TM)\)", re.IGNORECASE)
+_TRADEMARKS = lazy_pattern(r"®|™|\((?:R|TM)\)", re.IGNORECASE)
+# The groups are the year, ` R2`, and `2000` for Windows 2000.
 _SERVER = lazy_pattern(r"Windows (?:Server ([0-9]{4})\b,?( R2\b)?|(2000)\b(?! Professional))", re.IGNORECASE)
 _AZURE_LOCAL = lazy_pattern(r"(?:Microsoft )?Azure (?:Stack HCI|Local)\b", re.IGNORECASE)
 _EVALUATION = lazy_pattern(r"\bEvaluation\b", re.IGNORECASE)
@@ -90,9 +92,9 @@ def release_in(caption: str) -> str | None:
     >>> release_in("Microsoft Windows 10 Pro") is None
     True
     """
-    if _AZURE_LOCAL.match(_plain(caption)):
+    if _AZURE_LOCAL.match(_without_trademarks(caption)):
         return AZURE_LOCAL
-    match = _SERVER.search(_plain(caption))
+    match = _SERVER.search(_without_trademarks(caption))
     if match is None:
         return None
     if match[3]:
@@ -107,7 +109,7 @@ def edition_in(caption: str) -> str | None:
     >>> edition_in("Microsoft Windows 2000 Advanced Server")
     'advanced-server'
     """
-    match = _EDITION.search(_plain(caption)) if release_in(caption) else None
+    match = _EDITION.search(_without_trademarks(caption)) if release_in(caption) else None
     return match[1].casefold().replace(" ", "-") if match else None
 
 
@@ -131,5 +133,5 @@ def architecture_of(written: str, caption: str) -> str | None:
     return "x86" if re.search(r"\b32\b", written) else None
 
 
-def _plain(caption: str) -> str:
-    return " ".join(_MARKS.sub(" ", caption).replace(" ,", ",").split()).replace(" ,", ",")
+def _without_trademarks(caption: str) -> str:
+    return " ".join(_TRADEMARKS.sub(" ", caption).replace(" ,", ",").split()).replace(" ,", ",")

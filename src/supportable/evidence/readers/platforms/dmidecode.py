@@ -1,5 +1,10 @@
 """Reads `dmidecode`: whether a machine is virtual, and its hypervisor, cloud or hardware.
 
+    Handle 0x0001, DMI type 1, 27 bytes
+    System Information
+        Manufacturer: VMware, Inc.
+        Product Name: VMware7,1
+
 The real samples are from Red Hat Insights. It uses the first System Information structure and the markers of Azure and AWS. Output without
 System Information (`dmidecode -t 9`) is reported as not read.
 """
@@ -18,6 +23,7 @@ from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 _OPENS = re.compile(rb"(?:\A|\n)Handle 0x[0-9A-Fa-f]{4,8}, DMI type [0-9]{1,3}, |(?:\A|\n)System Information\r?\n[ \t]{0,8}Manufacturer: ")
 _PAIR = re.compile(r"[ \t]{0,8}(Manufacturer|Product Name|Version|Asset Tag): (.{1,200})")
+# How a line of its own begins. A line before any other text may have been wrapped, and is not used.
 _BEGINS = re.compile(r"[ \t]+\S|Handle 0x|[A-Z][A-Za-z -]{2,40}:")
 _AGAIN = "run `dmidecode` as root, whole or with `-t system`"
 _AMAZON = "foreman_rh_cloud, cloud of a host by its BIOS version"
@@ -43,7 +49,8 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     if vendor is None and model is None:
         raise UnreadableEvidence("it has no System Information", Place(evidence.name, len(lines)), _AGAIN)
     yield from cloud_of_chassis(values.get(("Chassis Information", "Asset Tag")), THIS_MACHINE)
-    if vendor is not None and vendor.text == "Xen" and version is not None and version.text.endswith(".amazon"):
+    is_xen = vendor is not None and vendor.text == "Xen"
+    if is_xen and version is not None and version.text.endswith(".amazon"):
         yield Observation(
             field="nodes.cloud", value="aws", source=version.source, item=THIS_MACHINE, written=version.text, named_by=_AMAZON
         )

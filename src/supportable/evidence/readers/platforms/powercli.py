@@ -19,5 +19,8 @@ def vsphere_hosts(hosts: Sequence[PowerShellObject]) -> Iterator[Observation]:
         return
     yield observed("nodes.hypervisor", "vmware", hosts[0], "Get-VMHost", THIS_MACHINE)
     versions = {host.word("Version") for host in hosts}
-    if len(versions) == 1 and re.fullmatch(r"[0-9]{1,2}(?:\.[0-9]{1,2}){2}", version := versions.pop()):
+    if len(versions) > 1:
+        return
+    [version] = versions
+    if re.fullmatch(r"[0-9]{1,2}(?:\.[0-9]{1,2}){2}", version):
         yield observed("nodes.hypervisor_version", vsphere_version(version), hosts[0], "Get-VMHost Version", THIS_MACHINE)

@@ -1,4 +1,7 @@
-"""Reads the packages listed by `pveversion`, with or without `-v`.
+"""Reads the packages of Proxmox VE that `pveversion` lists. The policy packs say what each package shows.
+
+    pve-manager/8.2.2/9355359cd7afbae4 (running kernel: 6.8.4-2-pve)       without `-v`
+    proxmox-ve: 8.2.0 (running kernel: 6.8.4-2-pve)                        with `-v`, one line for each package
 
 No sample can be redistributed; the formats follow bin/pveversion in proxmox/pve-manager.
 """

@@ -1,5 +1,7 @@
 """Reads the virtualization type from `saptune --format json status`.
 
+    {"argv": "saptune --format json status", "result": {"virtualization": "kvm"}}
+
 The real sample is a fixture of the Trento agent. `saptune` takes the value from `systemd-detect-virt`. The tuning data is ignored.
 """
 

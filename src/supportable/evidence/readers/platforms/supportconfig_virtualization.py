@@ -1,5 +1,12 @@
 """Reads the `# Virtualization` section of a supportconfig's `basic-environment.txt`.
 
+A supportconfig is SUSE's support archive. The section looks like this:
+
+    Manufacturer:  VMware, Inc.
+    Hardware:      VMware Virtual Platform
+    Hypervisor:    VMware (hardware platform)
+    Identity:      Virtual Machine (hardware platform)
+
 No sample can be redistributed; the format follows SUSE's analysis patterns. `Hypervisor: None` means only that the script detected none, so
 the manufacturer and model are checked as well. A Xen or KVM host also reports a hypervisor, and is a "Virtual Machine
 Server" (`detectVirtualization` in openSUSE/supportutils).
@@ -30,12 +37,14 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the facts from the section."""
     lines = unbroken(lines_of(evidence, "run supportconfig again"), _PAIR)
-    values = {
-        pair[1]: SourcedText(pair[2], Source(evidence.name, number, pair[1])) for number, line in lines if (pair := _PAIR.fullmatch(line))
-    }
+    values: dict[str, SourcedText] = {}
+    for number, line in lines:
+        if pair := _PAIR.fullmatch(line):
+            values[pair[1]] = SourcedText(pair[2], Source(evidence.name, number, pair[1]))
     facts = list(machine_kind(values["Manufacturer"], values.get("Hardware"), THIS_MACHINE)) if "Manufacturer" in values else []
     identity, hypervisor = values.get("Identity"), values.get("Hypervisor")
     if identity is not None and identity.text.startswith("Virtual Machine") and not identity.text.startswith(_HOST):
+        # A guest has no hardware of its own. The hardware's vendor and model are the facts without an item.
         facts = [observation for observation in facts if observation.item is not None]
         if hypervisor is not None and all(observation.field != "nodes.hypervisor" for observation in facts):
             facts += observed_by_name("evidence/virtualisation", hypervisor.text.split()[0], hypervisor.source, THIS_MACHINE)

@@ -1,4 +1,7 @@
-"""Extracts whether vSphere can take memory from a guest, from the collector's `stat balloon` and `stat memres` of VMware Tools."""
+"""Extracts whether vSphere can take memory from a guest, from the collector's `stat balloon` and `stat memres` of VMware Tools.
+
+`balloon` is the memory that the host has taken back, and `memres` the memory that is reserved for the guest. Both look like `4096 MB`.
+"""
 
 from __future__ import annotations
 

@@ -1,5 +1,7 @@
 """Reads the host's vSphere version from `vmware-toolbox-cmd stat raw text session` (`VMwareToolboxCmd.exe` on Windows).
 
+The line `version = VMware ESX 8.0.2 build-22380479` gives the hypervisor `vmware` and its version 8.0.2.
+
 No sample was available; the format follows the tests of RedHatInsights/insights-core (`open_vm_tools`), and NetXMS parses it the same way.
 """
 

@@ -1,5 +1,12 @@
 """Reads a VMware `.vmx` file: the hypervisor and how the machine shares disks.
 
+A setting belongs to a controller (`scsi1`) or to a disk on it (`scsi1:0`). A disk is shared if its controller shares the bus, or if it
+is marked `multi-writer`:
+
+    scsi1.virtualDev = "pvscsi"
+    scsi1.sharedBus = "physical"
+    scsi1:0.deviceType = "scsi-passthru-rdm"
+
 No sample can be redistributed; the format follows published examples. Setting names are case-insensitive. "No shared storage" is never
 inferred, because the guest may use iSCSI. Bus sharing alone does not distinguish a raw device mapping from a clustered VMDK. `displayName`
 can differ from the host name, so the facts go to the node that the file is assigned to.
@@ -37,46 +44,53 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the hypervisor, and the facts about shared disks and their controllers."""
-    understanding = LineChecker(evidence.name, _AGAIN)
+    checker = LineChecker(evidence.name, _AGAIN)
     devices: dict[str, dict[str, tuple[str, Source]]] = {}
-    first, whole = None, True
+    first_source, is_understood = None, True
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
         match = _SETTING.fullmatch(line)
         if match is not None:
             device, _, setting = match[1].lower().partition(".")
             source = Source(evidence.name, number, match[1])
             devices.setdefault(device, {})[setting] = (match[2].lower(), source)
-            first = first or source
+            first_source = first_source or source
         elif line.strip() and not line.lstrip().startswith("#"):
-            understanding.doubt(number)
-            whole = False
-    if first is not None:
-        yield Observation("nodes.hypervisor", "vmware", first._replace(place="a .vmx file"), THIS_MACHINE)
+            checker.doubt(number)
+            is_understood = False
+    if first_source is not None:
+        yield Observation("nodes.hypervisor", "vmware", first_source._replace(place="a .vmx file"), THIS_MACHINE)
     # An unrecognised line could disable a device or make a disk a raw device mapping.
-    if whole:
-        yield from dict.fromkeys(_shared({name: settings for name, settings in devices.items() if _value(settings, "present") != "false"}))
-    understanding.settle()
+    if is_understood:
+        present = {name: settings for name, settings in devices.items() if _value(settings, "present") != "false"}
+        # Disks on one controller repeat its facts.
+        yield from dict.fromkeys(_shared_disk_facts(present))
+    checker.settle()
 
 
-def _shared(devices: Mapping[str, _Device]) -> Iterator[Observation]:
+def _shared_disk_facts(devices: Mapping[str, _Device]) -> Iterator[Observation]:
     for name, disk in devices.items():
         match = _DEVICE.fullmatch(name)
-        if match is None or name == match[1]:
+        if match is None or name == match[1]:  # It is no disk, or is the controller itself.
             continue
         controller = devices.get(match[1], {})
-        flagged, bus = _value(disk, "sharing") == "multi-writer", _value(controller, "sharedbus")
-        if not flagged and bus not in _BUS_SHARING:
+        is_multi_writer, bus = _value(disk, "sharing") == "multi-writer", _value(controller, "sharedbus")
+        if not is_multi_writer and bus not in _BUS_SHARING:
             continue
         if _value(disk, "devicetype") in _MAPPINGS:
-            yield Observation("cluster.shared_storage", _MAPPINGS[disk["devicetype"][0]], disk["devicetype"][1])
-        elif flagged:
-            yield Observation("cluster.shared_storage", "vmdk-multi-writer", disk["sharing"][1])
+            device_type, source = disk["devicetype"]
+            yield Observation("cluster.shared_storage", _MAPPINGS[device_type], source)
+        elif is_multi_writer:
+            _, source = disk["sharing"]
+            yield Observation("cluster.shared_storage", "vmdk-multi-writer", source)
         if name.startswith("nvme"):
-            yield Observation("cluster.shared_disk_controller", "nvme", (disk["sharing"] if flagged else controller["sharedbus"])[1])
+            _, source = disk["sharing"] if is_multi_writer else controller["sharedbus"]
+            yield Observation("cluster.shared_disk_controller", "nvme", source)
         elif _value(controller, "virtualdev") in _CONTROLLERS:
-            yield Observation("cluster.shared_disk_controller", _CONTROLLERS[controller["virtualdev"][0]], controller["virtualdev"][1])
+            model, source = controller["virtualdev"]
+            yield Observation("cluster.shared_disk_controller", _CONTROLLERS[model], source)
         if bus in (*_BUS_SHARING, "none"):
-            yield Observation("cluster.scsi_bus_sharing", ABSENT if bus == "none" else bus, controller["sharedbus"][1])
+            _, source = controller["sharedbus"]
+            yield Observation("cluster.scsi_bus_sharing", ABSENT if bus == "none" else bus, source)
         if _value(controller, "releaseresvonpoweroff") in ("true", "false"):
             release, source = controller["releaseresvonpoweroff"]
             yield Observation("cluster.release_reservation_on_power_off", release == "true", source)
