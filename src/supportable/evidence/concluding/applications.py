@@ -1,6 +1,7 @@
-"""Keeps the second server that the outputs show from disputing the first.
+"""Chooses the main application where command outputs show two servers, so that their releases do not contradict each other.
 
-A terminal may have `SELECT @@VERSION` and `mysqld --version`. One of the two keeps its facts, and the other becomes a further application.
+A terminal may have `SELECT @@VERSION` and `mysqld --version`. One of the two servers keeps its findings (the values that readers found).
+Those of the other are replaced by its name as a *further application*, which the answer judges separately.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from supportable.facts.fact import OF_CLIENT, Absence, Observation, Value
 from supportable.facts.field_names import OF_CLUSTER, PRODUCT, RELEASE
 from supportable.facts.instances import further_application
 
-_OF_A_SERVER = frozenset({*OF_A_RELEASE, *OF_CLUSTER, "workload.build", "workload.update_rollup"})
+_SERVER_FIELDS = frozenset({*OF_A_RELEASE, *OF_CLUSTER, "workload.build", "workload.update_rollup"})
 
 
 class _Server(NamedTuple):
@@ -33,7 +34,7 @@ class _Server(NamedTuple):
 
     @property
     def facts(self) -> Facts:
-        """What its name can state."""
+        """The values from which its name is made."""
         stated = {entry.field: entry.value for entry in self.observations if entry.field in OF_A_RELEASE}
         return {**stated, PRODUCT: self.product}
 
@@ -46,8 +47,8 @@ def with_one_application(found: Findings, written: Collection[str]) -> Findings:
     servers = _list_servers(found, releases)
     main = _choose_main(servers, found, written)
     machines = Machines(found, written)
-    shown = [server for server in servers if server.release.source.file not in written]
-    further = [server for server in shown if _runs_beside(server, main, machines)]
+    from_outputs = [server for server in servers if server.release.source.file not in written]
+    further = [server for server in from_outputs if _runs_beside(server, main, machines)]
 
     dropped = [entry for server in further for entry in server.observations]
     other_products = {server.product for server in further} - {main.product}
@@ -65,7 +66,7 @@ def _list_servers(found: Findings, releases: Sequence[Observation]) -> list[_Ser
         by_output.setdefault(_identify_output(release), []).append(_Server(release, []))
     for entry in found.of(Observation):
         servers = by_output.get(_identify_output(entry))
-        if servers and entry.field in _OF_A_SERVER:
+        if servers and entry.field in _SERVER_FIELDS:
             above = [server for server in servers if _line_of(server.release) <= _line_of(entry)]
             owner = above[-1] if above else servers[0]
             owner.observations.append(entry)
@@ -83,7 +84,7 @@ def _line_of(entry: Observation) -> int:
 
 
 def _choose_main(servers: Sequence[_Server], found: Findings, written: Collection[str]) -> _Server:
-    """Return the server that a deployment file names, or else one that the cluster's resources run, or else the first by rank."""
+    """Return the server that a deployment file names, or else one that the cluster's resources run, or else the first by a fixed order."""
     stated = {find_product(entry.value) for entry in found.showing(PRODUCT, RELEASE) if entry.source.file in written}
     resources = [hint for hint in found.about(PRODUCT, Hint) if hint.rank == RUNS]
     running = {product for hint in resources for product in hint.applications}

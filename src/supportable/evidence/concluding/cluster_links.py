@@ -1,4 +1,9 @@
-"""Finds the interfaces that carry a cluster's links. A bond or a DHCP lease on any other interface says nothing about the cluster."""
+"""Concludes facts about a cluster's network from the interfaces that carry its links.
+
+One output gives each node's addresses on the cluster's links (`LinkAddresses`), and another the addresses of a machine's interfaces
+(`Interface`). If a link's address is on an interface with a DHCP lease, `nodes.address_by_dhcp` is true. A bond or a lease on any other
+interface says nothing about the cluster.
+"""
 
 from __future__ import annotations
 
@@ -20,8 +25,8 @@ def with_link_facts(found: Findings) -> Findings:
     in_a_cloud = bool(found.values_of("nodes.cloud") - {ABSENT})
     facts: list[Found] = []
     for links in links_by_node:
-        facts += _addressing(links, in_a_cloud=in_a_cloud)
-    facts += _redundancy([link for links in links_by_node for link in links])
+        facts += _observe_addresses(links, in_a_cloud=in_a_cloud)
+    facts += _observe_redundancy([link for links in links_by_node for link in links])
     return found.without(found.of(Interface, LinkAddresses, NodeEntry)).plus(facts)
 
 
@@ -32,7 +37,7 @@ def _list_links(found: Findings) -> list[list[Interface]]:
     return [[interfaces[address] for address in node.addresses] for node in complete]
 
 
-def _addressing(links: Sequence[Interface], *, in_a_cloud: bool) -> Iterator[Observation]:
+def _observe_addresses(links: Sequence[Interface], *, in_a_cloud: bool) -> Iterator[Observation]:
     """Yield what the addresses of one node show. A cloud hands out fixed addresses by DHCP too, so a lease there shows nothing."""
     first = links[0]
     leased = next((link for link in links if link.by_dhcp), None)
@@ -45,10 +50,12 @@ def _addressing(links: Sequence[Interface], *, in_a_cloud: bool) -> Iterator[Obs
         yield Observation("cluster.links_on_different_networks", len(networks) == len(links), first.source)
 
 
-def _redundancy(links: Sequence[Interface]) -> Iterator[Found]:
-    """Yield the redundancy of the weakest link of any node. That there is none gives way to what the user states."""
-    if single := next((link for link in links if link.redundancy is ABSENT), None):
-        yield Hint("cluster.link_redundancy", ABSENT, single.source, rank=INSTALLED, needs=_PHYSICAL)
+def _observe_redundancy(links: Sequence[Interface]) -> Iterator[Found]:
+    """Yield how the links of all nodes are protected against the failure of an adapter."""
+    unprotected = next((link for link in links if link.redundancy is ABSENT), None)
+    if unprotected:
+        # A hint of this rank gives way to what the user states, and counts only on a machine with the facts that it `needs`.
+        yield Hint("cluster.link_redundancy", ABSENT, unprotected.source, rank=INSTALLED, needs=_PHYSICAL)
     are_alike = len({link.redundancy for link in links}) == 1
     for link in links:
         if are_alike and isinstance(link.redundancy, str):

@@ -1,4 +1,15 @@
-"""Combines the findings of all files: selects among reports, resolves hints, and reads labelled lines."""
+"""Combines the findings of all files of one system into the observations from which its facts are made.
+
+A *finding* is any record from a reader. An *observation* is one that says "this field has this value". A *hint* is a value that counts
+only if other evidence fits: an installed package names the cluster's application only if the cluster runs no other. The steps are:
+
+1. Of several *reports* (bundles or archives) of one node, the newest counts.
+2. Servers that do not belong to the cluster go to the *asides*, which an answer may mention but no rule reads.
+3. Hints become observations, or are dropped.
+4. *Labelled lines*, such as `OS: RHEL 9` in a ticket, fill the gaps that remain.
+
+Steps 2 to 4 are for command output. They are skipped if there are only *written* files: deployment files and waivers.
+"""
 
 from __future__ import annotations
 
@@ -50,8 +61,8 @@ class Gathered(NamedTuple):
     unsettled: tuple[Unsettled, ...] = ()
 
 
-def combine_findings(files: FileFindings, otherwise: str) -> Gathered:
-    """Resolve what only all files together decide. `otherwise` is the name to use if no deployment file sets one."""
+def combine_findings(files: FileFindings, default_name: str) -> Gathered:
+    """Resolve what only all files together decide. `default_name` is the name to use if no deployment file sets one."""
     everything = files.findings
     found, files_set_aside = _select_among_reports(everything, files)
     asides = Asides(remarks=tuple(files.remarks), keys=files.keys)
@@ -60,7 +71,10 @@ def combine_findings(files: FileFindings, otherwise: str) -> Gathered:
         concluded, asides = _conclude_from_outputs(found, asides, list_written(read))
         read, unread = _count_explained_as_read(files, before=found, after=concluded)
         inferred = found.where(lambda entry: entry.source is INFERRED)
-        found = concluded.plus(inferred) if inferred and _has_only_options(files) else concluded
+        found = concluded
+        # What a deployment file only implies is dropped beside outputs, unless these say nothing of the cluster.
+        if inferred and _has_only_options(files):
+            found = found.plus(inferred)
     elif len(files.read) > 1:
         # Imported lazily for fast startup: a single file needs none of it.
         from supportable.evidence.concluding.terminal_hosts import name_counted_nodes
@@ -73,14 +87,15 @@ def combine_findings(files: FileFindings, otherwise: str) -> Gathered:
     observations = tuple(found.to_assemble())
     # A file that was set aside had facts too.
     files_with_facts = files_set_aside | Findings((*observations, *waivers, *asides.outsiders)).files()
+    silent = tuple(file for file, _ in read if file not in files_with_facts)
     names_in_files = [named for file in sorted(files.names) for named in files.names[file]]
     return Gathered(
-        name=files.name or otherwise,
+        name=files.name or default_name,
         observations=observations,
         read=tuple(read),
         unread=_note_labelled_lines(unread, observations),
         waivers=waivers,
-        silent=tuple(file for file, _ in read if file not in files_with_facts),
+        silent=silent,
         unrecognised=unrecognised,
         unsettled=(*files.unopened, *partly_read),
         asides=asides,
@@ -118,7 +133,7 @@ def _conclude_from_outputs(found: Findings, asides: Asides, written: set[str]) -
     found = with_one_application(found, written)
     found = choose_server_versions(found, written)
     found = found.plus(compare_servers(found, outsiders))
-    resolved, remarks = _resolve(found, list(asides.remarks))
+    resolved, remarks = _resolve_hints_and_lines(found, list(asides.remarks))
     installed = list_installed_servers(found, resolved, written)
     return resolved, asides._replace(remarks=tuple(remarks), outsiders=(*outsiders, *unclustered, *unlisted, *installed))
 
@@ -144,15 +159,21 @@ def list_written(read: Iterable[tuple[str, str]]) -> set[str]:
 
 
 def has_output(files: FileFindings) -> bool:
-    """Return whether anything but written files says something. A file that gave nothing changes no inference."""
-    if any(readers not in NEVER_QUOTED for _, readers in files.read) or any(remark.is_labelled for remark in files.remarks):
+    """Return whether anything but written files says something. A file that gave nothing does not count."""
+    if any(readers not in NEVER_QUOTED for _, readers in files.read):
         return True
-    whole = {file for file, _ in files.read}
-    return bool(files.unread) and any(entry.source.file not in whole and entry.source is not INFERRED for entry in files.found)
+    if any(remark.is_labelled for remark in files.remarks):
+        return True
+    if not files.unread:
+        return False
+    # A file that was read only in part is among the unread ones, but may have given findings.
+    fully_read = {file for file, _ in files.read}
+    sources = (entry.source for entry in files.found if entry.source is not INFERRED)
+    return any(source.file not in fully_read for source in sources)
 
 
 def _has_only_options(files: FileFindings) -> bool:
-    """Return whether all outputs are a database's options. They say nothing of the cluster, so they change no inference."""
+    """Return whether all outputs are option files of MariaDB or MySQL."""
     found = files.findings
     option_files = found.files() - found.without(found.of(OptionFile)).files()
     names = {file for file, _ in (*files.read, *files.unread)}
@@ -167,10 +188,10 @@ def _list_machines(found: Findings) -> list[Named]:
     names.update(entry.seen_on for entry in others.of(Observation, Hint))
     for report in found.of(Collected):
         names.update((report.machine, report.host))
-    return [("node", name) for name in sorted(names) if name and not is_placeholder_name(name)]
+    return [("node", name) for name in sorted(filter(None, names)) if not is_placeholder_name(name)]
 
 
-def _resolve(found: Findings, remarks: list[Remark]) -> tuple[Findings, list[Remark]]:
+def _resolve_hints_and_lines(found: Findings, remarks: list[Remark]) -> tuple[Findings, list[Remark]]:
     """Resolve the hints, and add what labelled lines state. Return the findings, and the lines that gave none."""
     # Imported lazily for fast startup: a deployment file needs neither, and most evidence has no such line.
     from supportable.evidence.concluding.hints import resolve_hints
@@ -188,7 +209,7 @@ def _resolve(found: Findings, remarks: list[Remark]) -> tuple[Findings, list[Rem
 
 
 def _note_labelled_lines(unread: Sequence[Unread], observations: Sequence[Found]) -> tuple[Unread, ...]:
-    """Return the unread files, with a reason that does not deny the facts from their labelled lines."""
+    """Return the unread files. Where labelled lines of one gave facts, its reason says so."""
     files = {entry.source.file for entry in observations if entry.source.place == LABELLED_LINE}
     noted = []
     for file, reason in unread:

@@ -1,4 +1,8 @@
-"""Passes to the packs' signs what only several servers show together: differing builds, and an older release outside the cluster."""
+"""Finds what only a comparison of servers shows: members with different builds, and an older release outside the cluster.
+
+What follows from either is up to the vendors' rule packs. Their *signs* map something that is seen in evidence to facts, so the result is
+handed to them as if it were a setting, such as `builds: different` for `members`.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,7 @@ _BUILD, _UPDATE = "nodes.workload_build", "workload.cumulative_update"
 
 
 def compare_servers(found: Findings, outsiders: Sequence[Observation]) -> Iterator[Found]:
-    """Yield what the signs for `settings: members` and `settings: older-server` show."""
+    """Yield what the signs conclude. `outsiders` are the observations about servers that are no members, with the server as `item`."""
     if build := _find_differing_build(found):
         yield from _apply_signs("members", build.source, builds="different")
     if oldest := _find_oldest_outside(found, outsiders):
@@ -38,7 +42,10 @@ def _find_differing_build(found: Findings) -> Observation | None:
     for entry in found.assign_to_nodes(found.of(Observation)):
         if entry.field == _BUILD and entry.item:
             by_node.setdefault(node_key(entry.item), []).append(entry)
-    builds = [of_node[0] for of_node in by_node.values() if len({entry.value for entry in of_node}) == 1]
+    builds = []
+    for first, *others in by_node.values():
+        if all(other.value == first.value for other in others):
+            builds.append(first)
     return next((build for build in builds if build.value != builds[0].value), None)
 
 
@@ -46,18 +53,22 @@ def _find_oldest_outside(found: Findings, outsiders: Sequence[Observation]) -> l
     """Return the release of each server outside the cluster that has the oldest one, if that is older than the members'."""
     if not outsiders:
         return []
-    order = {release: place for place, release in enumerate(FIELDS[RELEASE].values)}
-    members = [order[str(release)] for release in found.values_of(RELEASE) if release in order]
-    others = {entry.item: entry for entry in outsiders if entry.field == RELEASE and entry.value in order}
-    oldest = min((order[str(entry.value)] for entry in others.values()), default=None)
-    if oldest is None or not members or oldest >= min(members):
+    # The field lists older releases first.
+    rank = {release: index for index, release in enumerate(FIELDS[RELEASE].values)}
+    member_ranks = [rank[str(release)] for release in found.values_of(RELEASE) if release in rank]
+    releases = Findings(outsiders).about(RELEASE, Observation)
+    by_server = {entry.item: entry for entry in releases if entry.value in rank}
+    if not by_server or not member_ranks:
         return []
-    return [entry for entry in others.values() if order[str(entry.value)] == oldest]
+    oldest_rank = min(rank[str(entry.value)] for entry in by_server.values())
+    if oldest_rank >= min(member_ranks):
+        return []
+    return [entry for entry in by_server.values() if rank[str(entry.value)] == oldest_rank]
 
 
 def _find_lowest_update(servers: Sequence[Observation], outsiders: Sequence[Observation]) -> str:
     """Return the lowest cumulative update of these servers, or nothing unless each shows one."""
     names = {server.item for server in servers}
-    shown = [entry.value for entry in outsiders if entry.item in names and entry.field == _UPDATE]
-    updates = [int(update) for update in shown if isinstance(update, int)]
+    of_servers = [entry for entry in Findings(outsiders).about(_UPDATE, Observation) if entry.item in names]
+    updates = [int(entry.value) for entry in of_servers if isinstance(entry.value, int)]
     return str(min(updates)) if len(updates) == len(servers) else ""

@@ -1,4 +1,9 @@
-"""Chooses among the database availability groups of an organisation, which Exchange's commands list together."""
+"""Chooses among Exchange's database availability groups (DAGs), which its commands list for a whole organisation.
+
+A reader cannot know which group the user asks about, so it wraps each of its findings in an `InGroup` with the group's name and members.
+If DAG1 has EX01 and EX02, and other evidence is from EX01, then DAG1's findings are unwrapped and those of other groups are dropped.
+Servers are compared by *key*: the name in lower case, without its domain.
+"""
 
 from __future__ import annotations
 
@@ -58,7 +63,9 @@ def choose_groups(groups: Sequence[Group], found: Findings) -> list[Group]:
     names = {str(name).casefold() for name in found.values_of(_NAME)}
     nodes = list_nodes(found)
     named = [group for group in groups if group.name.casefold() in names]
-    return named or [group for group in groups if group.members & nodes]
+    if named:
+        return named
+    return [group for group in groups if group.members & nodes]
 
 
 def keep_groups(found: Findings, chosen: Iterable[Group]) -> Findings:

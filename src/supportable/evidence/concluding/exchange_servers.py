@@ -1,7 +1,13 @@
 """Says which Exchange servers an output shows, and which of them the user means.
 
-Exchange's commands list a whole organisation, with all its servers and database availability groups (DAGs). A server is *listed* if an
-output has it among others, *asked for* if a command named it alone, and *meant* if the answer is to be about it.
+Exchange's commands list a whole organisation, with all its servers and database availability groups (DAGs). A server is
+
+- *listed* if an output has it among others, as `Get-ExchangeServer` prints them;
+- *asked for* if a command named it alone;
+- *meant* if the answer is to be about it.
+
+An observation such as a release does not name its server. The reader adds a *mark* for that: a `Hint` with the same source, whose value is
+the server's name.
 """
 
 from __future__ import annotations
@@ -53,11 +59,13 @@ def without_marks(found: Findings) -> Findings:
 def find_meant_servers(found: Findings, servers: Mapping[Source, str]) -> list[str]:
     """Return the servers that other input names as nodes, or else those with the release that it states."""
     nodes = list_nodes(found)
-    if named := [name for name in servers.values() if node_key(name) in nodes]:
-        return named
+    named_as_nodes = [name for name in servers.values() if node_key(name) in nodes]
+    if named_as_nodes:
+        return named_as_nodes
     releases = found.about(RELEASE, Observation)
-    stated = {entry.value for entry in releases if entry.source not in servers}
-    return [servers[entry.source] for entry in releases if entry.source in servers and entry.value in stated]
+    stated_elsewhere = {entry.value for entry in releases if entry.source not in servers}
+    of_servers = [entry for entry in releases if entry.source in servers]
+    return [servers[entry.source] for entry in of_servers if entry.value in stated_elsewhere]
 
 
 class GroupChoice(NamedTuple):
@@ -71,13 +79,17 @@ def find_meant_groups(groups: Sequence[Group], found: Findings) -> GroupChoice:
     """Return the group whose name is stated, or else that of the server which the evidence is from."""
     servers = list_servers(found)
     asked_for = set(map(node_key, servers.asked_for.values()))
-    if chosen := choose_groups(groups, found) or [group for group in groups if group.members & asked_for]:
-        return GroupChoice(True, chosen)
+    chosen = choose_groups(groups, found)
+    if not chosen:
+        chosen = [group for group in groups if group.members & asked_for]
+    if chosen:
+        return GroupChoice(is_known=True, groups=chosen)
 
     listed_nodes = set(map(node_key, servers.listed.values())) & list_nodes(found)
     is_from_a_server = bool(found.values_of(NODE_RELEASE) or asked_for or listed_nodes)
     # PowerShell shortens long lists, so the server may be in a group that does not name it.
-    shortened = [group for group in groups if group.name and not group.is_listed]
+    named_groups = [group for group in groups if group.name]
+    shortened = [group for group in named_groups if not group.is_listed]
     if is_from_a_server and len(shortened) < 2:
-        return GroupChoice(True, shortened)
-    return GroupChoice(False)
+        return GroupChoice(is_known=True, groups=shortened)
+    return GroupChoice(is_known=False)

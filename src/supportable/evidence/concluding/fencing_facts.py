@@ -1,4 +1,9 @@
-"""Turns what the outputs show of fencing into facts about the members, once all files have told what they know of SBD."""
+"""Concludes for each member of a Pacemaker cluster whether it can be fenced, which means cut off by force when it fails.
+
+Readers only record the fence devices in an output (`FencingShown`) and the replies of `stonith_admin --list` (`DevicesFound`).
+Whether a device works may depend on SBD, which fences by a shared disk or a watchdog and is set up in other files. So the decision is made
+here, after all files are read, with `evidence/fencing/decide.py`. Each member gets `FENCED`, and `FENCING_OBSTACLE` says why not.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +17,7 @@ from supportable.evidence.readers.reader import DevicesFound, FencingShown, Foun
 from supportable.facts.fact import ABSENT, Observation, Source, Unsettled
 from supportable.facts.field_names import FENCED, FENCING_OBSTACLE, NODES
 
-_COUNT = "cluster.fencing_devices"
+_DEVICE_COUNT = "cluster.fencing_devices"
 _BY_WATCHDOG = "cluster.watchdog_fencing"
 
 
@@ -23,12 +28,12 @@ def with_fenced_members(found: Findings) -> Findings:
     outputs = _choose_most_detailed(found.of(FencingShown))
     members = _list_members(found)
     facts = Findings(fact for output in outputs for fact in _observe_members(output, sbd, members))
-    replied = _observe_queries(found, facts, sbd)
+    from_replies = _observe_queries(found, facts, sbd)
 
     if facts.about(_BY_WATCHDOG, Observation):
         # The options say that the watchdog fences, but the outputs show a node that it leaves out.
         found = found.without(found.about(_BY_WATCHDOG, Observation))
-    return found.without(found.of(FencingShown, DevicesFound)).plus([*facts, *replied, *_doubt_devices(outputs, sbd)])
+    return found.without(found.of(FencingShown, DevicesFound)).plus([*facts, *from_replies, *_doubt_devices(outputs, sbd)])
 
 
 def _choose_most_detailed(outputs: Sequence[FencingShown]) -> list[FencingShown]:
@@ -50,14 +55,16 @@ def _observe_queries(found: Findings, facts: Findings, sbd: Sbd) -> Iterable[Fou
 def _mark_excerpts(found: Findings) -> Findings:
     """Take a list of devices for an excerpt if another output has more. It has no end marker, and people quote single devices."""
     outputs = found.of(FencingShown)
-    named = {device.name for output in outputs for device in output.setup.devices if device.agent}
+    devices = [device for output in outputs for device in output.setup.devices]
+    all_names = {device.name for device in devices if device.agent}
     starts = set()
     for output in outputs:
-        if output.setup.detail is Detail.DEVICES and {device.name for device in output.setup.devices} < named:
+        own_names = {device.name for device in output.setup.devices}
+        if output.setup.detail is Detail.DEVICES and own_names < all_names:
             starts.add(_get_start(output))
 
     excerpts = [output for output in outputs if _get_start(output) in starts]
-    counts = [count for count in found.about(_COUNT, Observation) if _get_start(count) in starts]
+    counts = [count for count in found.about(_DEVICE_COUNT, Observation) if _get_start(count) in starts]
     return found.without(counts).replace((output, [output._replace(setup=output.setup.as_excerpt())]) for output in excerpts)
 
 
@@ -72,6 +79,7 @@ def _describe_sbd(found: Findings) -> Sbd:
 
 
 def _find_flag(field: str, found: Findings) -> bool | None:
+    """Return whether a field is set (true, or not zero), or `None` if no source has it or they disagree."""
     flags = {value is not ABSENT and bool(value) for value in found.values_of(field)}
     return flags.pop() if len(flags) == 1 else None
 
@@ -85,8 +93,8 @@ def _list_members(found: Findings) -> Sequence[str]:
 
 def _observe_members(output: FencingShown, sbd: Sbd, members: Sequence[str]) -> Iterator[Observation]:
     results = decide_fencing(output.setup, sbd, members)
-    is_incomplete = any(result.can is False for result in results.values())
-    if sbd.fences_by_watchdog and is_incomplete:
+    has_unfenced_member = any(result.can is False for result in results.values())
+    if sbd.fences_by_watchdog and has_unfenced_member:
         # The options said that the watchdog fences every node.
         yield Observation(_BY_WATCHDOG, False, output.source._replace(place="a node that the watchdog does not fence"))
     for member, result in results.items():
@@ -96,7 +104,8 @@ def _observe_members(output: FencingShown, sbd: Sbd, members: Sequence[str]) -> 
             if output.setup.detail is Detail.CONFIGURATION:
                 yield Observation(FENCING_OBSTACLE, result.obstacle.value, source, member)
             continue
-        if result.can is not None and (result.device != WATCHDOG or is_incomplete):
+        # `cluster.watchdog_fencing` already says it if the watchdog fences and no member is left out.
+        if result.can is not None and (result.device != WATCHDOG or has_unfenced_member):
             yield Observation(FENCED, result.can, source, member)
         if result.obstacle:
             yield Observation(FENCING_OBSTACLE, result.obstacle.value, source, member)
@@ -106,6 +115,7 @@ def _observe_members(output: FencingShown, sbd: Sbd, members: Sequence[str]) -> 
 
 
 def _cite(output: FencingShown, result: Fenceable) -> Source:
+    """Return the line of the device that decided a member's result, or else the start of the output."""
     for device, offset in zip(output.setup.devices, output.offsets, strict=True):
         if device.name == result.device and output.source.line:
             return Source(output.source.file, output.source.line + offset, "fencing device")
@@ -114,13 +124,15 @@ def _cite(output: FencingShown, result: Fenceable) -> Source:
 
 def _doubt_devices(outputs: Sequence[FencingShown], sbd: Sbd) -> Iterator[Unsettled]:
     """Yield that fencing may not be assumed, if no usable device is visible and the outputs may hide one or the watchdog."""
-    if not outputs or sbd.fences_by_watchdog or any(shows_usable_device(output.setup, sbd) for output in outputs):
+    if not outputs or sbd.fences_by_watchdog:
+        return
+    if any(shows_usable_device(output.setup, sbd) for output in outputs):
         return
     setup = outputs[0].setup
     remedy = "" if setup.detail is Detail.CONFIGURATION else "Add the whole output of `cibadmin --query`."
     if setup.detail is Detail.EXCERPT or not all(device.agent for device in setup.devices):
         reason = "no usable fence device is listed, but this output may hide one"
-        yield Unsettled((_COUNT, FENCED), reason, outputs[0].source, remedy=remedy)
+        yield Unsettled((_DEVICE_COUNT, FENCED), reason, outputs[0].source, remedy=remedy)
     elif sbd.fences_by_watchdog is None:
         reason = "no usable fence device is listed, and this output does not show whether a watchdog fences the nodes"
         yield Unsettled((_BY_WATCHDOG, FENCED), reason, outputs[0].source, remedy=remedy)

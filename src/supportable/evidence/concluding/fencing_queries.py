@@ -1,7 +1,8 @@
-"""Concludes from the replies of `stonith_admin --list` whether members can be fenced.
+"""Concludes from the replies of `stonith_admin --list NODE` whether members can be fenced (cut off by force when they fail).
 
-A node lists only the devices that it may execute itself (localhost_is_eligible() in daemons/fenced/fenced_commands.c). So an empty
-reply is a "no" only if all other members give it. A reply ignores fencing levels, so a "no" from the configuration stands.
+Each reply has the fence devices that the machine `item` could use on the member `target`. One usable device is a "yes". But a node lists
+only the devices that it may execute itself (localhost_is_eligible() in daemons/fenced/fenced_commands.c). So an empty reply is a "no" only
+if all other members give it, and a doubt until then. A reply ignores fencing levels, so a "no" from the configuration stands.
 """
 
 from __future__ import annotations
@@ -22,9 +23,9 @@ def observe_replies(
         if member in unfenced:
             continue
         # Pacemaker compares whole names.
-        about_it = [reply for reply in replies if reply.target.lower() == member.lower()]
-        with_device = [reply for reply in about_it if set(reply.devices).difference(unusable)]
-        from_others = [reply for reply in about_it if _key(reply.item) != _key(member)]
+        about_member = [reply for reply in replies if reply.target.lower() == member.lower()]
+        with_device = [reply for reply in about_member if set(reply.devices).difference(unusable)]
+        from_others = [reply for reply in about_member if _key(reply.item) != _key(member)]
         peers = {_key(name) for name in members if name != member}
         if with_device:
             yield Observation(FENCED, True, with_device[0].source, member)

@@ -1,7 +1,8 @@
-"""Resolves hints: findings that become facts only in combination with other evidence.
+"""Runs, in their order, the steps that turn what the readers found into plain observations ("this field has this value").
 
-An installed package is not the cluster's application if the cluster runs another one, and the disks in the SBD configuration matter only if
-SBD is in use. A reader cannot know this from its own file, so hints are resolved after all files are read.
+Most of it is *hints*: values that count only in combination with other evidence. An installed package is not the cluster's application if
+the cluster runs another one, and the disks in the configuration of SBD (a way of fencing) matter only if SBD is in use. A reader cannot
+know this from its own file, so hints are resolved after all files are read.
 """
 
 from __future__ import annotations

@@ -17,13 +17,18 @@ from supportable.facts.field_names import PRODUCT, RELEASE
 
 
 def list_installed_servers(found: Findings, resolved: Findings, written: Collection[str]) -> list[Observation]:
-    """Return their products and releases, with the machine if it is known. `resolved` are the findings without hints."""
+    """Return their products and releases, with the machine if it is known.
+
+    In `found`, each package is still a `Hint`: a value that may not count. `resolved` has what did count.
+    `written` are the deployment files.
+    """
     products = resolved.values_of(PRODUCT)
-    packages = [hint for hint in found.about(RELEASE, Hint) if hint.rank == INSTALLED and hint.applications]
+    installed = [hint for hint in found.about(RELEASE, Hint) if hint.rank == INSTALLED]
+    packages = [hint for hint in installed if hint.applications]
     # An upgrade often leaves the application's own old packages behind.
     of_others = [package for package in packages if products != set(package.applications)]
-    shown = resolved.values_of(RELEASE)
-    only_installed = [package for package in of_others if package.value not in shown]
+    judged_releases = resolved.values_of(RELEASE)
+    only_installed = [package for package in of_others if package.value not in judged_releases]
     if not only_installed:
         return []
     machines = Machines(found, written)

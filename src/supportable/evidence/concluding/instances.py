@@ -1,4 +1,11 @@
-"""Tells apart the findings about each instance of SQL Server on a cluster."""
+"""Tells apart the findings (the values that readers found) about each instance of SQL Server on a cluster.
+
+One node can have several instances, such as SALES on SQL Server 2016 and HR on SQL Server 2022. Read as one server, their releases would
+contradict each other. So `without_unclustered` removes the instances that are only installed on a node, and `split_instances` divides the
+findings among the others, to be judged one by one.
+
+An observation is *marked* if its `instance` has a name. The prefix `UNCLUSTERED` on that name means that it is not clustered.
+"""
 
 from __future__ import annotations
 
@@ -14,27 +21,36 @@ from supportable.facts.instances import EXPRESS, UNCLUSTERED
 from supportable.facts.patterns import lazy_pattern
 
 _QUERY_RESULT = lazy_pattern(r"\bSqlServer-([^-/]+)-[^/]+\.csv$")
-"""The collector's file with what one instance answered."""
+"""The collector's file with what one instance answered, which has the instance's name after `SqlServer-`."""
 _NAMES_MAX = 3
 _DEFAULT_INSTANCE = "MSSQLSERVER"
 
 _Values = Collection[tuple[str, object]]
+"""The fields of one instance, each with a value."""
 
 
 def without_unclustered(found: Findings) -> tuple[Findings, list[Observation]]:
-    """Set aside the instances that are not clustered, if the cluster runs another instance or another application."""
+    """Return the findings without the instances that are not clustered, and the products and releases of those.
+
+    They stay if the cluster runs neither another instance nor another application.
+    """
     marked = _list_marked(found)
     unclustered = [entry for entry in marked if entry.instance.startswith(UNCLUSTERED)]
-    running = {name for hint in found.about(PRODUCT, Hint) if hint.rank == RUNS for name in hint.applications}
+    resources = [hint for hint in found.about(PRODUCT, Hint) if hint.rank == RUNS]
+    running = {name for hint in resources for name in hint.applications}
     runs_another_application = bool(running) and "sql-server" not in running
     if len(unclustered) == len(marked) and not runs_another_application:
         return found, []
-    named = [entry for entry in unclustered if entry.field in (PRODUCT, RELEASE) and entry.instance != UNCLUSTERED]
-    return found.without(unclustered), [entry._replace(item=_describe([entry.instance]), instance="") for entry in named]
+    set_aside = []
+    for entry in unclustered:
+        has_name = entry.instance != UNCLUSTERED
+        if has_name and entry.field in (PRODUCT, RELEASE):
+            set_aside.append(entry._replace(item=_describe([entry.instance]), instance=""))
+    return found.without(unclustered), set_aside
 
 
 def split_instances(found: Findings, current: Findings) -> dict[str, Findings]:
-    """Return the findings for each kind of instance, the oldest build first; nothing if all are alike.
+    """Return the findings for each group of instances that are alike, the oldest build first; nothing if there is only one group.
 
     `current` are those of the findings that no newer report has replaced.
     """
@@ -51,7 +67,10 @@ def split_instances(found: Findings, current: Findings) -> dict[str, Findings]:
     if len(kinds) < 2:
         return {}
     owners = _find_owners(found, values)
-    return {_describe(names): Findings(entry for entry in found if _belongs(entry, names, own, owners)) for own, names in kinds.items()}
+    by_description = {}
+    for own_values, names in kinds.items():
+        by_description[_describe(names)] = Findings(entry for entry in found if _belongs(entry, names, own_values, owners))
+    return by_description
 
 
 def _list_marked(found: Findings) -> list[Observation]:
@@ -65,7 +84,7 @@ def _has_several_in_a_file(marked: Sequence[Observation]) -> bool:
 
 
 def _list_incompatible_setups(found: Findings, files: Collection[str]) -> dict[str, set[str]]:
-    """Return the topologies that these files are set up for, unless one topology fits all of them."""
+    """Return the topologies (failover cluster instance, availability group) that each file is set up for, unless one fits all files."""
     setups = {file: setup for file, setup in list_setups(found).items() if file in files}
     return {} if not setups or set.intersection(*setups.values()) else setups
 
@@ -90,8 +109,13 @@ def _group_alike(values: Mapping[str, _Values]) -> dict[_Values, list[str]]:
 
 def _list_logs_of_instances(found: Findings) -> dict[str, str]:
     """Return the instance of each error log, if only these show that a machine has several."""
-    logs = [report for report in found.of(Collected) if report.kind is CollectedBy.LOG and report.host]
-    instances = {log.folder: log.host.upper().partition("\\")[2] or _DEFAULT_INSTANCE for log in logs}
+    all_logs = [report for report in found.of(Collected) if report.kind is CollectedBy.LOG]
+    logs = [log for log in all_logs if log.host]
+    instances = {}
+    for log in logs:
+        # A log's `host` is the server's name, such as `DB1\SALES`, and its `folder` is the file itself.
+        _, _, instance = log.host.upper().partition("\\")
+        instances[log.folder] = instance or _DEFAULT_INSTANCE
     on_machines = {(log.machine.casefold(), instances[log.folder]) for log in logs if log.machine}
     has_several_on_a_machine = len(on_machines) > len({machine for machine, _ in on_machines})
     if not has_several_on_a_machine or _list_marked(found):
@@ -103,8 +127,9 @@ def _list_logs_of_instances(found: Findings) -> dict[str, str]:
 
 def _mark_by_log(found: Findings, logs: Mapping[str, str]) -> Findings:
     """Name the instance in what each of these logs shows of the application."""
-    logged = [entry for entry in found.of(Observation) if entry.source.file in logs and is_of_application(entry)]
-    return found.replace((entry, [entry._replace(instance=logs[entry.source.file])]) for entry in logged)
+    in_logs = [entry for entry in found.of(Observation) if entry.source.file in logs]
+    of_application = [entry for entry in in_logs if is_of_application(entry)]
+    return found.replace((entry, [entry._replace(instance=logs[entry.source.file])]) for entry in of_application)
 
 
 def _oldest_build(values: _Values) -> Numbers:
@@ -133,11 +158,15 @@ def _find_owners(found: Findings, values: Mapping[str, _Values]) -> dict[str, se
 
 
 def _belongs(entry: Found, names: Sequence[str], own: _Values, owners: Mapping[str, set[str]]) -> bool:
+    """Return whether a finding holds for the instances `names`, which have the values `own`. What is not about SQL Server holds for all."""
     if not isinstance(entry, Observation | Hint) or not is_of_application(entry):
         return True
     if isinstance(entry, Observation) and entry.instance:
         return entry.instance in names
     if entry.source.file in owners:
         return not owners[entry.source.file].isdisjoint(names)
+    if entry.field != TOPOLOGY:
+        return True
     # The cluster's resources show the topologies of all instances.
-    return entry.field != TOPOLOGY or (TOPOLOGY, entry.value) in own or all(field != TOPOLOGY for field, _ in own)
+    own_topologies = [value for field, value in own if field == TOPOLOGY]
+    return not own_topologies or entry.value in own_topologies

@@ -1,6 +1,7 @@
-"""Reads lines such as `PostgreSQL version: 13.9` as facts, where no output shows the same thing.
+"""Reads *labelled lines*, such as `PostgreSQL version: 13.9` in a ticket, as facts where no command output shows the same thing.
 
-Every word must be understood, so `Client OS: ...` and `PostgreSQL: upgraded from 13` state nothing.
+Every word must be understood, so `Client OS: RHEL 9` and `PostgreSQL: upgraded from 13` state nothing. And the lines count only if one of
+them gives an operating system or the application's release.
 """
 
 from __future__ import annotations
@@ -15,16 +16,19 @@ from supportable.facts.fact import ABSENT, LABELLED_LINE, THIS_MACHINE, Observat
 from supportable.facts.field_names import NODES, OF_THE_SYSTEM, RELEASE, SERVICE, SYSTEM
 
 _SUBJECTS = {SYSTEM: OF_THE_SYSTEM, RELEASE: "workload.", SERVICE: "cluster."}
-"""The fields that a line can state, each with the beginning of those that count only together with it."""
+"""The fields that a line can state, each with the prefix of its details. An edition (`workload.`) counts only in a line with a release."""
 _LINE = re.compile(r"(?P<label>[^:|]{1,60}?) ?(?::|\|| - ) *(?P<value>[\w ().,~+/-]{1,110})")
+"""`OS: RHEL 9`, `OS | RHEL 9` or `OS - RHEL 9`."""
 _PLAIN_LABEL = re.compile(
     r"(?i)\b(?:version|release|current|installed|(?:server |node |linux )?(?:os|operating system|distribution|distro)"
     r"|database|db|application|cluster (?:software|manager))\b|/"
 )
+"""The words of a label that name no product, such as `version` in `PostgreSQL version`."""
 _OF_ANOTHER_SYSTEM = re.compile(
     r"(?i)\b(?:client|desktop|laptop|workstation|before|old|previous|former|earlier|source|from|target|new|plan|want"
     r"|future|require|prerequisite|supported|tested|example|other|witness)|\bto$"
 )
+"""Words that show a value not to be this system's present one, as in `Client OS` or `Before the upgrade`."""
 # A packager's tag repeats the version: `13.9 (Ubuntu 13.9-1.pgdg20.04+1)`.
 _AFTERTHOUGHT = re.compile(r"(?i)(?P<version>[0-9.]{1,20}) \((?:\w+ (?P=version)-|(?:upgraded|migrated) from )[^()]*\)$")
 
@@ -45,6 +49,7 @@ def read_labelled_lines(remarks: Sequence[Remark], shown: Deployment, unrecognis
 
 
 def _read_line(remark: Remark) -> Values:
+    """Return the fields that a line states, without its Markdown; nothing if any of it is unclear."""
     plain = re.sub(r"[*`]", "", remark.text).strip("|\u2022 ").lstrip("-+ ")
     line = _LINE.fullmatch(plain)
     if line is None or _OF_ANOTHER_SYSTEM.search(remark.heading):
@@ -73,10 +78,12 @@ def _contradict(one: Mapping[str, object], other: Mapping[str, object]) -> bool:
 
 
 def _observe(values: Values, source: Source, known: set[str]) -> list[Observation]:
-    beginnings = tuple(start for subject, start in _SUBJECTS.items() if subject in values and subject not in known)
+    """Return the values of one line that are about a subject which is not `known` yet."""
+    new_subjects = (_SUBJECTS.keys() & values.keys()) - known
+    prefixes = tuple(_SUBJECTS[subject] for subject in new_subjects)
     observations = []
     for field, value in values.items():
-        if field.startswith(beginnings) and field not in known:
+        if field.startswith(prefixes) and field not in known:
             item = THIS_MACHINE if field.startswith(NODES) else None
             observations.append(Observation(field, value, source, item))
     return observations

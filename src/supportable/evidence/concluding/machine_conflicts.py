@@ -1,4 +1,8 @@
-"""Resolves apparent conflicts between files from the same machine."""
+"""Resolves apparent conflicts between files from the same machine, by dropping the findings (values with their source) that mislead.
+
+For example, `/etc/os-release` says Oracle Linux, and `/etc/redhat-release` says RHEL. Without this step, the two would leave the operating
+system unknown.
+"""
 
 from __future__ import annotations
 
@@ -18,24 +22,25 @@ def without_conflicts(found: Findings) -> Findings:
 
 def _find_below_hypervisors(found: Findings) -> list[Found]:
     """A hypervisor host is built on Debian and runs on some platform, but neither is the product that its vendor supports."""
-    of_hosts = {entry.source for entry in found.about(_IS_HOST, Observation) if entry.value is True}
+    sources_of_hosts = {entry.source for entry in found.about(_IS_HOST, Observation) if entry.value is True}
     platforms = found.about(HYPERVISOR, Observation)
-    products = {found.machine_of(entry): entry.value for entry in platforms if entry.source in of_hosts}
-    if not products:
+    hypervisor_by_host = {found.machine_of(entry): entry.value for entry in platforms if entry.source in sources_of_hosts}
+    if not hypervisor_by_host:
         return []
     systems: list[Observation | Unsettled] = [*_list_systems(found, "debian-"), *found.about(SYSTEM, Unsettled)]
-    base_systems = [entry for entry in systems if found.machine_of(entry) in products]
-    platforms_of_hosts = [entry for entry in platforms if found.machine_of(entry) in products]
-    outer_platforms = [entry for entry in platforms_of_hosts if entry.value != products[found.machine_of(entry)]]
+    base_systems = [entry for entry in systems if found.machine_of(entry) in hypervisor_by_host]
+    platforms_of_hosts = [entry for entry in platforms if found.machine_of(entry) in hypervisor_by_host]
+    outer_platforms = [entry for entry in platforms_of_hosts if entry.value != hypervisor_by_host[found.machine_of(entry)]]
     return [*base_systems, *outer_platforms]
 
 
 def _find_borrowed_from_rhel(found: Findings) -> list[Observation]:
     """Oracle Linux ships RHEL's `/etc/redhat-release`."""
-    oracle = set(map(found.machine_of, _list_systems(found, "oracle-linux-")))
-    if not oracle:
+    oracle_machines = set(map(found.machine_of, _list_systems(found, "oracle-linux-")))
+    if not oracle_machines:
         return []
-    return [entry for entry in found.of(Observation) if entry.source.place == REDHAT_RELEASE and found.machine_of(entry) in oracle]
+    from_redhat_release = [entry for entry in found.of(Observation) if entry.source.place == REDHAT_RELEASE]
+    return [entry for entry in from_redhat_release if found.machine_of(entry) in oracle_machines]
 
 
 def _list_systems(found: Findings, family: str) -> list[Observation]:
@@ -44,7 +49,8 @@ def _list_systems(found: Findings, family: str) -> list[Observation]:
 
 def without_only_installed(found: Findings) -> Findings:
     """Drop what a package suggests about a machine, such as its kernel, where the same machine reports what it runs."""
-    suggested = [hint for hint in found.of(Hint) if hint.rank == INSTALLED and hint.field.startswith("nodes.")]
+    from_packages = [hint for hint in found.of(Hint) if hint.rank == INSTALLED]
+    suggested = [hint for hint in from_packages if hint.field.startswith("nodes.")]
     fields = {hint.field for hint in suggested}
     reported = {(entry.field, found.machine_of(entry)) for entry in found.of(Observation) if entry.field in fields}
     return found.without(hint for hint in suggested if (hint.field, found.machine_of(hint)) in reported)

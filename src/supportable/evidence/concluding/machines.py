@@ -1,4 +1,9 @@
-"""Finds the machine that showed a finding, also if the finding is about the whole application."""
+"""Finds the machine that a finding (a value that a reader found) is from.
+
+The release of an application is a field of the whole cluster, so its finding names no node. But to compare the nodes, one must know who
+showed it: for `postgres --version` after the prompt `[root@db1 ~]#`, that is db1. Machines are compared by *key*: the name in lower case,
+without its domain.
+"""
 
 from __future__ import annotations
 
@@ -13,24 +18,27 @@ from supportable.facts.item_names import UNNAMED_MACHINE
 
 
 class Machines:
-    """The machines behind some findings, each known by its key. `written` are the deployment files, which are of none."""
+    """Looks up the machines behind some findings. `written` are the deployment files, which are from no machine."""
 
     def __init__(self, found: Findings, written: Collection[str]) -> None:
         self._written = written
-        self._listed = found.members()
-        self._named = [name for name, _ in found.about_named_nodes()]
+        self._listed_members = found.members()
+        self._named_nodes = [name for name, _ in found.about_named_nodes()]
         # A log is of an instance, whose name need not be a node's.
         without_logs = found.without(report for report in found.of(Collected) if report.kind is CollectedBy.LOG)
-        reports = without_logs.of(Collected)
-        self._nodes_of_hosts = {node_key(report.host): report.machine for report in reports if report.host and report.machine}
-        self._described: dict[str, set[str]] = {}
+        self._node_by_host: dict[str, str] = {}
+        for report in without_logs.of(Collected):
+            if report.host and report.machine:
+                self._node_by_host[node_key(report.host)] = report.machine
+        self._nodes_by_written_file: dict[str, set[str]] = {}
         for entry in found.about(NODES, Observation):
             if entry.item and entry.source.file in written:
-                self._described.setdefault(entry.source.file, set()).add(node_key(entry.item))
+                self._nodes_by_written_file.setdefault(entry.source.file, set()).add(node_key(entry.item))
 
         self._by_prompt = {entry.source: entry.seen_on for entry in found.of(Observation, Hint) if entry.seen_on}
         # An output that names its server may have been queried from another machine.
-        self._by_output = {entry.source: entry.item for entry in found.of(Observation) if entry.field in OF_CLUSTER and entry.item}
+        node_versions = [entry for entry in found.of(Observation) if entry.field in OF_CLUSTER]
+        self._by_output = {entry.source: entry.item for entry in node_versions if entry.item}
         self._by_file = _find_machines(found.files(), without_logs)
 
     def name(self, entry: Observation | Hint) -> str:
@@ -40,9 +48,9 @@ class Machines:
         """
         if entry.source.file in self._written or entry.source.place == LABELLED_LINE:
             return entry.seen_on
-        about = entry.item if entry.field.startswith(NODES) else self._by_output.get(entry.source)
-        name = about or self._by_prompt.get(entry.source) or self._by_file.get(entry.source.file) or ""
-        return self._name_node(name)
+        named_in_output = entry.item if entry.field.startswith(NODES) else self._by_output.get(entry.source)
+        name = named_in_output or self._by_prompt.get(entry.source) or self._by_file.get(entry.source.file)
+        return self._name_node(name or "")
 
     def key_of(self, entry: Observation | Hint) -> str:
         """Return the key of that machine."""
@@ -50,19 +58,20 @@ class Machines:
 
     def list_described(self, file: str) -> set[str]:
         """Return the keys of a deployment file's nodes, if other deployment files describe the other nodes."""
-        return self._described.get(file, set()) if len(self._described) > 1 else set()
+        return self._nodes_by_written_file.get(file, set()) if len(self._nodes_by_written_file) > 1 else set()
 
     def list_members(self, shown: Iterable[Observation]) -> dict[str, str]:
         """Return the members' names by key: the listed ones, or else all nodes and the machines that showed something."""
-        names = self._listed or [*map(self._name_node, self._named), *map(self.name, shown)]
+        names = self._listed_members or [*map(self._name_node, self._named_nodes), *map(self.name, shown)]
         return {node_key(name): name for name in names if name}
 
     def _name_node(self, host: str) -> str:
-        return self._nodes_of_hosts.get(node_key(host), host)
+        return self._node_by_host.get(node_key(host), host)
 
 
 def _find_machines(files: Iterable[str], found: Findings) -> dict[str, str | None]:
-    """A file is from the machine that it would describe if it named none."""
-    probes = [Observation("", "", Source(file), THIS_MACHINE) for file in files]
-    placed = found.assign_to_nodes([*found.of(Observation), *probes])
-    return {entry.source.file: entry.item for entry in placed if not entry.field and entry.item != UNNAMED_MACHINE}
+    """Return the machine of each file: the node to which an observation in it would be assigned if it named none."""
+    probes = [Observation(field="", value="", source=Source(file), item=THIS_MACHINE) for file in files]
+    assigned = found.assign_to_nodes([*found.of(Observation), *probes])
+    assigned_probes = [entry for entry in assigned if not entry.field]
+    return {probe.source.file: probe.item for probe in assigned_probes if probe.item != UNNAMED_MACHINE}

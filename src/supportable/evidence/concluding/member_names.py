@@ -1,4 +1,8 @@
-"""Joins a member to its host where a cluster calls it by another name, such as the Patroni member `postgresql0` on the host `db1`."""
+"""Joins a member to its host where a cluster calls it by another name, such as the Patroni member `postgresql0` on the host `db1`.
+
+A reader reports such a name as a `Hint` for the field `nodes`. The member is renamed to `db1` in all findings, so that the cluster's list
+and the host's own files describe one node and not two.
+"""
 
 from __future__ import annotations
 
@@ -28,11 +32,12 @@ def _find_hosts_of_members(found: Findings) -> dict[str, str]:
     hosts = {}
     for hint in found.about(NODES, Hint):
         hosts[str(hint.value)] = hint.item or found.machines_by_file.get(hint.source.file, THIS_MACHINE)
-    seen = {name for name, _ in found.about_named_nodes()} | {report.machine for report in found.of(Collected)}
+    known_machines = {name for name, _ in found.about_named_nodes()} | {report.machine for report in found.of(Collected)}
     listed = set(map(node_key, found.members()))
     # Several members on one machine keep their names.
-    with_one_member = {host for host, count in Counter(hosts.values()).items() if host and count == 1}
-    unlisted = {host for host in seen & with_one_member if node_key(host) not in listed}
+    member_counts = Counter(filter(None, hosts.values()))
+    with_one_member = {host for host, count in member_counts.items() if count == 1}
+    unlisted = {host for host in known_machines & with_one_member if node_key(host) not in listed}
     return {member: host for member, host in hosts.items() if host in unlisted}
 
 

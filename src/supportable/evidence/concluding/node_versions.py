@@ -1,7 +1,14 @@
-"""Gives each member the version of the application that it showed, where the members differ.
+"""Gives each member of a cluster the version of the application that it showed, where the members differ.
 
-Readers report a version as the cluster's, and so it stays while all agree. What remains a dispute are two values for one machine, a value
-from a machine that is no member, and one for the cluster that no member has once all have reported.
+Readers report a version as the whole cluster's (`workload.release`), and so it stays while all agree. If db1 shows PostgreSQL 15 and db2
+shows 16, `move_versions_to_nodes` replaces both with `nodes.workload_release` on each node. A field is instead *disputed*, stays with the
+cluster and becomes unknown, if:
+
+- one machine has two values;
+- a value is from a machine that is no member;
+- all members have reported, and none has the value that is stated for the cluster.
+
+`choose_server_versions` runs earlier, and decides which of the client programs, servers and installed packages count at all.
 """
 
 from __future__ import annotations
@@ -36,9 +43,10 @@ def choose_server_versions(found: Findings, written: Collection[str]) -> Finding
     if len({entry.value for entry in releases}) < 2 or not of_servers:
         return found
     by_machine = _group_by_machine(of_servers, Machines(found, written))
-    counting = {package.source for package in _list_telling_packages(by_machine)}
+    package_sources = {package.source for package in _list_packages_that_count(by_machine)}
 
-    packages = [hint for hint in found.of(Hint) if hint.field in VERSION_ON_NODE and hint.source in counting]
+    version_hints = [hint for hint in found.of(Hint) if hint.field in VERSION_ON_NODE]
+    packages = [hint for hint in version_hints if hint.source in package_sources]
     clients = [entry for entry in found.about(RELEASE, Observation) if entry.source.place == OF_CLIENT]
     return found.without(clients).replace((hint, [hint._replace(overrules=True)]) for hint in packages)
 
@@ -61,24 +69,27 @@ def _group_by_machine(releases: Sequence[_Release], machines: Machines) -> list[
         if machine := machines.key_of(release):
             shown = by_machine.setdefault(machine, _OnMachine([], []))
             is_package = isinstance(release, Hint) and release.rank == INSTALLED
-            (shown.packages if is_package else shown.programs).append(release)
+            if is_package:
+                shown.packages.append(release)
+            else:
+                shown.programs.append(release)
     return list(by_machine.values())
 
 
-def _list_telling_packages(machines: Sequence[_OnMachine]) -> Iterator[_Release]:
-    """Yield the packages of nodes that show nothing else and differ from the others, and those newer than their node's program."""
+def _list_packages_that_count(machines: Sequence[_OnMachine]) -> Iterator[_Release]:
+    """If the machines share no release, yield the packages of those that show no program, and those newer than their machine's program."""
     if not machines or set.intersection(*(machine.releases for machine in machines)):
         return
     for machine in machines:
-        newer = [package for package in machine.packages if all(_is_newer(package, program) for program in machine.programs)]
+        newer = [package for package in machine.packages if _is_newer_than_all(package, machine.programs)]
         # Where two releases are installed, the program on the path need not be the one that runs.
         may_run_another = all(program.source.place == PROGRAM_ON_PATH for program in machine.programs)
         if may_run_another or newer == machine.packages:
             yield from newer
 
 
-def _is_newer(release: _Release, other: _Release) -> bool:
-    return holds(Order(RELEASE, "above", str(other.value)), release.value) is TRUE
+def _is_newer_than_all(release: _Release, others: Sequence[_Release]) -> bool:
+    return all(holds(Order(RELEASE, "above", str(other.value)), release.value) is TRUE for other in others)
 
 
 def move_versions_to_nodes(found: Findings, written: Collection[str]) -> Findings:
@@ -101,22 +112,26 @@ def move_versions_to_nodes(found: Findings, written: Collection[str]) -> Finding
     disputed = {entry.field for entry in of_nobody} | _find_conflicts(of_cluster)
     unreported = [member for member in members if member not in by_member]
     if not unreported:
-        disputed |= {entry.field for entry in of_cluster if not any(_agrees(entry, own) for own in by_member.values())}
+        for entry in of_cluster:
+            if not any(_agrees(entry, own) for own in by_member.values()):
+                disputed.add(entry.field)
     elif not disputed:
         by_member |= dict.fromkeys(unreported, of_cluster)
     disputed = disputed.union(*map(_find_conflicts, by_member.values()))
 
     # A disputed field stays with the cluster, where it becomes unknown.
     moved = _choose_moved_fields(differing, disputed)
-    gone = [entry for entry in found.of(Observation) if entry.field in moved or (entry.field in OF_CLUSTER and entry.source in unsure)]
-    return found.without(gone).plus(_list_node_versions(by_member, members))
+    dropped = [entry for entry in found.of(Observation) if entry.field in moved]
+    already_on_nodes = [entry for entry in found.of(Observation) if entry.field in OF_CLUSTER]
+    dropped += [entry for entry in already_on_nodes if entry.source in unsure]
+    return found.without(dropped).plus(_list_node_versions(by_member, members))
 
 
 class _SortedVersions(NamedTuple):
     by_member: dict[str, list[Observation]]
     of_cluster: list[Observation]
     of_nobody: list[Observation]
-    """Those that may not be a member's server's."""
+    """Those from a machine that is no member, from a client program, or from SQL Server Express beside a full edition."""
 
 
 def _sort_versions(shown: Sequence[Observation], machines: Machines, members: Set[str], unsure: Set[Source]) -> _SortedVersions:
@@ -162,8 +177,12 @@ def _agrees(stated: Observation, of_member: Sequence[Observation]) -> bool:
 
 
 def _find_conflicts(observations: Sequence[Observation]) -> set[str]:
-    """Return the fields that have two values, and the updates that may belong to either."""
-    return {name for field in VERSION_ON_NODE if _differ(observations, field) for name in (field, *list_finer_fields(field))}
+    """Return the fields that have two values, and their finer fields: with two releases, an update may belong to either."""
+    conflicts: set[str] = set()
+    for field in VERSION_ON_NODE:
+        if _differ(observations, field):
+            conflicts.update((field, *list_finer_fields(field)))
+    return conflicts
 
 
 def _find_unsure(found: Findings, shown: Sequence[Observation], machines: Machines) -> set[Source]:
@@ -172,4 +191,8 @@ def _find_unsure(found: Findings, shown: Sequence[Observation], machines: Machin
     with_express = set()
     if _differ(editions, EDITION):
         with_express = {machines.key_of(entry) for entry in editions if entry.value == EXPRESS} - {""}
-    return {entry.source for entry in shown if entry.source.place == OF_CLIENT or machines.key_of(entry) in with_express}
+    unsure = set()
+    for entry in shown:
+        if entry.source.place == OF_CLIENT or machines.key_of(entry) in with_express:
+            unsure.add(entry.source)
+    return unsure

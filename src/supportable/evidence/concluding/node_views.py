@@ -1,6 +1,10 @@
 """Joins what each node sees of a whole: the disks that it owns, its copies of databases, its distance to the other nodes.
 
-Each node also names the parts that it does not see. A good value follows only if some node has seen every one of them.
+A reader yields a `Part` for each disk, say, with the value `None` if its node does not see that disk. One bad part decides the field at
+once: a single mounted volume makes `cluster.mounted_volumes` true. A good value follows only if some node has seen every part.
+
+Most results are a `Hint` of the rank `INSTALLED`, which gives way to any other source. `_JOINS` at the end has the function for each field.
+It gets all `parts`, and those that were `seen`.
 """
 
 from __future__ import annotations
@@ -27,47 +31,50 @@ def with_joined_parts(found: Findings) -> Findings:
     return found.without(found.of(Part)).plus(joined)
 
 
-def _are_among(parts: Sequence[Part], seen: Sequence[Part]) -> bool:
+def _are_all_seen(parts: Sequence[Part], seen: Sequence[Part]) -> bool:
     return {(part.group, part.name) for part in parts} <= {(part.group, part.name) for part in seen}
 
 
-def _longest(parts: Sequence[Part], seen: Sequence[Part]) -> Iterator[Found]:
+def _join_round_trips(parts: Sequence[Part], seen: Sequence[Part]) -> Iterator[Found]:
     """Yield the longest round trip. It was measured at one moment, so it gives way to what the user states."""
-    if _are_among(parts, seen):
+    if _are_all_seen(parts, seen):
         longest = max(seen, key=lambda part: int(part.value or 0))
         yield Hint(longest.field, longest.value or 0, longest.source, rank=INSTALLED)
 
 
-def _any_mounted(parts: Sequence[Part], seen: Sequence[Part]) -> Iterator[Found]:
-    if mounted := next((part for part in seen if part.value), None):
+def _join_mounted_volumes(parts: Sequence[Part], seen: Sequence[Part]) -> Iterator[Found]:
+    mounted = next((part for part in seen if part.value), None)
+    if mounted:
         yield Hint(mounted.field, True, mounted.source, applications=_SQL_SERVER)
-    elif _are_among(parts, seen):
+    elif _are_all_seen(parts, seen):
         yield Hint(seen[0].field, False, seen[0].source, rank=INSTALLED, applications=_SQL_SERVER)
 
 
-def _alike_in_each_group(parts: Sequence[Part], seen: Sequence[Part]) -> Iterator[Found]:
+def _join_disk_types(parts: Sequence[Part], seen: Sequence[Part]) -> Iterator[Found]:
+    """Yield whether the parts of each `group` have one type of disk."""
     last_values = {part.group: part.value for part in seen}
-    if differing := next((part for part in seen if part.value != last_values[part.group]), None):
+    differing = next((part for part in seen if part.value != last_values[part.group]), None)
+    if differing:
         yield Observation(differing.field, False, differing.source)
-    elif _are_among(parts, seen):
+    elif _are_all_seen(parts, seen):
         yield Hint(seen[0].field, True, seen[0].source, rank=INSTALLED)
 
 
-def _of_passive_nodes(parts: Sequence[Part], seen: Sequence[Part]) -> Iterator[Found]:
-    """Yield that a node's database files are plain, if the active node of each instance that it cannot see has shown that."""
+def _join_for_passive_nodes(parts: Sequence[Part], seen: Sequence[Part]) -> Iterator[Found]:
+    """Yield that a node's database files are not compressed or encrypted, if other nodes have seen all those that it cannot see."""
     unseen: defaultdict[str, list[Part]] = defaultdict(list)
     for part in parts:
         if part.value is None:
             unseen[part.source.file].append(part)
     for of_node in unseen.values():
-        if _are_among(of_node, seen):
+        if _are_all_seen(of_node, seen):
             yield Observation(of_node[0].field, False, of_node[0].source, THIS_MACHINE)
 
 
 _JOINS: dict[str, Callable[[Sequence[Part], Sequence[Part]], Iterator[Found]]] = {
-    "cluster.mounted_volumes": _any_mounted,
-    "cluster.round_trip_ms": _longest,
-    "nodes.data_compressed": _of_passive_nodes,
-    "nodes.data_encrypted_by_efs": _of_passive_nodes,
-    "workload.copies_on_one_disk_type": _alike_in_each_group,
+    "cluster.mounted_volumes": _join_mounted_volumes,
+    "cluster.round_trip_ms": _join_round_trips,
+    "nodes.data_compressed": _join_for_passive_nodes,
+    "nodes.data_encrypted_by_efs": _join_for_passive_nodes,
+    "workload.copies_on_one_disk_type": _join_disk_types,
 }

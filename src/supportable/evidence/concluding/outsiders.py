@@ -1,4 +1,9 @@
-"""Sets aside the Exchange servers and groups that an output lists beside those which are meant (see `exchange_servers.py`)."""
+"""Sets aside the Exchange servers and database availability groups (DAGs) that an output lists beside those which the user means.
+
+`Get-ExchangeServer` lists a whole organisation. If the DAG has EX01 and EX02, the older release of EX09 must not contradict theirs. So
+EX09 becomes an *outsider*: its observations leave the cluster's findings, and are returned apart, with the server's name as `item`.
+`exchange_servers.py` decides which servers and groups are meant.
+"""
 
 from __future__ import annotations
 
@@ -31,8 +36,9 @@ def _keep_meant_groups(found: Findings) -> tuple[Findings, list[Observation]]:
         # Whichever is meant, it is a DAG.
         topology = Observation(TOPOLOGY, "database-availability-group", groups[0].findings[0].source)
         return keep_groups(found, []).plus([topology]), []
-    others = [group for group in groups if group.name and group not in meant.groups]
-    return keep_groups(found, meant.groups), [Observation(OTHER_GROUP, group.name, group.findings[0].source) for group in others]
+    others = [group for group in groups if group not in meant.groups]
+    names = [Observation(OTHER_GROUP, group.name, group.findings[0].source) for group in others if group.name]
+    return keep_groups(found, meant.groups), names
 
 
 def _keep_meant_servers(found: Findings) -> tuple[Findings, list[Observation]]:
@@ -49,7 +55,7 @@ def _keep_meant_servers(found: Findings) -> tuple[Findings, list[Observation]]:
     named = [(servers[entry.source], entry) for entry in shown if servers[entry.source]]
     meant = members or list(marked.marked_as_meant.values()) or find_meant_servers(found, servers)
     if not meant:
-        # All stay, so the release is disputed. They are also named apart, because only that shows one that has ended.
+        # All servers stay, so the release is disputed. They are outsiders too, so that the answer can name one whose support has ended.
         return found, [entry._replace(item=server) for server, entry in named]
 
     others = find_unlisted(set(servers.values()), meant) | set(outside_dag.values())
@@ -67,8 +73,11 @@ def _assign(entry: Observation, server: str, others: set[str], members: Sequence
 
 def _find_outside_dag(asked_for: Mapping[Source, str], found: Findings) -> dict[Source, str]:
     """Return the servers that Exchange's own list of members lacks. That list uses the same names, so they are certainly no members."""
-    members = [name for listed in found.member_lists() if listed.source.place == DAG_MEMBERS for name in listed.names]
-    return {source: name for source, name in asked_for.items() if members and not find_member([name], members)}
+    dag_lists = [listed for listed in found.member_lists() if listed.source.place == DAG_MEMBERS]
+    members = [name for listed in dag_lists for name in listed.names]
+    if not members:
+        return {}
+    return {source: name for source, name in asked_for.items() if not find_member([name], members)}
 
 
 def _are_alike(shown: Sequence[Observation]) -> bool:

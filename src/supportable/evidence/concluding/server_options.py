@@ -1,7 +1,8 @@
 """Joins the option files of each MariaDB or MySQL server, and concludes what its options show.
 
 The last value of an option counts. `!includedir` reads a folder at that line, in alphabetical order (MariaDB, "Configuring MariaDB with
-Option Files").
+Option Files"). So an option in an included file overrides one above that line in the main file, but not one below it.
+The vendors' rule packs then say which facts follow from the final values (`shown_by_settings`).
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from supportable.evidence.readers.reader import Found, OptionFile, ServerOption
 from supportable.facts.fact import Source
 
 
-class _Turn(IntEnum):
+class _Phase(IntEnum):
     """When the server reads an option."""
 
     BEFORE_INCLUDED = 0
@@ -48,9 +49,9 @@ def _group_by_server(files: Sequence[OptionFile]) -> Iterator[list[OptionFile]]:
 
 
 def _conclude(files: Sequence[OptionFile]) -> Iterator[Found]:
-    written = [(file, option) for file in files for option in file.options]
+    options = [(file, option) for file in files for option in file.options]
     settings, sources = {}, {}
-    for file, option in sorted(written, key=lambda pair: _rank(*pair)):
+    for file, option in sorted(options, key=lambda pair: _reading_order(*pair)):
         line = (file.source.line or 1) + option.offset
         settings[option.name] = (option.value, line)
         sources[option.name] = Source(file.source.file, line, option.name)
@@ -58,7 +59,7 @@ def _conclude(files: Sequence[OptionFile]) -> Iterator[Found]:
         yield entry._replace(source=sources.get(entry.source.place or "", entry.source))
 
 
-def _rank(file: OptionFile, option: ServerOption) -> tuple[_Turn, str]:
+def _reading_order(file: OptionFile, option: ServerOption) -> tuple[_Phase, str]:
     if option.is_below_include:
-        return _Turn.AFTER_INCLUDED, file.source.file
-    return _Turn.BEFORE_INCLUDED if file.is_main else _Turn.INCLUDED, file.source.file
+        return _Phase.AFTER_INCLUDED, file.source.file
+    return _Phase.BEFORE_INCLUDED if file.is_main else _Phase.INCLUDED, file.source.file

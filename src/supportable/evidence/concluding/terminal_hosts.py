@@ -1,4 +1,11 @@
-"""Matches the members of a cluster with hosts in the prompts of pasted terminals, and with nodes that a file only counts."""
+"""Gives a machine one name where the evidence has two for it, so that it does not count as two nodes.
+
+A *host* is a machine as the prompt of a pasted terminal names it, and a *member* is a node as the cluster lists it. There are three cases:
+
+- `match_by_suffix`: the host `web1` is the member `web1-hb`.
+- `match_by_count`: two hosts each list the same two members by other names, and it does not matter which is which.
+- `name_counted_nodes`: a deployment file only says `nodes: 2`, and other files have the names.
+"""
 
 from __future__ import annotations
 
@@ -35,13 +42,19 @@ def match_by_count(found: Findings) -> Findings:
 def name_counted_nodes(found: Findings) -> Findings:
     """Give the nodes of `nodes: 2` in a deployment file the names that other files show, unless these contradict the count."""
     lists = [listed.names for listed in found.member_lists()]
-    counted = next(filter(is_only_counted, lists), ())
-    if not counted or not _can_pair(counted, (), found):
+    placeholders = next(filter(is_only_counted, lists), ())
+    if not placeholders or not _can_pair(placeholders, (), found):
         return found
-    members = next((names for names in lists if names != counted), ())
-    names = members or [name for name in _list_named_machines(found) if name not in counted] or _list_differing_servers(found)
-    fits = len(members) == len(counted) if members else len(names) <= len(counted)
-    return _rename(found, dict(zip(map(node_key, counted), names, strict=False))) if fits else found
+    members = next((names for names in lists if names != placeholders), ())
+    names: Sequence[str]
+    if members:
+        names = members
+        fits = len(names) == len(placeholders)
+    else:
+        machines = [name for name in _list_named_machines(found) if name not in placeholders]
+        names = machines or _list_differing_servers(found)
+        fits = len(names) <= len(placeholders)
+    return _rename(found, dict(zip(map(node_key, placeholders), names, strict=False))) if fits else found
 
 
 def _list_named_machines(found: Findings) -> list[str]:

@@ -1,6 +1,7 @@
-"""Separates the two topologies of a SQL Server that is both a failover cluster instance and in an availability group.
+"""Separates the topologies of a SQL Server that is both a failover cluster instance (`INSTANCE`) and in an availability group (`GROUP`).
 
-A deployment has one topology, so each is judged as a deployment of its own.
+A deployment has one topology, so `split_topologies` makes two copies of the findings (the values that readers found), each without the
+*signs* of the other topology: the findings that name it. Each copy is then judged as a deployment of its own.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ def is_of_application(entry: Observation | Hint) -> bool:
 
 
 def has_both_topologies(current: Findings, written: Container[str]) -> bool:
-    """Return whether the machines show both. Where a person wrote one of them, the two are a contradiction."""
+    """Return whether command outputs show both. A topology in one of the `written` deployment files can only contradict them."""
     shown = {entry.value for entry in current.showing(TOPOLOGY) if entry.source.file not in written}
     return shown >= {INSTANCE, GROUP}
 
@@ -70,7 +71,8 @@ def _find_stand_alone_replicas(found: Findings) -> list[Observation]:
     if not own:
         return []
     others = set(map(_get_folder, setups)) - own
-    return [entry for entry in found.of(Observation) if is_of_application(entry) and _get_folder(entry.source.file) in others]
+    of_other_nodes = [entry for entry in found.of(Observation) if _get_folder(entry.source.file) in others]
+    return [entry for entry in of_other_nodes if is_of_application(entry)]
 
 
 def _list_signs(found: Findings, topology: str) -> list[Observation | Hint]:

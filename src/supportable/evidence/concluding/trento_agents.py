@@ -1,6 +1,8 @@
 """Joins the discoveries of each Trento agent to its host, and the hosts to their clusters.
 
-A set of discoveries covers a landscape. Application servers, storage servers and further replication sites are not nodes of its cluster.
+Trento monitors SAP systems. Its agent on each host sends several JSON documents, the *discoveries*, which share the agent's id. Only one
+names the host, so `join_by_agent` puts that name on what the others show. A set of discoveries covers a whole landscape: application
+servers, storage servers and further replication sites are not nodes of its cluster.
 """
 
 from __future__ import annotations
@@ -32,14 +34,15 @@ def join_by_agent(found: Findings) -> Findings:
     """Return the findings with those of each agent on its host. A host outside the cluster leaves only a record."""
     agents, others = _split_by_agent(found)
     # An agent that reports a cluster is in it, whatever the cluster calls it.
-    reporting = [agent.host for agent in agents if agent.members]
-    unlisted = find_unlisted([agent.host for agent in agents], [*found.members(), *reporting])
+    hosts_in_clusters = [agent.host for agent in agents if agent.members]
+    unlisted = find_unlisted([agent.host for agent in agents], [*found.members(), *hosts_in_clusters])
     has_named_host = any(agent.host for agent in agents)
     joined: list[Found] = []
     for agent in agents:
-        is_unplaced = bool(reporting) and not agent.host and not agent.members
+        # Nothing shows that an agent without a host name and without a cluster belongs to the cluster of the others.
+        is_unplaced = bool(hosts_in_clusters) and not agent.host and not agent.members
         if agent.host not in unlisted and not is_unplaced:
-            joined += _on_host(agent, has_named_host=has_named_host)
+            joined += _assign_to_host(agent, has_named_host=has_named_host)
         elif agent.host:
             first = next(iter(agent.found))
             joined.append(Collected(agent.host, Source(f"{first.source.file}/"), kind=CollectedBy.TRENTO, use=ReportUse.OUTSIDE))
@@ -57,16 +60,20 @@ def files_by_system(found: Findings) -> dict[str, list[str]]:
             clusters[members].append(agent)
         elif agent.host:
             hosts.setdefault(agent.host, []).append(agent)
-    named: dict[str, list[_Agent]] = {}
+    agents_by_system: dict[str, list[_Agent]] = {}
     for members, of_cluster in sorted(clusters.items()):
         name = next((agent.cluster_name for agent in of_cluster if agent.cluster_name), "cluster")
-        named[f"{name} on {', '.join(members)}"] = of_cluster
-    named.update(sorted(hosts.items()))
-    return {name: sorted({file for agent in of_system for file in agent.found.files()}) for name, of_system in named.items()}
+        agents_by_system[f"{name} on {', '.join(members)}"] = of_cluster
+    agents_by_system.update(sorted(hosts.items()))
+    return {name: _list_files(of_system) for name, of_system in agents_by_system.items()}
+
+
+def _list_files(agents: Iterable[_Agent]) -> list[str]:
+    return sorted({file for agent in agents for file in agent.found.files()})
 
 
 def _split_by_agent(found: Findings) -> tuple[list[_Agent], Findings]:
-    """Return the agents, and the findings of other readers."""
+    """Return the agents, and the findings of other readers. Before each finding of an agent stands a mark: a hint with the agent's id."""
     if not found.about(OF_AGENT, Hint):
         return [], found
     by_id: dict[object, list[Found]] = {}
@@ -82,7 +89,8 @@ def _split_by_agent(found: Findings) -> tuple[list[_Agent], Findings]:
     return [_Agent(Findings(entries)) for entries in by_id.values()], Findings(others)
 
 
-def _on_host(agent: _Agent, *, has_named_host: bool) -> Iterator[Found]:
+def _assign_to_host(agent: _Agent, *, has_named_host: bool) -> Iterator[Found]:
+    """Yield an agent's findings, with the name of its host in those about the machine."""
     host = agent.host
     # saptune sees only the technology, such as KVM for Nutanix.
     knows_provider = any(entry.source.place == TRENTO_PROVIDER for entry in agent.found)

@@ -2,6 +2,8 @@
 
 For example, the cluster lists db1 and db2, and a terminal also shows the operating system of the witness w1. Once db1 and db2 have
 shown theirs, w1 is certainly another machine. Until then it may be one of them under another name.
+
+A *finding* is a value that a reader found. Machines are compared by *key*: the name in lower case, without its domain.
 """
 
 from __future__ import annotations
@@ -53,7 +55,8 @@ def _list_reporting(found: Findings, machines: Machines) -> dict[str, Observatio
 
 def _list_claimed(found: Findings, written: Collection[str]) -> set[str]:
     """Return the machines that may belong although no list has them: a deployment file's nodes, and those of the remaining reports."""
-    described = [entry.item or "" for entry in found.of(Observation) if entry.source.file in written]
+    in_written_files = [entry for entry in found.of(Observation) if entry.source.file in written]
+    described = [entry.item or "" for entry in in_written_files]
     collected = [report.machine for report in found.of(Collected)]
     return set(map(node_key, [*described, *collected]))
 
@@ -69,8 +72,12 @@ def _list_possible_servers(found: Findings, machines: Machines, members: frozens
 
 def _set_aside(unlisted: dict[str, Observation | Hint], found: Findings, machines: Machines) -> tuple[Findings, list[Observation]]:
     """Return the findings without those about the unlisted machines, and these by the machine's name."""
-    own = [entry for entry in found.of(Observation, Hint) if _is_of_a_machine(entry) and machines.key_of(entry) in unlisted]
-    doubts = [doubt for doubt in found.of(Unsettled) if node_key(doubt.item or "") in unlisted]
+    of_machines = filter(_is_of_a_machine, found.of(Observation, Hint))
+    own = [entry for entry in of_machines if machines.key_of(entry) in unlisted]
+    doubts = []
+    for doubt in found.of(Unsettled):
+        if node_key(doubt.item or "") in unlisted:
+            doubts.append(doubt)
     outside = [Observation(NO_MEMBER, True, entry.source, machines.name(entry)) for entry in unlisted.values()]
     outside += [Observation(entry.field, entry.value, entry.source, machines.name(entry)) for entry in own]
     return found.without([*own, *doubts]), outside

@@ -1,6 +1,8 @@
-"""Decides which run of a cluster validation counts, among those of all nodes.
+"""Decides which run of a Windows cluster's validation tests counts, among the reports on all nodes.
 
-The newest counts. A cancelled run never does, and a partial run clears only the failures that it tested again.
+The newest counts, and gives the facts `cluster.validation` and `cluster.validated_on`. A cancelled run never does. A partial run clears
+only the failures that it tested again: if the storage tests failed on Monday and only the network tests passed on Tuesday, Monday's
+failure stands.
 """
 
 from __future__ import annotations
@@ -24,7 +26,7 @@ def with_last_validation(found: Findings) -> Findings:
     if not runs:
         return found
     without_report = [entry for entry in found.about(_REPORT, Observation) if entry.value is ABSENT]
-    return found.without([*runs, *without_report]).plus(_facts(sorted(runs, key=_order)))
+    return found.without([*runs, *without_report]).plus(_observe_runs(sorted(runs, key=_order)))
 
 
 def _order(run: ValidationRun) -> tuple[str, str]:
@@ -37,8 +39,9 @@ def _day(run: ValidationRun) -> str:
     return run.time.partition("T")[0]
 
 
-def _facts(runs: Sequence[ValidationRun]) -> Iterator[Observation]:
-    run = _open_failure(runs) or _newest(runs)
+def _observe_runs(runs: Sequence[ValidationRun]) -> Iterator[Observation]:
+    """Yield the facts of the run that counts, given all runs from the oldest to the newest."""
+    run = _find_open_failure(runs) or _find_newest(runs)
     if run is None:
         yield Observation(_REPORT, ABSENT, runs[-1].source, written="only cancelled runs")
         return
@@ -50,13 +53,14 @@ def _facts(runs: Sequence[ValidationRun]) -> Iterator[Observation]:
         yield Observation(_RESULT, run.result, run.source, written="with unselected tests" if run.is_partial else None)
 
 
-def _open_failure(runs: Sequence[ValidationRun]) -> ValidationRun | None:
+def _find_open_failure(runs: Sequence[ValidationRun]) -> ValidationRun | None:
     """Return the newest failed run that later ones have not cleared."""
     passed_since: set[str] = set()
     for run in reversed(runs):
         if run.result in (None, _CANCELLED):
             continue
-        if run.result == _FAILED and not (run.failed_tests and run.failed_tests <= passed_since):
+        is_cleared = bool(run.failed_tests) and run.failed_tests <= passed_since
+        if run.result == _FAILED and not is_cleared:
             return run
         if not run.is_partial:
             break
@@ -64,11 +68,14 @@ def _open_failure(runs: Sequence[ValidationRun]) -> ValidationRun | None:
     return None
 
 
-def _newest(runs: Sequence[ValidationRun]) -> ValidationRun | None:
+def _find_newest(runs: Sequence[ValidationRun]) -> ValidationRun | None:
     """Return the newest run that was not cancelled. A report without a result belongs to the data file of the same day."""
     days_with_result = {_day(run) for run in runs if run.result}
-    counting = [run for run in runs if run.result != _CANCELLED and (run.result or _day(run) not in days_with_result)]
-    return counting[-1] if counting else None
+    for run in reversed(runs):
+        repeats_data_file = not run.result and _day(run) in days_with_result
+        if run.result != _CANCELLED and not repeats_data_file:
+            return run
+    return None
 
 
 def without_older_validations(parts: Sequence[Deployment]) -> list[Deployment]:
@@ -90,7 +97,8 @@ def _rank_by_date(part: Deployment) -> tuple[str, bool, bool]:
 
 def _is_replaced(part: Deployment, newest: Deployment) -> bool:
     result = part.values.get(_RESULT)
-    if part is newest or (result is not None and not isinstance(part.values.get(_DATE), str)):
+    has_undated_result = result is not None and not isinstance(part.values.get(_DATE), str)
+    if part is newest or has_undated_result:
         return False
     return result != _FAILED or newest.values.get(_RESULT) == _FAILED
 
