@@ -1,4 +1,11 @@
-"""Takes the settings of the whole cluster from the newest report of a node on which it was running."""
+"""Takes the settings of the whole cluster from the newest report of a node on which it was running.
+
+A *report* is the bundle or archive of one machine at one time, and an *item* is one file or section of it. Each node's report has the
+shared settings too. If Monday's report of db1 has fencing off and Friday's report of db2 has it on, the setting has changed: db1's finding
+is removed, so that the two do not disagree. What db1 shows of its own machine stays.
+
+The CIB is Pacemaker's configuration. Its *epoch* grows with each change.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +42,7 @@ def _is_running(report: Report) -> bool:
 
 
 def _choose_newest(reports: Sequence[Report], scope: Scope) -> list[Report]:
-    """Return the newest report that has each subject, because the newest of all may lack some."""
+    """Return the newest report for each subject (kind of item), because the newest of all may lack some."""
     in_order = sorted(reports, key=lambda report: (report.record.time or report.record.date, report.record.folder))
     by_subject = {}
     for report in in_order:
@@ -57,6 +64,7 @@ def _are_peers(one: Report, other: Report) -> bool:
 
 
 def _is_behind(report: Report, newest: Report, scope: Scope) -> bool:
+    """Return whether a report shows an earlier state of a scope's settings than `newest` does."""
     if scope is Scope.COROSYNC:
         return _is_of_a_later_day(newest, report)
     if scope is Scope.PACEMAKER and _get_epoch(newest):
@@ -78,16 +86,17 @@ def _get_epoch(report: Report) -> tuple[int, ...]:
 
 
 def _remove_outdated(report: Report, newest: Report, view: View, scope: Scope) -> None:
+    """Remove from `report` the settings of one scope that `newest`, of which `view` is the index, shows differently or no longer has."""
     members = set(map(node_key, newest.findings.members()))
     differing: dict[int, Claim] = {}
     for place, claim in _list_settings(report, scope).items():
-        field, node, _ = claim.point
-        names_a_member = field == NODES and node is not None and (node in members or not members)
-        may_be_split = field == _QUORUM and not _is_of_a_later_day(newest, report)
-        if claim not in view.claims and not names_a_member and not may_be_split:
+        if claim in view.claims or _names_a_member(claim, members):
+            continue
+        may_be_split = claim.point.field == _QUORUM and not _is_of_a_later_day(newest, report)
+        if not may_be_split:
             differing[place] = claim
 
-    # While the CIB is the same, a tool that only one node ran shows more of it, and nothing older.
+    # If both have the same CIB, the output of a tool that only this node ran is not outdated: it only shows more of that CIB.
     subjects = {report.item_at[report.found[place].source].subject for place in differing}
     has_same_cib = scope is Scope.PACEMAKER and bool(_get_epoch(report)) and CIB in view.subjects - subjects
     for place, claim in differing.items():
@@ -101,6 +110,13 @@ def _remove_outdated(report: Report, newest: Report, view: View, scope: Scope) -
             report.remove([place])
             if states_fact(entry) and report.record.use is ReportUse.WHOLE:
                 report.record = report.record._replace(use=ReportUse.WITHOUT_SETTINGS)
+
+
+def _names_a_member(claim: Claim, members: set[str]) -> bool:
+    """Return whether a claim only says that a node exists, and the newest list of members, if there is one, agrees."""
+    if claim.point.field != NODES or claim.point.item is None:
+        return False
+    return not members or claim.point.item in members
 
 
 def _list_settings(report: Report, scope: Scope) -> dict[int, Claim]:

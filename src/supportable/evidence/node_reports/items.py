@@ -1,4 +1,13 @@
-"""Describes the files and sections of a report, so that those of two reports can be compared."""
+"""Describes the files and sections of a report (the bundle or archive of one machine), so that those of two reports can be compared.
+
+Each is an *item*. Its `subject` says what it shows, so that a newer report's item can replace the older one with the same subject:
+
+>>> item = describe_item("db1/etc/corosync.conf", b"", FileResult(known=("corosync-conf",), found=[], reason=None))
+>>> item.subject, item.scope.name, item.is_live
+('corosync-conf', 'COROSYNC', False)
+
+The sets of names below are those of readers. The CIB is Pacemaker's configuration.
+"""
 
 from __future__ import annotations
 
@@ -55,13 +64,14 @@ def describe_item(file: str, data: bytes, result: FileResult, *, title: str = ""
 
     scope = _choose_scope(readers, name)
     is_query = bool(readers & (_PACEMAKER_QUERIES | _COROSYNC_QUERIES))
+    is_live = scope is Scope.OTHER_CLUSTER or (is_query and scope is not Scope.MACHINE)
     item = ReportItem(
         file=file,
         subject=subject,
         is_whole=result.reason is None,
         sources=frozenset(entry.source for entry in result.found),
         scope=scope,
-        is_live=scope is Scope.OTHER_CLUSTER or (is_query and scope is not Scope.MACHINE),
+        is_live=is_live,
     )
     if subject != CIB:
         return item

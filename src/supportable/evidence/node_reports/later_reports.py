@@ -1,4 +1,9 @@
-"""Places reports that arrive later among the nodes of a stored deployment, by the records of both."""
+"""Fits reports that arrive later (bundles or archives, each of one machine) to the nodes of a stored deployment.
+
+The stored deployment may call a node `web1`, and the new report `web1-hb`. The new node then gets the earlier name, so that it updates
+that node instead of adding one. The files are no longer at hand, so this uses the *record* (`Collected`) that each side keeps of its
+reports. Names are compared by *key*: in lower case, without the domain.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +33,9 @@ def place_reports(new: Deployment, old: Deployment, *, files: Sequence[str], rep
 
 
 def _list_current(deployment: Deployment) -> list[Collected]:
-    return [record for record in deployment.collected if record.use.is_current and record.machine]
+    """Return the record of the newest report of each named member."""
+    current = [record for record in deployment.collected if record.use.is_current]
+    return [record for record in current if record.machine]
 
 
 def _match_names(new: Deployment, old: Deployment) -> dict[str, str]:
@@ -39,7 +46,9 @@ def _match_names(new: Deployment, old: Deployment) -> dict[str, str]:
     before, after = ({node_key(node.name): node.name for node in side.nodes} for side in (old, new))
     unmatched = {key: name for key, name in before.items() if key not in after}
     added = after.keys() - before.keys()
-    pairs = [*_pair_names(new, old), *((later, earlier) for earlier, later in _pair_names(old, new))]
+    # Candidates as (later name, earlier name). The first that fits a node counts.
+    pairs = list(_pair_names(new, old))
+    pairs += [(later, earlier) for earlier, later in _pair_names(old, new)]
     if new.node_list.complete:
         pairs += [(find_by_suffix(name, list(after.values())), name) for name in unmatched.values()]
 
@@ -59,6 +68,7 @@ def _pair_names(one: Deployment, other: Deployment) -> Iterator[tuple[str, str]]
 
 
 def _are_outside(records: Sequence[Collected], old: Deployment, reporting: Collection[str]) -> bool:
+    """Return whether all these reports are certainly of machines that are no members of the stored cluster."""
     if not old.node_list.complete:
         return False
     members = {node_key(node.name) for node in old.nodes}

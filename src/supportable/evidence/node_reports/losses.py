@@ -1,4 +1,9 @@
-"""Finds the damaged archives that no other input makes up for."""
+"""Finds the damaged archives that no other input makes up for.
+
+An archive that was not read to its end is a *loss*: the rest could show anything, so the system is not called supported. But if db1's sos
+report is cut short and the user adds a whole one of db1 that is at least as new, the loss no longer matters.
+Each report (the bundle or archive of one machine) has a `Collected` record in the deployment.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +26,8 @@ def list_unreplaced(deployment: Deployment) -> list[Collected]:
     # The server keeps earlier uploads, and the last of one name counts.
     latest = {(record.folder, record.machine): record for record in deployment.collected}
     whole = [record for record in latest.values() if not record.losses]
-    return [record for record in deployment.collected if record.losses and not _is_replaced(record, whole, deployment)]
+    damaged = [record for record in deployment.collected if record.losses]
+    return [record for record in damaged if not _is_replaced(record, whole, deployment)]
 
 
 def _is_replaced(damaged: Collected, whole: Sequence[Collected], deployment: Deployment) -> bool:
@@ -30,7 +36,8 @@ def _is_replaced(damaged: Collected, whole: Sequence[Collected], deployment: Dep
     from supportable.evidence.node_reports.members import is_same_machine, list_names
     from supportable.evidence.node_reports.precedence import is_newer
 
-    recent = [record for record in whole if record.date >= damaged.date and not is_newer(damaged, record)]
+    same_day_or_later = [record for record in whole if record.date >= damaged.date]
+    recent = [record for record in same_day_or_later if not is_newer(damaged, record)]
     if damaged.machine:
         return any(is_same_machine(damaged, record) for record in recent)
 
@@ -38,12 +45,15 @@ def _is_replaced(damaged: Collected, whole: Sequence[Collected], deployment: Dep
     archive = damaged.losses[0].what
     if any(record.source.file.startswith(f"{archive}/") for record in recent):
         return True
-    machines = {name for record in recent if record.kind is not CollectedBy.LOG for name in list_names(record)}
+    of_machines = [record for record in recent if record.kind is not CollectedBy.LOG]
+    with_whole_report = {name for record in of_machines for name in list_names(record)}
     nodes = {item_key(NODES, node.name) for node in deployment.nodes}
-    named = {name for name in nodes | machines if _has_word(archive.rpartition("/")[2], name)}
-    if named:
-        return named <= machines
-    return deployment.node_list.complete and nodes <= machines
+    file_name = archive.rpartition("/")[2]
+    in_file_name = {name for name in nodes | with_whole_report if _has_word(file_name, name)}
+    if in_file_name:
+        return in_file_name <= with_whole_report
+    # It may be of any node, so each needs a whole report.
+    return deployment.node_list.complete and nodes <= with_whole_report
 
 
 def _has_word(text: str, word: str) -> bool:

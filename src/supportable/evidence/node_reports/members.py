@@ -1,4 +1,12 @@
-"""Decides which member of a cluster a machine is, and whether two reports are of one machine."""
+"""Decides which member of a cluster a machine is, and whether two reports are of one machine.
+
+A *report* is the bundle or archive of one machine at one time, and its *record* (`Collected`) has the machine's names and addresses.
+The host `vm17` may be the member `web2`: `identify` finds that from the cluster's configuration, which has an *entry* (`NodeEntry`) with
+the name, id and addresses of each node.
+
+Names are compared by *key* (`node_key`). A *stand-in* is a name such as `host0`, which `sos clean` puts in place of the real one.
+A function that finds no name returns an empty string.
+"""
 
 from __future__ import annotations
 
@@ -17,10 +25,11 @@ _NEVER_CLEANED = (CollectedBy.COLLECT, CollectedBy.PVEREPORT)
 _STAND_IN = lazy_pattern(r"host[0-9]+")
 """`sos clean` numbers the hosts anew in each run, so many machines have these names."""
 _NETWORK_SUFFIX = lazy_pattern(r"[-_]?[a-z][\w-]*")
+"""An ending such as `-hb` or `priv`. It begins with no digit, because `web1` and `web10` are two machines."""
 
 
 def node_key(name: str) -> str:
-    """Return what all spellings of a machine's name share."""
+    """Return what all spellings of a machine's name share: `web2` for `WEB2.example.org`."""
     return item_key(NODES, name)
 
 
@@ -46,10 +55,12 @@ def identify(record: Collected, own: Findings, others: Findings | None = None) -
     others = others or Findings()
     own_entries = _list_entries(own)
     entries = own_entries or _list_entries(others)
-    members = own.members() or others.members() or [entry.name for entry in entries]
+    listed = own.members() or others.members()
+    members = listed or [entry.name for entry in entries]
     local = [entry for entry in own.of(NodeEntry) if entry.is_local]
     addresses = _list_addresses(own)
-    names = [name for name in (record.machine, *(entry.name for entry in local), record.host) if name]
+    local_names = [entry.name for entry in local]
+    names = [name for name in (record.machine, *local_names, record.host) if name]
 
     node_id = next((entry.node_id for entry in local if entry.node_id is not None), None)
     if configured := _find_entry(entries, node_id, names, addresses):
@@ -70,7 +81,7 @@ def identify(record: Collected, own: Findings, others: Findings | None = None) -
 
 def _choose_name(machine: str, other_names: Sequence[str], members: Sequence[str], own: Findings) -> str:
     """Return the name that a machine has as a member, or else its own."""
-    named = [member for member in members if member and not is_address(member)]
+    named = [member for member in filter(None, members) if not is_address(member)]
     if find_member([machine], named):
         return machine
     return find_member(other_names, named) or find_by_suffix(machine, own.members()) or machine
@@ -90,12 +101,21 @@ def find_node(record: Collected, others: Sequence[Collected]) -> str:
 
 
 def match_stand_ins(record: Collected, model: Collected) -> dict[str, str]:
-    """Return the names that the nodes of a cleaned report have in another, by the key of their own."""
-    own, wanted = ({node_id: name for name, node_id, _ in side.configured if node_id and name} for side in (record, model))
-    are_cleaned = has_stand_in_name(record) and has_stand_in_name(model)
-    if not are_cleaned or own == wanted or own.keys() != wanted.keys() or record.cluster != model.cluster:
+    """Return the stand-ins that the nodes of a cleaned report have in the report `model`, by the key of their own. Node ids pair them."""
+    if not (has_stand_in_name(record) and has_stand_in_name(model)) or record.cluster != model.cluster:
+        return {}
+    own, wanted = _list_names_by_id(record), _list_names_by_id(model)
+    if own == wanted or own.keys() != wanted.keys():
         return {}
     return {node_key(name): wanted[node_id] for node_id, name in own.items()}
+
+
+def _list_names_by_id(record: Collected) -> dict[int, str]:
+    names = {}
+    for name, node_id, _ in record.configured:
+        if node_id and name:
+            names[node_id] = name
+    return names
 
 
 def rename_record(record: Collected, names: Mapping[str, str]) -> Collected:
@@ -137,7 +157,8 @@ def _list_addresses(found: Findings) -> tuple[str, ...]:
 
 def _find_entry(entries: Sequence[NodeEntry], node_id: int | None, names: Sequence[str], addresses: Sequence[str]) -> NodeEntry | None:
     """Return the only configured node with the machine's id, or else with its name or an address."""
-    by_id = [entry for entry in entries if node_id is not None and entry.node_id == node_id]
+    with_id = [entry for entry in entries if entry.node_id is not None]
+    by_id = [entry for entry in with_id if entry.node_id == node_id]
     by_name = [entry for entry in entries if find_member(names, [entry.name])]
     by_address = [entry for entry in entries if find_member([*names, *addresses], entry.addresses)]
     matches = by_id or by_name or by_address
@@ -146,7 +167,11 @@ def _find_entry(entries: Sequence[NodeEntry], node_id: int | None, names: Sequen
 
 
 def find_by_suffix(host: str, members: Sequence[str]) -> str:
-    """Return the member that is the host's name with an ending that all members have, such as `-hb`."""
+    """Return the member that is the host's name with an ending that all members have.
+
+    >>> find_by_suffix("web1", ["web1-hb", "web2-hb"]), find_by_suffix("web1", ["web1-hb", "web2"])
+    ('web1-hb', '')
+    """
     keys = [node_key(member) for member in members]
     for member, key in zip(members, keys, strict=True):
         suffix = key.removeprefix(node_key(host))
@@ -173,6 +198,7 @@ def is_same_machine(one: Collected, other: Collected) -> bool:
     if CollectedBy.LOG in (one.kind, other.kind):
         return one.kind is other.kind and _is_same_instance(one, other)
     names, other_names = list_names(one), list_names(other)
+    # One report may lack the node's or the host's name, but the two must not have different ones.
     if names.isdisjoint(other_names) or not (names <= other_names or other_names <= names):
         return False
     if are_different(one.cluster, other.cluster) or are_different(one.node_id, other.node_id):
@@ -203,5 +229,5 @@ def _is_copy(one: Collected, other: Collected) -> bool:
 def _is_same_instance(one: Collected, other: Collected) -> bool:
     if one.host and other.host:
         return one.host.casefold() == other.host.casefold()
-    # A log that names no instance belongs to the numbered ones beside it.
+    # A log that names no instance belongs to the numbered ones beside it, as `ERRORLOG` does to `ERRORLOG.1`.
     return len({re.sub(r"\.[0-9]{1,2}$", "", log.folder) for log in (one, other)}) == 1

@@ -1,4 +1,8 @@
-"""Gives each node one name in all reports."""
+"""Gives each node one name in all reports (the bundles or archives of single machines).
+
+If the host `vm17` is the member `web2`, its report may use both names. Afterwards it says `web2` throughout, and so does another report of
+`vm17` that does not show the cluster. The reports are changed in place.
+"""
 
 from __future__ import annotations
 
@@ -17,13 +21,13 @@ def name_nodes(reports: Sequence[Report], found: Findings) -> None:
     nodes_of_host: dict[str, set[str]] = {}
     for report in reports:
         report.record = identify(report.record, report.findings, distinct)
-        if len(list_names(report.record)) > 1:
+        if _has_two_names(report):
             nodes_of_host.setdefault(node_key(report.record.host), set()).add(report.record.machine)
 
     for report in reports:
         host = node_key(report.record.host)
         nodes = nodes_of_host.get(host, set())
-        if len(list_names(report.record)) > 1:
+        if _has_two_names(report):
             report.rename({host: report.record.machine})
         elif len(nodes) == 1 and not has_stand_in_name(report.record):
             # Another report of this host shows its node.
@@ -31,9 +35,15 @@ def name_nodes(reports: Sequence[Report], found: Findings) -> None:
     _align_stand_ins(reports)
 
 
+def _has_two_names(report: Report) -> bool:
+    """Return whether the cluster calls the machine by another name than its host name."""
+    return len(list_names(report.record)) > 1
+
+
 def _align_stand_ins(reports: Sequence[Report]) -> None:
-    """Where reports that were cleaned separately use one name for two nodes, take the names of the first."""
-    cleaned = [report for report in reports if has_stand_in_name(report.record) and report.record.node_id]
+    """`sos clean` numbers the hosts anew in each report, so `host0` may be two nodes. Give all reports the names of the first."""
+    with_id = [report for report in reports if report.record.node_id]
+    cleaned = [report for report in with_id if has_stand_in_name(report.record)]
     if len(cleaned) < 2:
         return
     first = min(cleaned, key=lambda report: (report.record.node_id, report.record.folder))

@@ -1,4 +1,11 @@
-"""Sets aside the reports of machines that are certainly not in the cluster, such as a client or a quorum server."""
+"""Sets aside the reports (bundles or archives) of machines that are certainly not in the cluster, such as a client or a quorum server.
+
+If the cluster lists db1 and db2, a report of app1 may still be one of them under another name. So it depends on the report's `Belonging`:
+
+- `LIKELY`: it has a cluster's configuration, or is damaged. It stays, unless newer reports show that the machine has left.
+- `POSSIBLE`: it has a member's software, or does not show its software. It stays while some member is *unreported*: has no report.
+- `NO_SIGN`: it stays only if its name is part of an unreported member's, or the reverse.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +19,7 @@ from supportable.facts.fact import ABSENT, THIS_MACHINE, Belonging, Collected, R
 from supportable.facts.field_names import PRODUCT, SERVICE
 
 _IN_A_CLUSTER = (SERVICE, "cluster.name", "cluster.stack")
-_COULD_JOIN = (
+_SOFTWARE_OF_MEMBERS = (
     PRODUCT,
     SERVICE,
     "nodes.cluster_software_installed",
@@ -25,7 +32,7 @@ _COULD_JOIN = (
 
 
 def set_non_members_aside(reports: Sequence[Report], loose: Findings) -> None:
-    """Empty the reports of machines that no complete list has, and that show no sign of belonging."""
+    """Empty the reports of non-members, if all complete lists of members agree. `loose` are the findings that are in no report."""
     lists = loose.plus(entry for report in reports for entry in report.findings).member_lists()
     if len({frozenset(map(node_key, listed.names)) for listed in lists}) != 1:
         return
@@ -59,18 +66,19 @@ def may_belong(record: Collected, unreported: set[str]) -> bool:
 
 
 def mark_outside(record: Collected) -> Collected:
-    """Return the record of a non-member. What it lacks is not missed."""
+    """Return the record of a non-member. Its missing or damaged files no longer matter to the answer."""
     return record._replace(use=ReportUse.OUTSIDE, remedies=(), losses=(), unsettled=())
 
 
 def find_belonging(report: Report) -> Belonging:
-    """Return what the findings that still count show of a cluster."""
+    """Return how strongly a report suggests that its machine is in any cluster."""
     found = report.findings
     if report.is_damaged or _shows_a_cluster(found):
         return Belonging.LIKELY
-    software = [entry.value for entry in found.showing(*_COULD_JOIN)]
+    software = [entry.value for entry in found.showing(*_SOFTWARE_OF_MEMBERS)]
     has_packages = any(item.subject == "package-list" and item.is_whole for item in report.items)
-    if (has_packages or software) and all(value in (ABSENT, False) for value in software):
+    is_software_known = has_packages or bool(software)
+    if is_software_known and all(value in (ABSENT, False) for value in software):
         return Belonging.NO_SIGN
     return Belonging.POSSIBLE
 

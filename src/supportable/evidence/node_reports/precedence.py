@@ -1,5 +1,7 @@
 """Decides which of two sources counts, for `check` and for the console.
 
+A *report* (`Collected`) is the bundle or archive of one machine, with the time of collection. A *statement* (`Entered`) is a person's.
+
 | one | other | counts |
 | --- | --- | --- |
 | a report or a statement | one that is certainly older | the newer |

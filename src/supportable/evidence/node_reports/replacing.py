@@ -1,4 +1,13 @@
-"""Lets a newer report replace what an older one shows of the same machine."""
+"""Lets a newer report (the bundle or archive of one machine) replace what an older one shows of the same machine.
+
+If db1 has reports from March and from June, a finding from March is removed if the June report
+
+- *settles* it: has a finding on the same field, such as the operating system;
+- *covers* it: has the whole of the same file or output (*item*), which no longer shows it; or
+- changes a field on which it depends: the old kernel means nothing on a new release.
+
+The rest of the March report still counts.
+"""
 
 from __future__ import annotations
 
@@ -67,7 +76,7 @@ def states_fact(entry: Found) -> bool:
 
 
 class View:
-    """What a report shows, to look up the findings of another in. `machine` names one that has no name."""
+    """An index of what a report shows, in which the findings of another are looked up. `machine` is used if the report names none."""
 
     def __init__(self, report: Report, machine: str = THIS_MACHINE) -> None:
         self.subjects = {item.subject for item in report.items if item.is_whole}
@@ -82,7 +91,7 @@ class View:
                 self._definite_points.add(claim.point)
 
     def covers(self, item: ReportItem) -> bool:
-        """Return whether it has all that an item shows. Pacemaker's tools print parts of the CIB."""
+        """Return whether this report has all that another's item shows. Pacemaker's tools print parts of its configuration, the CIB."""
         return item.subject in self.subjects or (item.scope is Scope.PACEMAKER and CIB in self.subjects)
 
     def settles(self, entry: Found, point: Point) -> bool:
@@ -111,7 +120,7 @@ def _replace(older: Report, newer: Report) -> None:
     machine = older.record.machine or newer.record.machine
     view = View(newer, machine)
     claims = {place: make_claim(entry, machine) for place, entry in older.found.items()}
-    outdated = set()
+    outdated = set()  # The places of findings in `older.found`.
     dependents: set[tuple[str, str | None]] = set()
     for place, entry in older.found.items():
         claim = claims[place]
@@ -129,8 +138,14 @@ def _replace(older: Report, newer: Report) -> None:
 
 
 def _find_unlisted_instances(older: Report, view: View) -> set[int]:
-    """Return the findings about several instances that the newer report does not list again. A log speaks for only one."""
-    marked = {place: entry for place, entry in older.found.items() if type(entry) is Observation and entry.instance}
+    """Return the places of findings about several instances of SQL Server that the newer report does not list again.
+
+    They stay, because the newer report may have only a log, which speaks for one instance.
+    """
+    marked = {}
+    for place, entry in older.found.items():
+        if type(entry) is Observation and entry.instance:
+            marked[place] = entry
     if len({entry.instance for entry in marked.values()}) < 2:
         return set()
     return {place for place, entry in marked.items() if not view.covers(older.item_at[entry.source])}

@@ -1,4 +1,8 @@
-"""Divides the findings of all files among the reports that they come from."""
+"""Divides the findings of all files (the values that readers found) among the reports that they come from.
+
+A *report* is the evidence of one machine at one time: our collector's bundle, or a vendor's archive such as a sos report. The findings from
+`sosreport-db1/etc/os-release` go to the report whose folder is `sosreport-db1`. Those from loose files go to none.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,11 @@ from supportable.facts.fact import Collected, CollectedBy, Source
 
 
 class Report:
-    """One machine at one time. `found` has the findings that still count, by their place among all."""
+    """One machine at one time. The steps in `selecting.py` change it in place.
+
+    `record` says which machine and when. `found` has the findings that still count, by their *place*: the index among those of all files.
+    `items` are its files and sections, and `item_at` has the item of each finding's source.
+    """
 
     def __init__(self, record: Collected) -> None:
         self.record = record
@@ -64,6 +72,7 @@ def split_reports(found: Findings, items: Sequence[ReportItem], incomplete: Coll
 
 
 def _assign_files(by_folder: Mapping[str, Report], items: Sequence[ReportItem]) -> dict[str, Report]:
+    """Return the report of each file. A bundle has only the files in its manifest, and any other report all below its folder."""
     by_file: dict[str, Report] = {}
     above_nodes: dict[str, Report] = {}
     for folder, report in by_folder.items():

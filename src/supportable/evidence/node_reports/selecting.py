@@ -1,4 +1,9 @@
-"""Selects what counts of several reports: the newest state of each member, and of the cluster."""
+"""Selects what counts of several reports: the newest state of each member, and of the cluster.
+
+A *report* is the bundle or archive of one machine at one time, and its *findings* are the values that readers found in it. Given reports of
+db1 from March and June, and one of a client, the result has June's findings, those of March that June does not replace, and none of the
+client's. The steps below change the `Report` objects in place, and each relies on those before it.
+"""
 
 from __future__ import annotations
 
@@ -42,5 +47,6 @@ def _with_records_of(reports: Sequence[Report], found: Findings) -> Findings:
     """Replace each report's record with the one that says how it was used."""
     records = {report.record.source: report.record for report in reports}
     found = found.replace((record, [records.get(record.source, record)]) for record in found.of(Collected))
-    # The start of a log is no date of collection.
-    return found.without(record for record in found.of(Collected) if record.kind is CollectedBy.LOG and record.use.is_current)
+    # The start of a log is no date of collection, so its record is kept only to say that the log was replaced.
+    logs = [record for record in found.of(Collected) if record.kind is CollectedBy.LOG]
+    return found.without(log for log in logs if log.use.is_current)

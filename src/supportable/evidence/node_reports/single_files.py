@@ -1,4 +1,8 @@
-"""Recognises the loose files that show one machine at one time: a pvereport, and SQL Server's error log."""
+"""Recognises the loose files that show one machine at one time: Proxmox's `pvereport`, and SQL Server's error log.
+
+Such a file gets a `Collected` record with its machine and time, as an archive does. So of two logs of one instance, the newer can replace
+the older, where two undated files would disagree.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +17,7 @@ from supportable.facts.fact import THIS_MACHINE, Collected, CollectedBy, Observa
 # proxmox/pve-manager, PVE/Report.pm. Older reports have no `date`, but `pvecm status` prints one.
 _PVE_HOST = r"(?m)^==== general system info ====\s{1,20}# hostname\s{1,20}(\S{1,255})"
 _PVE_DATE = r"(?m)^(?:# date -R|Quorum information\s{1,20}-{5,80}\s{1,20}Date:)\s{1,20}(.{1,80})"
+# A log's first line: `2026-03-01 10:00:00.12 Server      Microsoft SQL Server 2019 ...`
 _LOG_START = r"(?m)^([0-9-]{10} [0-9:.]{8,12}) \w{1,20} {1,20}Microsoft SQL Server "
 _INSTANCE = r"Server name is '([^'\n]{1,255})'"
 
@@ -42,7 +47,7 @@ def _describe_log(record: Collected, text: str, result: FileResult) -> Collected
     if len(starts) != 1:
         return None
     instance = re.search(_INSTANCE, text)
-    machines = (entry.item for entry in result.found if type(entry) is Observation and entry.item)
-    machine = next(machines, THIS_MACHINE)
+    observations = (entry for entry in result.found if type(entry) is Observation)
+    machine = next((entry.item for entry in observations if entry.item), THIS_MACHINE)
     record = record._replace(machine=machine, host=instance[1] if instance else "", kind=CollectedBy.LOG)
     return add_time(record, starts)
