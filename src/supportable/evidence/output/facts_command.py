@@ -1,4 +1,8 @@
-"""Implements `supportable facts` and its options `--why` and `--fields`."""
+"""Implements `supportable facts`, which prints the facts that were read from some files without judging them.
+
+`--why FIELD` prints where one value comes from, and `--fields` lists the fields that exist. Each function returns the text to print in
+the format `form` (`text` or `json`; for fields also `markdown`), wrapped at `width` columns.
+"""
 
 from __future__ import annotations
 
@@ -19,11 +23,9 @@ def why(name: str, paths: Sequence[Path | str], form: str, width: int) -> str:
     name = resolve_field(name, [*FIELDS, *LISTINGS, *TOPICS])
     inputs = gather(paths) if paths else Gathered(name="", observations=(), read=(), unread=())
     result = origins(name, inputs.observations + inputs.unrecognised)
-    return (
-        report.render(result, inputs.read, inputs.unread, width)
-        if form == "text"
-        else report.render_json(result, inputs.read, inputs.unread)
-    )
+    if form == "text":
+        return report.render(result, inputs.read, inputs.unread, width)
+    return report.render_json(result, inputs.read, inputs.unread)
 
 
 def facts_text(paths: Sequence[Path | str], form: str, width: int) -> str:

@@ -1,4 +1,8 @@
-"""Renders a deployment's facts as text or JSON: each value with its sources, and each unknown field with how to find it."""
+"""Renders the output of `supportable facts` as text or JSON: each value with its sources, and each unknown field with how to find it.
+
+A known fact is a line such as `nodes.os.release = sles-15`, with its files and lines below it. A field belongs either to the whole system
+(the *deployment*), or to each *item* of a *listing*, as the operating system belongs to each of the nodes.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +10,7 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from supportable.evidence.output.formatting import collect, shown
+from supportable.evidence.output.formatting import collect, describe_file_read, shown
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Fact, Known, Unknown, Unread
 from supportable.facts.fields import FIELDS, LISTINGS, topics_in
@@ -16,49 +20,65 @@ from supportable.pages.words import printable, wrap_lines
 def render(
     deployment: Deployment, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...], width: int, silent: tuple[str, ...] = ()
 ) -> str:
-    """Return as text the files that were not read, all facts of a deployment and its items, and what is unknown."""
-    lines = [printable(deployment.name), "", *_not_read(unread, width)]
+    """Return the report as text. `read` has each file with its reader, and `silent` are those of them that gave no fact."""
+    lines = [printable(deployment.name), "", *_render_unread_files(unread, width)]
     if unread and not read and not _has_findings(deployment):
         return "\n".join([*lines, "No facts were found."]) + "\n"
-    lines += _list_words(deployment, width)
-    top = [name for name in FIELDS if FIELDS[name].listing is None]
-    lines += _known(deployment.facts, [*top, *topics_in(deployment.facts)], "")
+    lines += _render_words(deployment, width)
+    own_fields = [*_list_fields(None), *topics_in(deployment.facts)]
+    lines += _render_known_facts(deployment.facts, own_fields, indent="")
     for listing in LISTINGS:
-        members = deployment.listing(listing)
-        if not members.items and not members.sources:
-            continue
-        state = "complete" if members.complete else f"incomplete: {printable(members.reason)}"
-        lines += ["", *wrap_lines(f"{listing}: {len(members.items)}, {state}", width, 0, 2)]
-        for item in members.items:
-            lines.append(f"  {printable(item.name)}")
-            lines += _known(item.facts, [name for name in FIELDS if FIELDS[name].listing == listing], "    ") or ["    no further facts"]
+        lines += _render_listing(deployment, listing, width)
+
     lines += ["", "Unknown facts and how to find them"]
-    for name in (*top, *topics_in(deployment.facts)):
-        if isinstance(deployment.fact(name), Unknown):
-            lines += _gap(name, deployment.fact(name), width)
-    for listing, kind in LISTINGS.items():
-        members = deployment.listing(listing)
-        if not members.complete:
-            lines += wrap_lines(f"the complete list of {listing}: {kind.collect}", width, 2, 4)
-        for name in (name for name in FIELDS if FIELDS[name].listing == listing):
-            lacking = [item.name for item in members.items if isinstance(item.fact(name), Unknown)]
-            if lacking:
-                lines += wrap_lines(f"{name} of {', '.join(map(printable, lacking))}: {collect(name)}", width, 2, 4)
-            for item in members.items:
-                fact = item.fact(name)
-                if isinstance(fact, Unknown) and fact.sources:
-                    text = f"{printable(item.name)}: {printable(fact.reason)}"
-                    lines += wrap_lines(text, width, 4, 6)
+    for name in own_fields:
+        lines += _render_if_unknown(name, deployment.fact(name), width)
+    for listing in LISTINGS:
+        lines += _render_unknown_of_listing(deployment, listing, width)
+
     for file, reader in read:
-        lines += ["", "Files read"] if file == read[0][0] else []
-        lines.append(f"  {printable(file)} ({reader}{', no facts' if file in silent else ''})")
+        if file == read[0][0]:
+            lines += ["", "Files read"]
+        lines.append(f"  {describe_file_read(file, reader, silent)}")
     for observation in deployment.unattributed:
-        lines += ["", "Facts that could not be assigned to a node"] if observation is deployment.unattributed[0] else []
+        if observation is deployment.unattributed[0]:
+            lines += ["", "Facts that could not be assigned to a node"]
         lines += wrap_lines(f"{observation.field} in {printable(str(observation.source))}", width, 2, 4)
     return "\n".join(lines) + "\n"
 
 
-def _not_read(unread: tuple[Unread, ...], width: int) -> Iterator[str]:
+def _list_fields(listing: str | None) -> list[str]:
+    """Return the fields of a listing's items, or for `None` those of the whole system."""
+    return [name for name in FIELDS if FIELDS[name].listing == listing]
+
+
+def _render_listing(deployment: Deployment, listing: str, width: int) -> Iterator[str]:
+    members = deployment.listing(listing)
+    if not members.items and not members.sources:
+        return
+    state = "complete" if members.complete else f"incomplete: {printable(members.reason)}"
+    yield ""
+    yield from wrap_lines(f"{listing}: {len(members.items)}, {state}", width, 0, 2)
+    for item in members.items:
+        yield f"  {printable(item.name)}"
+        yield from _render_known_facts(item.facts, _list_fields(listing), indent="    ") or ["    no further facts"]
+
+
+def _render_unknown_of_listing(deployment: Deployment, listing: str, width: int) -> Iterator[str]:
+    members = deployment.listing(listing)
+    if not members.complete:
+        yield from wrap_lines(f"the complete list of {listing}: {LISTINGS[listing].collect}", width, 2, 4)
+    for name in _list_fields(listing):
+        lacking = [item.name for item in members.items if isinstance(item.fact(name), Unknown)]
+        if lacking:
+            yield from wrap_lines(f"{name} of {', '.join(map(printable, lacking))}: {collect(name)}", width, 2, 4)
+        for item in members.items:
+            fact = item.fact(name)
+            if isinstance(fact, Unknown) and fact.sources:
+                yield from wrap_lines(f"{printable(item.name)}: {printable(fact.reason)}", width, 4, 6)
+
+
+def _render_unread_files(unread: tuple[Unread, ...], width: int) -> Iterator[str]:
     if unread:
         yield "Files not read"
         for skipped in unread:
@@ -66,11 +86,15 @@ def _not_read(unread: tuple[Unread, ...], width: int) -> Iterator[str]:
         yield ""
 
 
-def _list_words(deployment: Deployment, width: int) -> Iterator[str]:
-    if further := [words.words for words in deployment.list_further_applications()]:
+def _render_words(deployment: Deployment, width: int) -> Iterator[str]:
+    """Yield what the input named without giving a fact: applications beside the main one, and values that were not recognised."""
+    further = [words.words for words in deployment.list_further_applications()]
+    if further:
         yield from wrap_lines(printable(f"Further applications: {', '.join(further)}"), width, 0, 2)
         yield ""
-    if unread := [words.words for words in deployment.words if words.field and words.is_unread]:
+    given_for_fields = [words for words in deployment.words if words.field]
+    unread = [words.words for words in given_for_fields if words.is_unread]
+    if unread:
         yield from wrap_lines(printable(f"Not recognised: {', '.join(unread)}"), width, 0, 2)
         yield ""
 
@@ -78,10 +102,11 @@ def _list_words(deployment: Deployment, width: int) -> Iterator[str]:
 def _has_findings(deployment: Deployment) -> bool:
     """Return whether any file showed something, as one that is cut short still can."""
     has_items = any(members.items for members in deployment.listings.values())
-    return has_items or bool(deployment.unattributed) or any(fact.sources for fact in deployment.facts.values())
+    has_sources = any(fact.sources for fact in deployment.facts.values())
+    return has_items or has_sources or bool(deployment.unattributed)
 
 
-def _known(facts: Mapping[str, Fact], names: list[str], indent: str) -> list[str]:
+def _render_known_facts(facts: Mapping[str, Fact], names: list[str], indent: str) -> list[str]:
     lines = []
     for name in names:
         fact = facts.get(name)
@@ -92,35 +117,33 @@ def _known(facts: Mapping[str, Fact], names: list[str], indent: str) -> list[str
     return lines
 
 
-def _gap(name: str, fact: Fact, width: int) -> Iterator[str]:
-    yield from wrap_lines(f"{name}: {collect(name)}", width, 2, 4)
-    if isinstance(fact, Unknown) and fact.sources:
-        yield from wrap_lines(printable(fact.reason), width, 4, 4)
+def _render_if_unknown(name: str, fact: Fact, width: int) -> Iterator[str]:
+    if isinstance(fact, Unknown):
+        yield from wrap_lines(f"{name}: {collect(name)}", width, 2, 4)
+        if fact.sources:
+            yield from wrap_lines(printable(fact.reason), width, 4, 4)
 
 
 def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...]) -> str:
     """Return the same as JSON: `{"facts": [{field, item, state, value, reason, sources}], "listings": ...}`."""
-    facts = [_plain(name, None, deployment.fact(name)) for name in FIELDS if FIELDS[name].listing is None]
-    facts += [_plain(name, None, deployment.fact(name)) for name in topics_in(deployment.facts)]
+    own_fields = [*_list_fields(None), *topics_in(deployment.facts)]
+    facts = [_fact_as_json(name, None, deployment.fact(name)) for name in own_fields]
     for listing in LISTINGS:
-        names = [name for name in FIELDS if FIELDS[name].listing == listing]
-        facts += [_plain(name, item.name, item.fact(name)) for item in deployment.listing(listing).items for name in names]
-    document = {
-        "schema": "supportable/facts/1",
-        "deployment": deployment.name,
-        "facts": facts,
-        "listings": {
-            name: {"complete": members.complete, "items": [item.name for item in members.items], "reason": members.reason}
-            for name, members in deployment.listings.items()
-        },
-        "read": [{"file": file, "reader": reader} for file, reader in read],
-        "unread": [{"file": skipped.file, "reason": skipped.reason} for skipped in unread],
-        "unattributed": [{"field": observation.field, "source": str(observation.source)} for observation in deployment.unattributed],
-    }
+        names = _list_fields(listing)
+        for item in deployment.listing(listing).items:
+            facts += [_fact_as_json(name, item.name, item.fact(name)) for name in names]
+    listings = {}
+    for listing, members in deployment.listings.items():
+        listings[listing] = {"complete": members.complete, "items": [item.name for item in members.items], "reason": members.reason}
+
+    document: dict[str, object] = {"schema": "supportable/facts/1", "deployment": deployment.name, "facts": facts, "listings": listings}
+    document["read"] = [{"file": file, "reader": reader} for file, reader in read]
+    document["unread"] = [{"file": skipped.file, "reason": skipped.reason} for skipped in unread]
+    document["unattributed"] = [{"field": entry.field, "source": str(entry.source)} for entry in deployment.unattributed]
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
 
-def _plain(name: str, item: str | None, fact: Fact) -> dict[str, Any]:
+def _fact_as_json(name: str, item: str | None, fact: Fact) -> dict[str, Any]:
     plain: dict[str, Any] = {"field": name, "item": item, "state": type(fact).__name__.lower()}
     plain["value"] = fact.value if isinstance(fact, Known) else None
     if isinstance(fact, Unknown):

@@ -1,4 +1,8 @@
-"""Renders the field catalogue as text, as JSON and as `docs/generated/fields.md`, optionally filtered by search words."""
+"""Renders the list of fields for `supportable facts --fields [WORD...]`: as text, as JSON, and as `docs/generated/fields.md`.
+
+A field is a property of a system that rules can ask about, such as `cluster.fencing_enabled`. The word `stonith` finds that one, because
+the search also covers a field's meaning, its other names and its values.
+"""
 
 from __future__ import annotations
 
@@ -20,45 +24,52 @@ _NAMES_SHOWN = 3
 def fields_with(words: Sequence[str]) -> list[Field]:
     """Return the fields that match all the words, best match first, or else all by name. Raise `UsageError` if none matches."""
     wanted = [joined(word) for word in words]
-    found = [field for field in FIELDS.values() if all(word in _text_of(field) for word in wanted)] if wanted else list(FIELDS.values())
+    found = list(FIELDS.values())
+    for word in wanted:
+        found = [field for field in found if word in _searchable_text(field)]
     if not found:
         hint = "`supportable facts --fields` lists all fields; for a feature, try `--topics` instead of `--fields`"
-        raise UsageError(f"no field has `{' '.join(words)}` in its name, meaning or values", None, hint)
-    return sorted(found, key=lambda field: (sum(_distance(field, word) for word in wanted), field.name))
+        raise UsageError(f"no field has `{' '.join(words)}` in its name, meaning or values", hint=hint)
+    return sorted(found, key=lambda field: (sum(_rank_match(field, word) for word in wanted), field.name))
 
 
-def _distance(field: Field, word: str) -> int:
+def _rank_match(field: Field, word: str) -> int:
     """Rank a match: a whole word before a part of one, and then the name before the meaning before anything else."""
     texts = (field.name, field.meaning, ";".join(_names_of_values(field)))
-    whole = [word in map(joined, re.split(r"[\W_]+", text)) for text in texts]
-    return [*whole, *(word in joined(text) for text in texts), True].index(True)
+    as_whole_word = [word in map(joined, re.split(r"[\W_]+", text)) for text in texts]
+    as_part = [word in joined(text) for text in texts]
+    matches = as_whole_word + as_part
+    return matches.index(True) if any(matches) else len(matches)
 
 
 def _names_of_values(field: Field) -> Iterator[str]:
     return (name for value in field.values for name in (value, *ways_to_write(field.name, value)))
 
 
-def _text_of(field: Field) -> str:
+def _searchable_text(field: Field) -> str:
     return joined(";".join((field.name, field.meaning, label(field.name), *field.keys, *_names_of_values(field))))
 
 
 def render_fields(words: Sequence[str], width: int) -> str:
     """Return fields as text."""
     lines = []
-    for name, kind in LISTINGS.items() if not words else ():
-        lines += wrap_lines(f"{name}: a list; {kind.meaning}", width, 0, 4)
+    if not words:
+        for name, kind in LISTINGS.items():
+            lines += wrap_lines(f"{name}: a list; {kind.meaning}", width, 0, 4)
     for field in fields_with(words):
         ordered = ", in this order" if field.ordered else ""
         lines += ["", field.name]
-        for text in (f"{field.meaning} ({field.kind}{ordered})", *_values(field), f"how to find it: {field.collect}"):
+        for text in (f"{field.meaning} ({field.kind}{ordered})", *_describe_values(field), f"how to find it: {field.collect}"):
             lines += wrap_lines(text, width, 4, 6 if text.startswith("- ") else 4)
     return "\n".join(lines).lstrip("\n") + "\n"
 
 
-def _values(field: Field) -> Iterator[str]:
-    """Yield a field's values. Each family of an ordered field has its own paragraph, because only it has an order."""
+def _describe_values(field: Field) -> Iterator[str]:
+    """Yield the paragraphs with a field's values. Ordered values, such as releases, get one for each family: the order holds only there."""
     groups = field.families if field.ordered else (field.values,)
-    texts = [", ".join(_with_name(field, value) for value in group) for group in groups if group]
+    texts = []
+    for group in filter(None, groups):
+        texts.append(", ".join(_with_name(field, value) for value in group))
     if len(texts) > 1:
         yield from ("values:", *(f"- {text}" for text in texts))
     elif texts:
@@ -105,15 +116,16 @@ def render_fields_page() -> str:
         if head != group:
             group = head
             lines += ["", f"## {head}", "", "| field | meaning | values (common names) |", "| --- | --- | --- |"]
-        lines.append(f"| `{field.name}` | {_cell(field.meaning)} | {_cell('; '.join(_named(field)) or field.kind)} |")
+        values = "; ".join(_list_values_with_common_names(field)) or field.kind
+        lines.append(f"| `{field.name}` | {_escape_cell(field.meaning)} | {_escape_cell(values)} |")
     return "\n".join(lines) + "\n"
 
 
-def _named(field: Field) -> Iterator[str]:
+def _list_values_with_common_names(field: Field) -> Iterator[str]:
     for value in field.values:
         names = [name for name in ways_to_write(field.name, value) if joined(name) != joined(value)][:_NAMES_SHOWN]
         yield f"`{value}`" + (f" ({', '.join(names)})" if names else "")
 
 
-def _cell(text: str) -> str:
+def _escape_cell(text: str) -> str:
     return text.replace("|", "\\|").replace("*", "\\*")

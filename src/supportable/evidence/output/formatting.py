@@ -1,4 +1,10 @@
-"""Formats facts and lists of files for reports."""
+"""Formats facts and lists of files for reports.
+
+>>> shown(Known(True)), slot_name("nodes.os.release", "db1")
+('true', 'nodes.os.release of db1')
+>>> summarise_files_read((("a.txt", "os-release"), ("b.txt", "pcs-status")), silent=("b.txt",))
+'a.txt (os-release), b.txt (pcs-status, no facts)'
+"""
 
 from __future__ import annotations
 
@@ -6,6 +12,7 @@ from supportable.facts.fact import Absent, Fact, Known
 from supportable.facts.fields import LISTINGS, collect_hint
 from supportable.pages.words import and_more, counted, printable
 
+_NAMED_FILES_MAX = 4
 _SILENT_MAX = 3
 
 
@@ -28,7 +35,7 @@ def slot_name(field: str, item: str | None) -> str:
 
 
 def collect(field: str) -> str:
-    """Return the hint for collecting a fact."""
+    """Return the advice on how to find a field's value, such as a command to run."""
     return collect_hint(field)
 
 
@@ -36,11 +43,17 @@ def summarise_files_read(read: tuple[tuple[str, str], ...], silent: tuple[str, .
     """Summarise the files read, by name if there are few and otherwise by reader, and mention those without facts."""
     if not read:
         return "nothing"
-    if len(read) <= 4:
-        return ", ".join(f"{printable(file)} ({reader}{', no facts' if file in silent else ''})" for file, reader in read)
+    if len(read) <= _NAMED_FILES_MAX:
+        return ", ".join(describe_file_read(file, reader, silent) for file, reader in read)
     readers = [reader for _, reader in read]
     text = f"{len(read)} files: " + ", ".join(f"{readers.count(name)} by {name}" for name in dict.fromkeys(readers))
     if silent:
         text += f"; no facts in {counted(len(silent), 'file')}: {', '.join(map(printable, silent[:_SILENT_MAX]))}"
         text += and_more(silent, _SILENT_MAX)
     return text
+
+
+def describe_file_read(file: str, reader: str, silent: tuple[str, ...]) -> str:
+    """Return a file's name with its reader. `silent` are the files that gave no fact."""
+    note = ", no facts" if file in silent else ""
+    return f"{printable(file)} ({reader}{note})"

@@ -1,7 +1,14 @@
-"""Traces a field's value to its observations, or determines why it is unknown.
+"""Traces a field's value back to its sources, or finds why it is unknown, for `supportable facts --why`.
 
-A deployment-level field has one `Origin`, and a listing field has one per item. Observations that could not be assigned to a node are
-returned separately, as `stray`.
+An *observation* is what one source says about a field, and a *fact* is the result of all of them.
+
+>>> from supportable.facts.fact import Source
+>>> two_names = [Observation("cluster.name", "web", Source("a")), Observation("cluster.name", "db", Source("b"))]
+>>> origins("cluster.name", two_names).origins[0].why_unknown
+'sources-disagree'
+
+A field of the whole system has one `Origin`. A field of a *listing*, such as the nodes, has one for each *item* in it. Observations that
+could not be assigned to a node are returned separately, as `stray`.
 """
 
 from __future__ import annotations
@@ -58,26 +65,22 @@ class _Assigned(NamedTuple):
 
 def origins(name: str, observations: Iterable[Observation | Listed | Collected | Interpretation | Unsettled]) -> Origins:
     """Trace the value of a field, or the items of a listing."""
-    seen = list(observations)
-    deployment = assemble("", seen)
-    listed = [entry for entry in seen if isinstance(entry, Listed)]
-    observed = [entry for entry in seen if isinstance(entry, Observation)]
-    collected = [entry for entry in seen if isinstance(entry, Collected)]
+    findings = list(observations)
+    deployment = assemble("", findings)
+    listed = [entry for entry in findings if isinstance(entry, Listed)]
+    observed = [entry for entry in findings if isinstance(entry, Observation)]
+    collected = [entry for entry in findings if isinstance(entry, Collected)]
     assigned, stray = _assign_to_items(name, observed, listed, collected)
 
     listing_name = name if name in LISTINGS else FIELDS[name].listing
     if listing_name is None:
         of_field = tuple(entry.observation for entry in assigned)
-        origin = _origin(name, None, _fact(name, deployment), of_field, stray)
+        origin = _make_origin(name, None, _find_fact(name, deployment), of_field, stray)
         return Origins(field=name, origins=(origin,), listing=None, listed=(), stray=())
     listing = deployment.listing(listing_name)
-    return Origins(
-        field=name,
-        origins=tuple(_trace_item(name, listing_name, item, assigned, stray) for item in listing.items),
-        listing=listing,
-        listed=tuple(entry for entry in listed if entry.listing == listing_name),
-        stray=stray,
-    )
+    of_items = tuple(_trace_item(name, listing_name, item, assigned, stray) for item in listing.items)
+    complete_lists = tuple(entry for entry in listed if entry.listing == listing_name)
+    return Origins(field=name, origins=of_items, listing=listing, listed=complete_lists, stray=stray)
 
 
 def _assign_to_items(
@@ -95,20 +98,23 @@ def _assign_to_items(
 def _trace_item(name: str, listing: str, item: Item, assigned: list[_Assigned], stray: tuple[Observation, ...]) -> Origin:
     """Return the origin of an item's fact, or of the item itself if `name` is its listing."""
     key = item_key(listing, item.name)
-    observations = tuple(entry.observation for entry in assigned if entry.item is not None and item_key(listing, entry.item) == key)
+    of_items = [(observation, owner) for observation, owner in assigned if owner is not None]
+    observations = tuple(observation for observation, owner in of_items if item_key(listing, owner) == key)
     sources = tuple(observation.source for observation in observations)
     fact = Known(item.name, sources) if name in LISTINGS else item.fact(name)
-    return _origin(name, item.name, fact, observations, stray)
+    return _make_origin(name, item.name, fact, observations, stray)
 
 
-def _fact(name: str, deployment: Deployment) -> Fact:
-    """Return a field's fact, with what is known about a count that is not."""
-    if name in _SHOWS_ONE and name not in deployment.facts and isinstance(one := deployment.fact(_SHOWS_ONE[name]), Known):
-        return Unknown("there is at least one, but the evidence does not show all of them", one.sources)
+def _find_fact(name: str, deployment: Deployment) -> Fact:
+    """Return a field's fact. If the number of fence devices is unknown but an agent is known, the reason says that there is one."""
+    if name in _SHOWS_ONE and name not in deployment.facts:
+        witness = deployment.fact(_SHOWS_ONE[name])
+        if isinstance(witness, Known):
+            return Unknown("there is at least one, but the evidence does not show all of them", witness.sources)
     return deployment.fact(name)
 
 
-def _origin(name: str, item: str | None, fact: Fact, observations: tuple[Observation, ...], stray: tuple[Observation, ...]) -> Origin:
+def _make_origin(name: str, item: str | None, fact: Fact, observations: tuple[Observation, ...], stray: tuple[Observation, ...]) -> Origin:
     why = None
     if isinstance(fact, Unknown):
         if len({observation.value for observation in observations}) > 1:
