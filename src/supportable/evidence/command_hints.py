@@ -1,4 +1,8 @@
-"""Relates the commands in the field catalogue to readers, and suggests a field for output that no reader recognises."""
+"""Relates commands to the fields that they show, in both directions.
+
+Each field has a *hint*: a text that tells the user how to find its value, with commands in backticks. `reader_of_hint` finds the reader
+of those commands, and `field_hint` finds the field for a command whose output no reader recognised.
+"""
 
 from __future__ import annotations
 
@@ -10,20 +14,22 @@ from supportable.facts.fields import FIELDS
 
 
 def reader_of_hint(how: str) -> str:
-    """Return the reader whose evidence makes a hint pointless, if the hint names nothing but one of its commands or files.
+    """Return the reader that reads all commands and files in a hint, or an empty string. Once it has run, the hint is pointless.
 
     >>> reader_of_hint("`cibadmin --query` (have-watchdog)"), reader_of_hint("`uname -a`")
     ('pacemaker-cib', '')
     """
     named = set(re.findall("`([^`]+)`", how))
     for form in FORMATS:
-        if named and form.shows_all and named <= {*form.files, *(command.line for command in form.commands)}:
-            return form.name.replace("_", "-")
+        if named and form.shows_all:
+            command_lines = [command.line for command in form.commands]
+            if named <= {*form.files, *command_lines}:
+                return form.name.replace("_", "-")
     return ""
 
 
 def field_hint(commands: Iterable[str]) -> str:
-    """Return a hint to append to the reason, or an empty string if no field mentions these commands.
+    """Return advice to append to the reason why output was not read, or an empty string if no field mentions these commands.
 
     >>> field_hint(["lsmod | grep wdt"])
     '; `lsmod` shows `nodes.watchdog`: add the value to a deployment file'
@@ -34,13 +40,16 @@ def field_hint(commands: Iterable[str]) -> str:
     for command in commands:
         words = command.split()
         for name, field in FIELDS.items():
-            named = next((quoted for quoted in re.findall("`([^`]+)`", field.collect) if _matches_command(quoted.split(), words)), None)
+            suggestions = re.findall("`([^`]+)`", field.collect)
+            named = next((suggestion for suggestion in suggestions if _matches_command(suggestion.split(), words)), None)
             if named is not None:
                 hints.append(f"`{named}` shows `{name}`")
                 break
     return f"; {', '.join(hints[:3])}: add the value to a deployment file" if hints else ""
 
 
-def _matches_command(named: list[str], typed: list[str]) -> bool:
-    """Whether the typed command contains all words of the catalogue's command, except upper-case placeholders."""
-    return bool(typed) and named[0].casefold() == typed[0].casefold() and all(word in typed or word.isupper() for word in named[1:])
+def _matches_command(suggested: list[str], typed: list[str]) -> bool:
+    """Whether the typed command contains all words of the suggested one, except upper-case placeholders."""
+    if not typed or suggested[0].casefold() != typed[0].casefold():
+        return False
+    return all(word in typed or word.isupper() for word in suggested[1:])

@@ -1,4 +1,8 @@
-"""Writes a deployment as plain values, with its doubts and unread words, so that reading them again gives the same answer."""
+"""Writes a deployment (all facts about one system) as the dictionary of a deployment file. It is the reverse of `plain_values.py`.
+
+Reading the dictionary again must give the same answer. So what the input left open is written too, under the key `unclear`: words that
+were not recognised or have several meanings (*doubts*), damaged archives, and fields on which sources disagree.
+"""
 
 from __future__ import annotations
 
@@ -15,40 +19,49 @@ from supportable.facts.updating import derive_again
 
 
 def values_from(deployment: Deployment) -> dict[str, object]:
-    """Return a deployment as values that `deployment_from` accepts. A value in doubt is only under `unclear`, or it would be settled.
+    """Return a deployment as values that `deployment_from` accepts. A value in doubt is only under `unclear`, so that it stays in doubt.
 
     >>> from supportable import deployment_from
     >>> values_from(deployment_from({"cluster": {"stonith": False}, "nodes": [{"name": "a", "hypervisor": "none"}]}))["cluster"]
     {'fencing_enabled': False}
     """
     certain = _drop_doubted(deployment)
-    unread = [words for words in deployment.words if words.is_unread and not words.disputed]
     values: dict[str, object] = {"deployment": deployment.name}
-    _put(values, "", certain.values)
+    _store_nested(values, "", certain.values)
     for name, listing in certain.listings.items():
         items: list[dict[str, object]] = [{"name": member.name} for member in listing.items]
         for item, member in zip(items, listing.items, strict=True):
-            _put(item, f"{name}.", member.values)
+            _store_nested(item, f"{name}.", member.values)
         values[name] = items if listing.complete else {"partial": True, "items": items}
     if further := deployment.list_further_applications():
         values[SOFTWARE] = [words.words for words in further]
     if deployment.accepted:
         values[ACCEPT_UNCHECKED] = list(deployment.accepted)
-
-    unclear: list[Mapping[str, object]] = [{"words": clause} for clause in deployment.unchecked]
-    unclear += map(_write_unread, unread)
-    unclear += [_write_record(record, deployment) for record in list_unsettled(deployment)]
-    unclear += [{"unknown": f"{loss.what}: {loss.reason}"} for loss in find_losses(deployment)]
-    unclear += _write_disputes(deployment)
-    if unclear:
+    if unclear := list(_write_unclear(deployment)):
         values[UNCLEAR] = unclear
     return dict(unmark(values))
 
 
+def _write_unclear(deployment: Deployment) -> Iterator[Mapping[str, object]]:
+    for clause in deployment.unchecked:
+        yield {"words": clause}
+    for words in deployment.words:
+        if words.is_unread and not words.disputed:
+            yield _write_unread(words)
+    for doubt in list_unsettled(deployment):
+        yield _write_doubt(doubt, deployment)
+    for loss in find_losses(deployment):
+        yield {"unknown": f"{loss.what}: {loss.reason}"}
+    yield from _write_disputes(deployment)
+
+
 def _drop_doubted(deployment: Deployment) -> Deployment:
     """Remove the values that rest on words in doubt, and those that follow from them."""
-    doubts = [record for record in list_unsettled(deployment) if record.might and record.item is None]
-    fields = [field for record in doubts for field in record.fields]
+    fields: list[str] = []
+    for doubt in list_unsettled(deployment):
+        is_about_whole_system = doubt.item is None
+        if doubt.might and is_about_whole_system:
+            fields += doubt.fields
     return derive_again(deployment.without(fields), newer=fields, before=deployment) if fields else deployment
 
 
@@ -57,21 +70,23 @@ def _write_unread(words: Interpretation) -> Mapping[str, object]:
     return {"unknown": words.words, "field": words.field} if words.field in FIELDS else {"unknown": words.words}
 
 
-def _write_record(record: Unsettled, deployment: Deployment) -> Mapping[str, object]:
-    """Return the item of `unclear` for words in doubt, or for evidence that was missed."""
-    if record.might:
-        parts = {key: spell_values(values) for key, values in spell_doubt(record, deployment).items() if values}
-        return {"words": record.words or record.reason, **parts}
-    if record.obstacle is Obstacle.LOST:
-        return {"unknown": record.reason}
-    return {"words": record.words or record.source.file, "leaves_open": list(record.fields)}
+def _write_doubt(doubt: Unsettled, deployment: Deployment) -> Mapping[str, object]:
+    """Return the item of `unclear` for words with possible meanings (`might`), or for evidence that was missed."""
+    if doubt.might:
+        parts = {key: spell_values(values) for key, values in spell_doubt(doubt, deployment).items() if values}
+        return {"words": doubt.words or doubt.reason, **parts}
+    if doubt.obstacle is Obstacle.LOST:
+        return {"unknown": doubt.reason}
+    return {"words": doubt.words or doubt.source.file, "leaves_open": list(doubt.fields)}
 
 
 def _write_disputes(deployment: Deployment) -> Iterator[Mapping[str, object]]:
     """Yield an item of `unclear` for each field on which sources disagree, so that it gets no default."""
     reasons: dict[str, str] = {}
     for facts in (deployment.facts, *(node.facts for node in deployment.nodes)):
-        reasons |= {field: fact.reason for field, fact in facts.items() if isinstance(fact, Unknown) and fact.disputed}
+        for field, fact in facts.items():
+            if isinstance(fact, Unknown) and fact.disputed:
+                reasons[field] = fact.reason
     for field, reason in reasons.items():
         yield {"words": reason, "leaves_open": [field]}
 
@@ -82,7 +97,7 @@ def spell_values(values: Values) -> dict[str, Value]:
     return {field: value for field, value in written.items() if value is not None}
 
 
-def _put(into: dict[str, object], prefix: str, values: Values) -> None:
+def _store_nested(into: dict[str, object], prefix: str, values: Values) -> None:
     """Store each value in nested dictionaries, following the segments of its field name."""
     written = spell_values(values)
     for field in in_order(written):

@@ -1,4 +1,13 @@
-"""What the readers found in all files of a system, with the questions that conclusions ask of it."""
+"""Holds what the readers found in all files of a system, and answers questions about it.
+
+A *finding* is one small record from a reader, with the file and line that it is from. The common kinds are:
+
+- `Observation`: a field has a value. Its `item` is the node, or `THIS_MACHINE` if the file does not say which machine it is from.
+- `Hint`: the same, but it counts only if other evidence fits, as with a package that is installed.
+- `Listed`: the complete list of something, such as the nodes.
+- `Collected`: a folder or an archive was collected on one machine.
+- `Unsettled`: the input speaks of a field, but leaves its value open.
+"""
 
 from __future__ import annotations
 
@@ -86,7 +95,11 @@ class Findings:
 
     def about_named_nodes(self) -> list[tuple[str, Observation]]:
         """Return the observations about a node that they name, each with that name."""
-        return [(entry.item, entry) for entry in self.of(Observation) if entry.item and entry.field.startswith(NODES)]
+        pairs = []
+        for entry in self.of(Observation):
+            if entry.item and entry.field.startswith(NODES):
+                pairs.append((entry.item, entry))
+        return pairs
 
     def assign_to_nodes(self, observations: Iterable[Observation]) -> list[Observation]:
         """Return observations with the node in place of `THIS_MACHINE`. Those whose node these findings leave open are omitted."""
@@ -94,7 +107,7 @@ class Findings:
         return assigned
 
     def machine_of(self, entry: Observation | Hint | Unsettled) -> str:
-        """Return the key of the machine that a finding is about. An unnamed one is known by its folder."""
+        """Return the machine that a finding is about, in lower case and without its domain. For an unnamed one, return its folder."""
         file = entry.source.file
         folder = file.rpartition("/")[0]
         return item_key(NODES, entry.item or self.machines_by_file.get(file, folder))
@@ -104,7 +117,11 @@ class Findings:
         """The node of each file without a host name, if other files determine it."""
         entries = list(self._as_observations())
         unnamed = {entry.source for entry in entries if entry.item == THIS_MACHINE}
-        return {entry.source.file: entry.item for entry in self.assign_to_nodes(entries) if entry.source in unnamed and entry.item}
+        machines = {}
+        for entry in self.assign_to_nodes(entries):
+            if entry.source in unnamed and entry.item:
+                machines[entry.source.file] = entry.item
+        return machines
 
     # Changed copies.
 
@@ -114,11 +131,11 @@ class Findings:
         return Findings(self._entries + further) if further else self
 
     def without(self, dropped: Iterable[Found]) -> Findings:
-        """Return the other findings. An equal finding that is not itself among the `dropped` stays."""
+        """Return the other findings. They are compared by identity, so an equal copy of a dropped one stays."""
         return self.replace((entry, ()) for entry in dropped)
 
     def replace(self, replacements: Iterable[tuple[Found, Iterable[Found]]]) -> Findings:
-        """Return the findings with some of them replaced in their place, given each with what replaces it."""
+        """Return a copy in which, for each pair `(old, new)`, the findings `new` stand in the place of the finding `old`."""
         # The old finding is kept here, because an id is unique only while its object lives.
         by_id = {id(old): (old, tuple(new)) for old, new in replacements}
         if not by_id:
@@ -126,7 +143,8 @@ class Findings:
         entries: list[Found] = []
         for entry in self._entries:
             if id(entry) in by_id:
-                entries += by_id[id(entry)][1]
+                _, new = by_id[id(entry)]
+                entries += new
             else:
                 entries.append(entry)
         return Findings(entries)

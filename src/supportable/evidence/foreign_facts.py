@@ -1,11 +1,13 @@
-"""Removes from a reading what it owes to packs that the active scope does not have.
+"""Adapts evidence that was read earlier to an `Advisor` that has fewer packs.
 
-Outside an advisor, evidence is read with every pack that the process has loaded.
+A *pack* holds one vendor's rules, and may add fields and values. Outside an advisor, evidence is read with every pack that the process
+has loaded (`PROCESS`). A fact is *foreign* if its field or value comes from a pack that the active advisor lacks, and *own* otherwise.
+Foreign facts are removed, and listed as words that were not recognised.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 
 from supportable.evidence.read import Reading
@@ -26,7 +28,7 @@ def without_foreign_facts(reading: Reading) -> Reading:
     for listing in own.listings:
         own = own.map_items(listing, partial(Item.keeping, is_kept=_is_own_fact))
     own = own.with_words(dict.fromkeys(_list_words(stated)))
-    unsettled = [record for record in own.unsettled if all(_is_own_value(*fact) for fact in record.might)]
+    unsettled = [doubt for doubt in own.unsettled if _are_own_values(doubt.might)]
     own = own._replace(unattributed=_keep_own(own.unattributed), unsettled=tuple(unsettled))
     asides = reading.asides._replace(outsiders=_keep_own(reading.asides.outsiders))
     return reading._replace(deployment=derive(own), asides=asides)
@@ -40,13 +42,17 @@ def _is_own_fact(field: str, fact: Fact) -> bool:
     return _is_own_value(field, fact.value if isinstance(fact, Known) else ABSENT)
 
 
+def _are_own_values(values: Iterable[tuple[str, Value | Absence]]) -> bool:
+    return all(_is_own_value(field, value) for field, value in values)
+
+
 def _is_own_value(field: str, value: Value | Absence) -> bool:
-    own, shared = FIELDS.get(field), PROCESS.run(FIELDS.get, field)
-    if shared is None:
+    in_advisor, in_process = FIELDS.get(field), PROCESS.run(FIELDS.get, field)
+    if in_process is None:
         return True  # No pack defines it: it is a listing, for example.
-    if own is None:
+    if in_advisor is None:
         return False
-    return value in own.values or value not in shared.values
+    return value in in_advisor.values or value not in in_process.values
 
 
 def _keep_own(observations: tuple[Observation, ...]) -> tuple[Observation, ...]:
@@ -56,7 +62,7 @@ def _keep_own(observations: tuple[Observation, ...]) -> tuple[Observation, ...]:
 def _list_words(deployment: Deployment) -> Iterator[Interpretation]:
     """Yield the words that are still understood, and an unrecognised word for each foreign fact."""
     for words in deployment.words:
-        if all(_is_own_value(field, value) for field, value in words.fields):
+        if _are_own_values(words.fields):
             yield words
     items = [item for listing in deployment.listings.values() for item in listing.items]
     for facts in (deployment.facts, *(item.facts for item in items)):

@@ -1,4 +1,8 @@
-"""Turns what a program passes as a system into evidence that was read."""
+"""Accepts the forms in which a caller of the library may pass a system, and returns a `Reading`: its facts, and the files that were read.
+
+>>> as_reading("system", {"deployment": "web"})
+<Reading 'web' read=0 unread=0>
+"""
 
 from __future__ import annotations
 

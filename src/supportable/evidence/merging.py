@@ -1,4 +1,8 @@
-"""Merges deployments that were read separately, with the result of reading their evidence together."""
+"""Merges deployments (the facts about one system) that were read separately, as if their evidence had been read together.
+
+Each part is taken apart into the observations behind its facts, and these are assembled again. So the parts that show the operating
+systems of db1 and of db2 give one deployment with both nodes, and two parts that differ on fencing leave it unknown.
+"""
 
 from __future__ import annotations
 
@@ -23,57 +27,60 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
     """Return one deployment with the facts of all. Where they contradict each other, the fact is unknown and cites each of them."""
     if len(parts) == 1:
         return parts[0]
-    found = Findings(entry for part in without_older_validations(parts) for entry in _observations(part))
-    words = [written for part in parts for written in part.words]
-    if side := find_side_applications(found.of(Observation)):
-        kept = Findings(set_aside([*found.of(Observation, Listed), *words], side))
+    found = Findings(entry for part in without_older_validations(parts) for entry in _list_findings(part))
+    words = [phrase for part in parts for phrase in part.words]
+
+    # These steps compare findings, so they can conclude more from all parts than they did from each.
+    if side_applications := find_side_applications(found.of(Observation)):
+        kept = Findings(set_aside([*found.of(Observation, Listed), *words], side_applications))
         found, words = Findings(kept.of(Observation, Listed)), list(kept.of(Interpretation))
-    if comparisons := list(compare_servers(found, ())):
+    if comparisons := list(compare_servers(found, outsiders=())):
         found = Findings(resolve_hints(found.plus(comparisons)).of(Observation, Listed))
     whole = assemble("", move_versions_to_nodes(found, written=()).to_assemble())
+
     for part in parts:
-        whole = _with_doubts_of(part, whole)
+        whole = _with_unknown_facts_of(part, whole)
     derived_again = with_newer(whole, deployment_of("", {}))
-    return derived_again._replace(
-        unattributed=tuple(observation for part in parts for observation in part.unattributed),
-        unsettled=tuple(record for part in parts for record in part.unsettled),
-        words=tuple(words),
-        collected=tuple(record for part in parts for record in part.collected),
-    )
+    unattributed = tuple(observation for part in parts for observation in part.unattributed)
+    unsettled = tuple(record for part in parts for record in part.unsettled)
+    collected = tuple(record for part in parts for record in part.collected)
+    return derived_again._replace(unattributed=unattributed, unsettled=unsettled, words=tuple(words), collected=collected)
 
 
-def _observations(deployment: Deployment) -> Iterator[Observation | Listed]:
+def _list_findings(deployment: Deployment) -> Iterator[Observation | Listed]:
     """Yield observations from which `assemble` makes the known facts and the lists of a deployment."""
     reporting = list(list_reporting_nodes(deployment).values())
-    for entry in _observed(deployment.facts, None):
-        yield entry._replace(seen_on=reporting[0]) if entry.field in VERSION_ON_NODE and len(reporting) == 1 else entry
+    for entry in _as_observations(deployment.facts, None):
+        is_version_of_one_node = entry.field in VERSION_ON_NODE and len(reporting) == 1
+        yield entry._replace(seen_on=reporting[0]) if is_version_of_one_node else entry
     for name, listing in deployment.listings.items():
         for item in listing.items:
             yield Observation(name, item.name, Source(""), item.name)
-            yield from _observed(item.facts, item.name)
+            yield from _as_observations(item.facts, item.name)
         if listing.complete:
             names = tuple(item.name for item in listing.items)
             yield from (Listed(name, names, source) for source in listing.sources)
 
 
-def _observed(facts: Mapping[str, Fact], item: str | None) -> Iterator[Observation]:
+def _as_observations(facts: Mapping[str, Fact], item: str | None) -> Iterator[Observation]:
     for field, fact in stated_facts(facts).items():
         if not isinstance(fact, Unknown):
             value = fact.value if isinstance(fact, Known) else ABSENT
             yield from (Observation(field, value, source, item) for source in fact.sources)
 
 
-def _doubts(facts: Mapping[str, Fact]) -> dict[str, Fact]:
+def _pick_unknown_facts(facts: Mapping[str, Fact]) -> dict[str, Fact]:
     return {field: fact for field, fact in stated_facts(facts).items() if isinstance(fact, Unknown)}
 
 
-def _with_doubts_of(part: Deployment, whole: Deployment) -> Deployment:
+def _with_unknown_facts_of(part: Deployment, whole: Deployment) -> Deployment:
     """Keep a field unknown in the merged deployment if this part disputes it, even if another part has a value."""
-    doubted = whole.with_own_facts({**whole.facts, **_doubts(part.facts)})
+    result = whole.with_own_facts({**whole.facts, **_pick_unknown_facts(part.facts)})
     for name, listing in whole.listings.items():
         of_part = part.listing(name)
-        doubts = {item_key(name, item.name): _doubts(item.facts) for item in of_part.items}
-        items = tuple(item.with_facts(doubts.get(item_key(name, item.name), {})) for item in listing.items)
-        is_contradicted = bool(of_part.sources) and not of_part.complete
-        doubted = doubted.with_listing(name, (of_part if is_contradicted else listing)._replace(items=items))
-    return doubted
+        unknown_by_item = {item_key(name, item.name): _pick_unknown_facts(item.facts) for item in of_part.items}
+        items = tuple(item.with_facts(unknown_by_item.get(item_key(name, item.name), {})) for item in listing.items)
+        is_list_disputed = bool(of_part.sources) and not of_part.complete
+        kept_listing = of_part if is_list_disputed else listing
+        result = result.with_listing(name, kept_listing._replace(items=items))
+    return result

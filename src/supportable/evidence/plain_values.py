@@ -1,6 +1,8 @@
-"""Builds a deployment from Python values shaped like a deployment file, and applies answers to questions.
+"""Builds a deployment (the facts about one system) from a Python dictionary, and applies a user's answers to one.
 
-Common names are accepted as well as identifiers. `None` means unknown, and the string `none` means known to be absent, or no.
+Both work alike: the values are converted to the tree of a parsed YAML file, which the reader of deployment files turns into *entries*
+such as "this field has this value". So common names are accepted as well as identifiers: `RHEL 9.6`, or `stonith` for
+`cluster.fencing_enabled`. `None` means unknown, and the string `none` means known to be absent, or no.
 """
 
 from __future__ import annotations
@@ -32,6 +34,8 @@ Answers = Mapping[str, Value | None]
 
 Entry = Observation | Listed | Interpretation | Unsettled
 
+_NODES_MAX = 2_000
+
 
 def deployment_from(values: Mapping[str, object], *, name: str = "my cluster") -> Deployment:
     """Return the deployment that these values describe; raise `DeploymentFileError` with every problem, each with a JSON pointer.
@@ -43,18 +47,23 @@ def deployment_from(values: Mapping[str, object], *, name: str = "my cluster") -
     if not isinstance(values, Mapping):
         raise wrong_type("values", values, "a dictionary of facts; `read_evidence` takes paths")
     name = as_optional_text("name", name)
-    tree, reader = _tree_of(_without_empty(values)), open_reader("deployment_file")
-    written, given = reader.with_usual_keys(tree), values.get("deployment")
-    if given is None or isinstance(given, Mapping):
-        given = reader.name_in(written)
-    entries = _entries_of(tree, is_strict=False)
-    deployment = assemble(given if isinstance(given, str) and given else name, [*entries, *reader.infer_unstated(written, entries)])
+    tree = _build_tree(_without_empty(values))
+    reader = open_reader("deployment_file")
+    written = reader.with_usual_keys(tree)
+
+    own_name = values.get("deployment")
+    if own_name is None or isinstance(own_name, Mapping):
+        own_name = reader.name_in(written)
+    if isinstance(own_name, str) and own_name:
+        name = own_name
+    entries = _read_tree(tree, is_strict=False)
+    deployment = assemble(name, [*entries, *reader.infer_unstated(written, entries)])
     return with_other_names(deployment, written.names)
 
 
 def check_values(values: Mapping[str, object]) -> None:
     """Raise `DeploymentFileError` for any mistake, even an unknown key or a value of the wrong kind."""
-    _entries_of(_tree_of(values), is_strict=True)
+    _read_tree(_build_tree(values), is_strict=True)
 
 
 def _without_empty(values: Mapping[str, object], depth: int = 0) -> Mapping[str, object]:
@@ -83,18 +92,20 @@ def with_answers(deployment: Deployment, answers: Answers) -> Deployment:
     >>> answered.fact("cluster.service").value, [node.name for node in answered.nodes]
     ('mscs', ['node 1', 'node 2'])
     """
-    known = {_qualify(key): value for key, value in answers.items() if value is not None}
-    if not known:
+    values = {_qualify(key): value for key, value in answers.items() if value is not None}
+    if not values:
         return deployment
-    nodes = _counted(deployment.node_list, known.pop("nodes", None))
-    if not nodes.items and any(field.startswith("nodes.") for field in known):
+    node_count = values.pop("nodes", None)
+    nodes = _pad_nodes(deployment.node_list, node_count)
+    if not nodes.items and any(field.startswith("nodes.") for field in values):
         nodes = nodes._replace(items=tuple(item_of(name, {}) for name in UNNAMED_NODES))
-    entries = _read_answers(known, nodes)
+    entries = _read_answers(values, nodes)
     answered = {entry.field for entry in entries if isinstance(entry, Observation)}
 
     changed = deployment.with_listing(NODES, nodes) if nodes.items else deployment
     changed = _set_facts(changed, entries)
     if NODE_RELEASE in answered:
+        # A release of the cluster that was derived from the nodes' old releases is out of date.
         changed = changed.keeping(lambda field, fact: field != RELEASE or not is_derived(field, fact))
     if not deployment.nodes or (deployment.nodes[0].facts and not says_no_cluster(deployment.values)):
         # A caller that passes only the nodes' names may know that they differ.
@@ -103,7 +114,8 @@ def with_answers(deployment: Deployment, answers: Answers) -> Deployment:
 
     new_words = tuple(entry for entry in entries if isinstance(entry, Interpretation))
     # The nodes' names are read along with the answers, but a doubt that such a name raises is not new.
-    new_doubts = tuple(entry for entry in entries if isinstance(entry, Unsettled) and entry.words != entry.item)
+    doubts = [entry for entry in entries if isinstance(entry, Unsettled)]
+    new_doubts = tuple(doubt for doubt in doubts if doubt.words != doubt.item)
     return derive(merged)._replace(
         unsettled=doubts_left(deployment, answered) + new_doubts, words=words_left(deployment, answered) + new_words
     )
@@ -116,7 +128,7 @@ def _read_answers(answers: Mapping[str, Value], nodes: Listing) -> list[Entry]:
     if of_nodes:
         values[NODES] = {"partial": True, "items": [{"name": node.name, **of_nodes} for node in nodes.items]}
     try:
-        return _entries_of(_tree_of(values), is_strict=True)
+        return _read_tree(_build_tree(values), is_strict=True)
     except DeploymentFileError as error:
         # Report an invalid answer once, not once per node. The message already names the field.
         raise DeploymentFileError(dict.fromkeys(problem._replace(place=None) for problem in error.problems)) from None
@@ -129,13 +141,15 @@ def _set_facts(deployment: Deployment, entries: Sequence[Entry]) -> Deployment:
     changed = changed.map_nodes(lambda node: node.with_facts(facts.get(item_key(NODES, node.name), {})))
     for entry in entries:
         if isinstance(entry, Listed) and entry.listing != NODES and not entry.names:
-            changed = changed.with_listing(entry.listing, Listing((), True, "", (entry.source,)))
+            changed = changed.with_listing(entry.listing, Listing((), complete=True, reason="", sources=(entry.source,)))
     return changed
 
 
 def _qualify(key: str) -> str:
     """Return the full name of a short key for all nodes, such as `os`, and any other key as it is."""
-    field = key if "." in key else field_called("", key) or ""
+    if "." in key:
+        return key
+    field = field_called("", key) or ""
     return field if field.startswith("nodes.") else key
 
 
@@ -146,16 +160,17 @@ def _with_own_answers(deployment: Deployment, facts: Mapping[str, Fact]) -> Depl
     return changed if nodes_agree else changed.with_nodes(deployment.nodes)
 
 
-def _counted(nodes: Listing, count: Value | None) -> Listing:
-    """Return a complete node listing, padded with placeholders to the given count."""
+def _pad_nodes(nodes: Listing, count: Value | None) -> Listing:
+    """Return a complete list of `count` nodes. Those that are added get names such as `node 3`."""
     if count is None:
         return nodes
     text = str(count)
-    if isinstance(count, bool) or not text.isdecimal() or not max(1, len(nodes.items)) <= int(text) <= 2_000:
-        hint = f"write a whole number, at least {max(1, len(nodes.items))}"
+    fewest = max(1, len(nodes.items))
+    if isinstance(count, bool) or not text.isdecimal() or not fewest <= int(text) <= _NODES_MAX:
+        hint = f"write a whole number, at least {fewest}"
         raise DeploymentFileError([ErrorDetail(f"`{text}` is not a valid number of nodes", Place("/nodes"), hint)])
-    more = (Item(f"node {number}", {}, {}) for number in range(len(nodes.items) + 1, int(text) + 1))
-    return Listing((*nodes.items, *more), True, "", (Source(USER_INPUT, None, f"{text} nodes"),))
+    added = (Item(f"node {number}", {}, {}) for number in range(len(nodes.items) + 1, int(text) + 1))
+    return Listing((*nodes.items, *added), complete=True, reason="", sources=(Source(USER_INPUT, None, f"{text} nodes"),))
 
 
 def _facts_by_node(found: Sequence[Entry]) -> dict[str | None, dict[str, Fact]]:
@@ -168,10 +183,10 @@ def _facts_by_node(found: Sequence[Entry]) -> dict[str | None, dict[str, Fact]]:
     return {key: {field: fact_of(many) for field, many in by_field.items()} for key, by_field in by_item.items()}
 
 
-def _tree_of(values: Mapping[str, object]) -> Table:
+def _build_tree(values: Mapping[str, object]) -> Table:
     """Return the values as a parsed file."""
     problems: list[ErrorDetail] = []
-    tree = _node(values, "", problems)
+    tree = _to_yaml(values, "", problems)
     if not isinstance(tree, Table):
         problems.append(ErrorDetail("a deployment must be a mapping", Place("/"), "specify the fields by name, such as `cluster`"))
     if problems or not isinstance(tree, Table):
@@ -179,16 +194,17 @@ def _tree_of(values: Mapping[str, object]) -> Table:
     return tree
 
 
-def _entries_of(tree: Table, *, is_strict: bool) -> list[Entry]:
+def _read_tree(tree: Table, *, is_strict: bool) -> list[Entry]:
     """Return the observations for these values, each citing the given value as its source."""
     problems: list[ErrorDetail] = []
     entries = list(open_reader("deployment_file").observe(tree, problems, is_strict=is_strict))
     if problems:
         raise DeploymentFileError(problems)
-    return [entry._replace(source=Source(USER_INPUT, None, _shown(entry))) for entry in entries]
+    return [entry._replace(source=Source(USER_INPUT, None, _quote_entry(entry))) for entry in entries]
 
 
-def _shown(entry: Entry) -> str:
+def _quote_entry(entry: Entry) -> str:
+    """Return the text that an entry cites as its source, since there is no file and line."""
     if entry.source.place in (UNCLEAR, REMARK):
         # The answer recognises such facts by their place.
         return entry.source.place
@@ -199,8 +215,11 @@ def _shown(entry: Entry) -> str:
     return entry.listing if isinstance(entry, Listed) else entry.words
 
 
-def _node(value: object, pointer: str, problems: list[ErrorDetail]) -> Node | None:
-    """Convert a value to a YAML node, or to `None` if it is unknown. Locations are JSON pointers (RFC 6901)."""
+def _to_yaml(value: object, pointer: str, problems: list[ErrorDetail]) -> Node | None:
+    """Convert a value to a node of a YAML tree, or to `None` if it is unknown or invalid. Mistakes are appended to `problems`.
+
+    `pointer` is the value's location as a JSON pointer (RFC 6901), such as `/nodes/0/os`.
+    """
     place = Place(pointer or "/")
     if value is None:
         return None
@@ -208,20 +227,25 @@ def _node(value: object, pointer: str, problems: list[ErrorDetail]) -> Node | No
         problems.append(ErrorDetail(f"nested deeper than {DEPTH_MAX} levels", place, "flatten this part"))
         return None
     if isinstance(value, Mapping):
-        named = ((redact(str(key)), child) for key, child in value.items())
-        below = ((key, _node(child, f"{pointer}/{_escaped(key)}", problems)) for key, child in named)
-        return Table([(Scalar(key, Place(f"{pointer}/{_escaped(key)}")), child) for key, child in below if child is not None], place)
+        pairs = []
+        for raw_key, raw_child in value.items():
+            key = redact(str(raw_key))
+            child_pointer = f"{pointer}/{_escape_for_pointer(key)}"
+            child = _to_yaml(raw_child, child_pointer, problems)
+            if child is not None:
+                pairs.append((Scalar(key, Place(child_pointer)), child))
+        return Table(pairs, place)
     if isinstance(value, bool | int | str):
         return Scalar(str(value).lower() if isinstance(value, bool) else str(value), place)
     if isinstance(value, date):
         return Scalar(date.isoformat(value), place)
     if isinstance(value, Sequence) and not isinstance(value, bytes | bytearray):
-        children = (_node(child, f"{pointer}/{number}", problems) for number, child in enumerate(value))
+        children = (_to_yaml(child, f"{pointer}/{number}", problems) for number, child in enumerate(value))
         return Items([child for child in children if child is not None], place)
     hint = "write it as a string: `9.10` and `9.1` are the same number" if isinstance(value, float) else "use a string, integer or Boolean"
     problems.append(ErrorDetail(f"values of type `{type(value).__name__}` are not allowed", place, hint))
     return None
 
 
-def _escaped(key: str) -> str:
+def _escape_for_pointer(key: str) -> str:
     return key.replace("~", "~0").replace("/", "~1")

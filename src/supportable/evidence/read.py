@@ -1,4 +1,18 @@
-"""Reads files, directories and archives into observations and a deployment, recording which files were not read and why."""
+"""Reads files, directories and archives into a `Reading`: the facts about one system, and which files were not read and why.
+
+>>> reading = read_files({"os-release": 'NAME="SLES"\\nVERSION_ID="15.6"\\nID="sles"\\n', "notes.txt": ""})
+>>> reading.deployment.nodes[0].fact("nodes.os.release").value, reading.unread
+('sles-15', (Unread(file='notes.txt', reason='the file is empty'),))
+
+The steps are:
+
+1. Each file goes to its readers, whose *findings* (values with their file and line) are kept in a `FileFindings`.
+2. `combine_findings` decides what needs several files, which gives a `Gathered`.
+3. That is assembled into a `Deployment`, which has one fact for each field.
+
+Evidence of several clusters gives no facts, but one reading for each in `systems`. A *written* file is one that a person wrote for this
+tool: a deployment file, or a waiver (a vendor's exception to a rule).
+"""
 
 from __future__ import annotations
 
@@ -49,7 +63,7 @@ class Reading(NamedTuple):
     instances: tuple[Instance, ...] = ()
     """The instances, topologies or groups that are judged one by one. `deployment` is that of the first."""
     together: tuple[Reading, ...] = ()
-    """Where a gate made several `systems` of files that a plain check reads as one, that reading too."""
+    """Where `read_for_gate` made several `systems` of files that `read_evidence` reads as one, that reading too."""
 
     def __repr__(self) -> str:
         return f"<Reading {self.deployment.name!r} read={len(self.read)} unread={len(self.unread)}>"
@@ -63,16 +77,17 @@ def read_evidence(paths: Paths) -> Reading:
     `unread` says so; `systems` has each of them.
     """
     listed = [Path(path) for path in _require_paths(paths)]
-    return _reading(_read_paths(listed), _name_of(listed))
+    return _build_reading(_read_paths(listed), _name_of(listed))
 
 
 def read_for_gate(paths: Sequence[str]) -> Reading:
     """Like `read_evidence`, but deployment files that contradict each other are different systems.
 
-    Merged, they would leave the fact unknown, and a gate that passes Unknown systems would miss an ended release or a fault.
+    A gate is a check that passes or fails a pipeline. Merged, such files would leave the fact unknown, and a gate that passes Unknown
+    systems would miss an ended release or a fault.
     """
     listed = [Path(path) for path in paths]
-    return _reading(_read_paths(listed), _name_of(listed), for_gate=True)
+    return _build_reading(_read_paths(listed), _name_of(listed), for_gate=True)
 
 
 def read_files(
@@ -92,19 +107,23 @@ def read_files(
     files_read.add(survey, partial(open_files, listed, bytes_max, survey.covers))
     files_read.name = files_read.name or name
     files_read.set_aside_copies()
-    return _reading(files_read, listed[0][0] if listed else "deployment")
+    first_name = listed[0][0] if listed else "deployment"
+    return _build_reading(files_read, first_name)
 
 
-def _reading(files: FileFindings, otherwise: str, *, for_gate: bool = False) -> Reading:
-    named, split_groups = _find_named_systems(files, for_gate=for_gate)
-    if len(named) > 1:
-        first, second = min(named[0]), min(named[1])
-        reading = _refused(combine_findings(files, otherwise)._replace(name=otherwise), refuse_clusters(second, first, second))
+def _build_reading(files: FileFindings, default_name: str, *, for_gate: bool = False) -> Reading:
+    """Return the reading of all files. `default_name` names the deployment if nothing in them does."""
+    files_by_system, split_for_gate = _find_named_systems(files, for_gate=for_gate)
+    together: tuple[Reading, ...] = ()
+    if len(files_by_system) > 1:
+        first_file, second_file = min(files_by_system[0]), min(files_by_system[1])
+        found = combine_findings(files, default_name)._replace(name=default_name)
+        reading = _refuse_as_several_clusters(found, refuse_clusters(second_file, first_file, second_file))
+        systems = _read_each_system(files, files_by_system)
+        together = tuple(_read_system(files.only(group), default_name) for group in split_for_gate)
     else:
-        named, split_groups = [], []
-        reading = _read_system(files, otherwise)
-    systems = _each_system(files, named) if reading.has_several_clusters else ()
-    together = tuple(_read_system(files.only(group), otherwise) for group in split_groups)
+        reading = _read_system(files, default_name)
+        systems = _read_each_system(files, []) if reading.has_several_clusters else ()
     return reading._replace(inventories=tuple(files.inventories), systems=systems, together=together)
 
 
@@ -119,16 +138,17 @@ def _find_named_systems(files: FileFindings, *, for_gate: bool) -> tuple[list[se
     return separate_contradicting(named, files) if for_gate else (named, [])
 
 
-def _read_system(files: FileFindings, otherwise: str) -> Reading:
-    found = combine_findings(files, otherwise)
-    reading = _assembled(found)
+def _read_system(files: FileFindings, default_name: str) -> Reading:
+    """Read files as those of one system, and split it into `instances` if it has several that differ."""
+    found = combine_findings(files, default_name)
+    reading = _assemble_reading(found)
     if reading.has_several_clusters or not has_output(files):
         return reading
     # Imported lazily for fast startup: a deployment file has no instances.
     from supportable.evidence.separating.splitting import list_outsiders, split_system
 
     parts = split_system(files, found)
-    instances = tuple(Instance(name, _assembled(part).deployment) for name, part in parts.items())
+    instances = tuple(Instance(name, _assemble_reading(part).deployment) for name, part in parts.items())
     if not instances:
         return reading
     outsiders = list_outsiders(found, parts.values())
@@ -136,52 +156,67 @@ def _read_system(files: FileFindings, otherwise: str) -> Reading:
 
 
 def each_instance(reading: Reading) -> dict[str, Reading]:
-    """Return a reading of each instance alone, with what was added since the files were read."""
-    by_name = {}
-    for place, (name, deployment) in enumerate(reading.instances):
-        own = switch_instance(reading.deployment, reading.instances[0].deployment, deployment) if place else reading.deployment
+    """Return a reading of each instance alone, with what was added to `reading.deployment` since the files were read."""
+    if not reading.instances:
+        return {}
+    first, *others = reading.instances
+    by_name = {first.name: reading._replace(instances=())}
+    for name, deployment in others:
+        own = switch_instance(reading.deployment, first.deployment, deployment)
         by_name[name] = reading._replace(deployment=own, instances=())
     return by_name
 
 
-def _each_system(files: FileFindings, named: Sequence[set[str]]) -> tuple[Reading, ...]:
+def _read_each_system(files: FileFindings, deployment_files: Sequence[set[str]]) -> tuple[Reading, ...]:
+    """Return a reading of each system, or none if their files cannot be told apart. `deployment_files` has a set for each, or is empty."""
     # Imported lazily for fast startup: most evidence is of one cluster.
     from supportable.evidence.separating.system_files import add_other_files, files_of_each_system
 
-    with_findings = [entry.source.file for entry in files.found if entry.source is not INFERRED]
-    names = list(dict.fromkeys([*with_findings, *(file for file, _ in (*files.read, *files.unread))]))
-    groups = add_other_files(named, files, names) if named else files_of_each_system(files.findings, names)
-    # A waiver names its deployments itself.
-    waivers = {waiver.source.file for waiver in files.findings.of(Waiver)}
-    assigned, reasons = waivers.union(*groups), dict(files.unread)
-    left = [Unread(name, reasons.get(name, "it does not say which system it is from")) for name in names if name not in assigned]
-    # One in the folder of a named system is for that system alone, as when the folder is checked.
-    shared = waivers.difference(*groups) if named else waivers
+    names = [entry.source.file for entry in files.found if entry.source is not INFERRED]
+    names += [file for file, _ in (*files.read, *files.unread)]
+    names = list(dict.fromkeys(names))
+    waiver_files = {waiver.source.file for waiver in files.findings.of(Waiver)}
+    # A waiver names its deployments itself, so every system gets it.
+    if deployment_files:
+        groups = add_other_files(deployment_files, files, names)
+        # But one in the folder of a named system is for that system alone, as when the folder is checked.
+        shared = waiver_files.difference(*groups)
+    else:
+        groups = files_of_each_system(files.findings, names)
+        shared = waiver_files
+
+    assigned = waiver_files.union(*groups)
+    reasons = dict(files.unread)
+    unassigned = [Unread(name, reasons.get(name, "it does not say which system it is from")) for name in names if name not in assigned]
     systems = []
     for group in groups:
-        system = _read_system(files.only(group | shared), min(group))
-        systems.append(system._replace(unread=(*system.unread, *left)))
-    return () if len(systems) < 2 or any(system.has_several_clusters for system in systems) else tuple(systems)
+        system = _read_system(files.only(group | shared), default_name=min(group))
+        systems.append(system._replace(unread=(*system.unread, *unassigned)))
+    if len(systems) < 2 or any(system.has_several_clusters for system in systems):
+        return ()
+    return tuple(systems)
 
 
-def _refused(found: Gathered, refusal: Unread) -> Reading:
-    read = tuple(entry for entry in found.read if entry[0] != refusal.file)
+def _refuse_as_several_clusters(found: Gathered, refusal: Unread) -> Reading:
+    """Return a reading without facts, whose first unread file says why."""
+    read = tuple((file, readers) for file, readers in found.read if file != refusal.file)
     unread = (refusal, *(entry for entry in found.unread if entry.file != refusal.file))
     return Reading(assemble(found.name, ()), read, unread, waivers=found.waivers, silent=found.silent, has_several_clusters=True)
 
 
-def _assembled(found: Gathered) -> Reading:
+def _assemble_reading(found: Gathered) -> Reading:
     written = list_written(found.read)
     if refusal := several_clusters(Findings(found.observations), written=written):
-        return _refused(found, refusal)
+        return _refuse_as_several_clusters(found, refusal)
     observations = found.observations
     has_outputs = any(entry.source.file not in written for entry in observations)
-    if len(found.read) > 1 or found.unread or not written:
+    is_one_written_file = len(found.read) == 1 and bool(written) and not found.unread
+    if not is_one_written_file:
         # Imported lazily for fast startup: a deployment file says itself which node has which version.
         from supportable.evidence.concluding.node_versions import move_versions_to_nodes
 
-        if side := find_side_applications(Findings(observations).of(Observation)):
-            observations = tuple(set_aside(observations, side))
+        if side_applications := find_side_applications(Findings(observations).of(Observation)):
+            observations = tuple(set_aside(observations, side_applications))
         observations = tuple(move_versions_to_nodes(Findings(observations), written).to_assemble())
     deployment = assemble(found.name, observations + found.unrecognised + found.unsettled)
     # The name of a deployment file is the user's choice, too.
@@ -199,7 +234,7 @@ def _assembled(found: Gathered) -> Reading:
 
 
 def gather(paths: Paths) -> Gathered:
-    """Read files, directories and archives; see `read_evidence`."""
+    """Like `read_evidence`, but stop before the observations are merged into facts."""
     listed = [Path(path) for path in _require_paths(paths)]
     return combine_findings(_read_paths(listed), _name_of(listed))
 

@@ -1,4 +1,11 @@
-"""Separates what a person typed into a box from the output that was pasted with it."""
+"""Separates what a person typed into a text box from the command output that was pasted with it.
+
+The output goes to the readers of files, and the sentences to the reader of questions. `split_text` decides in this order:
+
+1. Very long text, XML, JSON, an inventory or a deployment file is all output.
+2. If no reader recognises anything, it is all words, unless one of several lines looks like output (`_without_known_output`).
+3. Otherwise it is output, and `_is_typed` picks the person's lines from it.
+"""
 
 from __future__ import annotations
 
@@ -13,9 +20,13 @@ from supportable.facts.patterns import lazy_pattern
 
 PASTED = PASTED_TEXT
 _WRAPPED_FROM = 65
+"""A longer line was probably wrapped, so its sentence goes on in the next."""
 _PERSONAL = lazy_pattern(r"(?i)(?:^|[.,;:] |\band )(?:i|we|our|my|it|they|both|this is|these are|wir)\b[ '\u2019]|\w\?$")
+"""A clause that begins with a pronoun, or a question: `We use DRBD`, `supported?`."""
 _HAS_VERB = lazy_pattern(r"(?i)\w (?:is|are|runs?|uses?|has|have) \w")
-_OF_OUTPUT = lazy_pattern(r"^\W|\t|   |[={}<>|$#\\]")
+"""A plain statement: `The cluster runs SAP`."""
+_LOOKS_LIKE_OUTPUT = lazy_pattern(r"^\W|\t|   |[={}<>|$#\\]")
+"""What people rarely type: indentation, a leading symbol, columns, or the symbols of `ID=sles` and `# ls`."""
 
 
 class BoxText(NamedTuple):
@@ -40,27 +51,36 @@ def split_text(text: str) -> BoxText:
     lines = {number: line.rstrip() for number, line in enumerate(text.split("\n"), 1) if line.strip()}
     if not result.known:
         return _without_known_output(text, [line.strip().removeprefix("- ") for line in lines.values()])
-    cited = {entry.source.line for entry in result.found}
-    return BoxText(text, _as_sentences([line for number, line in lines.items() if _is_typed(number, lines, is_cited=number in cited)]))
+    with_findings = {entry.source.line for entry in result.found}
+    typed = [line for number, line in lines.items() if _is_typed(number, lines, has_finding=number in with_findings)]
+    return BoxText(text, _as_sentences(typed))
 
 
 def _without_known_output(text: str, lines: list[str]) -> BoxText:
-    if len(lines) == 1 or not any(map(_OF_OUTPUT.search, lines)):
+    if len(lines) == 1 or not any(map(_LOOKS_LIKE_OUTPUT.search, lines)):
         return BoxText("", _as_sentences(lines))
-    return BoxText(text, _as_sentences([line for line in lines if _PERSONAL.search(line) and not _OF_OUTPUT.search(line)]))
+    personal = [line for line in lines if _PERSONAL.search(line)]
+    typed = [line for line in personal if not _LOOKS_LIKE_OUTPUT.search(line)]
+    return BoxText(text, _as_sentences(typed))
 
 
-def _is_typed(number: int, lines: dict[int, str], *, is_cited: bool) -> bool:
-    """Whether a line beside known output is a person's. Programs write sentences too, so an impersonal one must be first or last."""
+def _is_typed(number: int, lines: dict[int, str], *, has_finding: bool) -> bool:
+    """Whether a line beside known output is a person's. `lines` are those that are not empty, by their number."""
     line = lines[number]
-    if _OF_OUTPUT.search(line):
+    if _LOOKS_LIKE_OUTPUT.search(line):
         return False
-    if is_cited:
-        return len(lines) == 1 and bool(_PERSONAL.search(line) or _HAS_VERB.search(line))
+    if has_finding:
+        return len(lines) == 1 and _is_sentence(line)
     is_first, is_last = number == next(iter(lines)), number == next(reversed(lines))
     if ":" in line or not (is_first or is_last):
+        # Programs write sentences too, so here it must begin with a pronoun or be a question.
         return bool(_PERSONAL.match(line) or line.endswith("?"))
-    return bool(_PERSONAL.search(line) or _HAS_VERB.search(line)) or (is_last and number - 1 not in lines)
+    follows_empty_line = number - 1 not in lines
+    return _is_sentence(line) or (is_last and follows_empty_line)
+
+
+def _is_sentence(line: str) -> bool:
+    return bool(_PERSONAL.search(line) or _HAS_VERB.search(line))
 
 
 def _as_sentences(lines: list[str]) -> str:

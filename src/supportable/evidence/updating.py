@@ -1,7 +1,9 @@
-"""Updates a deployment with files that were read later.
+"""Updates a deployment (the facts about one system) with files that were read later.
 
-This extends `with_newer`: if a file shows an operating system that no policy mentions, the old operating system facts are dropped on every
-node that the file may belong to.
+`with_newer` lets new facts replace old ones. Two kinds of old facts must go although nothing replaces them, and are removed here first:
+
+- the operating system of a node that now shows one which no policy mentions;
+- the unnamed machine that a line such as `OS: RHEL 9` stood for, once a real node shows its operating system.
 """
 
 from __future__ import annotations
@@ -16,8 +18,8 @@ from supportable.facts.updating import stated_facts, with_newer
 
 def with_reading(old: Deployment, reading: Reading) -> Deployment:
     """Return the deployment after new evidence."""
-    keys = {item_key("nodes", name) for name in _on_another_system(old, reading)}
-    old = old.map_nodes(lambda node: _without_system(node) if item_key(NODES, node.name) in keys else node)
+    keys = {item_key("nodes", name) for name in _list_nodes_with_unrecognised_os(old, reading)}
+    old = old.map_nodes(lambda node: _without_os(node) if item_key(NODES, node.name) in keys else node)
     if any(SYSTEM in node.facts for node in reading.deployment.nodes):
         old = _without_labelled_machine(old)
     return with_newer(old, reading.deployment)
@@ -34,18 +36,22 @@ def _without_labelled_machine(old: Deployment) -> Deployment:
     return old.with_nodes(nodes)._replace(unattributed=unattributed)
 
 
-def _on_another_system(old: Deployment, reading: Reading) -> list[str]:
-    """Return the nodes with an unrecognised operating system.
-
-    A file without a host name applies to the new nodes that have no release, or else to all nodes.
-    """
-    without = {node.name: node.fact(SYSTEM).sources for node in reading.deployment.nodes if SYSTEM not in node.values}
-    names = [name for name, sources in without.items() if sources]
+def _list_nodes_with_unrecognised_os(old: Deployment, reading: Reading) -> list[str]:
+    """Return the nodes that have, or may have, an operating system that the new files show but no policy mentions."""
+    sources_by_node = {node.name: node.fact(SYSTEM).sources for node in reading.deployment.nodes if SYSTEM not in node.values}
+    # A fact that has sources but no value was looked at, and could not be settled.
+    names = [name for name, sources in sources_by_node.items() if sources]
     for entry in reading.unrecognised:
-        if entry.field == SYSTEM and (entry.source,) not in without.values():
-            names += [entry.item] if entry.item else list(without) or [node.name for node in old.nodes]
+        is_already_on_a_node = (entry.source,) in sources_by_node.values()
+        if entry.field != SYSTEM or is_already_on_a_node:
+            continue
+        if entry.item:
+            names.append(entry.item)
+        else:
+            # A file without a host name applies to the new nodes that have no release, or else to all nodes.
+            names += list(sources_by_node) or [node.name for node in old.nodes]
     return names
 
 
-def _without_system(node: Item) -> Item:
+def _without_os(node: Item) -> Item:
     return node.keeping(lambda field, _: not field.startswith("nodes.os."))

@@ -13,9 +13,10 @@ class Ending(NamedTuple):
 
 
 class Waiver(NamedTuple):
-    """A waiver for `deployments` (empty means all) that leaves the issuer's tier `leaves` (empty means the highest).
+    """An exception that a vendor (`issuer`) made to one of its rules (`clause`), for `deployments` (empty means all).
 
-    `granted` is a date, `until` is the end as written, and `clause_digest` identifies the clause's content when the waiver was granted.
+    `granted` is a date, `until` is the end as written, and `clause_digest` identifies the rule's content when the waiver was granted.
+    `leaves` is the vendor's grade of support that remains with the waiver (empty means the highest).
     """
 
     clause: str
@@ -33,6 +34,7 @@ class Waiver(NamedTuple):
 
 
 _LAST_MINUTE = (23, 59)
+_DATE_LENGTH = len("2026-12-31")
 
 
 def ending(text: str) -> Ending:
@@ -45,17 +47,17 @@ def ending(text: str) -> Ending:
     """
     from datetime import UTC, date, datetime, timedelta
 
-    moment = "T" in text
+    has_time = "T" in text
     try:
-        if moment:
-            over = datetime.fromisoformat(text)
-            whole = (over.hour, over.minute) >= _LAST_MINUTE
-            last = over.date() if whole else over.date() - timedelta(days=1)
+        if has_time:
+            expiry = datetime.fromisoformat(text)
+            covers_whole_day = (expiry.hour, expiry.minute) >= _LAST_MINUTE
+            last_day = expiry.date() if covers_whole_day else expiry.date() - timedelta(days=1)
         else:
-            last = date.fromisoformat(text[: len("2026-12-31")])
-            over = datetime.fromisoformat(f"{last + timedelta(days=1)}T00:00:00{text[len('2026-12-31') :]}")
-        if over.tzinfo is None:
+            last_day, offset = date.fromisoformat(text[:_DATE_LENGTH]), text[_DATE_LENGTH:]
+            expiry = datetime.fromisoformat(f"{last_day + timedelta(days=1)}T00:00:00{offset}")
+        if expiry.tzinfo is None:
             raise ValueError
-        return Ending(last.isoformat(), over.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"))
+        return Ending(last_day.isoformat(), expiry.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"))
     except (ValueError, OverflowError):
         raise ValueError(f"`{text}` is not a date or time with a time zone") from None

@@ -1,0 +1,89 @@
+"""Finds the reader for one piece of text and runs it, so that a failing reader stops no other.
+
+A reader knows one format, and yields *findings*: small records, most of which say "this field has this value, at this line".
+
+>>> text = Evidence("os-release", b'NAME="SLES"\\nVERSION_ID="15.6"\\nID="sles"\\n')
+>>> findings, problem = run_reader(find_reader(text), text)
+>>> findings[0].field, findings[0].value, problem
+('nodes.os.release', 'sles-15', None)
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from supportable.errors import EvidenceError, WrittenEvidenceError
+from supportable.evidence.readers import READERS, likely_readers, open_reader
+from supportable.evidence.readers.reader import Evidence, Found, GroupName, Reader
+
+NEVER_QUOTED = ("deployment-file", "waiver-file", "collected-manifest")
+"""The readers whose format counts only as a whole file, never as a part of pasted text."""
+OPTION_LINES = "pacemaker-option-lines"
+"""The reader of single lines with Pacemaker's options."""
+
+
+class FileResult(NamedTuple):
+    """The result for one file: the names of the readers that recognised it, their findings, and why it was not read completely, if so."""
+
+    known: tuple[str, ...]
+    found: list[Found]
+    reason: str | None
+
+    def split_names(self) -> tuple[FileResult, list[str]]:
+        """Return the result without the names of availability groups, and those names."""
+        names = [entry.name for entry in self.found if isinstance(entry, GroupName)]
+        rest: list[Found] = [entry for entry in self.found if not isinstance(entry, GroupName)]
+        return self._replace(found=rest), names
+
+
+def find_reader(evidence: Evidence) -> Reader | None:
+    """Return the first reader that recognises a text."""
+    for module in likely_readers(evidence):
+        reader: Reader = open_reader(module).READER
+        if reader.recognises(evidence):
+            return reader
+    return None
+
+
+def find_paragraph_reader(paragraph: Evidence) -> Reader | None:
+    """Like `find_reader`, for a paragraph of pasted text. A format without keywords is tried only if the paragraph has a file name."""
+    has_file_name = not paragraph.name.endswith("/")
+    for module in likely_readers(paragraph):
+        keywords = READERS[module]
+        if has_file_name or all(keywords):
+            reader: Reader = open_reader(module).READER
+            if reader.name not in NEVER_QUOTED and reader.recognises(paragraph):
+                return reader
+    return None
+
+
+def reads_whole_output(reader: Reader | None) -> bool:
+    """Whether the reader recognises a whole output, rather than single lines that may belong to a longer one."""
+    return reader is not None and reader.name != OPTION_LINES
+
+
+def run_reader(reader: Reader, evidence: Evidence, lines_before: int = 0) -> tuple[list[Found], str | None]:
+    """Return the reader's findings and, if it failed, the reason. Findings before the failure are kept.
+
+    `lines_before` is added to the line number in the reason only. For those of the findings, see `move_source`.
+    """
+    findings: list[Found] = []
+    try:
+        for entry in reader.read(evidence):
+            findings.append(entry)
+    except WrittenEvidenceError:
+        raise  # The author of a deployment file or a waiver can fix the mistake.
+    except EvidenceError as error:
+        where = f"line {error.place.line + lines_before}: " if error.place and error.place.line else ""
+        return findings, where + error.message
+    except (MemoryError, RecursionError):
+        return findings, "it is too large or too deeply nested to be read"
+    except Exception as error:  # a failure in one file must not stop the others
+        return findings, f"its reader failed ({type(error).__name__}); please report this as a bug"
+    return findings, None
+
+
+def move_source(entry: Found, file: str, lines_before: int) -> Found:
+    """Return a finding from a piece of `file`, citing that file and its line numbers."""
+    line = None if entry.source.line is None else entry.source.line + lines_before
+    return entry._replace(source=entry.source._replace(file=file, line=line))
