@@ -103,7 +103,7 @@ OUTER = {
     "authoring/importing": "catalogue_files life_cycle_files own_tables",
     "authoring/showing": "schemas",
     "authoring/sources": "checkouts downloads page_text",
-    "case": "casework entries evidence reproduction",
+    "case": "attachments casework entries environments evidence loading reproduction summaries",
     "case/duties": "case_policy",
     "case/mail": "outlook_mail",
     "case/packets": "packets",

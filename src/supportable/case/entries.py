@@ -1,4 +1,10 @@
-"""Makes the entries of a case from what a user gives the command or the library: the words, the time and the author."""
+"""Makes the entries of a support case from what a user gives the command or the library: the words, the time and the author.
+
+A record is an entry that is no action, such as a finding, a deadline or a note. `by` is the party that it comes from.
+
+>>> make_record(TypedRecord("effort", ["restart", "the", "node"]), "customer", "2026-11-25T15:46:00Z", read_due=str).details
+{'text': '', 'effort': 'restart the node', 'outcome': 'pending'}
+"""
 
 from __future__ import annotations
 
@@ -37,7 +43,11 @@ RECORDS = {
 
 
 class TypedRecord(NamedTuple):
-    """A record as a user gives it. `outcome` belongs to an effort; `basis` and `evidence` (names and digests) to an attribution."""
+    """A record as a user gives it. `what` is a key of `RECORDS`.
+
+    `outcome` belongs to an effort (a troubleshooting step). `basis` and `evidence` (names and digests of files) belong to an attribution:
+    a finding on whether a third-party component is the cause.
+    """
 
     what: str
     words: Sequence[str]
@@ -107,6 +117,7 @@ def _details(typed: TypedRecord) -> dict[str, Any]:
             return {"effort": words, "outcome": typed.outcome or "pending"}
         case "attribution":
             require_one_of(words, ATTRIBUTIONS, "finding about the cause")
+            # Without `--basis`, the free text is the basis.
             basis, text = (typed.basis, typed.text) if typed.basis else (typed.text, "")
             return {"attribution": words, "basis": basis, "text": text, "evidence": [list(file) for file in typed.evidence]}
         case "reproduction":
@@ -124,12 +135,13 @@ def _details(typed: TypedRecord) -> dict[str, Any]:
 
 
 def _goal_of(words: Sequence[str]) -> dict[str, float]:
-    found: dict[str, float] = {}
+    """Parse words such as `rate=0.1`."""
+    goal: dict[str, float] = {}
     for part in words:
         name, _, value = part.partition("=")
         require_one_of(name, Goal._fields, "part of a goal")
         try:
-            found[name] = float(value)
+            goal[name] = float(value)
         except ValueError:
             raise UsageError(f"`{value}` is not a number", None, f"use, for example, {name}=0.1") from None
-    return found
+    return goal

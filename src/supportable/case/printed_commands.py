@@ -10,6 +10,7 @@ import re
 from supportable.files.installation import shell_word
 from supportable.files.postgresql import without_password
 
+# Words that need no quotes: `mail-1`, `rate=0.1`, `--store`, `/srv/cases.sqlite`.
 _PLAIN = re.compile(r"\w[\w./:=@-]*|[-/][\w./-]+")
 _SPECIAL_IN_DOUBLE_QUOTES = re.compile(r'["$`!\\]')
 

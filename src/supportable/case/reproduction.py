@@ -1,4 +1,9 @@
-"""The operations behind `supportable reproduce`: run a lab, record its trials in a case, and identify the cause."""
+"""The operations behind `supportable reproduce`: run a lab, and record its trials in a support case.
+
+A lab file describes environments, such as the system with the issue (the subject) and a fully supported one (the reference), and the
+commands that try to provoke the issue. A trial is one such try. Each environment gets trials until the lab's goal, a statistical test,
+decides that the issue was reproduced or not. Finished trials are kept in a folder, so an interrupted run goes on where it stopped.
+"""
 
 from __future__ import annotations
 
@@ -7,6 +12,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable import checking
+from supportable.answer.judgement import Judgement
 from supportable.case import casework, evidence
 from supportable.case.casework import CaseFile
 from supportable.case.log.commands import EntryDetails, Record, Try
@@ -36,23 +42,31 @@ def run_lab(path: Path, folder: Path, on_progress: Progressing, now: Callable[[]
 
     `seed` determines the order if neither the lab file nor an earlier run provides one.
     """
-    lab = _seeded(read_lab(path), seed)
+    lab = _check_and_seed(read_lab(path), seed)
     trials = perform(lab, folder, _until_decided(lab.goal), on_progress, now)
-    environments = []
-    for environment in lab.environments:
-        judgement = checking.check([environment.deployment], as_of=today, known=today, cache=cache)
-        levels = [verdict.level for verdict in judgement.verdicts if verdict.applies]
-        known = [level for level in levels if level is not None]
-        level = min(known).word if levels and len(known) == len(levels) else ""
-        level = level or (evidence.LEVELS.get(judgement.answer.status, "") if judgement.answer is not None else "")
-        apart = judgement.answer.apart_from_end if judgement.answer is not None else None
-        apart_level = evidence.LEVELS.get(apart.status, UNDECIDED_LEVEL) if apart else ""
-        environments.append(
-            Environment(environment.name, environment.role, judgement.deployment.name, digest="", level=level, apart_from_end=apart_level)
+    environments = [
+        _describe_environment(
+            checking.check([environment.deployment], as_of=today, known=today, cache=cache), environment.name, environment.role
         )
+        for environment in lab.environments
+    ]
+    # The end of support is overlooked only if the system with the issue is past it too.
     if not any(environment.apart_from_end for environment in environments if environment.role == "subject"):
         environments = [environment._replace(apart_from_end="") for environment in environments]
-    return _run(lab, tuple(environments), trials, 0)
+    return _evaluate_trials(lab, tuple(environments), trials, 0)
+
+
+def _describe_environment(judgement: Judgement, name: str, role: str) -> Environment:
+    """Describe an environment by the result of its check. Its level is the lowest of all vendors', or else follows from the answer."""
+    levels = [verdict.level for verdict in judgement.verdicts if verdict.applies]
+    decided_levels = [level for level in levels if level is not None]
+    level = min(decided_levels).word if levels and len(decided_levels) == len(levels) else ""
+    apart_level = ""
+    if (answer := judgement.answer) is not None:
+        level = level or evidence.LEVELS.get(answer.status, "")
+        if answer.apart_from_end:
+            apart_level = evidence.LEVELS.get(answer.apart_from_end.status, UNDECIDED_LEVEL)
+    return Environment(name, role, judgement.deployment.name, digest="", level=level, apart_from_end=apart_level)
 
 
 def run_lab_for_case(
@@ -68,31 +82,32 @@ def run_lab_for_case(
     beside: EntryDetails = casework.NO_ENTRY_DETAILS,
 ) -> tuple[Run, CaseFile]:
     """Run the trials that are missing from `folder`, and record the new ones in a case."""
-    lab = _seeded(read_lab(path), seed)
+    lab = _check_and_seed(read_lab(path), seed)
     case = casework.load_case(store, name, cache)
-    goal, was = lab.goal, case.ledger.goal
-    if goal != was and case.ledger.state.reproduction != "none":
-        then = ", ".join(f"{part}: {getattr(was, part):g}" for part in Goal._fields)
+    goal, case_goal = lab.goal, case.ledger.goal
+    if goal != case_goal and case.ledger.state.reproduction != "none":
+        goal_text = ", ".join(f"{part}: {getattr(case_goal, part):g}" for part in Goal._fields)
         message = f"the goal of `{lab.name}` differs from the goal of the trials already recorded in case `{name}`"
-        raise CaseError(message, None, f"set `goal: {{{then}}}` in the lab file")
-    if goal != was:
+        raise CaseError(message, None, f"set `goal: {{{goal_text}}}` in the lab file")
+    if goal != case_goal:
         details = {part: getattr(goal, part) for part in Goal._fields}
         case = casework.add(store, case, Record(what="goal", by=by, when=now(), details=details), now(), None, beside)
-    judged = {
-        environment.name: evidence.judge_environment(case, store, [environment.deployment], environment.name, environment.role, cache)
-        for environment in lab.environments
-    }
+    environments: dict[str, Environment] = {}
+    contents: dict[str, bytes] = {}
+    for planned in lab.environments:
+        environment, snapshot = evidence.judge_environment(case, store, [planned.deployment], planned.name, planned.role, cache)
+        environments[planned.name] = environment
+        contents |= snapshot
     trials = perform(lab, folder, _until_decided(goal), on_progress, now)
-    held = {(attempt.environment, attempt.when, attempt.outcome) for attempt in case.ledger.attempts}
-    new = [trial for trial in trials if (trial.environment, trial.at, trial.outcome) not in held]
-    commands = [_command(trial, judged[trial.environment][0], by) for trial in new]
-    contents = {digest: data for _, evidence_files in judged.values() for digest, data in evidence_files.items()}
+    recorded = {(attempt.environment, attempt.when, attempt.outcome) for attempt in case.ledger.attempts}
+    new_trials = [trial for trial in trials if (trial.environment, trial.at, trial.outcome) not in recorded]
+    commands = [_command_for_trial(trial, environments[trial.environment], by) for trial in new_trials]
     if commands:
         case = casework.add_all(store, case, commands, now(), contents, beside)
-    return _run(lab, tuple(environment for environment, _ in judged.values()), trials, len(commands)), case
+    return _evaluate_trials(lab, tuple(environments.values()), trials, len(commands)), case
 
 
-def _command(trial: Trial, environment: Environment, by: str) -> Try:
+def _command_for_trial(trial: Trial, environment: Environment, by: str) -> Try:
     evidence = tuple((file.file, file.sha256) for file in trial.evidence)
     return Try(
         environment=environment,
@@ -106,7 +121,7 @@ def _command(trial: Trial, environment: Environment, by: str) -> Try:
     )
 
 
-def _seeded(lab: Lab, seed: int) -> Lab:
+def _check_and_seed(lab: Lab, seed: int) -> Lab:
     check_goal(lab.goal)
     return lab if lab.seed is not None else lab._replace(seed=seed)
 
@@ -115,9 +130,9 @@ def _until_decided(goal: Goal) -> Callable[[str, tuple[str, ...]], bool]:
     return lambda _environment, outcomes: decide(outcomes, goal).outcome != UNDECIDED
 
 
-def _run(lab: Lab, environments: tuple[Environment, ...], trials: Sequence[Trial], recorded: int) -> Run:
-    decided = tuple(
-        (environment, decide((trial.outcome for trial in trials if trial.environment == environment.name), lab.goal))
-        for environment in environments
-    )
-    return Run(lab, decided, recorded)
+def _evaluate_trials(lab: Lab, environments: tuple[Environment, ...], trials: Sequence[Trial], recorded: int) -> Run:
+    results = []
+    for environment in environments:
+        outcomes = (trial.outcome for trial in trials if trial.environment == environment.name)
+        results.append((environment, decide(outcomes, lab.goal)))
+    return Run(lab, tuple(results), recorded)

@@ -1,6 +1,11 @@
-"""Wording shared by all case reports: parties, events and case status.
+"""The wording that all reports on a support case share: for its parties, their duties, its status and its events.
 
-Control characters in evidence and typed text are escaped.
+>>> party_name("cluster-vendor"), the_party("support-provider", "microsoft")
+('cluster vendor', 'Microsoft')
+
+The provider is the party whose support handles the case, and `issuer` is its id as a vendor. A component is a third party's product that
+may cause the issue. A duty is a rule (clause) of the vendor's policy on what a party must or may do, and a pack is a set of such rules.
+Control characters in evidence and typed text are escaped, by `printable`.
 """
 
 from __future__ import annotations
@@ -14,7 +19,6 @@ from supportable.case.duties.answers import overall_of
 from supportable.case.duties.components import component_of
 from supportable.case.duties.grounds import describe_grounds
 from supportable.case.duties.objections import is_disclaimer
-from supportable.case.duties.relationships import is_third_party_cluster
 from supportable.case.duties.rules import CONDITION_OF, DutyStatus, State, is_our_reading
 from supportable.case.log.causes import describe_causes
 from supportable.case.log.compliance import ActionInDoubt, PartyDuties
@@ -70,7 +74,8 @@ def the_party(party: str, issuer: str, component: Component = CLUSTER_SERVICE) -
 def duty_words(clause: Clause, component: Component) -> str:
     """Return the predicate of a duty sentence: the modal verb and action, or else the clause's own sentence."""
     # "Should not act as the liaison" and "may make removal a precondition" would say more than the vendor does.
-    if clause.act not in ACTS or is_disclaimer(clause) or (clause.modality, clause.act) == ("may", "require-removal-for-help"):
+    would_overstate = is_disclaimer(clause) or (clause.modality, clause.act) == ("may", "require-removal-for-help")
+    if clause.act not in ACTS or would_overstate:
         return clause.says.rstrip(".")
     return printable(f"{MODAL[clause.modality]} {act_words(clause.act, component)}")
 
@@ -84,8 +89,10 @@ def duty_sentence(clause: Clause, issuer: str, component: Component) -> str:
 
 def replaced_note(clause: Clause, pack: Pack | None) -> str:
     """Return a warning if the text of a duty was replaced, or else ""."""
-    replaced = pack.document(clause.citation.document).replaced if pack is not None else ""
-    if pack is None or not replaced:
+    if pack is None:
+        return ""
+    replaced = pack.document(clause.citation.document).replaced
+    if not replaced:
         return ""
     return f"{issuer_name(pack.issuer)} replaced this text on {replaced}; the new version was not available"
 
@@ -152,11 +159,12 @@ _STATE_WORDS: dict[str, tuple[str, dict[Any, str]]] = {
     ),
     "known_issue": ("known issue", {False: "", True: "yes"}),
 }
+"""For each field of `State` that reports show: its label, and the words for each value. A value without words is not shown."""
 
 
 def status_rows(case: CaseFile) -> Iterator[tuple[str, str, int]]:
     """Yield the label and value of each part of the state, with the event that last set it (0 for none)."""
-    return ((what, phrase, case.ledger.shown.get(name, 0)) for name, what, phrase in _state_parts(case))
+    return ((label, phrase, case.ledger.shown.get(name, 0)) for name, label, phrase in _state_parts(case))
 
 
 def cause_rows(case: CaseFile) -> list[tuple[str, str]]:
@@ -164,19 +172,29 @@ def cause_rows(case: CaseFile) -> list[tuple[str, str]]:
     shown = {"attribution", "without", "known_issue"}
     if case.ledger.state.removal in ("declined", "done"):
         shown.add("removal")
-    return [(what, phrase) for name, what, phrase in _state_parts(case) if name in shown]
+    return [(label, phrase) for name, label, phrase in _state_parts(case) if name in shown]
 
 
 def _state_parts(case: CaseFile) -> Iterator[tuple[str, str, str]]:
-    state, fill = case.ledger.state, case.component.fill
-    for name, (what, words) in _STATE_WORDS.items():
-        basis = "" if name != "attribution" or state.attribution not in ("suspected", "shown") or state.basis else ", no basis stated"
-        phrase = f"{fill(words[getattr(state, name)])}{basis}"
-        if name == "attribution" and case.causes and state.attribution != "shown":
-            cause = f"{describe_causes(case.causes)}, according to the trials"
-            phrase = cause if state.attribution == "unknown" else f"{cause}; recorded: {phrase}"
+    """Yield the name, the label and the value in words of each field of the state that has something to show."""
+    fill = case.component.fill
+    for name, (label, words_by_value) in _STATE_WORDS.items():
+        phrase = fill(words_by_value[getattr(case.ledger.state, name)])
+        if name == "attribution":
+            phrase = _qualify_cause(phrase, case)
         if phrase:
-            yield name, printable(fill(what)), printable(phrase)
+            yield name, printable(fill(label)), printable(phrase)
+
+
+def _qualify_cause(phrase: str, case: CaseFile) -> str:
+    """Add to the recorded finding about the cause that no basis was given for it, and what the trials point to."""
+    state = case.ledger.state
+    if state.attribution in ("suspected", "shown") and not state.basis:
+        phrase += ", no basis stated"
+    if not case.causes or state.attribution == "shown":
+        return phrase
+    by_trials = f"{describe_causes(case.causes)}, according to the trials"
+    return by_trials if state.attribution == "unknown" else f"{by_trials}; recorded: {phrase}"
 
 
 def in_order(log: Sequence[Event]) -> list[Event]:
@@ -193,29 +211,21 @@ def event_words(event: Event) -> str:
         case "opened":
             return f"opened: {printable(body['title'])}"
         case "acted":
-            text = f": {printable(body['text'])}" if body["text"] else ""
+            text = _text_after_colon(body)
             return f"{party_name(body['party'], '', component)} action: {printable(act_words(body['act'], component))}{text}"
         case "tried":
-            count, outcome = body["trials"], body["outcome"].replace("-", " ")
-            times = "the issue" if count == 1 else f"in {count} trials the issue"
-            phrase = {"appeared": f"{times} appeared", "not appeared": f"{times} did not appear"}.get(
-                outcome, f"{counted(count, 'trial')} without an outcome"
-            )
-            level = Environment(**body["environment"]).level_in_words
-            place = f"{printable(body['environment']['name'])}, {body['environment']['role']}, support level: {level}"
-            vouched = f", vouched for by {printable(body['vouched_by'])}" if body.get("vouched_by") else ""
-            return f"{party_name(body['by'])}: {phrase} ({place}{vouched})"
+            return _trial_words(body)
         case "closed":
-            text = f": {printable(body['text'])}" if body["text"] else ""
+            text = _text_after_colon(body)
             return f"closed as {body['end']} by the {party_name(body['by'])}{text}"
         case "asked":
             until = f", by {body['until']}" if body["until"] else ""
             return f"{party_name(body['by'])} asked the {party_name(body['party'])} for {printable(body['text'])}{until}"
         case "arrived":
-            text = f": {printable(body['text'])}" if body["text"] else ""
+            text = _text_after_colon(body)
             return f"received what was requested in event {body['event']}{text}"
         case "answered":
-            return f"{party_name(body['party'], '', component)} {_REPLIED[body['answer']]}{_reply(body)}"
+            return f"{party_name(body['party'], '', component)} {_REPLIED[body['answer']]}{_reply_details(body)}"
         case "corrected":
             return f"event {body['event']} was a mistake: {printable(body['text'])}"
         case "reopened":
@@ -226,37 +236,55 @@ def event_words(event: Event) -> str:
         case "removed":
             return f"names and free text removed from {counted(len(body['events']), 'event')}: {printable(body['text'])}"
         case "recorded":
-            return f"{party_name(body['by'])}: {_recorded(body, component)}"
+            return f"{party_name(body['by'])}: {_record_words(body, component)}"
     return event.kind
 
 
+def _text_after_colon(body: Mapping[str, Any]) -> str:
+    return f": {printable(body['text'])}" if body["text"] else ""
+
+
+def _trial_words(body: Mapping[str, Any]) -> str:
+    count, outcome = body["trials"], body["outcome"].replace("-", " ")
+    subject = "the issue" if count == 1 else f"in {count} trials the issue"
+    if outcome == "appeared":
+        result = f"{subject} appeared"
+    elif outcome == "not appeared":
+        result = f"{subject} did not appear"
+    else:
+        result = f"{counted(count, 'trial')} without an outcome"
+    environment = Environment(**body["environment"])
+    place = f"{printable(environment.name)}, {environment.role}, support level: {environment.level_in_words}"
+    if body.get("vouched_by"):
+        place += f", vouched for by {printable(body['vouched_by'])}"
+    return f"{party_name(body['by'])}: {result} ({place})"
+
+
+_EFFORT_OUTCOMES = {"resolved": "resolved the issue", "not-resolved": "did not resolve the issue", "pending": "is awaiting a result"}
 _REPLIED = {"accepted": "accepted the case", "information": "requested more information", "rejected": "declined the case"}
 
 
-def _reply(body: Mapping[str, Any]) -> str:
-    parts = [
-        f"ticket {printable(body['number'])}" if body["number"] else "",
-        f"engineer {printable(body['engineer'])}" if body["engineer"] else "",
-        f"next update by {body['until']}" if body["until"] else "",
-        printable(body["text"]),
-    ]
-    details = "; ".join(part for part in parts if part)
+def _reply_details(body: Mapping[str, Any]) -> str:
+    parts = []
+    if body["number"]:
+        parts.append(f"ticket {printable(body['number'])}")
+    if body["engineer"]:
+        parts.append(f"engineer {printable(body['engineer'])}")
+    if body["until"]:
+        parts.append(f"next update by {body['until']}")
+    if text := printable(body["text"]):
+        parts.append(text)
+    details = "; ".join(parts)
     return f": {details}" if details else ""
 
 
-def _recorded(body: Mapping[str, Any], component: Component) -> str:
+def _record_words(body: Mapping[str, Any], component: Component) -> str:
     text = f": {printable(str(body['text']))}" if body.get("text") else ""
     match body["what"]:
         case "effort":
-            outcome = {"resolved": "resolved the issue", "not-resolved": "did not resolve the issue", "pending": "is awaiting a result"}[
-                body["outcome"]
-            ]
-            return f"effort `{printable(body['effort'])}` {outcome}{text}"
+            return f"effort `{printable(body['effort'])}` {_EFFORT_OUTCOMES[body['outcome']]}{text}"
         case "attribution":
-            words = printable(component.fill(_STATE_WORDS["attribution"][1][body["attribution"]]))
-            basis = f"; basis: {printable(str(body['basis']))}" if body.get("basis") else ""
-            files = "".join(f"; {printable(name)} (sha256 {digest[:12]})" for name, digest in body.get("evidence", []))
-            return f"{words if body['attribution'] in ('suspected', 'shown') else f'cause: {words}'}{basis}{files}{text}"
+            return _attribution_words(body, component) + text
         case "grounds":
             grounds = printable(describe_grounds(body["grounds"], component)) if body["grounds"] else "none that the policy names"
             return f"grounds given for event {body['demand']}: {grounds}{text}"
@@ -293,11 +321,27 @@ def _recorded(body: Mapping[str, Any], component: Component) -> str:
     return f"note{text}"
 
 
+def _attribution_words(body: Mapping[str, Any], component: Component) -> str:
+    _, words_by_value = _STATE_WORDS["attribution"]
+    words = printable(component.fill(words_by_value[body["attribution"]]))
+    if body["attribution"] not in ("suspected", "shown"):
+        words = f"cause: {words}"  # "not known yet" is no sentence by itself.
+    if body.get("basis"):
+        words += f"; basis: {printable(str(body['basis']))}"
+    for name, digest in body.get("evidence", []):
+        words += f"; {printable(name)} (sha256 {digest[:12]})"
+    return words
+
+
 def parties_without_duties(case: CaseFile, nexts: Sequence[PartyDuties], party: str = "") -> tuple[str, ...]:
-    """Return the customer and the component's vendor if no known policy gives them a duty."""
-    with_duties = {side.party for side in nexts}
-    maker = () if case.component == CLUSTER_SERVICE and not is_third_party_cluster(case.deployment) else (case.component.party,)
-    return tuple(name for name in ("customer", *maker) if name not in with_duties and party in ("", name))
+    """Return the customer and the component's vendor if no known policy gives them a duty. A `party` limits the result to itself."""
+    with_duties = {party_duties.party for party_duties in nexts}
+    candidates = ["customer"]
+    if case.has_component:
+        candidates.append(case.component.party)
+    if party:
+        candidates = [name for name in candidates if name == party]
+    return tuple(name for name in candidates if name not in with_duties)
 
 
 def goal_words(goal: Goal) -> str:
@@ -308,12 +352,13 @@ def goal_words(goal: Goal) -> str:
 
 def known_so_far(case: CaseFile) -> str:
     """Summarise the recorded findings in one line."""
-    at_first = State()
-    return "; ".join(
-        f"{what}: {phrase}"
-        for name, what, phrase in _state_parts(case)
-        if getattr(case.ledger.state, name) != getattr(at_first, name) or (name == "attribution" and case.causes)
-    )
+    initial = State()
+    findings = []
+    for name, label, phrase in _state_parts(case):
+        has_changed = getattr(case.ledger.state, name) != getattr(initial, name)
+        if has_changed or (name == "attribution" and case.causes):
+            findings.append(f"{label}: {phrase}")
+    return "; ".join(findings)
 
 
 def provider_name(party: str, issuer: str, component: Component = CLUSTER_SERVICE) -> str:
@@ -323,11 +368,11 @@ def provider_name(party: str, issuer: str, component: Component = CLUSTER_SERVIC
 
 def missing_for(verdict: Verdict) -> dict[str, tuple[str, ...]]:
     """For each clause that may or may not apply, return the missing facts."""
-    return {
-        finding.clause.id: tuple(slot_name(read.field, read.item) for read in finding.missing)
-        for finding in verdict.findings
-        if finding.outcome == "unknown"
-    }
+    missing = {}
+    for finding in verdict.findings:
+        if finding.outcome == "unknown":
+            missing[finding.clause.id] = tuple(slot_name(read.field, read.item) for read in finding.missing)
+    return missing
 
 
 CONDITION_LABELS = {"record": "first record", "against": "not until", "missing": "the rule may apply; more information needed"}
@@ -336,8 +381,10 @@ CONDITION_LABELS = {"record": "first record", "against": "not until", "missing":
 def unmet_conditions(duty: DutyStatus, missing: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[str, str]]:
     """Yield the reasons why a duty is not in effect, each with its key in `CONDITION_LABELS`."""
     for name, truth in duty.lacking:
-        kind, words = ("record", CONDITION_OF[name].record) if truth is UNKNOWN else ("against", CASE_CONDITIONS[name])
-        yield kind, printable(duty.component.fill(words))
+        if truth is UNKNOWN:
+            yield "record", printable(duty.component.fill(CONDITION_OF[name].record))
+        else:
+            yield "against", printable(duty.component.fill(CASE_CONDITIONS[name]))
     if duty.applies is UNKNOWN:
         yield "missing", ", ".join(missing.get(duty.clause.id, ())) or "the facts that the rule depends on"
 

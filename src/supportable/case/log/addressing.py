@@ -1,4 +1,8 @@
-"""Resolves the party names in a command, and the component that the command refers to."""
+"""Resolves the party names in a command for a support case, and finds the third-party component that the command is about.
+
+Users may type `Microsoft` or `vendor` where the log needs a party id such as `support-provider` or `cluster-vendor`. The provider is the
+vendor whose support handles the case. A case may involve several components, and a view is the case as seen for one of them.
+"""
 
 from __future__ import annotations
 
@@ -17,22 +21,25 @@ from supportable.policy.engine.clauses import PARTIES
 
 def view_for_command(case: CaseFile, command: Command) -> CaseFile:
     """Return the view of the case for the command's component: the current one, unless the action or vendor implies another."""
-
-    def fits(entry: ComponentDuties) -> bool:
-        if isinstance(command, Reply):
-            return resolve_party(case, command.party, entry.component) == entry.component.party
-        assert isinstance(command, Perform)
-        party = resolve_party(case, command.party, entry.component)
-        is_own = party == entry.component.party or party not in {other.component.party for other in case.component_duties}
-        return is_own and act_named(command.act, party, entry.duties, entry.component) in acts_of(party, entry.duties, entry.component)
-
     if not isinstance(command, Perform | Reply):
         return case
+    # The current component first. Of the others, the cluster service last.
     candidates = sorted(
         case.component_duties, key=lambda entry: (entry.component.id != case.component.id, entry.component == CLUSTER_SERVICE)
     )
-    addressed = next((entry.component for entry in candidates if fits(entry)), case.component)
-    return case if addressed.id == case.component.id else case.about(addressed)
+    component = next((entry.component for entry in candidates if _can_be_about(case, command, entry)), case.component)
+    return case if component.id == case.component.id else case.about(component)
+
+
+def _can_be_about(case: CaseFile, command: Perform | Reply, candidate: ComponentDuties) -> bool:
+    component, duties = candidate.component, candidate.duties
+    party = resolve_party(case, command.party, component)
+    if isinstance(command, Reply):
+        return party == component.party
+    vendors = {entry.component.party for entry in case.component_duties}
+    if party != component.party and party in vendors:
+        return False  # The vendor of another component acts.
+    return act_named(command.act, party, duties, component) in acts_of(party, duties, component)
 
 
 def check_component_is_named(case: CaseFile, event: Event) -> None:
@@ -48,7 +55,8 @@ def check_component_is_named(case: CaseFile, event: Event) -> None:
 
 def resolve_party(case: CaseFile, text: str, component: Component | None = None) -> str:
     """Resolve a typed party. The provider and a component's vendor can be given by name."""
-    component, name, issuer = component or case.component, name_key(text), case.opening["issuer"]
+    component = component or case.component
+    name, issuer = name_key(text), case.opening["issuer"]
     if name in (name_key(issuer), name_key(issuer_name(issuer))):
         return PROVIDER
     if name and name in ("vendor", "maker", name_key(component.maker), name_key(component.issuer)):
@@ -68,5 +76,5 @@ def require_party(case: CaseFile, text: str) -> str:
 
 def with_party_ids(case: CaseFile, command: Command) -> Command:
     """Replace the vendor names in a command with party ids."""
-    named = {key: require_party(case, getattr(command, key)) for key in ("party", "by") if key in command._fields}
-    return command._replace(**named)  # type: ignore[arg-type]
+    party_ids = {key: require_party(case, getattr(command, key)) for key in ("party", "by") if key in command._fields}
+    return command._replace(**party_ids)  # type: ignore[arg-type]

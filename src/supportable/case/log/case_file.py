@@ -1,4 +1,11 @@
-"""A loaded case: log, verdict, answer and duties, viewed for one third-party component at a time."""
+"""A support case as loaded from its store: the log, the facts of the system, and what the vendor's policy says about both.
+
+The provider is the vendor whose support handles the case. The verdict is its policy's strict result for the system, and the answer is
+what a person reads about that. Duties are the policy's rules for the parties, and the ledger sums up the log.
+
+Duties and ledger depend on which third-party product (component) is meant. So a `CaseFile` is a *view* for one component: in a case with
+a third-party cluster service and a backup agent, `case.about(backup_agent)` is the same case with the agent's duties and ledger.
+"""
 
 from __future__ import annotations
 
@@ -86,8 +93,9 @@ class CaseFile(NamedTuple):
     def has_unqualified_result(self) -> bool:
         """Whether the issue stayed away in a test that does not yet count as one in a fully supported environment."""
         ledger = self.ledger
-        tests = [attempt.outcome for attempt in ledger.attempts if ledger.environments[attempt.environment].role == "reference"]
-        stayed_away = ledger.state.without == "gone" or set(tests) == {"not-appeared"}
+        labs = {name for name, environment in ledger.environments.items() if environment.role == "reference"}
+        lab_outcomes = {attempt.outcome for attempt in ledger.attempts if attempt.environment in labs}
+        stayed_away = ledger.state.without == "gone" or lab_outcomes == {"not-appeared"}
         return stayed_away and ledger.state.reproduction in ("none", "undecided")
 
     @property
@@ -106,10 +114,12 @@ class CaseFile(NamedTuple):
 
     @property
     def sources(self) -> dict[str, Pack]:
-        """The pack of each clause that a report may cite."""
-        others = self.policy.others if self.policy is not None else ()
-        makers = {clause.id: other.pack for other in others for clause in other.pack.clauses if clause.kind == "duty"}
-        return makers | {finding.clause.id: finding.pack for finding in self.verdict.findings}
+        """The pack (a vendor's set of rules) of each rule that a report may cite, by the rule's id."""
+        packs: dict[str, Pack] = {}
+        other_vendors = self.policy.others if self.policy is not None else ()
+        for other in other_vendors:
+            packs |= {clause.id: other.pack for clause in other.pack.clauses if clause.kind == "duty"}
+        return packs | {finding.clause.id: finding.pack for finding in self.verdict.findings}
 
     @property
     def has_ended(self) -> bool:
@@ -134,19 +144,27 @@ class CaseFile(NamedTuple):
     def component_views(self) -> tuple[CaseFile, ...]:
         """Return a view for each component that is suspected or has entries, or just this view if there are none."""
         entries = entries_of(self.log)
-        named = {*suspects_in(entries), *(subject.id for kind, body in entries if (subject := component_of(kind, body)) is not None)}
-        return tuple(self.about(component) for component in self.components if any(map(component.has_id, named))) or (self,)
+        ids = set(suspects_in(entries))
+        for kind, body in entries:
+            subject = component_of(kind, body)
+            if subject is not None:
+                ids.add(subject.id)
+        involved = [component for component in self.components if any(map(component.has_id, ids))]
+        return tuple(self.about(component) for component in involved) or (self,)
 
     def next_acts(self, *, only_of_the_case: bool = False) -> tuple[PartyDuties, ...]:
-        """Return each party's duties. Packs also state duties of running a system, which `only_of_the_case` leaves out."""
-        duties = [duty for duty in self.duties if concerns_a_case(duty.clause) or not only_of_the_case]
+        """Return each party's duties. `only_of_the_case` leaves out those about running a system, which a policy may state too."""
+        duties = list(self.duties)
+        if only_of_the_case:
+            duties = [duty for duty in duties if concerns_a_case(duty.clause)]
         return next_acts(self.ledger.state, duties)
 
     def ruling_on(self, act: str) -> Ruling:
-        """Rule on an action of the provider. Its letters may be written after the case was closed, so its rules still count."""
+        """Say whether the provider may take an action. The case counts as open, because letters may be written after it was closed."""
         return ruling_on(self.duties, self.ledger.state._replace(is_open=True), act, self.component)
 
     def next_step(self) -> Step | None:
+        """Return what should happen next, or `None` if the case is closed."""
         others = [ledger_of(self.log, component) for component in self.components if component.id != self.component.id]
         contested = find_contested(self.log, self.ledger, self.duties, self.earlier)
         return next_step(
@@ -165,7 +183,7 @@ class CaseFile(NamedTuple):
 
     @property
     def has_component(self) -> bool:
-        """Whether `component` is a third party's product, and does not merely stand in for one."""
+        """Whether `component` is a real third-party product. A case without one has the cluster service as a placeholder."""
         return self.component != CLUSTER_SERVICE or is_third_party_cluster(self.deployment)
 
     @property
@@ -175,10 +193,10 @@ class CaseFile(NamedTuple):
 
     @property
     def has_unclear_demand(self) -> bool:
-        """Whether the case was opened with words of support that were only half read, and nobody has acted since."""
+        """Whether the case was opened with a demand of support that we understood only in part, and nobody has acted since."""
         if not self.opening.get("has_unclear_demand"):
             return False
-        return not any(done.is_providers_work or done.kind in ("acted", "tried", "answered") for done in effective_events(self.log))
+        return not any(event.is_providers_work or event.kind in ("acted", "tried", "answered") for event in effective_events(self.log))
 
     def warn_of_removals(self) -> list[str]:
         """Return a warning for each component that a closed case left removed. An open case has it in its last step."""
@@ -188,7 +206,10 @@ class CaseFile(NamedTuple):
 
     @property
     def covered(self) -> str:
-        """What the provider's help is about: its own products. A complete procedure is about the application alone."""
+        """What the provider's help is about, in words for a question: its own products in this system.
+
+        If a document with a complete support procedure applies, it is only the application that the system runs.
+        """
         vendor = issuer_name(self.opening["issuer"])
         products = dict.fromkeys(row.product for row in stack_of(self.answer) if row.vendor == vendor)
         has_procedure = any(duty.complete and duty.applies is TRUE for duty in self.duties)
@@ -199,23 +220,37 @@ class CaseFile(NamedTuple):
         return name_of(PRODUCT, str(product)) if is_named and has_procedure else f"a product of {vendor}"
 
     def conduct(self, today: str) -> tuple[ComplianceProblem, ...]:
-        """Return the compliance problems for all components. If any was referred, closing is checked only for those that were."""
+        """Return the compliance problems for all components: actions that the policy objects to, and duties left undone."""
         views = self.component_views()
-        referred = [view for view in views if any(refers_to_vendor(act) for _, act in view.ledger.state.done)] or views
-        ends = {event.number for event in self.log if event.kind == "closed"}
-        courses = [(view in referred, conduct(view.log, view.duties, today, view.earlier, view.component)) for view in views]
-        return merge_problems([[objected for objected in course if counts or objected.number not in ends] for counts, course in courses])
+        referred = [view for view in views if view._was_referred()]
+        closings = {event.number for event in self.log if event.kind == "closed"}
+        problems_by_view = []
+        for view in views:
+            problems = conduct(view.log, view.duties, today, view.earlier, view.component)
+            # If the customer was referred to the vendor of one component, the closing is not checked for the other components.
+            if referred and view not in referred:
+                problems = tuple(problem for problem in problems if problem.number not in closings)
+            problems_by_view.append(problems)
+        return merge_problems(problems_by_view)
+
+    def _was_referred(self) -> bool:
+        return any(refers_to_vendor(act) for _, act in self.ledger.state.done)
 
     def problems_of_last_entry(self, today: str) -> list[ComplianceProblem]:
         """Return the compliance problems that the latest entry causes."""
         return [problem for problem in self.conduct(today) if problem.number == self.log[-1].number]
 
     def in_doubt(self) -> tuple[ActionInDoubt, ...]:
-        """Return the questionable actions, and those without a known rule. One on the whole case needs a rule for only one component."""
+        """Return the questionable actions, and those without a known rule."""
         actions_by_number: dict[int, list[ActionInDoubt]] = {}
         views = self.component_views()
         for view in views:
             for action in actions_in_doubt(view.log, view.duties, view.earlier, view.component):
                 actions_by_number.setdefault(action.number, []).append(action)
         whole_case = {event.number for event in self.log if component_of(event.kind, event.body) is None}
-        return tuple(same[0] for number, same in sorted(actions_by_number.items()) if number not in whole_case or len(same) == len(views))
+        in_doubt = []
+        for number, actions in sorted(actions_by_number.items()):
+            # An action on the whole case is in order if it is so for at least one component.
+            if number not in whole_case or len(actions) == len(views):
+                in_doubt.append(actions[0])
+        return tuple(in_doubt)

@@ -1,6 +1,11 @@
-"""The steps that look for the cause: troubleshooting, reproduction and removal.
+"""The steps of a support case that look for the cause: troubleshooting, reproduction and removal.
 
-`now` has the duties that are in effect at this stage, and `duties` those of every stage.
+Each function proposes a step, or returns `None` if it has none; `next_step` decides in which order they are asked. After the customer has
+removed a suspected product, for example, `follow_test_without` asks whether the issue still appears without it.
+
+The ledger sums up the log for one component (a third party's product). Its `state.attribution` says whether that is the cause: unrelated,
+unknown, suspected, or shown (believed). `state.without` is the result of a test without it, and an effort is a troubleshooting step.
+`duties` has the policy's rules for every stage of a case, and `now` those that are in effect at this stage.
 """
 
 from __future__ import annotations
@@ -31,9 +36,9 @@ def ask_if_ruled_out(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
     field = find_appearance_elsewhere(ledger.state, duties)
     if not field or ledger.state.attribution == "unrelated":
         return None
-    is_new = ledger.state.without == "appears" and ledger.is_later("without", than="attribution")
-    if ledger.is_later("attribution", than=field) and not is_new:
-        return None
+    has_newer_test = ledger.state.without == "appears" and ledger.is_later("without", than="attribution")
+    if ledger.is_later("attribution", than=field) and not has_newer_test:
+        return None  # The provider has already drawn its conclusion.
     finding = describe_appearance_elsewhere(ledger, duties)
     return propose_attribution(f"{finding}: is it ruled out?", "unrelated", finding)
 
@@ -44,12 +49,13 @@ def follow_test_without(ledger: Ledger, duties: Sequence[Duty], now: Sequence[Du
     is_untried = state.removal == "done" and all(ledger.is_later("removal", than=field) for field in ("without", "efforts"))
     if state.without == "requested" or is_untried:
         return Proposal(CUSTOMER, f"does the issue still appear without {name}?", ("record", "reproduction", "not-appeared"))
-    if state.without != "gone" or state.attribution == "shown" or ledger.is_later("attribution", than="without"):
+    has_conclusion = state.attribution == "shown" or ledger.is_later("attribution", than="without")
+    if state.without != "gone" or has_conclusion:
         return None
     if find_appearance_elsewhere(ledger.state, duties):
-        return None  # One test that went well does not undo that.
+        return None  # The issue did appear without the component elsewhere, and one good test does not undo that.
     if any(NOT_REPRODUCED in duty.clause.when for duty in now):
-        return None  # The policy says what follows, and needs no belief for it.
+        return None  # The policy has a rule for an issue that was not reproduced, which needs no belief about the cause.
     finding = f"the issue does not appear without {name}"
     return propose_attribution(f"{finding}: do you believe it is the cause?", "shown", finding)
 
@@ -57,13 +63,16 @@ def follow_test_without(ledger: Ledger, duties: Sequence[Duty], now: Sequence[Du
 def follow_trials(ledger: Ledger, causes: Sequence[str]) -> Proposal | None:
     """Return the step that follows from a cause found by trials, until someone acts on it."""
     state = ledger.state
-    tried = max((attempt.number for attempt in ledger.attempts), default=0)
-    if not causes or state.attribution == "shown" or state.removal != "none" or ledger.shown.get("attribution", 0) > tried:
+    last_trial = max((attempt.number for attempt in ledger.attempts), default=0)
+    has_conclusion = state.attribution == "shown" or ledger.shown.get("attribution", 0) > last_trial
+    if not causes or has_conclusion or state.removal != "none":
         return None
     finding = f"the trials point to {describe_causes(causes)}"
     if SERVICE in causes and ledger.component.id == CLUSTER_SERVICE.id:
         return propose_attribution(f"{finding}: do you believe it is the cause?", "shown", finding)
-    return propose_effort(f"{finding}: does changing it help?") if ledger.shown.get("efforts", 0) < tried else None
+    if ledger.shown.get("efforts", 0) < last_trial:
+        return propose_effort(f"{finding}: does changing it help?")
+    return None
 
 
 def finish_open_work(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
@@ -77,14 +86,14 @@ def finish_open_work(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
         return propose_effort(f"did `{ledger.pending[0]}` help?", ledger.pending[0])
     if state.attribution in ("suspected", "shown") and not state.basis:
         return propose_attribution(f"what evidence points to {name}?", state.attribution, "what points to it")
-    matters = any("known-issue" in duty.clause.when for duty in _list_applicable(duties, state))
-    if matters and "known_issue" not in ledger.shown and state.attribution == "unknown":
+    has_rule_on_known_issues = any("known-issue" in duty.clause.when for duty in _list_applicable(duties, state))
+    if has_rule_on_known_issues and "known_issue" not in ledger.shown and state.attribution == "unknown":
         return Proposal(PROVIDER, "is this a known issue?", ("record", "known-issue", "no"))
     return None
 
 
 def restore_if_ruled_out(ledger: Ledger, now: Sequence[DutyStatus]) -> Proposal | None:
-    """Put back a component that was removed in vain. Without a rule that is our advice, which later work passes over."""
+    """Propose to put back a component that was removed in vain. If no rule says so, it is our advice, and is dropped once work goes on."""
     if (ledger.state.attribution, ledger.state.removal) != ("unrelated", "done"):
         return None
     step = propose_act(CUSTOMER, "restore-component", ledger.component)
@@ -125,7 +134,9 @@ def troubleshoot(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatu
     if ledger.came_back:
         resume = propose_effort("resume troubleshooting, and record the next step and its result")
         was_declined = ledger.replied is not None and (ledger.replied.party, ledger.replied.answer) == (ledger.component.party, "rejected")
-        return offer_reply(resume, ledger.component, accepts=True) if was_declined and state.attribution != "unrelated" else resume
+        if was_declined and state.attribution != "unrelated":
+            return offer_reply(resume, ledger.component, accepts=True)
+        return resume
     if state.efforts == "none":
         return propose_effort("troubleshoot the issue, and record each step and its result")
     step = _ask_for_cause(ledger, duties) or propose_effort("continue troubleshooting, and record the next step and its result")
@@ -146,9 +157,11 @@ def _ask_for_cause(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
         return None
     is_named = component != CLUSTER_SERVICE
     applicable = _list_applicable(duties, state)
-    about_component = {"request-removal", component.referral, "engage-vendor", WORK_TOGETHER, *REPRODUCTION_REQUESTS}
-    if state.attribution == "unknown" and (is_named or any(duty.clause.act in about_component for duty in applicable)):
+    component_acts = {"request-removal", component.referral, "engage-vendor", WORK_TOGETHER, *REPRODUCTION_REQUESTS}
+    has_rule_on_component = any(duty.clause.act in component_acts for duty in applicable)
+    if state.attribution == "unknown" and (is_named or has_rule_on_component):
         return propose_attribution("say what may be the cause", "suspected", f"what points to {component.name}")
+    # A rule whose only unmet condition is that the component is believed to be the cause.
     waits_for_belief = any(duty.lacking == (("incompatibility-believed", FALSE),) for duty in applicable)
     if state.attribution == "suspected" and (is_named or waits_for_belief):
         return propose_attribution(f"say whether {component.name} is believed to be the cause", "shown", "what shows it")
@@ -156,4 +169,5 @@ def _ask_for_cause(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
 
 
 def _list_applicable(duties: Sequence[Duty], state: State) -> list[DutyStatus]:
+    """Return the duties that apply to this system, whether or not the case has reached their stage."""
     return [duty for duty in duty_statuses(duties, state) if duty.applies is TRUE]

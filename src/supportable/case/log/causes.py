@@ -1,6 +1,10 @@
-"""Identifies the cause of an issue from the trials of a case.
+"""Identifies the cause of an issue from the trials of a support case: the tries to reproduce it in different environments.
 
-The result is a finding only. The provider's duty to help ends when a person records the belief that the component is the cause.
+The issue appears in the *subject* (the system with the issue) and not in the *reference* (a fully supported lab). Say they differ in the
+cluster service and in a driver: trials in environments that mix the two then show which of them matters. In this file, a component is any
+such part of an environment, given as a name and a value.
+
+The result is a finding only. The support provider's duty to help ends when a person records the belief that the component is the cause.
 """
 
 from __future__ import annotations
@@ -27,19 +31,18 @@ class Attribution(NamedTuple):
 
 def attribution_of(store: Contents, ledger: Ledger, *, case: str) -> Attribution:
     """Return the components that cause the issue, or the configuration to try next."""
-    parts = {name: _components(store, ledger, environment) for name, environment in ledger.environments.items()}
-    subject, reference = (_only(ledger, role, case) for role in ("subject", "reference"))
-    shared = parts[subject].keys() & parts[reference].keys()
-    differing = differences(
-        {name: value for name, value in parts[subject].items() if name in shared},
-        {name: value for name, value in parts[reference].items() if name in shared},
-    )
-    trials = [
-        (configuration, attempt.outcome)
-        for attempt in ledger.attempts
-        if (configuration := _configuration(differing, parts[attempt.environment])) is not None
-        for _ in range(attempt.trials)
-    ]
+    components = {name: _components_of_environment(store, ledger, environment) for name, environment in ledger.environments.items()}
+    subject = components[_find_only_environment(ledger, "subject", case)]
+    reference = components[_find_only_environment(ledger, "reference", case)]
+    # Only what is known of both can be compared.
+    in_subject = {name: value for name, value in subject.items() if name in reference}
+    in_reference = {name: value for name, value in reference.items() if name in subject}
+    differing = differences(in_subject, in_reference)
+    trials: list[tuple[Configuration, str]] = []
+    for attempt in ledger.attempts:
+        configuration = _configuration(differing, components[attempt.environment])
+        if configuration is not None:
+            trials += [(configuration, attempt.outcome)] * attempt.trials
     return Attribution(differing, attribute(differing, trials, ledger.goal))
 
 
@@ -60,7 +63,7 @@ def describe_causes(causes: Sequence[str]) -> str:
     return " together with ".join("the cluster service" if cause == SERVICE else cause for cause in causes)
 
 
-def _only(ledger: Ledger, role: str, case: str) -> str:
+def _find_only_environment(ledger: Ledger, role: str, case: str) -> str:
     names = [name for name, environment in ledger.environments.items() if environment.role == role]
     if len(names) != 1:
         many = f"{len(names)} environments are" if names else "no environment is"
@@ -72,29 +75,33 @@ def _only(ledger: Ledger, role: str, case: str) -> str:
     return names[0]
 
 
-def _components(store: Contents, ledger: Ledger, environment: Environment) -> Mapping[str, str]:
+def _components_of_environment(store: Contents, ledger: Ledger, environment: Environment) -> Mapping[str, str]:
     """Return the components of an environment: those named by its trials, or else the facts of its deployment."""
-    named = next(
-        (dict(attempt.components) for attempt in ledger.attempts if attempt.environment == environment.name and attempt.components), None
-    )
-    if named is not None:
-        return named
+    for attempt in ledger.attempts:
+        if attempt.environment == environment.name and attempt.components:
+            return dict(attempt.components)
     return components_of(stored_deployment(store, environment.digest))
 
 
 def components_of(deployment: Deployment) -> dict[str, str]:
     """Return the known values by field, as strings. Free text is omitted, as are node fields that differ between nodes."""
-    by_field = {name: str(fact.value) for name, fact in deployment.facts.items() if isinstance(fact, Known) and FIELDS[name].kind != "text"}
-    items = deployment.nodes
-    for name in dict.fromkeys(name for item in items for name in item.facts if FIELDS[name].kind != "text"):
-        values = {fact.value for item in items for fact in [item.fact(name)] if isinstance(fact, Known)}
-        if len(values) == 1 and all(isinstance(item.fact(name), Known) for item in items):
+    by_field = {}
+    for name, fact in deployment.facts.items():
+        if isinstance(fact, Known) and FIELDS[name].kind != "text":
+            by_field[name] = str(fact.value)
+    node_fields = dict.fromkeys(name for node in deployment.nodes for name in node.facts)
+    for name in node_fields:
+        if FIELDS[name].kind == "text":
+            continue
+        facts = [node.fact(name) for node in deployment.nodes]
+        values = {fact.value for fact in facts if isinstance(fact, Known)}
+        if len(values) == 1 and all(isinstance(fact, Known) for fact in facts):
             by_field[name] = str(values.pop())
     return by_field
 
 
-def _configuration(found: Sequence[Difference], parts: Mapping[str, str]) -> Configuration | None:
+def _configuration(differing: Sequence[Difference], components: Mapping[str, str]) -> Configuration | None:
     """Return the components that are as in the subject, or `None` if any matches neither the subject nor the reference."""
-    if any(parts.get(difference.component) not in (difference.subject, difference.reference) for difference in found):
+    if any(components.get(difference.component) not in (difference.subject, difference.reference) for difference in differing):
         return None
-    return frozenset(difference.component for difference in found if parts[difference.component] == difference.subject)
+    return frozenset(difference.component for difference in differing if components[difference.component] == difference.subject)

@@ -1,4 +1,9 @@
-"""Checks compliance: each party's current duties, and the policy's objections to the recorded actions."""
+"""Compares a support case with the vendor's policy: what each party has to do now, and which recorded actions the policy objects to.
+
+A duty is a rule of the policy on what a party (the customer, the support provider, another vendor) must, may or must not do. Its `when`
+and `until` say at which stage of a case it is in effect. If the provider may request the removal of a third-party component only after
+other efforts have failed, and requests it at once, `conduct` returns a problem with the number of that event.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +22,7 @@ from supportable.policy.engine.clauses import PARTIES, VENDORS
 
 
 class ComplianceProblem(NamedTuple):
-    """A compliance problem and the event that caused it (0 for an unfulfilled duty)."""
+    """A compliance problem and the event that caused it. Something left undone has no event: its `number` is 0, and `when` is ""."""
 
     number: int
     when: str
@@ -61,12 +66,19 @@ def next_acts(state: State, duties: Sequence[Duty]) -> tuple[PartyDuties, ...]:
     for party in PARTIES:
         party_duties = [duty for duty in statuses if duty.clause.party == party]
         if party_duties:
-            sorted_by = {place: tuple(duty for duty in party_duties if _status_group(duty) == place) for place in PartyDuties._fields[1:]}
-            by_party.append(PartyDuties(party, **sorted_by))
+            by_party.append(_group_by_status(party, party_duties))
     return tuple(by_party)
 
 
+def _group_by_status(party: str, duties: Sequence[DutyStatus]) -> PartyDuties:
+    def select(group: str) -> tuple[DutyStatus, ...]:
+        return tuple(duty for duty in duties if _status_group(duty) == group)
+
+    return PartyDuties(party, select("now"), select("not_yet"), select("unclear"), select("done"), select("ended"), select("always"))
+
+
 def _end_if_moot(duty: DutyStatus, duties: Sequence[Duty], state: State) -> DutyStatus:
+    """End the permission for a demand that has no point any more, such as the removal of a component that is already gone."""
     clause = duty.clause
     if duty.ended or not kind_of(clause.act) or not is_permission(duty, clause.act):
         return duty
@@ -81,7 +93,8 @@ def _status_group(duty: DutyStatus) -> str:
     if duty.ended:
         return "ended"
     if duty.truth is TRUE:
-        return "done" if duty.done and clause.modality in _FINISHED and clause.act not in ONGOING else "now"
+        can_be_finished = clause.modality in _FINISHED and clause.act not in ONGOING
+        return "done" if duty.done and can_be_finished else "now"
     if clause.modality == "may" or duty.truth is FALSE:
         return "not_yet"
     # A duty with unrecorded conditions is not due yet, but one that may or may not apply could be.
@@ -100,52 +113,60 @@ def conduct(
     Each action is checked against the evidence available at its time. Actions about other components are ignored. A duty is not met if it
     was still undone when the case closed without a solution, or when an agreed deadline passed (as of `today`, an ISO date).
     """
-    fold, problems = LedgerBuilder(log[0], component), []
-    for done, then, state in _actions(log, fold, duties, earlier):
-        problems += [ComplianceProblem(done.number, done.when, objection) for objection in _objections(then, state, done, component)]
-    problems += _not_met(log, fold.ledger(), duties, today)
-    return tuple(objected._replace(objection=objected.objection._replace(component=component)) for objected in problems)
+    builder = LedgerBuilder(log[0], component)
+    problems = []
+    for event, duties_then, state in _replay_actions(log, builder, duties, earlier):
+        for objection in _find_objections(duties_then, state, event, component):
+            problems.append(ComplianceProblem(event.number, event.when, objection))
+    # The builder has now taken the whole log.
+    problems += [ComplianceProblem(0, "", objection) for objection in _find_omissions(log, builder.ledger(), duties, today)]
+    return tuple(problem._replace(objection=problem.objection._replace(component=component)) for problem in problems)
 
 
 def actions_in_doubt(log: Sequence[Event], duties: Sequence[Duty], earlier: Earlier, component: Component) -> Iterator[ActionInDoubt]:
     """Yield the actions that were questionable, or had no known rule, in chronological order."""
-    for done, then, state in _actions(log, LedgerBuilder(log[0], component), duties, earlier):
-        if done.kind == "acted":
-            ruling = ruling_on(then, state, done.body["act"], component, done.body["party"])
+    for event, duties_then, state in _replay_actions(log, LedgerBuilder(log[0], component), duties, earlier):
+        if event.kind == "acted":
+            ruling = ruling_on(duties_then, state, event.body["act"], component, event.body["party"])
             if ruling.has_no_rule or (ruling.is_questionable and not ruling.objections):
-                yield ActionInDoubt(done.number, done.when, done.body["party"], ruling, component)
+                yield ActionInDoubt(event.number, event.when, event.body["party"], ruling, component)
 
 
-def _actions(
-    log: Sequence[Event], fold: LedgerBuilder, duties: Sequence[Duty], earlier: Earlier
+def _replay_actions(
+    log: Sequence[Event], builder: LedgerBuilder, duties: Sequence[Duty], earlier: Earlier
 ) -> Iterator[tuple[DatedEvent, Sequence[Duty], State]]:
-    """Feed the log to `fold`, and yield each action and closing with the duties and the state just before it."""
-    for done in effective_events(log):
-        if done.kind in ("acted", "closed") and fold.is_about(done):
-            yield done, next((then for until, then in earlier if done.when < until), duties), fold.state_now()
-        fold.take(done)
+    """Feed the log to `builder`, and yield each action and closing with the duties and the state just before it."""
+    for event in effective_events(log):
+        if event.kind in ("acted", "closed") and builder.is_about(event):
+            duties_then = next((old_duties for superseded_at, old_duties in earlier if event.when < superseded_at), duties)
+            yield event, duties_then, builder.state_now()
+        builder.take(event)
 
 
-def merge_problems(courses: Sequence[Sequence[ComplianceProblem]]) -> tuple[ComplianceProblem, ...]:
+def merge_problems(problems_by_component: Sequence[Sequence[ComplianceProblem]]) -> tuple[ComplianceProblem, ...]:
     """Merge the objections for several components without duplicates. Those about events come first, in chronological order."""
-    once: dict[tuple[object, ...], ComplianceProblem] = {}
-    for objected in (objected for course in courses for objected in course):
-        held = objected.objection
-        once.setdefault(
-            (objected.number, held.kind, held.party, act_words(held.act, held.component), held.clause and held.clause.id), objected
-        )
-    return tuple(sorted(once.values(), key=lambda objected: (not objected.number, objected.when)))
+    distinct: dict[tuple[object, ...], ComplianceProblem] = {}
+    for problems in problems_by_component:
+        for problem in problems:
+            objection = problem.objection
+            action = act_words(objection.act, objection.component)
+            clause_id = objection.clause.id if objection.clause else None
+            distinct.setdefault((problem.number, objection.kind, objection.party, action, clause_id), problem)
+    return tuple(sorted(distinct.values(), key=lambda problem: (not problem.number, problem.when)))
 
 
-def _objections(duties: Sequence[Duty], state: State, done: DatedEvent, component: Component) -> Iterator[Objection]:
-    body = done.body
-    if done.kind == "acted":
+def _find_objections(duties: Sequence[Duty], state: State, event: DatedEvent, component: Component) -> Iterator[Objection]:
+    """Yield the objections to an action, or to the closing of the case."""
+    body = event.body
+    if event.kind == "acted":
         yield from ruling_on(duties, state, body["act"], component, body["party"]).objections
         return
     if body["end"] == "unresolved" and body["by"] != "customer":
-        held = ruling_on(duties, state, "end-help", component, body["by"]).objections
-        yield from (objection._replace(why=f"closed unresolved: {objection.why}") for objection in held)
+        # Closing without a solution is judged like ending the help.
+        objections = ruling_on(duties, state, "end-help", component, body["by"]).objections
+        yield from (objection._replace(why=f"closed unresolved: {objection.why}") for objection in objections)
     if body["end"] == "referred" and not any(act.startswith("refer-to-") for _, act in state.done):
+        # Only a document that states the whole procedure, in the vendor's own words, requires a referral before such a closing.
         procedure = [duty for duty in duty_statuses(duties, state) if duty.complete and duty.is_quoted]
         referring = [duty for duty in procedure if duty.clause.act.startswith("refer-to-")]
         why = "closed as referred, and no referral is recorded"
@@ -153,37 +174,63 @@ def _objections(duties: Sequence[Duty], state: State, done: DatedEvent, componen
             yield Objection(NOT_MET, body["by"], duty.clause.act, duty.clause, why, not_recorded=True)
 
 
-def _not_met(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today: str) -> Iterator[ComplianceProblem]:
+def _find_omissions(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today: str) -> Iterator[Objection]:
+    """Yield what was done late or not at all: agreed deadlines, then requests, then duties that were open when the case closed."""
     state = ledger.state
     # A closed case has no duties, so evaluate them as if it were still open.
-    binding = [duty for duty in duty_statuses(duties, state._replace(is_open=True)) if duty.truth is TRUE and is_promise(duty, state)]
-    refused = {(party, ACTS[act].denies) for party, act in state.done if act in ACTS}
-    for line in ledger.deadlines:
-        clause = next((duty.clause for duty in binding if (duty.clause.party, duty.clause.act) == (line.party, line.act)), None)
-        done = ledger.first_done.get((line.party, line.act), "")
-        if line.until < (done[:10] or today):
-            what = f"was done on {done[:10]}, after {line.until}" if done else f"was due by {line.until}"
-            by_whom = "" if clause is not None else "; the policy does not require it"
-            why = f"{what}, as agreed in event {line.number}{by_whom}"
-            not_recorded = not done and (line.party, line.act) not in refused
-            yield ComplianceProblem(0, "", Objection(NOT_MET, line.party, line.act, clause, why, not_recorded=not_recorded))
-    met = {done.number: done.when for done in effective_events(log)}
-    for request in ledger.requests:
-        if request.until and request.until < (met[request.met][:10] if request.met else today):
-            why = f"was due by {request.until}, as requested in event {request.number}; the policy does not require it"
-            yield ComplianceProblem(
-                0, "", Objection(NOT_MET, request.party, request.words, clause=None, why=why, not_recorded=not request.met)
-            )
+    in_effect = [duty for duty in duty_statuses(duties, state._replace(is_open=True)) if duty.truth is TRUE]
+    promises = [duty for duty in in_effect if is_promise(duty, state)]
+    yield from _find_missed_deadlines(ledger, promises, today)
+    yield from _find_late_requests(log, ledger, today)
     # Outstanding duties are irrelevant once the issue is resolved or the customer withdraws.
-    if state.end not in ("referred", "unresolved"):
-        return
-    agreed = {(line.party, line.act) for line in ledger.deadlines}
-    for duty in binding:
+    if state.end in ("referred", "unresolved"):
+        yield from _find_unkept_promises(ledger, promises, duties)
+
+
+def _find_missed_deadlines(ledger: Ledger, promises: Sequence[DutyStatus], today: str) -> Iterator[Objection]:
+    for deadline in ledger.deadlines:
+        party, act = deadline.party, deadline.act
+        done_on = ledger.first_done.get((party, act), "")[:10]
+        if deadline.until >= (done_on or today):
+            continue
+        clause = next((duty.clause for duty in promises if (duty.clause.party, duty.clause.act) == (party, act)), None)
+        why = f"was done on {done_on}, after {deadline.until}" if done_on else f"was due by {deadline.until}"
+        why += f", as agreed in event {deadline.number}"
+        if clause is None:
+            why += "; the policy does not require it"
+        not_recorded = not done_on and not _has_refused(ledger.state, party, act)
+        yield Objection(NOT_MET, party, act, clause, why, not_recorded=not_recorded)
+
+
+def _find_late_requests(log: Sequence[Event], ledger: Ledger, today: str) -> Iterator[Objection]:
+    time_of_event = {event.number: event.when for event in effective_events(log)}
+    for request in ledger.requests:
+        if not request.until:
+            continue
+        last_open_day = time_of_event[request.met][:10] if request.met else today
+        if request.until < last_open_day:
+            why = f"was due by {request.until}, as requested in event {request.number}; the policy does not require it"
+            yield Objection(NOT_MET, request.party, request.words, clause=None, why=why, not_recorded=not request.met)
+
+
+def _find_unkept_promises(ledger: Ledger, promises: Sequence[DutyStatus], duties: Sequence[Duty]) -> Iterator[Objection]:
+    state = ledger.state
+    with_deadline = {(deadline.party, deadline.act) for deadline in ledger.deadlines}
+    for duty in promises:
         clause = duty.clause
         if state.end == "referred" and clause.party in VENDORS:
-            continue  # the other vendor's work starts where this case ends
-        if not duty.done and (clause.when or clause.until) and (clause.party, clause.act) not in agreed:
-            why = "the case was closed with no record that it was " + ("done" if clause.modality == "must" else "tried")
-            may_stop = clause.act == HELP and ruling_on(duties, state._replace(is_open=True), "end-help", duty.component).is_questionable
-            not_recorded = may_stop or (clause.party, clause.act) not in refused
-            yield ComplianceProblem(0, "", Objection(NOT_MET, clause.party, clause.act, clause, why, not_recorded=not_recorded))
+            continue  # The other vendor's work starts where this case ends.
+        depends_on_stage = clause.when or clause.until
+        if duty.done or not depends_on_stage or (clause.party, clause.act) in with_deadline:
+            continue
+        verb = "done" if clause.modality == "must" else "tried"
+        why = f"the case was closed with no record that it was {verb}"
+        may_stop = clause.act == HELP and ruling_on(duties, state._replace(is_open=True), "end-help", duty.component).is_questionable
+        # `not_recorded` claims only a gap in the log. Without it, the log shows that the party did not do it.
+        not_recorded = may_stop or not _has_refused(state, clause.party, clause.act)
+        yield Objection(NOT_MET, clause.party, clause.act, clause, why, not_recorded=not_recorded)
+
+
+def _has_refused(state: State, party: str, act: str) -> bool:
+    refusals = {(actor, ACTS[action].denies) for actor, action in state.done if action in ACTS}
+    return (party, act) in refusals

@@ -1,6 +1,8 @@
-"""Finds the demands of the provider to which the policy still objects.
+"""Finds the demands of the support provider to which its own policy still objects.
 
-They stay in the log and in the state, because they were made. The next step does not build on them.
+Say support requests the removal of a third-party component, although its policy allows that only after other efforts have failed.
+The demand stays in the log and in the state, because it was made. But the next step of the case does not build on it: `set_aside` returns
+the ledger (the summary of the log) without it. Grounds are the reasons that support can give for a demand, such as `efforts-failed`.
 """
 
 from __future__ import annotations
@@ -22,8 +24,7 @@ from supportable.facts.component import Component
 class ContestedDemand(NamedTuple):
     """A demand, referral or refusal that is forbidden, or else not shown to be allowed.
 
-    It `awaits_objection` if it was a compliance problem when it was made, and the provider has done
-    no work since.
+    It `awaits_objection` if it was a compliance problem when it was made, and the provider has done no work since.
     """
 
     number: int
@@ -39,22 +40,23 @@ class ContestedDemand(NamedTuple):
 def find_contested(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], earlier: Earlier = ()) -> list[ContestedDemand]:
     """Return the contested demands about the ledger's component, the latest first."""
     component = ledger.component
-    objected = {problem.number for problem in conduct(log, duties, "", earlier, component)}
+    events_with_problems = {problem.number for problem in conduct(log, duties, "", earlier, component)}
     contested = []
     has_worked_since = False
-    for done in reversed(effective_events(log)):
-        if not is_about(done.kind, done.body, component):
+    for event in reversed(effective_events(log)):
+        if not is_about(event.kind, event.body, component):
             continue
-        if _is_open_demand(done, ledger):
-            act = done.body["act"]
+        if _is_open_demand(event, ledger):
+            act = event.body["act"]
             ruling = ruling_on(duties, ledger.state, act, component)
-            # A permission may end by being used, so it counts if it held then or holds now.
-            if ruling.is_forbidden or (ruling.objections and done.number in objected):
-                awaits_objection = done.number in objected and not has_worked_since
-                contested.append(ContestedDemand(done.number, act, ruling.is_forbidden, awaits_objection))
+            # A permission may end by being used. So a demand that is not forbidden is contested only if it had none then, and has none now.
+            was_never_permitted = ruling.objections and event.number in events_with_problems
+            if ruling.is_forbidden or was_never_permitted:
+                awaits_objection = event.number in events_with_problems and not has_worked_since
+                contested.append(ContestedDemand(event.number, act, ruling.is_forbidden, awaits_objection))
                 continue
-        has_worked_since |= done.is_providers_work
-    # An entry of grounds counts for the latest demand.
+        has_worked_since |= event.is_providers_work
+    # Grounds that are recorded now would count for the latest demand, so only that one needs them.
     if contested and contested[0].awaits_objection:
         contested[0] = _with_grounds(contested[0], log, duties, component)
     return contested
@@ -69,13 +71,14 @@ def set_aside(contested: Sequence[ContestedDemand], log: Sequence[Event], ledger
     return ledger_of(remaining, ledger.component)._replace(moved=ledger.moved)
 
 
-def _is_open_demand(done: DatedEvent, ledger: Ledger) -> bool:
+def _is_open_demand(event: DatedEvent, ledger: Ledger) -> bool:
     """Whether an entry is a demand of the provider on which the customer has not yet acted."""
-    if done.kind != "acted" or done.body["party"] != PROVIDER:
+    if event.kind != "acted" or event.body["party"] != PROVIDER:
         return False
-    act, state = done.body["act"], ledger.state
+    act, state = event.body["act"], ledger.state
     if act in REMOVAL_REQUESTS:
-        is_repeated = state.removal == "declined" and done.number > ledger.shown["removal"]
+        # The provider asks again after the customer declined.
+        is_repeated = state.removal == "declined" and event.number > ledger.shown["removal"]
         return is_repeated or state.removal in ("suggested", "requested")
     if act in REPRODUCTION_REQUESTS:
         return state.without == "requested" and state.removal != "done"
@@ -87,11 +90,11 @@ def _is_open_demand(done: DatedEvent, ledger: Ledger) -> bool:
 
 def _with_grounds(demand: ContestedDemand, log: Sequence[Event], duties: Sequence[Duty], component: Component) -> ContestedDemand:
     """Add the grounds that would have allowed a demand when it was made."""
-    fold, is_answered = LedgerBuilder(log[0], component), False
-    for done in effective_events(log):
-        if done.number == demand.number:
+    builder, is_answered = LedgerBuilder(log[0], component), False
+    for event in effective_events(log):
+        if event.number == demand.number:
             break
-        fold.take(done)
-        is_answered |= done.body.get("demand") == demand.number
-    grounds = find_grounds(duties, fold.state_now(), demand.act, component)
+        builder.take(event)
+        is_answered |= event.body.get("demand") == demand.number
+    grounds = find_grounds(duties, builder.state_now(), demand.act, component)
     return demand._replace(grounds=tuple(grounds), is_answered=is_answered)

@@ -14,12 +14,12 @@ from supportable.facts.written_dates import is_ambiguous, iso_date, read_date_ar
 
 _DAYS = {"yesterday": -1, "today": 0, "this morning": 0, "tomorrow": 1}
 _WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
-_IN = re.compile(r"in (\d{1,3}) (day|week)s?")
-_AGO = re.compile(r"(\d{1,3}|an?) (minute|hour|day|week)s? ago")
-_HALF_DAY = re.compile(r"\b(1[0-2]|0?[1-9])(?:[:.](\d{2}))? ?([ap])\.?m\.?$")
-_TIME = re.compile(r"(?:^|\s+(?:at\s+)?)(\d{1,2})[:.](\d{2})(?::\d{2})?$")
+_IN_DAYS = re.compile(r"in (\d{1,3}) (day|week)s?")  # in 2 weeks
+_AGO = re.compile(r"(\d{1,3}|an?) (minute|hour|day|week)s? ago")  # an hour ago
+_AM_PM = re.compile(r"\b(1[0-2]|0?[1-9])(?:[:.](\d{2}))? ?([ap])\.?m\.?$")  # 2:30 pm
+_TIME = re.compile(r"(?:^|\s+(?:at\s+)?)(\d{1,2})[:.](\d{2})(?::\d{2})?$")  # the end of "yesterday at 14:30"
 _LONG_NAME = re.compile(r"([a-z]{3})[a-z]+")
-_LEAP_YEAR = 2000
+_LEAP_YEAR = 2000  # Stands in for a missing year, so that "29 Feb" can be read.
 _HINT = "use, for example, 2026-11-25, `25 Nov 2026` or `yesterday`, optionally with a time: `yesterday 14:30`"
 
 
@@ -34,17 +34,19 @@ def parse_date(text: str, today: date, *, ahead: bool = True, expected: str = "d
     words = " ".join(text.lower().split())
     if words in _DAYS:
         return (today + timedelta(days=_DAYS[words])).isoformat()
-    if match := _IN.fullmatch(words):
+    if match := _IN_DAYS.fullmatch(words):
         return (today + timedelta(**{f"{match[2]}s": int(match[1])})).isoformat()
     for number, name in enumerate(_WEEKDAYS):
         if words in (name, name[:3]):
-            return (today + timedelta(days=(number - today.weekday()) % (7 if ahead else -7))).isoformat()
+            offset = number - today.weekday()
+            days = offset % 7 if ahead else offset % -7  # 0 to 6, or -6 to 0.
+            return (today + timedelta(days=days)).isoformat()
     # Three letters decide a month, which also reads `Januar`.
     words = _LONG_NAME.sub(r"\1", words)
-    # With slashes, a number above 12 is the day wherever it stands.
+    # The second spelling has slashes, with which a number above 12 is the day wherever it stands.
     for spelling in (words, re.sub("[-.]", "/", words)):
         if is_ambiguous(spelling):
-            return read_date_argument(spelling)
+            return read_date_argument(spelling)  # Raises the error with both interpretations.
         with suppress(ValueError):
             return iso_date(spelling)
     if re.search("[a-z]", words):
@@ -72,21 +74,28 @@ def parse_time(text: str, now: datetime) -> str:
     ('2026-12-10T14:30:00Z', '2026-12-09T00:00:00Z')
     """
     try:
-        return _utc(datetime.fromisoformat(text.strip()), now)
+        return _format_as_utc(datetime.fromisoformat(text.strip()), now)
     except (ValueError, OverflowError, OSError):
         pass
     words = " ".join(text.lower().split())
     if match := _AGO.fullmatch(words):
-        return _utc(now - timedelta(**{f"{match[2]}s": int(match[1]) if match[1].isdigit() else 1}), now)
-    words = _HALF_DAY.sub(lambda half: f"{int(half[1]) % 12 + 12 * (half[3] == 'p')}:{half[2] or '00'}", words)
+        count = int(match[1]) if match[1].isdigit() else 1
+        return _format_as_utc(now - timedelta(**{f"{match[2]}s": count}), now)
+    words = _AM_PM.sub(_to_24_hours, words)
     clock = _TIME.search(words)
-    named = words[: clock.start()] if clock else text
+    day_words = words[: clock.start()] if clock else text
     try:
         at = time(int(clock[1]), int(clock[2])) if clock else time()
-        day = date.fromisoformat(parse_date(named, now.date(), ahead=False, expected="time")) if named.strip() else now.date()
-        return _utc(datetime.combine(day, at), now)
+        day = date.fromisoformat(parse_date(day_words, now.date(), ahead=False, expected="time")) if day_words.strip() else now.date()
+        return _format_as_utc(datetime.combine(day, at), now)
     except (ValueError, OverflowError, OSError):
         raise UsageError(f"`{text}` is not a time", None, _HINT) from None
+
+
+def _to_24_hours(match: re.Match[str]) -> str:
+    hour, minutes, half = match.groups()
+    afternoon = 12 if half == "p" else 0
+    return f"{int(hour) % 12 + afternoon}:{minutes or '00'}"
 
 
 def local_time(at: str) -> str:
@@ -101,7 +110,7 @@ def local_time(at: str) -> str:
     return moment.strftime("%Y-%m-%d %H:%M ") + (moment.tzname() or "")
 
 
-def _utc(moment: datetime, now: datetime) -> str:
+def _format_as_utc(moment: datetime, now: datetime) -> str:
     # A naive time uses the local offset on its own date, which may differ from today's because of daylight saving time.
     if moment.tzinfo is None:
         moment = moment.replace(tzinfo=UTC) if now.tzinfo is UTC else moment.astimezone()

@@ -1,4 +1,8 @@
-"""The log of a case: a hash chain of events with JSON bodies.
+"""The log of a support case: a chain of events with JSON bodies, in which each event holds the hash of the one before.
+
+>>> opening = append((), "mail-1", "2026-11-25T15:46:00Z", "opened", {"title": "Eva's mail stops"}, salt="s3", apart=["title"])
+>>> hashed_body(opening)["title"], texts_of(opening), check_log([opening])
+('[removed]', {'title': "Eva's mail stops"}, [])
 
 Names and free text are stored outside the chain. An event contains only their salted hashes, so they can be erased without invalidating it.
 
@@ -24,6 +28,7 @@ MAX_DEPTH = 64
 MAX_INTEGER_BITS = 1024
 """The maximum size of an integer, far below the 4,300 digits that Python refuses to parse."""
 
+# 1 to 200 characters, without control characters or spaces at the ends: "Mail Hamburg".
 _NAME = re.compile(r"[^\s\x00-\x1f\x7f](?:[^\x00-\x1f\x7f]{0,198}[^\s\x00-\x1f\x7f])?")
 _AT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z", re.ASCII)
 _DIGEST = re.compile(r"[0-9a-f]{64}")
@@ -65,13 +70,13 @@ def canonical(value: object) -> bytes:
     >>> canonical({"rate": 0.05, "b": [True, None, "Zürich"]}).decode()
     '{"b":[true,null,"Zürich"],"rate":0.05}'
     """
-    return _text(_plain(value, "value", MAX_DEPTH)).encode()
+    return _encode_json(_copy_as_json(value, "value", MAX_DEPTH)).encode()
 
 
 def parse(text: str | bytes) -> Any:
     """Parse JSON strictly, rejecting duplicate keys, `NaN` and anything that `canonical` would reject."""
     try:
-        return _plain(_READER.decode(text if isinstance(text, str) else text.decode()), "value", MAX_DEPTH)
+        return _copy_as_json(_READER.decode(text if isinstance(text, str) else text.decode()), "value", MAX_DEPTH)
     except (ValueError, RecursionError) as error:
         reason = error.msg if isinstance(error, json.JSONDecodeError) else str(error)
         raise EventError(f"not JSON: {reason[:1].lower()}{reason[1:]}") from None
@@ -81,8 +86,8 @@ def hashed_body(event: Event) -> dict[str, Any]:
     """Return the body that an event's digest covers, with hashes in place of the erasable fields."""
     if not event.text_hashes:
         return dict(event.body)
-    apart = {name: [] if isinstance(event.body.get(name), list) else REMOVED_TEXT for name in event.text_hashes}
-    return {**event.body, **apart, SEALED: dict(event.text_hashes)}
+    placeholders = {name: [] if isinstance(event.body.get(name), list) else REMOVED_TEXT for name in event.text_hashes}
+    return {**event.body, **placeholders, SEALED: dict(event.text_hashes)}
 
 
 def texts_of(event: Event) -> dict[str, Any]:
@@ -91,13 +96,16 @@ def texts_of(event: Event) -> dict[str, Any]:
 
 
 def with_texts(event: Event, salt: str, texts: Mapping[str, Any]) -> Event:
-    """Rebuild a readable event from its hashed body and its separately stored text."""
+    """Rebuild a readable event from its hashed body and its separately stored text. If they do not fit, return the event as it is."""
     text_hashes = event.body.get(SEALED)
-    if not isinstance(text_hashes, Mapping) or not all(
-        type(text_hash) is str and _DIGEST.fullmatch(text_hash) for text_hash in text_hashes.values()
-    ):
+    if not isinstance(text_hashes, Mapping) or not text_hashes:
         return event
-    if not text_hashes or not text_hashes.keys() <= event.body.keys() or (salt and text_hashes.keys() != texts.keys()):
+    if not all(type(text_hash) is str and _DIGEST.fullmatch(text_hash) for text_hash in text_hashes.values()):
+        return event
+    if not text_hashes.keys() <= event.body.keys():
+        return event
+    # After an erasure there is no salt, and no text.
+    if salt and text_hashes.keys() != texts.keys():
         return event
     body = {name: value for name, value in event.body.items() if name != SEALED}
     return event._replace(body={**body, **texts}, salt=salt, text_hashes=dict(text_hashes))
@@ -111,8 +119,10 @@ def append(
     With an unguessable `salt`, the body fields named in `apart` are hashed separately so that they can be erased.
     """
     number, previous = (log[-1].number + 1, log[-1].digest) if log else (1, "")
-    plain = _plain(body, "body", MAX_DEPTH - 1)
-    text_hashes = {name: _salted_hash(salt, plain[name]) for name in apart if plain.get(name)} if salt else {}
+    plain = _copy_as_json(body, "body", MAX_DEPTH - 1)
+    text_hashes: dict[str, str] = {}
+    if salt:
+        text_hashes = {name: _salted_hash(salt, plain[name]) for name in apart if plain.get(name)}
     event = Event(
         case=case,
         number=number,
@@ -124,17 +134,18 @@ def append(
         salt=salt if text_hashes else "",
         text_hashes=text_hashes,
     )
-    wrong = list(_ill_formed(event))
+    problems = list(_find_format_problems(event))
     if log and log[-1].case != case:
-        wrong.append(f"it belongs to case `{case}`, but the log belongs to case `{log[-1].case}`")
-    if wrong:
-        raise EventError(f"event {number} cannot be recorded: {'; '.join(wrong)}")
+        problems.append(f"it belongs to case `{case}`, but the log belongs to case `{log[-1].case}`")
+    if problems:
+        raise EventError(f"event {number} cannot be recorded: {'; '.join(problems)}")
     return event._replace(digest=_digest(event))
 
 
 def has_valid_hashes(event: Event) -> bool:
     """Whether an event's digest and the hashes of its erasable fields match its content."""
-    return event.digest == _digest_or_empty(event) != "" and not _modified_texts(event)
+    computed = _digest_or_empty(event)
+    return computed != "" and event.digest == computed and not _modified_texts(event)
 
 
 def _salted_hash(salt: str, value: Any) -> str:
@@ -155,25 +166,32 @@ def check_log(
     each event for error messages.
     """
     problems: list[ErrorDetail] = []
-    emptied = {number for event in events if event.kind == REMOVAL and has_valid_hashes(event) for number in event.body.get("emptied", ())}
-    due, before = 1, {""}
+    erasures = [event for event in events if event.kind == REMOVAL and has_valid_hashes(event)]
+    emptied = {number for erasure in erasures for number in erasure.body.get("emptied", ())}
+    expected, previous_digests = 1, {""}
     for position, event in enumerate(events):
         place = places[position] if places else None
-        # An emptied event retains only its digest, which its neighbours and receipts confirm.
-        computed, number = event.digest if event.number in emptied and not event.body else _digest_or_empty(event), event.number
+        if event.number in emptied and not event.body:
+            # An emptied event retains only its digest, which its neighbours and receipts confirm.
+            computed = event.digest
+        else:
+            computed = _digest_or_empty(event)
+        number = event.number
         faults: list[str] = []
         if not computed or event.digest != computed:
             # Ignore its content. Either digest may be the original, so accept both to avoid blaming the next event.
-            number = due
+            number = expected
             faults.append("was changed: its hash does not match its content")
         else:
             faults.extend(f"was changed: its {name} does not match the recorded hash" for name in _modified_texts(event))
-            if number > due:
-                problems.append(ErrorDetail(f"{_numbers(due, number - 1)} missing before event {number} of case `{event.case}`", place))
-            faults.extend(_sequence_problems(event, due, before, events[0].case))
+            if number > expected:
+                problems.append(
+                    ErrorDetail(f"{_name_events(expected, number - 1)} missing before event {number} of case `{event.case}`", place)
+                )
+            faults.extend(_sequence_problems(event, expected, previous_digests, events[0].case))
         problems.extend(ErrorDetail(f"event {number} of case `{event.case}` {what}", place) for what in faults)
-        due, before = number + 1, {event.digest, computed}
-    return problems + list(_against_receipt(events, head, count))
+        expected, previous_digests = number + 1, {event.digest, computed}
+    return problems + list(_receipt_problems(events, head, count))
 
 
 def to_line(event: Event) -> str:
@@ -222,7 +240,7 @@ def _digest(event: Event) -> str:
     return sha256(canonical({**fields, "body": hashed_body(event)})).hexdigest()
 
 
-def _ill_formed(event: Event) -> Iterator[str]:
+def _find_format_problems(event: Event) -> Iterator[str]:
     """Yield the problems of an event in isolation."""
     for name, text in (("case", event.case), ("kind", event.kind)):
         if not _NAME.fullmatch(text):
@@ -242,39 +260,48 @@ def is_time(text: str) -> bool:
     return True
 
 
-def _sequence_problems(event: Event, due: int, before: set[str], case: str) -> Iterator[str]:
-    """Yield the reasons why an event cannot be number `due`, following an event with one of the digests in `before`."""
-    yield from (f"is not well formed: {reason}" for reason in _ill_formed(event))
+def _sequence_problems(event: Event, expected: int, previous_digests: set[str], case: str) -> Iterator[str]:
+    """Yield the reasons why an event cannot be number `expected`, following an event with one of the `previous_digests`."""
+    yield from (f"is not well formed: {reason}" for reason in _find_format_problems(event))
     if event.case != case:
         yield f"belongs to case `{event.case}`, but the log belongs to case `{case}`"
-    if event.number < due:
-        yield f"is at the position of event {due}: it was moved, inserted or copied"
-    elif event.number == due and event.previous not in before:
-        yield f"does not follow event {due - 1}: one of them was replaced" if due > 1 else "refers to an earlier event, but is the first"
+    if event.number < expected:
+        yield f"is at the position of event {expected}: it was moved, inserted or copied"
+    elif event.number == expected and event.previous not in previous_digests:
+        if expected > 1:
+            yield f"does not follow event {expected - 1}: one of them was replaced"
+        else:
+            yield "refers to an earlier event, but is the first"
 
 
-def _against_receipt(events: Sequence[Event], head: str | None, count: int | None) -> Iterator[ErrorDetail]:
+def _receipt_problems(events: Sequence[Event], head: str | None, count: int | None) -> Iterator[ErrorDetail]:
     last = f"the log ends at event {events[-1].number}" if events else "the log is empty"
-    if count is not None and len(events) < count:
-        yield ErrorDetail(f"{_numbers(len(events) + 1, count)} missing at the end: the receipt is for event {count}, {last}")
-    elif head is not None and count is not None and head != (events[count - 1].digest if count else ""):
-        yield ErrorDetail(f"event {count} does not match the receipt: its hash is not {head}")
-    elif head and count is None and all(event.digest != head for event in events):
-        yield ErrorDetail(f"no event has the hash in the receipt, {head}: {last}")
+    if count is None:
+        if head and all(event.digest != head for event in events):
+            yield ErrorDetail(f"no event has the hash in the receipt, {head}: {last}")
+    elif len(events) < count:
+        yield ErrorDetail(f"{_name_events(len(events) + 1, count)} missing at the end: the receipt is for event {count}, {last}")
+    elif head is not None:
+        digest = events[count - 1].digest if count else ""
+        if head != digest:
+            yield ErrorDetail(f"event {count} does not match the receipt: its hash is not {head}")
 
 
-def _numbers(first: int, last: int) -> str:
+def _name_events(first: int, last: int) -> str:
     return f"event {first} is" if first == last else f"events {first} to {last} are"
 
 
-_text = json.JSONEncoder(ensure_ascii=False, allow_nan=False, sort_keys=True, separators=(",", ":")).encode
+_encode_json = json.JSONEncoder(ensure_ascii=False, allow_nan=False, sort_keys=True, separators=(",", ":")).encode
 
 
-def _plain(value: Any, where: str, room: int) -> Any:
-    """Copy a value using exact JSON types, rejecting anything that would not survive a round trip."""
+def _copy_as_json(value: Any, where: str, room: int) -> Any:
+    """Copy a value using exact JSON types, rejecting anything that would not survive a round trip.
+
+    `where` names the value in errors, and `room` is how many more levels it may nest.
+    """
     kind = type(value)
     if kind is str:
-        if not value.isascii() and not _encodes(value):
+        if not value.isascii() and not _is_valid_unicode(value):
             raise EventError(f"`{where}` contains invalid Unicode (half of a surrogate pair)")
         return value
     if value is None or kind is bool:
@@ -284,22 +311,22 @@ def _plain(value: Any, where: str, room: int) -> Any:
             raise EventError(f"`{where}` is an integer of more than {MAX_INTEGER_BITS} bits")
         return value
     if kind is float:
-        if value - value != 0.0:
+        if value - value != 0.0:  # True for NaN and the infinities.
             raise EventError(f"`{where}` is not a finite number")
         return value
     if room == 0:
         raise EventError(f"`{where}` is nested more than {MAX_DEPTH} levels deep")
     if kind in (list, tuple):
-        return [_plain(item, where, room - 1) for item in value]
+        return [_copy_as_json(item, where, room - 1) for item in value]
     if kind is dict or isinstance(value, Mapping):
         for key in value:
-            if type(key) is not str or not (key.isascii() or _encodes(key)):
+            if type(key) is not str or not (key.isascii() or _is_valid_unicode(key)):
                 raise EventError(f"`{where}` has a key that is not a string: {key!r}")
-        return {key: _plain(item, key, room - 1) for key, item in value.items()}
+        return {key: _copy_as_json(item, key, room - 1) for key, item in value.items()}
     raise EventError(f"`{where}` is a {kind.__name__}, which JSON does not support")
 
 
-def _encodes(text: str) -> bool:
+def _is_valid_unicode(text: str) -> bool:
     try:
         text.encode()
     except UnicodeEncodeError:
@@ -315,8 +342,8 @@ def _without_duplicate_keys(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     return members
 
 
-def _no_constant(name: str) -> Any:
+def _reject_constant(name: str) -> Any:
     raise ValueError(f"`{name}` is not a valid JSON number")
 
 
-_READER = json.JSONDecoder(object_pairs_hook=_without_duplicate_keys, parse_constant=_no_constant)
+_READER = json.JSONDecoder(object_pairs_hook=_without_duplicate_keys, parse_constant=_reject_constant)

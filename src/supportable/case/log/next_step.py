@@ -1,7 +1,11 @@
-"""Chooses the next step of a case and the command that records it.
+"""Chooses the next step of a support case, and the command that records it.
 
-Open requests come first, then an objection, information that the policy needs, and actions that it allows the provider. A suggested step
-is never against the policy, and running its command always advances the case.
+In a new case the step may be: the support provider is to "troubleshoot the issue, and record each step and its result", with the command
+`supportable case record CASE effort "what was tried" --outcome not-resolved`. `next_step` has the order in which steps are considered.
+A suggested step is never against the policy, and running its command always advances the case.
+
+The ledger sums up the log for one component: a third party's product that may cause the issue. Duties are the policy's rules for the
+parties, and `now` has those in effect at this stage. The answer is the stored result of checking the system.
 """
 
 from __future__ import annotations
@@ -79,31 +83,38 @@ def next_step(
     if not ledger.state.is_open:
         return None
     duties = [duty for duty in duties if not duty.replaced]
-    now = [duty for duty in duty_statuses(duties, ledger.state) if duty.truth is TRUE and (duty.clause.when or duty.clause.until)]
-    conclusion = cause_steps.ask_if_ruled_out(ledger, duties)
-    step = (
-        _awaited(ledger)
-        or _ask_which_demand(possible_demands, ledger.component)
-        or vendor_steps.end_case(ledger, duties, now)
-        or vendor_steps.return_to_provider(ledger, now)
-        or _object_to(contested, ledger.component)
-        or conclusion
-        or cause_steps.follow_test_without(ledger, duties, now)
-        or vendor_steps.work_with_vendor(ledger, duties, now)
-        or _unnamed_component(ledger, answer)
-        or _about_support(ledger.state, answer, now, covered, has_ended=has_ended)
-        or cause_steps.follow_trials(ledger, causes)
-        or cause_steps.finish_open_work(ledger, duties)
-        or cause_steps.restore_if_ruled_out(ledger, now)
-        or cause_steps.make_allowed_request(ledger, duties, now)
-    )
+    now = _list_duties_of_this_stage(duties, ledger.state)
+    ruled_out_question = cause_steps.ask_if_ruled_out(ledger, duties)
+
+    # The first step that applies wins.
+    # 1. What someone waits for, and what ends or interrupts the work.
+    step = _find_awaited(ledger)  # Logs were requested, and have not arrived.
+    step = step or _ask_which_demand(possible_demands, ledger.component)  # It is unclear what support said.
+    step = step or vendor_steps.end_case(ledger, duties, now)  # An effort resolved the issue.
+    step = step or vendor_steps.return_to_provider(ledger, now)  # The component's vendor declined the case.
+    step = step or _object_to(contested, ledger.component)  # Support demanded a removal too early.
+    # 2. A test without the component, or work with its vendor, is under way.
+    step = step or ruled_out_question or cause_steps.follow_test_without(ledger, duties, now)
+    step = step or vendor_steps.work_with_vendor(ledger, duties, now)
+    # 3. Information that the policy needs.
+    step = step or _ask_about_unknown_words(ledger, answer)
+    step = step or _settle_whether_help_is_owed(ledger.state, answer, now, covered, has_ended=has_ended)
+    # 4. The search for the cause.
+    step = step or cause_steps.follow_trials(ledger, causes)  # The trials point to a driver.
+    step = step or cause_steps.finish_open_work(ledger, duties)  # An effort has no result yet.
+    step = step or cause_steps.restore_if_ruled_out(ledger, now)  # The component was removed in vain.
+    step = step or cause_steps.make_allowed_request(ledger, duties, now)  # Its removal may be requested now.
+    # 5. This component is ruled out, and another has not been looked at.
     about = ledger.component
     candidate = next((other.component for other in others if other.state.attribution == "unknown"), None)
     if step is None and ledger.state.attribution == "unrelated" and candidate is not None:
         words = f"{about.name} is ruled out: may {candidate.name} be the cause?"
-        step, about = propose_attribution(words, "suspected", f"what points to {candidate.name}"), candidate
+        step = propose_attribution(words, "suspected", f"what points to {candidate.name}")
+        about = candidate
+    # 6. Nothing else is due.
     step = step or cause_steps.troubleshoot(ledger, duties, now)
-    if step is not conclusion:
+
+    if step is not ruled_out_question:  # That question already states the finding.
         step = _recall_appearance(step, ledger, duties)
     step = add_providers_letters(step, ledger.component)
     step = recall_removals(step, (ledger, *others))
@@ -111,17 +122,29 @@ def next_step(
     return _write_step(step._replace(since=step.since or ledger.moved), case, about, selection, store)
 
 
-def _write_step(step: Proposal, case: str, about: Component, selection: tuple[str, ...], store: str) -> Step:
-    def write(command: tuple[str, ...]) -> str:
-        if command[:1] == ("act",):
-            _, party, act, *rest = command
-            command = ("act", party, word_for(party, act, about), *rest)
-        component = () if "--component" in command else selection
-        return case_command(command[0], case, *command[1:], *component, store=store) if command else ""
+def _list_duties_of_this_stage(duties: Sequence[Duty], state: State) -> list[DutyStatus]:
+    """Return the duties in effect, without those that hold at every stage of a case."""
+    staged = [duty for duty in duty_statuses(duties, state) if duty.clause.when or duty.clause.until]
+    return [duty for duty in staged if duty.truth is TRUE]
 
-    offered = {option.command: option.words for option in step.options}
+
+def _write_step(step: Proposal, case: str, about: Component, selection: tuple[str, ...], store: str) -> Step:
+    """Turn the commands of a proposal into command lines. `selection` is the option `--component ID`, if the case has several."""
+
+    def write(command: tuple[str, ...]) -> str:
+        if not command:
+            return ""
+        verb, *arguments = command
+        if verb == "act":
+            party, act, *rest = arguments
+            arguments = [party, word_for(party, act, about), *rest]
+        if "--component" not in command:
+            arguments += selection
+        return case_command(verb, case, *arguments, store=store)
+
+    words_by_command = {option.command: option.words for option in step.options}
     for command in filter(None, (step.other_command, step.command)):
-        offered.setdefault(command, "")
+        words_by_command.setdefault(command, "")
     return Step(
         party=step.party,
         words=step.words,
@@ -130,21 +153,21 @@ def _write_step(step: Proposal, case: str, about: Component, selection: tuple[st
         until=step.until,
         other_command=write(step.other_command),
         is_objection=step.is_objection,
-        options=tuple(StepOption(words, write(command)) for command, words in offered.items()),
-        letters=tuple(command[-1] for command in offered if command[0] == "letter"),
+        options=tuple(StepOption(words, write(command)) for command, words in words_by_command.items()),
+        letters=tuple(command[-1] for command in words_by_command if command[0] == "letter"),
         asks_for_grounds=step.command[:2] == ("record", "grounds"),
     )
 
 
 def _recall_appearance(step: Proposal, ledger: Ledger, duties: Sequence[Duty]) -> Proposal:
-    """Add that the issue appeared without the component, while that is not ruled out."""
+    """Remind the reader that the issue also appeared without the component, until that is ruled out or the issue is resolved."""
     finding = cause_steps.describe_appearance_elsewhere(ledger, duties)
     if not finding or ledger.state.attribution == "unrelated" or ledger.state.efforts == "resolved":
         return step
     return step._replace(words=f"{step.words} (note that {finding})")
 
 
-def _awaited(ledger: Ledger) -> Proposal | None:
+def _find_awaited(ledger: Ledger) -> Proposal | None:
     """Return the open request or agreed deadline that is due first."""
     waiting = [
         Proposal(request.party, request.words, ("arrived", str(request.number)), request.when, request.until)
@@ -156,6 +179,7 @@ def _awaited(ledger: Ledger) -> Proposal | None:
         for deadline in ledger.deadlines
         if (deadline.party, deadline.act) not in ledger.state.done
     ]
+    # Those without a due date come last.
     return min(waiting, key=lambda step: step.until or "9999", default=None)
 
 
@@ -174,38 +198,41 @@ def _object_to(contested: Sequence[ContestedDemand], component: Component) -> Pr
     if demand is None:
         return None
     action = act_words(demand.act, component)
-    refused = ACTS[demand.act].denies if demand.act in ACTS else ""
-    if refused and not demand.is_forbidden:
+    # A refusal denies another action, such as the help. Other demands deny nothing.
+    refused_act = ACTS[demand.act].denies if demand.act in ACTS else ""
+    if refused_act and not demand.is_forbidden:
         return None  # the other steps settle whether help is owed, or lead to the referral
     grounds = [ProposedOption(describe_grounds(names, component), ("record", "grounds", *names)) for names in demand.grounds]
     if grounds and not demand.is_answered:
-        none = ProposedOption("it gave no such ground", ("record", "grounds", NO_GROUND))
+        no_ground = ProposedOption("it gave no such ground", ("record", "grounds", NO_GROUND))
         words = f"did support give a ground on which it may {action}?"
-        return Proposal(CUSTOMER, words, none.command, options=(*grounds, none))
+        return Proposal(CUSTOMER, words, no_ground.command, options=(*grounds, no_ground))
     if demand.is_forbidden:
         words = f"send the objection: by its policy, support is not to {action}"
     else:
         words = f"ask in writing on what basis support may {action}"
-    if refused in ("", HELP):
-        resumed = propose_effort(f"{words}; then record how it continues troubleshooting")
+    if refused_act in ("", HELP):
+        resumption = propose_effort(f"{words}; then record how it continues troubleshooting")
     else:
-        resumed = propose_act(PROVIDER, refused, component)._replace(words=f"{words}; then record its assistance")
+        resumption = propose_act(PROVIDER, refused_act, component)._replace(words=f"{words}; then record its assistance")
     letter = offer_letter("objection")
-    later = [option._replace(words=f"if it answers that {option.words}") for option in grounds]
-    options = (letter, ProposedOption("", resumed.command), *later)
-    return resumed._replace(party=CUSTOMER, other_command=letter.command, is_objection=True, options=options)
+    late_grounds = [option._replace(words=f"if it answers that {option.words}") for option in grounds]
+    options = (letter, ProposedOption("", resumption.command), *late_grounds)
+    return resumption._replace(party=CUSTOMER, other_command=letter.command, is_objection=True, options=options)
 
 
-def _unnamed_component(ledger: Ledger, answer: Mapping[str, Any] | None) -> Proposal | None:
+def _ask_about_unknown_words(ledger: Ledger, answer: Mapping[str, Any] | None) -> Proposal | None:
     """Ask about words that were not recognised, while the case has no component and nothing else was done."""
     unrecognised = (answer or {}).get("unrecognised", ())
-    if not unrecognised or ledger.component != CLUSTER_SERVICE or ledger.state.done or ledger.state.efforts != "none":
+    if not unrecognised or ledger.component != CLUSTER_SERVICE:
+        return None
+    if ledger.state.done or ledger.state.efforts != "none":
         return None
     words = f"`{unrecognised[0]}` was not recognised: if it is a third-party product, add it with its kind"
     return Proposal(CUSTOMER, words, ("component", unrecognised[0], "--kind", "KIND"))
 
 
-def _about_support(
+def _settle_whether_help_is_owed(
     state: State, answer: Mapping[str, Any] | None, now: Sequence[DutyStatus], covered: str, *, has_ended: bool
 ) -> Proposal | None:
     """Return the step that determines whether help is owed. Questions are skipped if help is owed anyway or has started."""
@@ -217,18 +244,27 @@ def _about_support(
     if answer["status"] == NOT_SUPPORTED:
         return _restore_support(state, has_ended=has_ended)
     is_owed = any((duty.clause.party, duty.clause.act, duty.clause.modality) == (PROVIDER, HELP, "must") for duty in now)
-    if answer["status"] == OPEN and answer["questions"] and not is_owed and (PROVIDER, HELP) not in state.done:
-        question = answer["questions"][0]
-        field = next((FIELDS[name] for name in question["fields"] if name in FIELDS), None)
-        fact = "PATH"
-        if field is not None:
-            fact = f"{field.name}={'YES-OR-NO' if field.kind == 'boolean' else 'VALUE'}"
-        return Proposal(CUSTOMER, question["text"], ("evidence", fact))
+    if is_owed or (PROVIDER, HELP) in state.done:
+        return None
+    if answer["status"] == OPEN and answer["questions"]:
+        return _ask_for_fact(answer["questions"][0])
     return None
 
 
+def _ask_for_fact(question: Mapping[str, Any]) -> Proposal:
+    """Ask the customer an open question about the system. The command takes the fact itself, or else a file with evidence."""
+    field = next((FIELDS[name] for name in question["fields"] if name in FIELDS), None)
+    if field is None:
+        fact = "PATH"
+    elif field.kind == "boolean":
+        fact = f"{field.name}=YES-OR-NO"
+    else:
+        fact = f"{field.name}=VALUE"
+    return Proposal(CUSTOMER, question["text"], ("evidence", fact))
+
+
 def _restore_support(state: State, *, has_ended: bool) -> Proposal | None:
-    """Return the step for an unsupported system. A vendor that works on an ended release follows its usual procedure."""
+    """Return the step for an unsupported system, or `None` if the provider works on it although its release is past its end of support."""
     words = "change the deployment to a supported configuration and send new evidence"
     change = Proposal(CUSTOMER, words, ("evidence", "PATH"))
     if not has_ended:

@@ -1,4 +1,10 @@
-"""A step before it is written for a case, and the kinds of step that several stages share."""
+"""A proposal: the next step of a support case, before `next_step` adds the case's id to its commands. Also the most common proposals.
+
+>>> propose_closing("resolved", "the issue is resolved").command
+('close', '--end', 'resolved')
+
+The provider is the vendor whose support handles the case, and a component is a third party's product that may cause the issue.
+"""
 
 from __future__ import annotations
 
@@ -11,14 +17,17 @@ TRIAL = ("trial", "LAB", "--outcome", "not-appeared")
 
 
 class ProposedOption(NamedTuple):
-    """The fields of a `StepOption`."""
+    """One of the commands that a step offers. `words` say when to use it."""
 
     words: str
     command: tuple[str, ...]
 
 
 class Proposal(NamedTuple):
-    """The fields of a `Step`. A command is a verb and the words that follow the case's id."""
+    """Who should do what next, and the command that records it: a verb and the words that follow the case's id.
+
+    `since` is when the wait began, and `until` the due date. `other_command` records the other choice, where there are two.
+    """
 
     party: str
     words: str
@@ -37,8 +46,8 @@ def offer_letter(kind: str, words: str = "") -> ProposedOption:
 
 def propose_act(party: str, act: str, component: Component, words: str = "") -> Proposal:
     """Propose an action, by default in its usual words."""
-    number = ("ticket number",) if act == "engage-vendor" else ()
-    return Proposal(party, words or act_words(act, component), ("act", party, act, *number))
+    placeholders = ("ticket number",) if act == "engage-vendor" else ()
+    return Proposal(party, words or act_words(act, component), ("act", party, act, *placeholders))
 
 
 def propose_attribution(words: str, attribution: str, basis: str) -> Proposal:

@@ -1,4 +1,8 @@
-"""Adds to a step what goes with it: its letter, and the way back for a removed component."""
+"""Adds further commands to the next step of a support case.
+
+A step in which the support provider requests a removal also offers `letter --kind removal`, which writes that request. A step that closes
+the case while a third-party component is still removed also offers the command that records its restoration.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,11 @@
-"""The steps that lead to the component's vendor, and those that end a case.
+"""The steps of a support case that lead to the vendor of a third-party component, and those that end the case.
 
-`now` has the duties that are in effect at this stage.
+The public functions mostly propose a step, or return `None` if they have none; `next_step` decides in which order they are asked.
+Once an effort (a troubleshooting step) has helped, for example, `end_case` proposes "close the case: the issue is resolved".
+
+The provider is the vendor whose support handles the case. The ledger sums up the log for one component. Its `state.attribution` says
+whether that is the cause (`shown`: believed to be), and `state.without` is the result of a test without it.
+`duties` has the policy's rules for every stage of a case, and `now` those that are in effect at this stage.
 """
 
 from __future__ import annotations
@@ -27,8 +32,11 @@ def end_case(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) 
         words = f"the removal resolved the issue, but {engage.words}; or close the case"
         return engage._replace(words=words, other_command=closing.command)
     is_refused = not ledger.came_back and bool({(PROVIDER, "refuse-help"), (PROVIDER, "end-help")} & state.done)
-    if not (is_refused or state.related == "no") or state.vendor or ruling_on(duties, state, "end-help", ledger.component).objections:
+    gets_no_help = is_refused or state.related == "no"
+    if not gets_no_help or state.vendor:
         return None
+    if ruling_on(duties, state, "end-help", ledger.component).objections:
+        return None  # The provider still owes help.
     if is_the_cause(ledger):
         return engage_vendor(ledger)
     why = "help was refused" if is_refused else "the issue is not related to the provider's product"
@@ -36,15 +44,16 @@ def end_case(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) 
 
 
 def _is_resolved_by_removal(ledger: Ledger) -> bool:
-    """Whether nothing shows that the issue outlasted the removal."""
+    """Whether the component was removed, and nothing shows that the issue went on without it."""
     state = ledger.state
     if state.removal != "done" or state.attribution == "unrelated" or state.without == "appears":
         return False
-    removal = ledger.shown.get("removal", 0)
-    return not any(number > removal and outcome == "not-resolved" for number, outcome in ledger.efforts.items())
+    removal_event = ledger.shown.get("removal", 0)
+    return not any(number > removal_event and outcome == "not-resolved" for number, outcome in ledger.efforts.items())
 
 
 def _is_engaged(ledger: Ledger) -> bool:
+    """Whether the other vendor knows of the case: the customer contacted it, or it has replied."""
     return (CUSTOMER, "engage-vendor") in ledger.state.done or ledger.replied is not None
 
 
@@ -114,14 +123,15 @@ def work_with_vendor(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyS
     if vendor == component.party and not _is_engaged(ledger) and not is_joint_work:
         return engage
     if is_referred and (replied is None or replied.answer == "accepted"):
-        duty = _meet_open_duty(state, now)
-        if duty and duty.command == engage.command:
+        open_duty = _meet_open_duty(state, now)
+        if open_duty and open_duty.command == engage.command:
             return Proposal(PROVIDER, f"{component.vendor} has the case: is the customer in contact with them?", engage.command)
-        step = duty or propose_closing("referred", f"{component.vendor} has taken over")
+        step = open_duty or propose_closing("referred", f"{component.vendor} has taken over")
         return offer_reply(step, component, accepts=False) if vendor == component.party else step
     if replied is None or replied.answer != "accepted":
         step = Proposal(vendor, "confirm whether it accepts the case", ("reply", vendor, "accepted", "--number", "NUMBER"))
         return offer_reply(step, component, accepts=False) if vendor == component.party else step
+    # The vendor has accepted the case, but the provider has not referred the customer to it.
     command = ("record", "effort", "what the vendor did", "--by", vendor, "--outcome", "resolved")
     return refer(ledger, duties, now) or Proposal(vendor, "investigate the cause", command, until=replied.until)
 
@@ -129,8 +139,11 @@ def work_with_vendor(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyS
 def _find_involved_vendor(ledger: Ledger) -> str:
     """Return the other vendor's party, or "" if the case is with the provider."""
     state, maker = ledger.state, ledger.component.party
+    if not state.vendor or ledger.came_back:
+        return ""
+    # A removal after the vendor was involved takes the case back, unless the component is still believed to be the cause.
     is_removed_since = state.removal == "done" and not ledger.is_later("vendor", than="removal")
-    if not state.vendor or ledger.came_back or (is_removed_since and not is_the_cause(ledger)):
+    if is_removed_since and not is_the_cause(ledger):
         return ""
     if ledger.replied is not None:
         vendor = ledger.replied.party
@@ -142,9 +155,12 @@ def _find_involved_vendor(ledger: Ledger) -> str:
 
 
 def find_permits(ledger: Ledger, duties: Sequence[Duty], act: str, party: str = PROVIDER) -> list[DutyStatus]:
-    """Return the rules for an action that can be a step: it has a reason, belongs to this stage, and was not taken yet."""
+    """Return the rules that allow an action at this stage of the case, if it is worth proposing and was not taken yet."""
     ruling = ruling_on(duties, ledger.state, act, ledger.component, party)
-    return [duty for duty in ruling.stated_permits if ruling.has_reason and not duty.done and (duty.clause.when or duty.clause.until)]
+    if not ruling.has_reason:
+        return []  # It is allowed from the start, and nothing recorded speaks for it yet.
+    unused = [duty for duty in ruling.stated_permits if not duty.done]
+    return [duty for duty in unused if duty.clause.when or duty.clause.until]
 
 
 def refer(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> Proposal | None:

@@ -1,6 +1,10 @@
-"""Exports and imports a whole case as JSON lines, to move it between stores or to hand it over.
+"""Exports and imports a whole support case as JSON lines, to move it between stores or to hand it over.
 
-The hash chain shows that a file is complete, but not who wrote it. That takes a receipt sent through another channel.
+The first line is a header with the name of the case, the number of its events, and the hash of the last. A line for each *content* follows
+(bytes that events refer to by their digest, such as an attachment), and then a line for each event.
+
+Each event holds the hash of the one before. That shows that a file is complete, but not who wrote it. For that, the number and hash of an
+event (a receipt) must be sent through another channel.
 """
 
 from __future__ import annotations
@@ -53,8 +57,10 @@ def export_case(store: CaseStore, case: str) -> Iterator[str]:
     # Contents after the events: another writer may add to both meanwhile, and each event must find its contents.
     events = store.events(case)
     digests = store.contents_of(case)
-    version = VERSION if any(event.text_hashes or event.kind == REMOVAL for event in events) else 1
-    header = {"format": FORMAT, "version": version, "case": case, "events": len(events), "head": events[-1].digest if events else ""}
+    needs_version_2 = any(event.text_hashes or event.kind == REMOVAL for event in events)
+    version = VERSION if needs_version_2 else 1
+    head = events[-1].digest if events else ""
+    header = {"format": FORMAT, "version": version, "case": case, "events": len(events), "head": head}
     yield canonical(header | {"contents": digests}).decode()
     for digest in digests:
         yield canonical({"content": digest, "base64": b64encode(store.content(digest)).decode()}).decode()
@@ -74,38 +80,52 @@ def import_case(
     summary for lists. Raises `CaseFileError` with every problem and its line if the file is incomplete, or if the store has a different
     case of that name.
     """
-    read = _read(lines, place)
-    if read.problems:
-        raise CaseFileError(read.problems)
-    events = tuple(read.events)
+    parsed = _parse_lines(lines, place)
+    if parsed.problems:
+        raise CaseFileError(parsed.problems)
+    events = tuple(parsed.events)
     case = events[0].case
-    if (stored := _stored_events(store, case)) is not None:
-        if [event.digest for event in stored] == [event.digest for event in events[: len(stored)]]:
-            if len(stored) == len(events):
-                return Imported(case, len(events), was_there=True)
-            new = events[len(stored) :]
-            store.append(new, summarise(events, read.contents) if summarise else None, read.contents, _removal(stored, events))
-            return Imported(case, len(events), was_there=False, before=len(stored))
-        same = next(
-            (number for number, (old, other) in enumerate(zip(stored, events, strict=False)) if old.digest != other.digest),
-            min(len(stored), len(events)),
-        )
-        differ = f"both begin with the same {same} events" if same else "no event is the same"
-        what = f"the store has a case `{case}` with other events: {len(stored)} there, {len(events)} here; {differ}"
+    stored = _stored_events(store, case)
+    if stored is None:
+        summary = summarise(events, parsed.contents) if summarise else None
+        store.append(events, summary, parsed.contents)
+        return Imported(case, len(events), was_there=False)
+
+    common = _count_common_events(stored, events)
+    if common < len(stored):
+        overlap = f"both begin with the same {common} events" if common else "no event is the same"
+        what = f"the store has a case `{case}` with other events: {len(stored)} there, {len(events)} here; {overlap}"
         hint = "nothing was changed; export that case, and import one of the two into another store"
-        raise CaseFileError([ErrorDetail(what, read.at(1), hint)])
-    store.append(events, summarise(events, read.contents) if summarise else None, read.contents)
-    return Imported(case, len(events), was_there=False)
+        raise CaseFileError([ErrorDetail(what, parsed.at(1), hint)])
+    if len(stored) == len(events):
+        return Imported(case, len(events), was_there=True)
+    summary = summarise(events, parsed.contents) if summarise else None
+    store.append(events[len(stored) :], summary, parsed.contents, _find_removal(stored, events))
+    return Imported(case, len(events), was_there=False, before=len(stored))
 
 
-def _removal(stored: Sequence[Event], events: Sequence[Event]) -> Removal:
+def _count_common_events(stored: Sequence[Event], events: Sequence[Event]) -> int:
+    """Return how many events at the start of two logs are the same."""
+    for count, (in_store, in_file) in enumerate(zip(stored, events, strict=False)):
+        if in_store.digest != in_file.digest:
+            return count
+    return min(len(stored), len(events))
+
+
+def _find_removal(stored: Sequence[Event], events: Sequence[Event]) -> Removal:
     """Return what the new events erased from the stored ones, so that it is erased here too."""
     new = events[len(stored) :]
-    named = {number for event in new if event.kind == REMOVAL for number in event.body.get("events", ())}
-    gone = [(old, other) for old, other in zip(stored, events, strict=False) if old.number in named]
-    texts = tuple(old.number for old, other in gone if old.salt and not other.salt)
-    bodies = tuple(old.number for old, other in gone if old.body and not other.body)
-    return Removal(texts=texts, bodies=bodies, contents=files_only_of((*stored, *new), texts))
+    erasures = [event for event in new if event.kind == REMOVAL]
+    erased_numbers = {number for erasure in erasures for number in erasure.body.get("events", ())}
+    texts, bodies = [], []
+    for in_store, in_file in zip(stored, events, strict=False):
+        if in_store.number not in erased_numbers:
+            continue
+        if in_store.salt and not in_file.salt:
+            texts.append(in_store.number)
+        if in_store.body and not in_file.body:
+            bodies.append(in_store.number)
+    return Removal(texts=tuple(texts), bodies=tuple(bodies), contents=files_only_of((*stored, *new), texts))
 
 
 def _stored_events(store: CaseStore, case: str) -> tuple[Event, ...] | None:
@@ -115,50 +135,50 @@ def _stored_events(store: CaseStore, case: str) -> tuple[Event, ...] | None:
         return None
 
 
-def _read(lines: Iterable[str], place: Place) -> _Lines:
-    read = _Lines(place)
-    count = 0
-    for count, line in enumerate(lines, start=1):
+def _parse_lines(lines: Iterable[str], place: Place) -> _Lines:
+    parsed = _Lines(place)
+    line_number = 0
+    for line_number, line in enumerate(lines, start=1):
         if not line.strip():
-            read.report(count, "the line is empty")
+            parsed.report(line_number, "the line is empty")
             continue
         try:
-            written = parse(line)
-            if count == 1:
-                read.header = _header(written)
-            elif isinstance(written, dict) and "content" in written:
-                _take_content(read, written)
+            value = parse(line)
+            if line_number == 1:
+                parsed.header = _check_header(value)
+            elif isinstance(value, dict) and "content" in value:
+                _take_content(parsed, value)
             else:
-                read.events.append(event_of(written))
-                read.places.append(read.at(count))
+                parsed.events.append(event_of(value))
+                parsed.places.append(parsed.at(line_number))
         except EventError as error:
-            read.report(count, error.message, error.hint)
-        if count == 1 and read.problems:
+            parsed.report(line_number, error.message, error.hint)
+        if line_number == 1 and parsed.problems:
             # What follows cannot be understood without the first line.
-            return read
-    if count == 0:
-        read.report(1, "the file is empty, not an exported case")
-    elif not read.problems:
-        _check_complete(read)
-    return read
+            return parsed
+    if line_number == 0:
+        parsed.report(1, "the file is empty, not an exported case")
+    elif not parsed.problems:
+        _check_complete(parsed)
+    return parsed
 
 
-def _header(written: Any) -> dict[str, Any]:
-    if not isinstance(written, dict) or written.get("format") != FORMAT:
+def _check_header(value: Any) -> dict[str, Any]:
+    if not isinstance(value, dict) or value.get("format") != FORMAT:
         raise EventError(f"not an exported case: the first line does not name the format `{FORMAT}`")
-    if type(written.get("version")) is int and written["version"] > VERSION:
+    if type(value.get("version")) is int and value["version"] > VERSION:
         raise EventError(
-            f"format version {written['version']} of an exported case, this program knows versions up to {VERSION}",
+            f"format version {value['version']} of an exported case, this program knows versions up to {VERSION}",
             hint="use the later version of supportable that wrote it",
         )
-    if written.keys() != _HEADER.keys() or any(type(written[name]) is not kind for name, kind in _HEADER.items()):
+    if value.keys() != _HEADER.keys() or any(type(value[name]) is not kind for name, kind in _HEADER.items()):
         raise EventError(f"the first line of an exported case has these fields: {', '.join(f'`{name}`' for name in _HEADER)}")
-    return written
+    return value
 
 
-def _take_content(read: _Lines, written: dict[str, Any]) -> None:
-    digest, encoded = written["content"], written.get("base64")
-    if written.keys() != {"content", "base64"} or not isinstance(digest, str) or not isinstance(encoded, str):
+def _take_content(parsed: _Lines, value: dict[str, Any]) -> None:
+    digest, encoded = value["content"], value.get("base64")
+    if value.keys() != {"content", "base64"} or not isinstance(digest, str) or not isinstance(encoded, str):
         raise EventError("a content has the fields `content` and `base64`, both strings")
     try:
         data = b64decode(encoded, validate=True)
@@ -166,26 +186,26 @@ def _take_content(read: _Lines, written: dict[str, Any]) -> None:
         raise EventError(f"the content `{digest}` is not base64") from None
     if sha256(data).hexdigest() != digest:
         raise EventError(f"the content `{digest}` was changed: it no longer matches its digest")
-    if digest in read.contents:
+    if digest in parsed.contents:
         raise EventError(f"the content `{digest}` occurs twice")
-    read.contents[digest] = data
+    parsed.contents[digest] = data
 
 
-def _check_complete(read: _Lines) -> None:
+def _check_complete(parsed: _Lines) -> None:
     """Compare events and contents with the header, and check the hash chain."""
-    header = read.header
-    if not read.events:
-        read.report(1, "the file has no events")
+    header = parsed.header
+    if not parsed.events:
+        parsed.report(1, "the file has no events")
         return
-    if len(read.events) != header["events"]:
-        read.report(1, f"{header['events']} events are declared in the header, but the file has {len(read.events)}")
-    if read.events[0].case != header["case"]:
-        read.report(1, f"the header names the case `{header['case']}`, but the events belong to `{read.events[0].case}`")
-    if read.events[-1].digest != header["head"]:
-        read.report(1, f"the last event does not match the header: its digest is not `{header['head']}`")
+    if len(parsed.events) != header["events"]:
+        parsed.report(1, f"{header['events']} events are declared in the header, but the file has {len(parsed.events)}")
+    if parsed.events[0].case != header["case"]:
+        parsed.report(1, f"the header names the case `{header['case']}`, but the events belong to `{parsed.events[0].case}`")
+    if parsed.events[-1].digest != header["head"]:
+        parsed.report(1, f"the last event does not match the header: its digest is not `{header['head']}`")
     listed = {digest for digest in header["contents"] if isinstance(digest, str)}
-    for digest in sorted(listed - read.contents.keys()):
-        read.report(1, f"the content `{digest}` is listed in the header, but missing")
-    for digest in sorted(read.contents.keys() - listed):
-        read.report(1, f"the content `{digest}` is not listed in the header")
-    read.problems.extend(check_log(read.events, places=read.places))
+    for digest in sorted(listed - parsed.contents.keys()):
+        parsed.report(1, f"the content `{digest}` is listed in the header, but missing")
+    for digest in sorted(parsed.contents.keys() - listed):
+        parsed.report(1, f"the content `{digest}` is not listed in the header")
+    parsed.problems.extend(check_log(parsed.events, places=parsed.places))

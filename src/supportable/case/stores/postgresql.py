@@ -1,4 +1,6 @@
-"""The case store in a PostgreSQL database, for sharing.
+"""The store for support cases in a PostgreSQL database, for sharing: schema, connection, transactions and error messages.
+
+`sql.py` has the queries. Triggers keep the logs append-only, except for the erasure of names and free text.
 
 If the connection is lost during a commit, the outcome is unknown, so the error tells the user to check the case.
 """
@@ -166,6 +168,7 @@ class PostgresqlStore(SqlStore):
             self._open = None
 
     def _give_back(self) -> None:
+        """Return a borrowed connection to the pool. Without a pool, the store keeps its connection."""
         if self._pool is not None and self._open is not None:
             self._pool.release_connection(self._open)
             self._open = None
@@ -225,13 +228,14 @@ class PostgresqlStore(SqlStore):
                 hint="review the case, then repeat the entry if it still applies",
             ) from None
         except (self._psycopg.OperationalError, self._psycopg.DatabaseError) as error:
-            gone = self._open is None or self._open.broken or self._open.closed or (error.sqlstate or "").startswith("57P")
+            # The codes 57P.. say that the server ended the session, for example at its shutdown.
+            is_connection_lost = self._open is None or self._open.broken or self._open.closed or (error.sqlstate or "").startswith("57P")
             self.close()
             if error.sqlstate in _MESSAGES:
                 what, hint = _MESSAGES[error.sqlstate]
                 waited = f" (waited {self._busy_s:g} s)" if error.sqlstate == "55P03" else ""
                 raise StoreError(f"{self._where}: {what}{waited}", hint=hint) from None
-            if gone:
+            if is_connection_lost:
                 raise StoreError(f"{self._where}: the connection to the server was lost", hint=_OUTCOME_UNKNOWN) from None
             reason = error.diag.message_primary or type(error).__name__
             if (error.sqlstate or "")[:2] in _DAMAGED:

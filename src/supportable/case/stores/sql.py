@@ -1,4 +1,10 @@
-"""The case store as portable SQL. `sqlite` and `postgresql` add the schema, the connection, transactions and error messages."""
+"""The store for support cases as portable SQL. `sqlite` and `postgresql` add the schema, the connection, transactions and error messages.
+
+The tables:
+- `cases`: a row for each case, with its summary and its *head*: the number and digest of the last event that was acknowledged as saved.
+- `events`: the logs. Names and free text are in `texts` instead, so that they can be erased.
+- `contents`: compressed bytes by their digest, such as an attached file. `case_contents` says which cases refer to each.
+"""
 
 from __future__ import annotations
 
@@ -92,14 +98,14 @@ class SqlStore(ABC):
     def events(self, case: str) -> tuple[Event, ...]:
         """Return the log of a case."""
         with self._reading() as transaction:
-            transaction = self._with_case(transaction, case)
+            transaction = self._require_case(transaction, case)
             rows = transaction.rows(_EVENTS_OF_SCHEMA_1 if transaction.schema_version() == 1 else _EVENTS, case)
         return tuple(event_from_row(row, self._where) for row in rows)
 
     def head(self, case: str) -> tuple[int, str]:
         """Return number and digest of the last acknowledged event."""
         with self._reading() as transaction:
-            transaction = self._with_case(transaction, case)
+            transaction = self._require_case(transaction, case)
             number, digest = transaction.rows("SELECT number, digest FROM cases WHERE id = ?", case)[0]
         return number, digest
 
@@ -119,11 +125,11 @@ class SqlStore(ABC):
     def contents_of(self, case: str) -> tuple[str, ...]:
         """List the digests of the contents that the events of a case refer to."""
         with self._reading() as transaction:
-            transaction = self._with_case(transaction, case)
+            transaction = self._require_case(transaction, case)
             rows = transaction.rows("SELECT digest FROM case_contents WHERE case_id = ? ORDER BY digest", case)
         return tuple(digest for (digest,) in rows)
 
-    def _with_case(self, transaction: Transaction | None, case: str) -> Transaction:
+    def _require_case(self, transaction: Transaction | None, case: str) -> Transaction:
         """Return the transaction if the store has this case; otherwise raise `UnknownCase`."""
         if transaction is not None and transaction.rows("SELECT 1 FROM cases WHERE id = ?", case):
             return transaction

@@ -1,4 +1,6 @@
-"""The case store in one SQLite file.
+"""The store for support cases in one SQLite file: schema, connection, transactions and error messages. `sql.py` has the queries.
+
+Triggers keep the logs append-only, except for the erasure of names and free text.
 
 The journal is a rollback journal, not a write-ahead log, so every acknowledged event is in the one file, however it is copied or the
 program ended. `synchronous` is EXTRA, not FULL, so the deletion of the journal, which is the commit, is on the disk before an event is
@@ -153,7 +155,7 @@ class SqliteStore(SqlStore):
             raise StoreError(f"{self._where}: is a directory, not a case store", hint=f"specify a file, such as `{path / 'cases.sqlite'}`")
         try:
             with self._explain_errors():
-                self._reader()
+                self._connect_if_created()
         except StoreError:
             self._disconnect()
             raise
@@ -172,7 +174,7 @@ class SqliteStore(SqlStore):
     @contextmanager
     def _reading(self) -> Iterator[Transaction | None]:
         with self._explain_errors():
-            connection = self._reader()
+            connection = self._connect_if_created()
             if connection is None:
                 yield None
                 return
@@ -185,7 +187,7 @@ class SqliteStore(SqlStore):
     @contextmanager
     def _writing(self) -> Iterator[Transaction]:
         with self._explain_errors():
-            connection = self._reader() or self._create_file()
+            connection = self._connect_if_created() or self._create_file()
             connection.execute("BEGIN IMMEDIATE")
             try:
                 _migrate(connection, _schema_version(connection, self._where))
@@ -221,7 +223,7 @@ class SqliteStore(SqlStore):
         except sqlite3.Error:
             self._open = None
 
-    def _reader(self) -> sqlite3.Connection | None:
+    def _connect_if_created(self) -> sqlite3.Connection | None:
         """Return the connection, or `None` while there is no file, or only an empty one."""
         file = self._identity()
         if self._open is not None and file != self._file:
@@ -233,12 +235,13 @@ class SqliteStore(SqlStore):
             self._file = file
             for pragma in _PRAGMAS:
                 self._open.execute(pragma)
-            self._check_whole(self._open)
+            self._check_not_truncated(self._open)
         if self._open is None or not _schema_version(self._open, self._where):
             return None
         return self._open
 
     def _identity(self) -> tuple[int, int] | None:
+        """Return the device and inode of the file, or `None` if it does not exist."""
         try:
             status = self._path.stat()
         except FileNotFoundError:
@@ -253,12 +256,12 @@ class SqliteStore(SqlStore):
             os.close(os.open(self._path, os.O_CREAT | os.O_EXCL | os.O_RDWR, 0o600))
         except FileExistsError:
             pass  # it was empty, or another writer was first, which the transaction resolves
-        self._reader()
+        self._connect_if_created()
         if self._open is None:
             raise StoreError(f"{self._where}: was removed while it was being opened")
         return self._open
 
-    def _check_whole(self, connection: sqlite3.Connection) -> None:
+    def _check_not_truncated(self, connection: sqlite3.Connection) -> None:
         """Refuse a file that is shorter than its header states; SQLite would notice only when it reads the missing page."""
         connection.execute("BEGIN")
         try:
@@ -310,6 +313,7 @@ def _migrate(connection: sqlite3.Connection, version: int) -> None:
 
 
 def _statements(script: str) -> Iterator[str]:
+    """Split a script into statements. Semicolons would not do: a trigger contains them."""
     collected = ""
     for line in script.splitlines(keepends=True):
         collected += line

@@ -1,7 +1,10 @@
-"""The interface of a case store, and the code that all stores share.
+"""The interface of a store for support cases, and the code that all stores share.
 
-A store holds hash-chained events and the contents that they refer to by digest. It returns what it was given: `verify_case` checks that a
-log is intact.
+A store holds three things: the log of each case, whose events form a chain of hashes; *contents*, such as an attached file, which events
+refer to by their SHA-256 digest; and a summary of each case for lists. After `store.append([first, second])`, `store.head(case)` is
+`(2, second.digest)`. That pair is a *receipt*: whoever keeps it can later tell whether the log was cut or rewritten.
+
+A store returns what it was given, without checking it: `verify_case` checks that a log is intact.
 """
 
 from __future__ import annotations
@@ -21,6 +24,7 @@ BUSY_S = 10.0
 
 SUMMARY_OF_NOTHING = "{}"
 
+# Exactly 64 hexadecimal digits, anywhere in a text.
 _DIGEST = re.compile(rb"(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])")
 
 
@@ -130,23 +134,27 @@ def addition(events: Sequence[Event], summary: Mapping[str, Any] | None, content
                 f"event {event.number} of case `{event.case}` cannot be saved: its hash is wrong, or it does not follow the previous event"
             )
     bodies = [canonical(hashed_body(event)) for event in events]
-    given = dict(sorted((contents or {}).items()))
-    for digest, data in given.items():
+    sorted_contents = dict(sorted((contents or {}).items()))
+    for digest, data in sorted_contents.items():
         if sha256(data).hexdigest() != digest:
             raise StoreError(f"the content `{digest}` cannot be saved: the data has a different digest")
     texts = [(event, canonical(texts_of(event))) for event in events if event.salt]
-    named = {mention.decode() for body in (*bodies, *(text for _, text in texts)) for mention in _DIGEST.findall(body)}
+    all_json = [*bodies, *(text for _, text in texts)]
+    mentioned = {digest.decode() for text in all_json for digest in _DIGEST.findall(text)}
+    rows = tuple(
+        (event.case, event.number, event.at, event.kind, body.decode(), event.previous, event.digest)
+        for event, body in zip(events, bodies, strict=True)
+    )
+    text_rows = tuple((event.case, event.number, event.salt, text.decode()) for event, text in texts)
+    summary_json = None if summary is None else canonical(summary).decode()
     return Addition(
         case=events[0].case,
         events=tuple(events),
-        rows=tuple(
-            (event.case, event.number, event.at, event.kind, body.decode(), event.previous, event.digest)
-            for event, body in zip(events, bodies, strict=True)
-        ),
-        texts=tuple((event.case, event.number, event.salt, text.decode()) for event, text in texts),
-        summary=None if summary is None else canonical(summary).decode(),
-        contents=tuple((digest, zlib.compress(data)) for digest, data in given.items()),
-        named=tuple(sorted(named | given.keys())),
+        rows=rows,
+        texts=text_rows,
+        summary=summary_json,
+        contents=tuple((digest, zlib.compress(data)) for digest, data in sorted_contents.items()),
+        named=tuple(sorted(mentioned | sorted_contents.keys())),
     )
 
 
@@ -169,8 +177,8 @@ def event_from_row(row: Sequence[Any], where: str) -> Event:
     case, number, at, kind, body, previous, digest, salt, texts = row
     fields = {"case": case, "number": number, "at": at, "kind": kind, "previous": previous, "digest": digest}
     try:
-        beside = {"salt": salt, "texts": parse(texts)} if salt is not None else {}
-        return event_of({**fields, "body": parse(body), **beside})
+        erasable = {"salt": salt, "texts": parse(texts)} if salt is not None else {}
+        return event_of({**fields, "body": parse(body), **erasable})
     except (EventError, TypeError) as error:
         reason = error.message if isinstance(error, EventError) else "its body is not text"
         raise damaged(where, f"event {number} of case `{case}` cannot be read: {reason}") from None
@@ -180,12 +188,12 @@ def row_of_case(row: Sequence[Any], where: str) -> CaseRow:
     """Parse a row of the list of cases."""
     case, first_at, last_at, number, summary = row
     try:
-        shown = parse(summary)
+        fields = parse(summary)
     except (EventError, TypeError):
-        shown = None
-    if not isinstance(shown, dict):
+        fields = None
+    if not isinstance(fields, dict):
         raise damaged(where, f"the summary of case `{case}` cannot be read")
-    return CaseRow(case=case, first_at=first_at, last_at=last_at, number=number, summary=shown)
+    return CaseRow(case=case, first_at=first_at, last_at=last_at, number=number, summary=fields)
 
 
 def content_from(compressed: bytes | None, digest: str, where: str) -> bytes:
@@ -220,5 +228,12 @@ def damaged(where: str, what: str) -> StoreError:
 
 def files_only_of(log: Sequence[Event], numbers: Collection[int]) -> tuple[str, ...]:
     """Return the digests of the files that only these events refer to."""
-    files = [(event.number in numbers, digest) for event in log for _, digest in event.body.get("files", ())]
-    return tuple(sorted({digest for goes, digest in files if goes} - {digest for goes, digest in files if not goes}))
+    theirs: set[str] = set()
+    others: set[str] = set()
+    for event in log:
+        digests = {digest for _, digest in event.body.get("files", ())}
+        if event.number in numbers:
+            theirs |= digests
+        else:
+            others |= digests
+    return tuple(sorted(theirs - others))

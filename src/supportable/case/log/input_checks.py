@@ -1,0 +1,27 @@
+"""Checks of single values in an entry for a support case. Each raises a `UsageError` that says what to type instead."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from supportable.case.log.events import is_time
+from supportable.errors import UsageError, unknown_word
+
+
+def require_one_of(text: str, known: Sequence[str], what: str) -> None:
+    """Raise `UsageError` with the known words, unless the text is one of them."""
+    if text not in known:
+        raise unknown_word(text, known, what)
+
+
+def require_text(given: Mapping[str, Any], name: str, hint: str) -> None:
+    """Raise `UsageError` if the field `name` is missing or blank."""
+    if not str(given.get(name, "")).strip():
+        raise UsageError(f"`{name}` is missing", None, hint)
+
+
+def require_date(text: str) -> None:
+    """Raise `UsageError` unless the text is a date such as 2026-12-01."""
+    if not is_time(f"{text}T00:00:00Z"):
+        raise UsageError(f"`{text}` is not a date", None, "use YYYY-MM-DD, for example 2026-12-01")
