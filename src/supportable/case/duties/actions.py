@@ -1,6 +1,12 @@
-"""The actions that the parties of a case can take.
+"""The actions that the parties of a support case can take: the vendor's support (the "provider"), the customer, and other vendors.
 
-A clause may name other actions. These can be recorded too, and are checked against that clause only.
+Many actions concern a "component", the third-party product that the case is about. Policies and logs name an action by its id, which
+`ACTS` describes. For the usual demands of support, users type a shorter word:
+
+>>> ACT_OF["remove"], act_words(ACT_OF["remove"], CLUSTER_SERVICE._replace(product="Acme HA"))
+('request-removal', 'request removal of Acme HA')
+
+A rule of a policy (a "clause") may name other actions. These can be recorded too, and are checked against that clause only.
 """
 
 from __future__ import annotations
@@ -38,22 +44,24 @@ ACT_OF = {
 
 
 class Act(NamedTuple):
-    """An action: its description, the parties that can take it, and whether it burdens the customer.
-
-    An action that burdens the customer needs a clause that allows it, or that allows one of the stronger actions in `within`. `denies` is
-    the action that this one refuses.
-    """
+    """What is known about an action."""
 
     words: str
+    """Its description, in which `{component}` and `{maker}` stand for the third-party product and its vendor."""
     by: tuple[str, ...]
+    """The parties that can take it."""
     burdens: bool = False
+    """Whether it burdens the customer, and so needs a clause that allows it."""
     denies: str = ""
+    """The action that it refuses, if any."""
     within: tuple[str, ...] = ()
+    """Stronger actions whose permission includes it: whoever may request a removal may also suggest it."""
     of_component: bool = False
+    """Whether it concerns one component, and not the whole case."""
 
 
-def _of_component(words: str, party: str, *, burdens: bool = False) -> Act:
-    return Act(words, (party,), burdens=burdens, of_component=True)
+def _of_component(words: str, party: str, *, burdens: bool = False, denies: str = "", within: tuple[str, ...] = ()) -> Act:
+    return Act(words, (party,), burdens, denies, within, of_component=True)
 
 
 _HELPERS = (PROVIDER, *VENDORS)
@@ -69,18 +77,18 @@ ACTS: dict[str, Act] = {
     ASSIST: _of_component("assist the customer in working with {maker}", PROVIDER),
     "act-as-primary-liaison": _of_component("act as the primary liaison between the customer and {maker}", PROVIDER),
     WORK_TOGETHER: _of_component("investigate the issue together with {maker}", PROVIDER),
-    "suggest-removal": _of_component("suggest removing {component}", PROVIDER, burdens=True)._replace(within=("request-removal",)),
+    "suggest-removal": _of_component("suggest removing {component}", PROVIDER, burdens=True, within=("request-removal",)),
     "request-removal": Act("request removal of {component}", _HELPERS, burdens=True, of_component=True),
     "require-removal-for-help": _of_component("make removal of {component} a precondition for help", PROVIDER, burdens=True),
-    "request-reproduction": _of_component("request that the issue be reproduced without {component}", PROVIDER, burdens=True)._replace(
-        within=("require-reproduction",)
+    "request-reproduction": _of_component(
+        "request that the issue be reproduced without {component}", PROVIDER, burdens=True, within=("require-reproduction",)
     ),
     "require-reproduction": _of_component("require that the issue be reproduced without {component}", PROVIDER, burdens=True),
     **_REFERRALS,
     "refer-to-support-provider": Act("refer the customer to the support provider of the application", VENDORS, burdens=True),
     "refuse-help": Act("refuse to help", _HELPERS, burdens=True, denies=HELP),
     "end-help": Act("stop helping without a referral", _HELPERS, burdens=True, denies=HELP, within=("refuse-help",)),
-    REFUSE_TO_ASSIST: _of_component("refuse to assist with {maker}", PROVIDER, burdens=True)._replace(denies=ASSIST),
+    REFUSE_TO_ASSIST: _of_component("refuse to assist with {maker}", PROVIDER, burdens=True, denies=ASSIST),
     UPDATE: Act("request an update of its own product", (PROVIDER,), burdens=True, within=("refuse-help",)),
     "request-validation-run": Act("request a run of the validation tests", (PROVIDER,), burdens=True),
     "request-validation-report": Act("request the validation report", (PROVIDER,), burdens=True),
@@ -120,7 +128,7 @@ def refers_to_vendor(act: str) -> bool:
 
 
 def is_harmless(act: str) -> bool:
-    """Whether an action is known to burden nobody, as assistance does not. A pack's own action may do so."""
+    """Whether an action is known to burden nobody. One that only a policy names, and `ACTS` does not, might be a burden."""
     return act in ACTS and not ACTS[act].burdens
 
 
@@ -164,15 +172,22 @@ def applies_to(act: str, component: Component) -> bool:
     """Whether an action can apply to a component. Referrals and removals are specific to its kind."""
     if act in _REFERRALS:
         return act == component.referral
-    return act == act_for("remove-component", component) or act not in ("remove-cluster-service", "remove-component")
+    if act in ("remove-cluster-service", "remove-component"):
+        return act == act_for("remove-component", component)
+    return True
 
 
 def duty_for(clause: Clause, component: Component) -> Clause | None:
     """Adapt a duty to a component, or return `None` if it concerns another product or kind of component."""
-    kinds = clause.components or (CLUSTER_SERVICE.kinds if clause.act in _OF_THE_CLUSTER_SERVICE else component.kinds)
-    return None if set(kinds).isdisjoint((component.id, *component.kinds)) else clause._replace(act=act_for(clause.act, component))
+    kinds = clause.components
+    if not kinds:
+        kinds = CLUSTER_SERVICE.kinds if clause.act in _OF_THE_CLUSTER_SERVICE else component.kinds
+    if set(kinds).isdisjoint((component.id, *component.kinds)):
+        return None
+    return clause._replace(act=act_for(clause.act, component))
 
 
 def concerns_a_case(duty: Clause) -> bool:
     """Whether a duty is about dealings with support. Packs also state duties of running a system, which no case changes."""
-    return bool(duty.when or duty.until or duty.components or duty.act in ACTS)
+    has_conditions = bool(duty.when or duty.until)
+    return has_conditions or bool(duty.components) or duty.act in ACTS

@@ -1,7 +1,13 @@
-"""The answers stored in a case, as JSON values.
+"""Writes and reads the answer that is stored with a support case: whether the system is supported, and why, as JSON values.
 
-The answer of the case's own vendor determines the duties. It contains the answer of `check` as `overall`, which covers every vendor
-involved and can therefore be worse. Reports start with the overall answer.
+A case is with one vendor, and that vendor's answer determines what its support owes. `vendor_answer` returns it with the keys of
+`_to_json` ("status", "headline", "findings", ...) and, where there is something to store, with these:
+
+- "overall": the answer of `check`. It covers every vendor involved, so it can be worse. Reports start with it.
+- "without_third_parties": "supported", if no rule covers the system, but it would be supported without its third-party products.
+- "unrecognised": the words of the system's description that were not understood.
+- "duties_assumed": by the id of a rule on conduct, whether it applies if unknown facts have their usual values.
+- "waivers": the vendors' written exceptions for this system.
 """
 
 from __future__ import annotations
@@ -72,27 +78,44 @@ def vendor_answer(
     if question.documents or not verdict.applies:
         return None
     deployment = verdict.deployment
-    overall = _answer(deployment, every, question, waivers) if every else None
-    is_alone = overall is not None and overall.involved == (verdict.issuer,)
-    answer = overall if overall is not None and is_alone else _answer(deployment, verdict.packs, question, waivers)
-    answer = _with_gaps_filled(answer, deployment, verdict, others, question, waivers)
-    stored = _plain(answer)
-    if answer.status == NOT_COVERED and (components := components_of(deployment, verdict.issuer)):
-        stripped = reduce(without_component, components, deployment)
-        without = _with_gaps_filled(_answer(stripped, verdict.packs, question, waivers), stripped, verdict, others, question, waivers)
-        stored |= {"without_third_parties": str(SUPPORTED)} if without.status == SUPPORTED else {}
-    if unrecognised := [redact_with_accounts(words.words) for words in deployment.words if not (words.fields or words.field or words.text)]:
+    overall = _make_answer(deployment, every, question, waivers) if every else None
+    if overall is not None and overall.involved == (verdict.issuer,):
+        own_answer = overall  # No other vendor is involved.
+    else:
+        own_answer = _make_answer(deployment, verdict.packs, question, waivers)
+    answer = _with_gaps_filled(own_answer, deployment, verdict, others, question, waivers)
+
+    stored = _to_json(answer)
+    if answer.status == NOT_COVERED and _is_supported_without_third_parties(verdict, others, question, waivers):
+        stored["without_third_parties"] = str(SUPPORTED)
+    if unrecognised := _list_unrecognised(deployment):
         stored["unrecognised"] = unrecognised
-    if assumed := _duties_by_assumptions(deployment, (*verdict.packs, *others), question):
+    if assumed := _decide_duties_by_assumptions(deployment, (*verdict.packs, *others), question):
         stored["duties_assumed"] = assumed
     if overall is not None:
         stored["overall"] = {"status": str(overall.status), "headline": overall.headline, "conditions": list(overall.conditions)}
         stored["overall"]["stack"] = [row._asdict() for row in describe_stack(overall)]
-    if relevant := [waiver for waiver in waivers if not waiver.deployments or deployment.name in waiver.deployments]:
-        stored["waivers"] = [
-            {name: getattr(waiver, name) for name in _STORED_WAIVER_FIELDS} | waiver.ending._asdict() for waiver in relevant
-        ]
+    relevant = [waiver for waiver in waivers if not waiver.deployments or deployment.name in waiver.deployments]
+    if relevant:
+        stored["waivers"] = [_waiver_to_json(waiver) for waiver in relevant]
     return stored
+
+
+def _is_supported_without_third_parties(
+    verdict: Verdict, others: Sequence[Compiled], question: PolicyQuery, waivers: Sequence[Waiver]
+) -> bool:
+    components = components_of(verdict.deployment, verdict.issuer)
+    if not components:
+        return False
+    stripped = reduce(without_component, components, verdict.deployment)
+    own_answer = _make_answer(stripped, verdict.packs, question, waivers)
+    return _with_gaps_filled(own_answer, stripped, verdict, others, question, waivers).status == SUPPORTED
+
+
+def _list_unrecognised(deployment: Deployment) -> list[str]:
+    """Return the typed phrases that gave no fact, were written for no field and have no possible meaning."""
+    phrases = [phrase for phrase in deployment.words if not (phrase.fields or phrase.field or phrase.text)]
+    return [redact_with_accounts(phrase.words) for phrase in phrases]
 
 
 def result_apart_from_end(verdict: Verdict, question: PolicyQuery) -> PartialResult | None:
@@ -100,34 +123,38 @@ def result_apart_from_end(verdict: Verdict, question: PolicyQuery) -> PartialRes
     return decide_apart_from_end(assessment_of(_judge(verdict.deployment, verdict.packs, question, ())))
 
 
-def _duties_by_assumptions(deployment: Deployment, packs: Sequence[Compiled], question: PolicyQuery) -> dict[str, bool]:
+def _decide_duties_by_assumptions(deployment: Deployment, packs: Sequence[Compiled], question: PolicyQuery) -> dict[str, bool]:
     """For duties that the known facts leave undecided, return whether they apply under the answer's assumptions."""
     judgement = make_judgement(deployment, packs, as_of=question.as_of, known=question.known)
-    unknown = {
-        finding.clause.id
-        for verdict in judgement.verdicts
-        for finding in verdict.findings
-        if finding.clause.kind == "duty" and finding.outcome == "unknown"
-    }
-    if not unknown:
+    undecided_ids = set()
+    for verdict in judgement.verdicts:
+        for finding in verdict.findings:
+            if finding.clause.kind == "duty" and finding.outcome == "unknown":
+                undecided_ids.add(finding.clause.id)
+    if not undecided_ids:
         return {}
     filled = fill_missing_nodes(deployment).deployment
-    usual = apply_defaults(context_of(judgement._replace(deployment=filled))).deployment
-    findings = (finding for verdict in judge(usual, packs) for finding in verdict.findings if finding.clause.id in unknown)
-    return {finding.clause.id: finding.outcome == "true" for finding in findings if finding.outcome != "unknown"}
+    with_defaults = apply_defaults(context_of(judgement._replace(deployment=filled))).deployment
+    applies_by_id = {}
+    for verdict in judge(with_defaults, packs):
+        for finding in verdict.findings:
+            if finding.clause.id in undecided_ids and finding.outcome != "unknown":
+                applies_by_id[finding.clause.id] = finding.outcome == "true"
+    return applies_by_id
 
 
 def _with_gaps_filled(
     answer: Answer, deployment: Deployment, verdict: Verdict, others: Sequence[Compiled], question: PolicyQuery, waivers: Sequence[Waiver]
 ) -> Answer:
+    """If the vendor's own rules do not cover a system, return the answer with the `others` too, provided that they find no problem."""
     if answer.status != NOT_COVERED or not others:
         return answer
-    whole = _answer(deployment, (*verdict.packs, *others), question, waivers)
-    has_a_part = verdict.issuer in (*whole.involved, *(component.issuer for component in components_of(deployment)))
-    return whole if whole.status in (SUPPORTED, OPEN) and has_a_part else answer
+    combined = _make_answer(deployment, (*verdict.packs, *others), question, waivers)
+    is_vendor_involved = verdict.issuer in (*combined.involved, *(component.issuer for component in components_of(deployment)))
+    return combined if combined.status in (SUPPORTED, OPEN) and is_vendor_involved else answer
 
 
-def _answer(deployment: Deployment, packs: Sequence[Compiled], question: PolicyQuery, waivers: Sequence[Waiver]) -> Answer:
+def _make_answer(deployment: Deployment, packs: Sequence[Compiled], question: PolicyQuery, waivers: Sequence[Waiver]) -> Answer:
     return answer_of(_judge(deployment, packs, question, waivers))
 
 
@@ -136,16 +163,18 @@ def _judge(deployment: Deployment, packs: Sequence[Compiled], question: PolicyQu
     return make_judgement(deployment, packs, as_of=question.as_of, known=question.known, waivers=waiver_statuses)
 
 
-def _plain(answer: Answer) -> dict[str, Any]:
+def _to_json(answer: Answer) -> dict[str, Any]:
     """Convert an answer to JSON values, without the source locations of facts."""
+    findings = [
+        {"clause": finding.clause, "status": str(finding.status), "text": finding.text, "fix": finding.fix, "unless": finding.unless}
+        for finding in answer.findings
+    ]
+    questions = [{"text": question.text, "fields": list(question.fields), "how": question.how} for question in answer.questions]
     return {
         "status": str(answer.status),
         "headline": answer.headline,
-        "findings": [
-            {"clause": finding.clause, "status": str(finding.status), "text": finding.text, "fix": finding.fix, "unless": finding.unless}
-            for finding in answer.findings
-        ],
-        "questions": [{"text": question.text, "fields": list(question.fields), "how": question.how} for question in answer.questions],
+        "findings": findings,
+        "questions": questions,
         "assumed": list(dict.fromkeys(assumption.text for assumption in answer.assumed)),
         "not_covered": list(answer.not_covered),
         "until": answer.until,
@@ -155,18 +184,18 @@ def _plain(answer: Answer) -> dict[str, Any]:
 
 def waivers_of(answer: Mapping[str, Any] | None, new: Sequence[Waiver] = ()) -> tuple[Waiver, ...]:
     """Merge the waivers of a stored answer with new ones. A new waiver replaces one with the same clause and reference."""
-    stored = [
-        Waiver(
-            **{name: plain[name] for name in _STORED_WAIVER_FIELDS},
-            ending=Ending(plain["last_day"], plain["over_at"]),
-            approver="",
-            reason="",
-            deployments=(),
-            source=Source("the case"),
-        )
-        for plain in (answer or {}).get("waivers", ())
-    ]
+    stored = [_waiver_from_json(plain) for plain in (answer or {}).get("waivers", ())]
     return tuple({(waiver.clause, waiver.reference): waiver for waiver in (*stored, *new)}.values())
+
+
+def _waiver_to_json(waiver: Waiver) -> dict[str, Any]:
+    return {name: getattr(waiver, name) for name in _STORED_WAIVER_FIELDS} | waiver.ending._asdict()
+
+
+def _waiver_from_json(plain: Mapping[str, Any]) -> Waiver:
+    fields = {name: plain[name] for name in _STORED_WAIVER_FIELDS}
+    ending = Ending(plain["last_day"], plain["over_at"])
+    return Waiver(**fields, ending=ending, approver="", reason="", deployments=(), source=Source("the case"))
 
 
 def overall_of(answer: Mapping[str, Any]) -> Overall:
@@ -176,7 +205,7 @@ def overall_of(answer: Mapping[str, Any]) -> Overall:
 
 
 def stack_of(answer: Mapping[str, Any] | None) -> list[RowText]:
-    """Return the stack of the overall answer. Packets and cases from earlier versions have none."""
+    """Return the overall answer's row for each product of the system. Packets and cases from earlier versions have none."""
     overall = (answer or {}).get("overall", {})
     return [RowText(**row) for row in overall.get("stack", ())]
 
@@ -190,7 +219,10 @@ def vendor_line(answer: Mapping[str, Any], issuer: str) -> str:
 
 
 def for_another_party(answer: Mapping[str, Any]) -> dict[str, Any]:
-    """Prepare an answer for a packet. Another vendor's findings depend on omitted facts, so only its status is included."""
+    """Prepare an answer for a packet, the extract of a case that is sent to another party.
+
+    Other vendors' findings depend on facts that the packet omits, so only the overall status is included.
+    """
     overall = overall_of(answer)
     headline = answer["headline"] if overall.status == answer["status"] else f"{overall.label}, considering all vendors involved"
     shared = {key: value for key, value in answer.items() if key != "unrecognised"}

@@ -1,6 +1,10 @@
-"""Selects the policy for a case and derives its verdict and duties.
+"""Selects the vendor whose policy governs a support case, and derives the duties of the parties from that policy.
 
-A case always follows the policy that it was opened under, which is stored with it.
+A policy is a vendor's packs: folders of cited rules. Its verdict is its strict result for a system, with one finding for each rule. A duty
+is a rule on what a party must or may do. For Exchange 2003 on Veritas Cluster Server, `select_policy` chooses Microsoft, and `duties_of`
+returns, among others, the steps of Microsoft's article KB 810986 on third-party cluster software.
+
+A case always follows the policy that it was opened under. That policy is stored with it, and `stored_policy` loads it again.
 """
 
 from __future__ import annotations
@@ -34,10 +38,10 @@ from supportable.policy.folders.pack_files import pack_folders
 from supportable.policy.load import compiled_packs, opened_pack
 from supportable.policy.pack_copies import copy_pack, load_copy
 from supportable.policy.question import PolicyQuery
-from supportable.verdict.judge import Verdict
+from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.judge import judge as judge_deployment
 
-_TRUTHS: tuple[Truth, ...] = (FALSE, UNKNOWN, TRUE, FALSE, UNKNOWN)
+_APPLIES_BY_CODE: tuple[Truth, ...] = (FALSE, UNKNOWN, TRUE, FALSE, UNKNOWN)
 """Whether a duty applies, by the outcome code of its finding."""
 
 
@@ -64,58 +68,82 @@ class Policy(NamedTuple):
 
 
 def select_policy(deployment: Deployment, question: PolicyQuery, issuer: str, compiled: Sequence[Compiled] = ()) -> tuple[Policy, Verdict]:
-    """Return the policy and verdict of the one vendor that applies. Pass `compiled` if the packs are already loaded."""
+    """Return the policy and verdict of the vendor `issuer`, or for "" of the one vendor that applies.
+
+    Pass `compiled` if the packs are already loaded.
+    """
     compiled = compiled or compiled_packs(question)
     judgement = make_judgement(deployment, compiled, as_of=question.as_of, known=question.known)
-    verdicts = judgement.verdicts
-    applicable = [verdict for verdict in verdicts if verdict.applies and (not issuer or verdict.issuer == issuer)]
-    applicable = applicable or [verdict for verdict in verdicts if verdict.issuer == issuer and has_rules_on_components(verdict)]
-    if not applicable:
+    candidates = _list_candidates(judgement.verdicts, issuer)
+    if not candidates:
         suffix = f" from {issuer_name(issuer)}" if issuer else ""
         raise CaseError(
             f"no document{suffix} covers `{deployment.name}`",
-            None,
-            "a case needs a policy that applies; run `supportable check` to see which facts are missing",
+            hint="a case needs a policy that applies; run `supportable check` to see which facts are missing",
         )
     # A document that only might apply is no reason to ask which vendor is meant.
-    applying = tuple(verdict for verdict in verdicts if verdict.applies)
+    applying = tuple(verdict for verdict in judgement.verdicts if verdict.applies)
     # As in `check`, the operating system of one node stands for the others.
     filled = fill_missing_nodes(deployment).deployment
     involved = context_of(judgement._replace(deployment=filled, verdicts=applying)).involved
-    applicable = [verdict for verdict in applicable if verdict.issuer in involved] or applicable
-    vendors = case_vendors(deployment, [verdict.issuer for verdict in applicable])
-    applicable = [verdict for verdict in applicable if verdict.issuer in vendors]
-    if len(applicable) > 1 and not involved:
+    chosen = _choose_verdict(deployment, candidates, involved)
+
+    other_issuers = set(involved) - {chosen.issuer}
+    own = tuple(each for each in compiled if each.pack.issuer == chosen.issuer)
+    others = tuple(each for each in compiled if each.pack.issuer in other_issuers)
+    return Policy(chosen.issuer, own, others, question.as_of, question.known), chosen
+
+
+def _list_candidates(verdicts: Sequence[Verdict], issuer: str) -> list[Verdict]:
+    """Return the verdicts of the vendors with whom a case can be opened."""
+    if not issuer:
+        return [verdict for verdict in verdicts if verdict.applies]
+    of_issuer = [verdict for verdict in verdicts if verdict.issuer == issuer]
+    applying = [verdict for verdict in of_issuer if verdict.applies]
+    if applying:
+        return applying
+    # A vendor that the user names may have no requirements for this system, but rules on third-party software.
+    return [verdict for verdict in of_issuer if has_rules_on_components(verdict)]
+
+
+def _choose_verdict(deployment: Deployment, candidates: Sequence[Verdict], involved: Sequence[str]) -> Verdict:
+    """Narrow the candidates to one, preferring the vendors that are `involved` in the system. Raise `UsageError` if several remain."""
+    preferred = [verdict for verdict in candidates if verdict.issuer in involved]
+    if not preferred:
+        preferred = list(candidates)
+    vendors = case_vendors(deployment, [verdict.issuer for verdict in preferred])
+    remaining = [verdict for verdict in preferred if verdict.issuer in vendors]
+    if len(remaining) > 1 and not involved:
         raise UsageError(
             f"the vendor of `{deployment.name}` is not known",
             hint="name its operating system or application with one release, or choose the vendor with `--issuer`",
         )
-    if len(applicable) > 1:
-        names = ", ".join(verdict.issuer for verdict in applicable)
-        flags = " or ".join(f"`--issuer {verdict.issuer}`" for verdict in applicable)
+    if len(remaining) > 1:
+        names = ", ".join(verdict.issuer for verdict in remaining)
+        flags = " or ".join(f"`--issuer {verdict.issuer}`" for verdict in remaining)
         raise UsageError(
-            f"several vendors' policies apply to `{deployment.name}`: {names}", None, f"choose the vendor of the case with {flags}"
+            f"several vendors' policies apply to `{deployment.name}`: {names}", hint=f"choose the vendor of the case with {flags}"
         )
-    chosen = applicable[0]
-    others = tuple(
-        compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer != chosen.issuer and compiled_pack.pack.issuer in involved
-    )
-    own = tuple(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer == chosen.issuer)
-    return Policy(chosen.issuer, own, others, question.as_of, question.known), chosen
+    return remaining[0]
 
 
 def has_rules_on_components(verdict: Verdict) -> bool:
     """Whether a vendor says what its support does about third-party software on this system, even if it requires nothing of the system."""
     duties = (finding for finding in verdict.opened_findings if finding.clause.party == PROVIDER and finding.clause.components)
-    return any(_TRUTHS[finding.code] is TRUE for finding in duties)
+    return any(_APPLIES_BY_CODE[finding.code] is TRUE for finding in duties)
 
 
 def case_vendors(deployment: Deployment, involved: Sequence[str]) -> list[str]:
-    """Return the default candidates for a case's vendor: that of the application, or those whose products run on the others' components."""
+    """Narrow the vendors of a system to those with whom a case is most likely opened.
+
+    The maker of a third-party component, such as the hypervisor, drops out unless nobody else is left. Of the rest, the application's wins.
+    """
     vendors = list(involved)
     # The last kind of component is the lowest in the stack.
     for component in reversed(components_of(deployment)):
-        vendors = [issuer for issuer in vendors if issuer != component.issuer] or vendors
+        without_maker = [issuer for issuer in vendors if issuer != component.issuer]
+        if without_maker:
+            vendors = without_maker
     if len(vendors) > 1:
         for product in products_of(deployment, deployment, involved, ()):
             if product.layer is Layer.APPLICATION and product.issuer in vendors:
@@ -129,7 +157,7 @@ def by_policy(deployment: Deployment, policy: Policy) -> Verdict:
 
 
 def question_of(opening: Mapping[str, Any], today: PolicyQuery | None = None) -> PolicyQuery:
-    """Return the question that a case was opened with; the packs and the cache are those of `today`."""
+    """Return the documents and dates that a case was opened with, from its first entry. The packs and the cache are those of `today`."""
     return (today or PolicyQuery())._replace(documents=tuple(opening["documents"]), as_of=opening["as_of"], known=opening["known"], now="")
 
 
@@ -138,9 +166,15 @@ def every_pack(policy: Policy, question: PolicyQuery) -> list[Compiled]:
     if question.documents:
         return []
     stored = {compiled.pack.id: compiled for compiled in (*policy.compiled, *policy.others)}
-    issuers = {compiled.pack.issuer for compiled in stored.values()}
-    installed = [compiled for compiled in compiled_packs(question) if compiled.pack.id in stored or compiled.pack.issuer not in issuers]
-    return [*(stored.pop(compiled.pack.id, compiled) for compiled in installed), *stored.values()]
+    stored_issuers = {compiled.pack.issuer for compiled in stored.values()}
+    packs = []
+    for installed in compiled_packs(question):
+        if installed.pack.id in stored:
+            packs.append(stored.pop(installed.pack.id))
+        elif installed.pack.issuer not in stored_issuers:
+            packs.append(installed)
+    no_longer_installed = stored.values()
+    return [*packs, *no_longer_installed]
 
 
 def duties_of(
@@ -151,38 +185,47 @@ def duties_of(
     component: Component = CLUSTER_SERVICE,
     as_of: str = "",
 ) -> tuple[Duty, ...]:
-    """Return the duties for a component: the provider's, its vendor's, and those implied by the support status.
+    """Return the duties in a case about a third-party component: by the policy, by its maker's, and by the support status.
 
-    A text that was replaced only after `as_of` is current.
+    `answer` is the result of `vendor_answer`. A document that was replaced only after `as_of` still counts as current.
     """
     deployment = with_active_contracts(deployment, policy.as_of)
-    makers = tuple(compiled for compiled in policy.others if compiled.pack.issuer == component.issuer)
-    findings = [finding for finding in verdict.findings if finding.clause.kind == "duty"]
-    findings += [
-        finding
-        for other in judge_deployment(deployment, makers)
-        for finding in other.findings
-        if finding.clause.kind == "duty" and finding.clause.party == component.party
-    ]
-    without = judge_deployment(without_component(deployment, component), (*policy.compiled, *makers))
-    removed = {finding.clause.id: _TRUTHS[finding.code] for other in without for finding in other.findings}
+    makers_packs = tuple(compiled for compiled in policy.others if compiled.pack.issuer == component.issuer)
+    findings = _list_duty_findings(verdict)
+    for makers_verdict in judge_deployment(deployment, makers_packs):
+        findings += [finding for finding in _list_duty_findings(makers_verdict) if finding.clause.party == component.party]
+
+    # Whether each rule applies, by its id: once the component is removed, and by the answer's assumptions about unknown facts.
+    after_removal: dict[str, Truth] = {}
+    for later in judge_deployment(without_component(deployment, component), (*policy.compiled, *makers_packs)):
+        after_removal |= {finding.clause.id: _APPLIES_BY_CODE[finding.code] for finding in later.findings}
     assumed = {name: truth_of(applies) for name, applies in (answer or {}).get("duties_assumed", {}).items()}
     is_third_party = any(component.has_id(present.id) for present in components_of(deployment, policy.issuer))
+
     duties = []
     for finding in findings:
-        if (clause := duty_for(finding.clause, component)) is not None:
-            if finding.pack.issuer != policy.issuer and clause.when:
-                # The other vendor's policy covers its own case, which starts when that vendor is involved.
-                clause = clause._replace(when=tuple(dict.fromkeys(("vendor-involved", *clause.when))))
-            applies, after = assumed.get(clause.id, _TRUTHS[finding.code]), removed.get(clause.id, FALSE)
-            when_removed = applies if after is UNKNOWN and clause.id in assumed else after
-            document = finding.pack.document(clause.citation.document)
-            complete = is_third_party and not set(document.complete_for).isdisjoint(component.kinds)
-            if clause.life_cycle:
-                clause = clause._replace(our_reading=True)
-            replaced = "" if "" < as_of < document.replaced else document.replaced
-            duties.append(Duty(clause, applies, when_removed, component, replaced, complete))
+        clause = duty_for(finding.clause, component)
+        if clause is None:
+            continue
+        if finding.pack.issuer != policy.issuer and clause.when:
+            # The other vendor's policy covers its own case, which starts when that vendor is involved.
+            clause = clause._replace(when=tuple(dict.fromkeys(("vendor-involved", *clause.when))))
+        if clause.life_cycle:
+            clause = clause._replace(our_reading=True)  # A table of dates is no policy on conduct.
+        applies = assumed.get(clause.id, _APPLIES_BY_CODE[finding.code])
+        when_removed = after_removal.get(clause.id, FALSE)
+        if when_removed is UNKNOWN and clause.id in assumed:
+            when_removed = applies
+        document = finding.pack.document(clause.citation.document)
+        complete = is_third_party and not set(document.complete_for).isdisjoint(component.kinds)
+        is_replaced_later = bool(as_of) and as_of < document.replaced
+        replaced = "" if is_replaced_later else document.replaced
+        duties.append(Duty(clause, applies, when_removed, component, replaced, complete))
     return with_outcome(duties, verdict, answer, component)
+
+
+def _list_duty_findings(verdict: Verdict) -> list[Finding]:
+    return [finding for finding in verdict.findings if finding.clause.kind == "duty"]
 
 
 def level_word(level: Level | None) -> str | None:
@@ -204,7 +247,7 @@ def stored_deployment(store: Contents, digest: str) -> Deployment:
 
 
 def stored_policy(store: Contents, opening: Mapping[str, Any], cache: Path | None) -> Policy:
-    """Load the policy that a case was opened under, reading each pack once."""
+    """Load the policy that a case was opened under. An installed pack that is unchanged since then stands in for its stored copy."""
     question = question_of(opening, PolicyQuery(cache=cache))
     shipped = {folder.name: folder for folder in pack_folders()}
     packs = []
@@ -217,8 +260,8 @@ def stored_policy(store: Contents, opening: Mapping[str, Any], cache: Path | Non
         if folder is not None and any(clause.kind == "duty" for clause in stored.clauses):
             stored = with_installed_marks(stored, opened_pack(folder, question).pack)
         packs.append(compile_pack(stored))
-    issuer_count = len(opening["packs"])
-    return Policy(opening["issuer"], tuple(packs[:issuer_count]), tuple(packs[issuer_count:]), question.as_of, question.known)
+    own_count = len(opening["packs"])
+    return Policy(opening["issuer"], tuple(packs[:own_count]), tuple(packs[own_count:]), question.as_of, question.known)
 
 
 def with_installed_marks(stored: Pack, installed: Pack) -> Pack:
@@ -231,8 +274,10 @@ def with_installed_marks(stored: Pack, installed: Pack) -> Pack:
     for document in stored.documents:
         known = same_text.get((document.id, document.revision), document)
         documents.append(document._replace(complete_for=known.complete_for, replaced=known.replaced or document.replaced))
-    readings = {(clause.id, clause.citation.words) for clause in installed.clauses if clause.our_reading or clause.kind == "statement"}
     # A duty that has become a statement was our reading too.
-    inferred = {clause.id for clause in stored.clauses if clause.kind == "duty" and (clause.id, clause.citation.words) in readings}
-    clauses = [clause._replace(our_reading=True) if clause.id in inferred else clause for clause in stored.clauses]
+    readings = [clause for clause in installed.clauses if clause.our_reading or clause.kind == "statement"]
+    reading_keys = {(clause.id, clause.citation.words) for clause in readings}
+    stored_duties = [clause for clause in stored.clauses if clause.kind == "duty"]
+    inferred_ids = {clause.id for clause in stored_duties if (clause.id, clause.citation.words) in reading_keys}
+    clauses = [clause._replace(our_reading=True) if clause.id in inferred_ids else clause for clause in stored.clauses]
     return stored._replace(documents=tuple(documents), clauses=tuple(clauses))

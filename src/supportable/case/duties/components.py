@@ -1,7 +1,12 @@
-"""Derives the third-party components of a case, and the default one, from its log.
+"""Reads from the log of a support case which third-party products ("components") it is about, and which of them is the default.
 
-Cause, reproduction, removal and referral are tracked per component; all other entries apply to every component. An entry embeds its
-component, so that a log can be read without the vocabulary.
+A log is a list of entries, each a `kind` and a `body`. The cause, tests, removal and referral are tracked for each component, and all other
+entries apply to the whole case. An entry embeds its component, so that a log can be read without the catalogue of products.
+
+>>> is_of_a_component("acted", {"act": "request-removal"}), is_of_a_component("acted", {"act": "refuse-help"})
+(True, False)
+
+Logs of earlier versions knew only one component, the cluster service, and do not name it.
 """
 
 from __future__ import annotations
@@ -68,13 +73,21 @@ def is_about(kind: str, body: Mapping[str, Any], component: Component) -> bool:
 
 
 def renamed(before: Sequence[Component], now: Sequence[Component]) -> list[Component]:
-    """Return the components of new evidence. One that replaces an unnamed component of its kind inherits that one's entries."""
-    former = {component.id: component.formerly for component in before}
+    """Return the components of new evidence, each with the id that it `formerly` had in the case.
+
+    If the case knew only "an antivirus software", and the new evidence has one new product of that kind instead, that product inherits
+    the entries of the unnamed one.
+    """
+    former_ids = {component.id: component.formerly for component in before}
+    current_ids = {component.id for component in now}
     for old in before:
-        heirs = [new.id for new in now if new.id not in former and not set(new.kinds).isdisjoint(old.kinds)]
-        if not old.product and len(heirs) == 1 and all(new.id != old.id for new in now):
-            former[heirs[0]] = old.id
-    return [component._replace(formerly=former.get(component.id, "")) for component in now]
+        if old.product or old.id in current_ids:
+            continue
+        newcomers = [new for new in now if new.id not in former_ids]
+        heirs = [new for new in newcomers if not set(new.kinds).isdisjoint(old.kinds)]
+        if len(heirs) == 1:
+            former_ids[heirs[0].id] = old.id
+    return [component._replace(formerly=former_ids.get(component.id, "")) for component in now]
 
 
 def components_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> tuple[Component, ...]:
@@ -86,27 +99,33 @@ def components_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> tuple[Com
         by_id |= {plain["id"]: component_from(plain) for plain in body.get("third_party", ())}
         if (named := component_of(kind, body)) is not None:
             by_id.setdefault(named.id, named)
-    inherited = {component.formerly for component in by_id.values()}
-    return tuple(component for component in by_id.values() if component.id not in inherited) or (CLUSTER_SERVICE,)
+    former_ids = {component.formerly for component in by_id.values()}
+    current = tuple(component for component in by_id.values() if component.id not in former_ids)
+    return current or (CLUSTER_SERVICE,)
 
 
 def suspects_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> list[str]:
     """Return the ids of the suspected components that have not been ruled out, most recent last."""
-    suspects: dict[str, None] = {}
+    suspects: list[str] = []
     for kind, body in entries:
-        named = list(reversed(body.get("suspects", ())))
-        if body.get("what") == "attribution" and (component := component_of(kind, body)) is not None:
-            suspects.pop(component.id, None)
-            named = [component.id] if body["attribution"] in ("suspected", "shown") else []
-        for name in named:
-            suspects.pop(name, None)
-            suspects[name] = None
-    return list(suspects)
+        # An entry lists its main suspect first, and here that one has to come last.
+        new_suspects = list(reversed(body.get("suspects", ())))
+        component = component_of(kind, body) if body.get("what") == "attribution" else None
+        if component is not None:
+            # A finding on the cause replaces all earlier ones on that component.
+            suspects = [name for name in suspects if name != component.id]
+            new_suspects = [component.id] if body["attribution"] in ("suspected", "shown") else []
+        for name in new_suspects:
+            if name in suspects:
+                suspects.remove(name)
+            suspects.append(name)
+    return suspects
 
 
 def default_component(entries: Sequence[tuple[str, Mapping[str, Any]]], components: Sequence[Component]) -> Component:
     """Return the default component for commands: the latest suspect, or else a third-party cluster service, or the first."""
-    by_id, opening = {name: component for component in components for name in (component.id, component.formerly)}, entries[0][1]
+    by_id = {name: component for component in components for name in (component.id, component.formerly)}
+    _, opening = entries[0]
     cluster_service = [CLUSTER_SERVICE.id] if has_cluster_service(entries[:1]) else []
     wanted = (*reversed(suspects_in(entries)), *opening.get("suspects", ()), *cluster_service)
     return next((by_id[name] for name in wanted if name in by_id), components[0])
@@ -114,16 +133,16 @@ def default_component(entries: Sequence[tuple[str, Mapping[str, Any]]], componen
 
 def find_component(components: Sequence[Component], text: str) -> Component | None:
     """Find a component by id, product, vendor or kind. Raise `UsageError` if several match."""
-    matches = [component for component in components if component.has_id(text)] or [
-        component for component in components if is_called(component, text)
-    ]
+    matches = [component for component in components if component.has_id(text)]
+    if not matches:
+        matches = [component for component in components if is_called(component, text)]
     if not matches and component_named(text) is None:
         # People shorten the name of a product that no pack knows.
         beginning = f"{text.casefold()} "
         matches = [component for component in components if component.product.casefold().startswith(beginning)]
     if len(matches) > 1:
         raise UsageError(
-            f"`{text}` matches several components", None, f"specify one of them: {', '.join(component.id for component in matches)}"
+            f"`{text}` matches several components", hint=f"specify one of them: {', '.join(component.id for component in matches)}"
         )
     return matches[0] if matches else None
 

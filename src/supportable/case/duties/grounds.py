@@ -1,6 +1,13 @@
-"""The grounds that support gives for a demand, as the customer reports them.
+"""The grounds that a vendor's support gives for a demand, as the customer reports them.
 
-A ground stands in for a finding that only support can make. It never overrides a recorded finding.
+Microsoft may request the removal of third-party cluster software if less drastic efforts failed and it suspects that software. Only
+support can find that. So where it says so, the customer records the grounds "efforts-failed" and "suspected", and they count as findings:
+
+>>> state = after_grounds(State(), ["efforts-failed", "suspected"])
+>>> state.efforts, state.attribution
+('failed', 'suspected')
+
+A ground never overrides a recorded finding to the contrary, such as that the software was ruled out.
 """
 
 from __future__ import annotations
@@ -21,7 +28,7 @@ GROUNDS = {
     "believed": "incompatibility-believed",
     "removal-declined": "removal-not-done",
 }
-"""The name that is typed for each condition of a duty."""
+"""Each ground as the user types it, with the condition of a policy's rule that it meets."""
 OWN_ENTRIES = {
     "not-reproduced": "trial CASE LAB --outcome not-appeared",
     "efforts-failed": "record CASE effort WHAT --outcome not-resolved",
@@ -29,7 +36,7 @@ OWN_ENTRIES = {
     "believed": "record CASE attribution shown --basis TEXT",
     "removal-declined": "act CASE customer decline-removal",
 }
-"""The entry that records each ground as a finding, which needs no demand."""
+"""The command that records each ground as a finding of its own, without a demand."""
 
 
 def after_grounds(state: State, grounds: Collection[str]) -> State:
@@ -50,21 +57,22 @@ def after_grounds(state: State, grounds: Collection[str]) -> State:
 def find_grounds(duties: Sequence[Duty], before: State, act: str, component: Component) -> list[tuple[str, ...]]:
     """Return each smallest set of grounds that would lift the objections to an action."""
     unmet = [ground for ground, condition in GROUNDS.items() if CONDITION_OF[condition].truth(before) is not TRUE]
-    candidates = {}
+    # Only the combinations that one rule asks for are tried.
+    state_after = {}
     for duty in duties:
         conditions = (*duty.clause.when, *duty.clause.until)
         grounds = tuple(ground for ground in unmet if GROUNDS[ground] in conditions)
         if grounds:
-            candidates[grounds] = after_grounds(before, grounds)
+            state_after[grounds] = after_grounds(before, grounds)
     sufficient: list[tuple[str, ...]] = []
-    for grounds in sorted(candidates, key=len):
+    for grounds in sorted(state_after, key=len):
         has_smaller = any(set(smaller) < set(grounds) for smaller in sufficient)
-        if not has_smaller and not ruling_on(duties, candidates[grounds], act, component).objections:
+        if not has_smaller and not ruling_on(duties, state_after[grounds], act, component).objections:
             sufficient.append(grounds)
     return sufficient
 
 
 def describe_grounds(grounds: Iterable[str], component: Component) -> str:
-    """Return some grounds as one clause."""
+    """Return some grounds as a part of a sentence, joined with "and"."""
     *earlier, last = [CASE_CONDITIONS[GROUNDS[ground]] for ground in grounds]
     return component.fill(f"{', '.join(earlier)}, and {last}" if earlier else last)

@@ -1,10 +1,14 @@
-"""Builds evidence from `FIELD=VALUE` arguments and named components, and describes the facts that new evidence replaces."""
+"""Turns what a user types about the system of a support case into evidence, and describes which known facts that changes.
+
+The user types `FIELD=VALUE`, or names a third-party product (a "component") as a suspect. Both are written into a small deployment file in
+memory, and read like any other evidence, which gives a `Reading`. After "workload.release=2022" in a case on SQL Server 2019, `replaced`
+reports "release: SQL Server 2022, was SQL Server 2019".
+"""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from functools import reduce
 from typing import Any
 
 from supportable.case.duties.components import find_component
@@ -27,17 +31,16 @@ from supportable.facts.third_party import component_kinds, component_named, comp
 
 def replaced(old: Deployment, new: Deployment) -> tuple[str, ...]:
     """Describe the known facts that new evidence changed, so that mistakes in it are noticed."""
-    values = list(_changed(old.facts, new.facts, None))
-    for listing, listed in new.listings.items():
-        before = {item_key(listing, item.name): item.facts for item in old.listing(listing).items}
-        values += [
-            change for item in listed.items for change in _changed(before.get(item_key(listing, item.name), {}), item.facts, item.name)
-        ]
-    left = {item_key("nodes", item.name) for item in new.nodes}
-    gone = [item.name for item in old.nodes if item_key("nodes", item.name) not in left]
+    changes = list(_describe_changes(old.facts, new.facts, item=None))
+    for list_name, new_list in new.listings.items():
+        old_facts = {item_key(list_name, item.name): item.facts for item in old.listing(list_name).items}
+        for item in new_list.items:
+            changes += _describe_changes(old_facts.get(item_key(list_name, item.name), {}), item.facts, item.name)
+    remaining = {item_key("nodes", item.name) for item in new.nodes}
+    gone = [item.name for item in old.nodes if item_key("nodes", item.name) not in remaining]
     if gone:
-        values.append(f"nodes no longer listed: {', '.join(gone)} (to list only some nodes, use `partial: true` and `items:`)")
-    return tuple(values)
+        changes.append(f"nodes no longer listed: {', '.join(gone)} (to list only some nodes, use `partial: true` and `items:`)")
+    return tuple(changes)
 
 
 def read_field_values(deployment: Deployment, facts: Sequence[str]) -> Reading:
@@ -50,23 +53,26 @@ def read_field_values(deployment: Deployment, facts: Sequence[str]) -> Reading:
         except UsageError as error:
             raise UsageError(f"`{fact}` is not a file, and `{key}` is not a field", hint=error.hint) from None
         if not value:
-            raise UsageError(f"`{field}` has no value", None, f"use {field}=VALUE")
+            raise UsageError(f"`{field}` has no value", hint=f"use {field}=VALUE")
         *groups, last = field.split(".")
-        reduce(lambda inner, group: inner.setdefault(group, {}), groups, tree)[last] = value
+        branch = tree
+        for group in groups:
+            branch = branch.setdefault(group, {})
+        branch[last] = value
     if "release" in tree.get("workload", ()) and isinstance(product := deployment.values.get("workload.product"), str):
         # A bare release such as `2019` belongs to the product that the case already has.
         tree["workload"].setdefault("product", product)
     for listing in tree.keys() & LISTINGS:
         items = [{"name": item.name, **tree[listing]} for item in deployment.listing(listing).items]
         if not items:
-            raise UsageError(f"the case has no {listing} to apply this to", None, "list them in a deployment file")
+            raise UsageError(f"the case has no {listing} to apply this to", hint="list them in a deployment file")
         tree[listing] = {"partial": True, "items": items}
     try:
-        # A file leaves a value of the wrong kind unread, but a log cannot take it back.
+        # The reader of files would only skip a value of the wrong kind. Refuse it here: an entry in a case's log cannot be taken back.
         check_values(tree)
     except DeploymentFileError as error:
         raise UsageError(error.problems[0].message, hint=error.problems[0].hint) from None
-    return _read(deployment, tree)
+    return _read_as_file(deployment, tree)
 
 
 def component_given(name: str, kind: str = "", maker: str = "") -> Component:
@@ -75,7 +81,7 @@ def component_given(name: str, kind: str = "", maker: str = "") -> Component:
     if component is None:
         kinds = ", ".join(known.id for known in component_kinds())
         problem = f"`{kind}` is not a kind of component" if kind else f"`{name}` is not a known product or kind of component"
-        raise UsageError(problem, None, f"describe it with `--kind KIND --maker NAME`; kinds: {kinds}")
+        raise UsageError(problem, hint=f"describe it with `--kind KIND --maker NAME`; kinds: {kinds}")
     return component
 
 
@@ -91,16 +97,19 @@ def listing(deployment: Deployment, components: Sequence[Component]) -> Reading:
         for component in components
     ]
     tree = {THIRD_PARTY: {"partial": True, "items": items}}
-    reading = _read(deployment, tree)
+    reading = _read_as_file(deployment, tree)
     service = reading.deployment.values.get(SERVICE)
     if service is None or not is_service_open(deployment):
         return reading
-    # Only a stated fact replaces an unknown name or an inference.
-    return _read(deployment, {**tree, SERVICE: service})
+    # The system's cluster software is so far unknown or inferred. Only a stated fact replaces that, so state it.
+    return _read_as_file(deployment, {**tree, SERVICE: service})
 
 
 def with_components(reading: Reading, suspects: Sequence[Component | str]) -> Reading:
-    """Return evidence with the suspected components that it does not show, and with unknown cluster software under its written name."""
+    """Add to the evidence the suspected components that it does not show yet.
+
+    Cluster software that is not in the catalogue is added too, under the name that the user wrote, unless a suspect describes it.
+    """
     name = find_written_software(reading.deployment)
     is_described = any(isinstance(suspect, Component) and suspect.id == CLUSTER_SERVICE.id for suspect in suspects)
     if name and not is_described:
@@ -109,45 +118,50 @@ def with_components(reading: Reading, suspects: Sequence[Component | str]) -> Re
 
 
 def _add_missing(reading: Reading, suspects: Sequence[Component | str]) -> Reading:
-    there = components_of(reading.deployment)
-    new = [component_given(suspect) if isinstance(suspect, str) else suspect for suspect in suspects if _among(there, suspect) is None]
-    return reading._replace(deployment=with_reading(reading.deployment, listing(reading.deployment, new))) if new else reading
+    present = components_of(reading.deployment)
+    missing = []
+    for suspect in suspects:
+        if _find_suspect(present, suspect) is None:
+            missing.append(component_given(suspect) if isinstance(suspect, str) else suspect)
+    if not missing:
+        return reading
+    return reading._replace(deployment=with_reading(reading.deployment, listing(reading.deployment, missing)))
 
 
 def suspect_ids(deployment: Deployment, issuer: str, suspects: Sequence[Component | str]) -> list[str]:
     """Return the ids of suspected components. Raise `UsageError` for one that is not third-party for this vendor."""
     ids = []
     for suspect in suspects:
-        component = _among(components_of(deployment, issuer), suspect)
+        component = _find_suspect(components_of(deployment, issuer), suspect)
         if component is None:
             name = suspect if isinstance(suspect, str) else suspect.name
-            raise UsageError(f"`{name}` is not a third-party component in a case with {issuer_name(issuer)}", None, "omit it")
+            raise UsageError(f"`{name}` is not a third-party component in a case with {issuer_name(issuer)}", hint="omit it")
         ids.append(component.id)
     return list(dict.fromkeys(ids))
 
 
-def _among(components: Sequence[Component], suspect: Component | str) -> Component | None:
+def _find_suspect(components: Sequence[Component], suspect: Component | str) -> Component | None:
     if isinstance(suspect, str):
         return find_component(components, suspect)
     return next((component for component in components if (component.id, component.product) == (suspect.id, suspect.product)), None)
 
 
-def _read(deployment: Deployment, tree: Mapping[str, Any]) -> Reading:
+def _read_as_file(deployment: Deployment, tree: Mapping[str, Any]) -> Reading:
     try:
         return read_files({"stated.json": json.dumps({"deployment": deployment.name, **tree}, ensure_ascii=False).encode()})
     except DeploymentFileError as error:
         # The file is generated, so omit its line numbers from the error.
-        raise UsageError(error.problems[0].message, None, error.problems[0].hint) from None
+        raise UsageError(error.problems[0].message, hint=error.problems[0].hint) from None
 
 
-def _called(field: str, item: str | None) -> str:
+def _name_field(field: str, item: str | None) -> str:
     return f"{label(field)} of {item}" if item else label(field)
 
 
-def _changed(old: Mapping[str, Fact], new: Mapping[str, Fact], item: str | None) -> Iterator[str]:
+def _describe_changes(old: Mapping[str, Fact], new: Mapping[str, Fact], item: str | None) -> Iterator[str]:
     after = values_of(new)
     for field, was in values_of(old).items():
         if field in after and after[field] != was:
-            yield f"{_called(field, item)}: {name_of(field, after[field])}, was {name_of(field, was)}"
+            yield f"{_name_field(field, item)}: {name_of(field, after[field])}, was {name_of(field, was)}"
         elif isinstance(fact := new.get(field), Unknown) and fact.sources:
-            yield f"{_called(field, item)} is no longer known: {fact.reason}"
+            yield f"{_name_field(field, item)} is no longer known: {fact.reason}"

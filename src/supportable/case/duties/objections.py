@@ -1,7 +1,15 @@
-"""The objections to an action in a case.
+"""Finds what a vendor's policy holds against an action in a support case.
 
-An objection rests on the vendor's own current words: a quoted prohibition or promise, a condition that its document sets for this very
-action, or a procedure that the pack marks as complete. Anything else is a gap in what we know, and is never held against a party.
+The policy is a list of duties: rules on what a party must, may or must not do. Microsoft's KB 810986 shows the three sources of an
+objection, each for a new case about third-party cluster software:
+
+- A prohibition. Removal "is not a precondition" for help, so making it one is against the policy.
+- A promise. Support "will try to help", so refusing help is against the policy.
+- A burden on the customer without a permission. Support may request removal after less drastic efforts failed, so a request is "not shown
+  to be allowed" until that is recorded. The article is a complete procedure (it is marked as describing all that support does), so asking
+  for a test without the software, which it never mentions, is "not provided for".
+
+Only the vendor's own current words count. Anything else is a gap in what we know, and is never held against a party.
 """
 
 from __future__ import annotations
@@ -46,15 +54,15 @@ class Objection(NamedTuple):
         return NOT_RECORDED if self.not_recorded else self.kind
 
 
-def find_objections(own: Sequence[DutyStatus], state: State, act: str, component: Component) -> tuple[Objection, ...]:
+def find_objections(party_duties: Sequence[DutyStatus], state: State, act: str, component: Component) -> tuple[Objection, ...]:
     """Return the objections to an action, by the duties of the party that takes it. This is a step of `ruling_on`."""
-    known = ACTS.get(act)
-    raised = _prohibited(own, act)
-    if known is not None and known.denies:
-        raised += _denied(own, state, act)
-    if known is not None and known.burdens and not raised:
-        raised += _unpermitted(own, act, component)
-    return tuple(objection._replace(component=component) for objection in raised)
+    action = ACTS.get(act)
+    objections = _object_by_prohibitions(party_duties, act)
+    if action is not None and action.denies:
+        objections += _object_by_promises(party_duties, state, act)
+    if action is not None and action.burdens and not objections:
+        objections += _object_to_burden(party_duties, act, component)
+    return tuple(objection._replace(component=component) for objection in objections)
 
 
 def is_permission(duty: DutyStatus, act: str) -> bool:
@@ -69,13 +77,15 @@ def is_disclaimer(duty: Clause) -> bool:
 
 
 def is_implied(duty: DutyStatus, act: str) -> bool:
-    """Whether we read a duty as allowing an action of the provider that it does not name.
+    """Whether we read a duty as allowing an action of support that it does not name. There are two such readings:
 
-    A customer who has to engage a vendor can be referred to it. Removing software for a test and reproducing without it are one step,
-    which leaving a hypervisor is not. Nothing is read into a complete procedure.
+    - A customer who has to engage the component's vendor can be referred to it.
+    - Removing software for a test and reproducing the issue without it are one step. That does not hold for a hypervisor.
     """
     clause = duty.clause
-    if duty.complete or duty.replaced or not clause.components or clause.modality in _PROHIBITIONS:
+    if duty.complete or duty.replaced:
+        return False  # Nothing is read into a complete procedure, or into a text that is no longer current.
+    if not clause.components or clause.modality in _PROHIBITIONS:
         return False
     if act == duty.component.referral:
         return (clause.party, clause.act) == (CUSTOMER, "engage-vendor") and clause.modality != "may"
@@ -90,81 +100,99 @@ def is_promise(duty: DutyStatus, state: State) -> bool:
     return duty.is_quoted and duty.clause.modality in BINDING_MODALITIES and not is_others_fault
 
 
-def _objection(kind: str, duty: DutyStatus, act: str, why: str) -> Objection:
-    return Objection(kind, duty.clause.party, act, duty.clause, why, duty.component, kind == AGAINST and not is_permission(duty, act))
+def _make_objection(kind: str, duty: DutyStatus, act: str, why: str) -> Objection:
+    is_breach = kind == AGAINST and not is_permission(duty, act)
+    return Objection(kind, duty.clause.party, act, duty.clause, why, duty.component, is_breach)
 
 
 def _party_words(duty: DutyStatus) -> str:
     return f"the {duty.clause.party.replace('-', ' ')}"
 
 
-def _prohibited(own: Sequence[DutyStatus], act: str) -> list[Objection]:
-    raised = []
-    for duty in own:
-        if not duty.is_quoted or duty.clause.act != act or duty.clause.modality not in _PROHIBITIONS or is_disclaimer(duty.clause):
+def _object_by_prohibitions(party_duties: Sequence[DutyStatus], act: str) -> list[Objection]:
+    objections = []
+    for duty in party_duties:
+        prohibits_act = duty.clause.act == act and duty.clause.modality in _PROHIBITIONS
+        if not prohibits_act or not duty.is_quoted or is_disclaimer(duty.clause):
             continue
         verb = "must" if duty.clause.modality == "must-not" else "should"
         rule = f"{_party_words(duty)} {verb} not {act_words(act, duty.component)}"
         if duty.truth is TRUE:
-            raised.append(_objection(AGAINST, duty, act, rule))
+            objections.append(_make_objection(AGAINST, duty, act, rule))
         elif duty.truth is UNKNOWN:
-            raised.append(_objection(NOT_SHOWN, duty, act, f"{rule}, if the rule applies: {_why_not_in_effect(duty)}"))
-    return raised
+            objections.append(_make_objection(NOT_SHOWN, duty, act, f"{rule}, if the rule applies: {_why_not_in_effect(duty)}"))
+    return objections
 
 
-def _denied(own: Sequence[DutyStatus], state: State, act: str) -> list[Objection]:
-    promises = [duty for duty in own if duty.clause.act == ACTS[act].denies and is_promise(duty, state)]
-    broken = [_objection(AGAINST, duty, act, f"{_party_words(duty)} {duty.clause.says}") for duty in promises if duty.truth is TRUE]
+def _object_by_promises(party_duties: Sequence[DutyStatus], state: State, act: str) -> list[Objection]:
+    """Object to a refusal by the promises that it breaks, or else by those that it may break."""
+    refused_act = ACTS[act].denies
+    promises = [duty for duty in party_duties if duty.clause.act == refused_act and is_promise(duty, state)]
+    broken = [_make_objection(AGAINST, duty, act, f"{_party_words(duty)} {duty.clause.says}") for duty in promises if duty.truth is TRUE]
     if broken:
         return broken
     doubts = []
     for duty in promises:
         if duty.truth is UNKNOWN:
             why = f"{_party_words(duty)} {duty.clause.says}; the rule is not known to be in effect: {_why_not_in_effect(duty)}"
-            doubts.append(_objection(NOT_SHOWN, duty, act, why))
+            doubts.append(_make_objection(NOT_SHOWN, duty, act, why))
     return doubts
 
 
-def _unpermitted(own: Sequence[DutyStatus], act: str, component: Component) -> list[Objection]:
-    permits = [duty for duty in own if is_permission(duty, act)]
+def _object_to_burden(party_duties: Sequence[DutyStatus], act: str, component: Component) -> list[Objection]:
+    """Object to an action that burdens the customer, unless a permission for it is in effect."""
+    permits = [duty for duty in party_duties if is_permission(duty, act)]
     if any(permit.truth is TRUE for permit in permits):
         return []
     # A procedure for another vendor's product does not settle which of its own releases a vendor supports.
-    procedure = [duty for duty in own if duty.complete and duty.is_quoted and duty.applies is TRUE and act != UPDATE]
-    unmet = []
+    procedure = []
+    if act != UPDATE:
+        procedure = [duty for duty in party_duties if duty.is_step_of_procedure]
+    unmet_permits = []
     for permit in permits:
         if permit in procedure:
-            unmet.append(permit)
+            unmet_permits.append(permit)
         elif conditions := _unmet_conditions(permit, act):
-            unmet.append(permit._replace(truth=all_of(truth for _, truth in conditions), lacking=conditions))
+            # Judge it by the vendor's conditions alone, whatever the stage of the case.
+            unmet_permits.append(permit._replace(truth=all_of(truth for _, truth in conditions), lacking=conditions))
         elif permit.truth is UNKNOWN and not procedure:
-            return []  # this rule may allow it
-    if unmet:
-        # One permission is enough, so the action is a breach only if all are ruled out.
-        inferred = [permit for permit in permits if permit.complete and not permit.is_quoted]
-        kind = AGAINST if all(permit.truth is FALSE for permit in (*unmet, *inferred)) else NOT_SHOWN
-        # The permission for a stronger action is cited only where no other is left.
-        if any(permit.clause.act == act and permit.truth is not FALSE for permit in unmet):
-            unmet = [permit for permit in unmet if permit.clause.act == act]
-        return [_objection(kind, permit, act, _why_not_in_effect(permit)) for permit in unmet]
-    return _not_provided_for(procedure, act, component) if procedure else []
+            return []  # This rule may allow the action.
+    if unmet_permits:
+        inferred_permits = [permit for permit in permits if permit.is_read_into_procedure]
+        return _object_by_unmet_permits(unmet_permits, inferred_permits, act)
+    if procedure:
+        return _object_to_missing_step(procedure, act, component)
+    return []
+
+
+def _object_by_unmet_permits(unmet: Sequence[DutyStatus], inferred: Sequence[DutyStatus], act: str) -> list[Objection]:
+    """Cite the permissions that are not in effect. Those that we only `inferred` are never cited, but can soften the objection."""
+    # One permission is enough, so the action is against the policy only if all are ruled out.
+    are_all_ruled_out = all(permit.truth is FALSE for permit in (*unmet, *inferred))
+    kind = AGAINST if are_all_ruled_out else NOT_SHOWN
+    # The permission for a stronger action (to request removal, where support only suggests it) is cited only where no other is left.
+    on_this_act = [permit for permit in unmet if permit.clause.act == act]
+    is_one_left = any(permit.truth is not FALSE for permit in on_this_act)
+    cited = on_this_act if is_one_left else unmet
+    return [_make_objection(kind, permit, act, _why_not_in_effect(permit)) for permit in cited]
 
 
 def _unmet_conditions(permit: DutyStatus, act: str) -> tuple[tuple[str, Truth], ...]:
     """Return the conditions under which the vendor says that it may take this very action, if they are not known to be met."""
     # "Will refer you if ..." is a promise. It does not say "only if".
-    is_about_act = (permit.clause.modality, permit.clause.act) == ("may", act)
-    if not (is_about_act and permit.is_quoted and permit.applies is TRUE) or permit.ended:
+    allows_this_act = (permit.clause.modality, permit.clause.act) == ("may", act)
+    is_current_rule = permit.is_quoted and permit.applies is TRUE and not permit.ended
+    if not (allows_this_act and is_current_rule):
         return ()
     return tuple((name, truth) for name, truth in permit.lacking if name not in STAGES)
 
 
-def _not_provided_for(procedure: Sequence[DutyStatus], act: str, component: Component) -> list[Objection]:
+def _object_to_missing_step(procedure: Sequence[DutyStatus], act: str, component: Component) -> list[Objection]:
     """Return the objections to an action that a complete procedure does not mention."""
     if ACTS[act].denies:
         return []  # What is no longer promised may be refused.
     promise = next((duty for duty in procedure if duty.clause.act == HELP), procedure[0])
-    return [_objection(NOT_PROVIDED, promise, act, f"no rule allows {_party_words(promise)} to {act_words(act, component)}")]
+    return [_make_objection(NOT_PROVIDED, promise, act, f"no rule allows {_party_words(promise)} to {act_words(act, component)}")]
 
 
 def _why_not_in_effect(duty: DutyStatus) -> str:

@@ -1,9 +1,13 @@
-"""Derives duties from the support status of a deployment, and fills gaps in older policies.
+"""Adds the duties that a vendor's policy implies without stating them. A duty says what a party to a support case must or may do.
 
-A tier with `means` defines its own duties. Other tiers, including those in the stored policies of older cases, use the defaults for their
-level. A derived duty cites the clause that determines the status. It is our reading, so it never gives an objection.
+They come from two places:
 
-They are ordinary duties, so that `next`, `conduct` and `rehearse` share one set of rules.
+- The support status of the system. If its release is past its end of support, the vendor may refuse help; if it is supported, the vendor
+  must help. A tier (the vendor's own grade of support) can define such duties in its `means`. Otherwise, `MEANS` has the defaults.
+- A policy that stops short, such as one that lets support request a removal and does not say what follows. We add that help continues.
+
+An added duty is a copy of the clause (the cited rule) that it follows from. It is marked as our reading, so it is never held against a
+party. In all else it is an ordinary duty, so that `case next`, `case conduct` and `case rehearse` share one set of rules.
 """
 
 from __future__ import annotations
@@ -19,14 +23,14 @@ from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Clause, Level, Meaning
 from supportable.verdict.judge import Finding, Verdict
 
-_RELATED = ("case-open", "issue-related-to-workload")
+_IN_A_RELATED_CASE = ("case-open", "issue-related-to-workload")
 
 SUPPORTED, LIMITED, NOT_SUPPORTED, OPEN = "supported", "limited", "not-supported", "open"
-_STATUS = {Level.FULL: SUPPORTED, Level.LIMITED: LIMITED, Level.UNSUPPORTED: NOT_SUPPORTED}
+_STATUS_OF_LEVEL = {Level.FULL: SUPPORTED, Level.LIMITED: LIMITED, Level.UNSUPPORTED: NOT_SUPPORTED}
 
 MEANS = {
-    SUPPORTED: (Meaning(PROVIDER, "must", HELP, _RELATED),),
-    LIMITED: (Meaning(PROVIDER, "will-try", HELP, _RELATED),),
+    SUPPORTED: (Meaning(PROVIDER, "must", HELP, _IN_A_RELATED_CASE),),
+    LIMITED: (Meaning(PROVIDER, "will-try", HELP, _IN_A_RELATED_CASE),),
     NOT_SUPPORTED: (Meaning(PROVIDER, "may", "refuse-help"), Meaning("customer", "may", "change-deployment")),
 }
 """The default duties by level: full support means help, limited support an attempt to help, and no support no obligation."""
@@ -36,92 +40,143 @@ def status_of(verdict: Verdict, answer: Mapping[str, Any] | None) -> str:
     """Return `supported`, `limited`, `not-supported`, `open` or `not-covered`: by the answer, else by the strict verdict."""
     if answer is not None:
         return str(answer["status"])
-    return _STATUS[verdict.level] if verdict.level is not None else OPEN
+    return _STATUS_OF_LEVEL[verdict.level] if verdict.level is not None else OPEN
 
 
 def with_outcome(
     duties: Sequence[Duty], verdict: Verdict, answer: Mapping[str, Any] | None, component: Component = CLUSTER_SERVICE
 ) -> tuple[Duty, ...]:
-    """Add the duties implied by the support status to those of the clauses.
+    """Return the stated `duties` with the implied ones. If the status lets support refuse help, its promises of help are dropped.
 
-    If help may be refused, promises of help are dropped. If more information is needed, help may be owed. If the vendor's documents merely
-    do not cover a third-party component, the vendor owes what it would owe without that component.
+    `verdict` is the vendor's strict result, and `answer` the stored result that also assumes usual values for unknown facts.
     """
+    # If the vendor's documents merely do not cover a third-party component, it owes what it would owe without that component.
     status = (answer or {}).get("without_third_parties") or status_of(verdict, answer)
-    # A complete procedure says itself what is owed after a removal. Stored copies of a pack may have our reading beside it.
-    duties = [duty for duty in duties if not (duty.complete and duty.clause.our_reading and "removal-done" in duty.clause.when)]
-    every = (*duties, *_implied_duties(duties))
-    is_open = answer is not None and status == OPEN
-    decisive = _decisive(verdict, answer, status) if is_open or status in MEANS else None
-    if decisive is None:
-        return every
-    tier = decisive.pack.tier(decisive.clause.caps) if decisive.outcome == "false" and decisive.clause.caps else None
-    # A waiver can leave a better level than the clause's own tier.
-    means = (tier.means if tier and _STATUS[tier.level] == status else ()) or MEANS[SUPPORTED if is_open else status]
-    denied = {ACTS[meaning.act].denies for meaning in means if meaning.modality == "may" and meaning.act in ACTS} - {""}
-    remaining = tuple(duty for duty in every if duty.clause.party != PROVIDER or duty.clause.act not in denied)
-    by_default = (meaning for meaning in means if not any(_replaces_default(duty, meaning, status) for duty in remaining))
-    return (*remaining, *(Duty(_as_duty(decisive, meaning), UNKNOWN if is_open else TRUE, component=component) for meaning in by_default))
+    stated = [duty for duty in duties if not _is_needless_reading(duty)]
+    policy_duties = (*stated, *_imply_referral(stated), *_imply_help_after_removal(stated))
+
+    needs_information = answer is not None and status == OPEN
+    if not needs_information and status not in MEANS:
+        return policy_duties
+    finding = _find_decisive(verdict, answer, status)
+    if finding is None:
+        return policy_duties
+
+    meanings = _find_tier_meanings(finding, status)
+    if not meanings:
+        # While information is missing, the help for a supported system may be owed.
+        meanings = MEANS[SUPPORTED if needs_information else status]
+    applies = UNKNOWN if needs_information else TRUE
+    kept = _drop_refusable(policy_duties, meanings)
+    added = []
+    for meaning in meanings:
+        if not any(_makes_redundant(duty, meaning, status) for duty in kept):
+            added.append(Duty(_make_clause(finding, meaning), applies, component=component))
+    return (*kept, *added)
 
 
-def _replaces_default(duty: Duty, means: Meaning, status: str) -> bool:
-    """Whether a clause makes a default duty redundant.
+def _is_needless_reading(duty: Duty) -> bool:
+    """Whether a duty is our reading of what follows a removal, in a document that describes the vendor's whole procedure.
 
-    It does not if it only might apply, or if it is a permission where the default is an obligation. A conditional promise does not replace
-    the help that a supported deployment is owed from the start.
+    Such a document says that itself. Only the copy of a policy that is stored with an older case may have both.
     """
-    clause = duty.clause
-    same = (clause.party, clause.act, clause.modality == "may") == (means.party, means.act, means.modality == "may")
-    return same and duty.applies is TRUE and (status != SUPPORTED or set(clause.when) <= set(means.when))
+    return duty.complete and duty.clause.our_reading and "removal-done" in duty.clause.when
 
 
-def _decisive(verdict: Verdict, answer: Mapping[str, Any] | None, status: str) -> Finding | None:
-    """Return the finding that determines the status: the worst failure, or else a met requirement, preferably about the life cycle."""
-    judged = [finding for finding in verdict.findings if finding.clause.kind == "requirement"]
+def _find_decisive(verdict: Verdict, answer: Mapping[str, Any] | None, status: str) -> Finding | None:
+    """Return the finding (the result of one requirement) to cite for the status."""
+    requirements = [finding for finding in verdict.findings if finding.clause.kind == "requirement"]
     if status in (SUPPORTED, OPEN):
-        met = [finding for finding in judged if finding.outcome == "true"]
+        # Nothing failed. Cite a requirement that is met, preferably one about the life cycle.
+        met = [finding for finding in requirements if finding.outcome == "true"]
         return min(met, key=lambda finding: "lifecycle" not in finding.pack.id, default=None)
-    named = [str(finding["clause"]) for finding in (answer or {}).get("findings", ())]
-    failed = [finding for finding in judged if finding.outcome == "false" and finding.clause.caps]
-    by_answer = next((finding for name in named for finding in failed if finding.clause.id == name), None)
-    return by_answer or min(failed, key=lambda finding: finding.pack.tier(str(finding.clause.caps)).level, default=None)
+    # Cite the failure that the answer names first, or else the one that caps support at the lowest tier.
+    failures = [finding for finding in requirements if _caps_support(finding)]
+    for problem in (answer or {}).get("findings", ()):
+        for failure in failures:
+            if failure.clause.id == str(problem["clause"]):
+                return failure
+    return min(failures, key=lambda finding: finding.pack.tier(str(finding.clause.caps)).level, default=None)
 
 
-def _as_duty(finding: Finding, means: Meaning) -> Clause:
-    clause = finding.clause._replace(
-        kind="duty", requires=None, caps=None, party=means.party, modality=means.modality, act=means.act, when=means.when, until=()
-    )
-    clause = clause._replace(our_reading=True)
+def _caps_support(finding: Finding) -> bool:
+    """Whether a requirement failed, and so limits support to the tier that it names in `caps`."""
+    return finding.outcome == "false" and bool(finding.clause.caps)
+
+
+def _find_tier_meanings(finding: Finding, status: str) -> Sequence[Meaning]:
+    """Return the duties, if any, that the vendor defines for the tier at which a failed requirement caps support."""
+    if not _caps_support(finding):
+        return ()
+    tier = finding.pack.tier(str(finding.clause.caps))
+    # A waiver can leave a better status than that of the tier.
+    return tier.means if _STATUS_OF_LEVEL[tier.level] == status else ()
+
+
+def _drop_refusable(duties: Sequence[Duty], meanings: Sequence[Meaning]) -> list[Duty]:
+    """Drop support's duties to do what it may now refuse: "may refuse-help" drops those to help."""
+    allowed_acts = [meaning.act for meaning in meanings if meaning.modality == "may"]
+    refusable = {ACTS[act].denies for act in allowed_acts if act in ACTS} - {""}
+    return [duty for duty in duties if duty.clause.party != PROVIDER or duty.clause.act not in refusable]
+
+
+def _makes_redundant(duty: Duty, meaning: Meaning, status: str) -> bool:
+    """Whether a duty of the policy already says what the status would add, and is known to apply."""
+    clause = duty.clause
+    if duty.applies is not TRUE or (clause.party, clause.act) != (meaning.party, meaning.act):
+        return False
+    if (clause.modality == "may") != (meaning.modality == "may"):
+        return False  # One is a permission, and the other an obligation.
+    if status == SUPPORTED:
+        # A promise with further conditions does not replace the help that a supported system is owed from the start.
+        return set(clause.when) <= set(meaning.when)
+    return True
+
+
+def _make_clause(finding: Finding, meaning: Meaning) -> Clause:
+    """Return the clause of a duty that follows from the status. It has the id and source of the finding's requirement."""
+    clause = finding.clause._replace(kind="duty", requires=None, caps=None, until=(), our_reading=True)
+    clause = clause._replace(party=meaning.party, modality=meaning.modality, act=meaning.act, when=meaning.when)
     if finding.outcome == "true":
         # A met requirement does not promise help, so do not quote it as if it did.
         citation = clause.citation._replace(words="[one of the requirements that are met]")
         return clause._replace(says='must help because it supports the deployment (our reading of "supported")', citation=citation)
-    if means.act == HELP:
+    if meaning.act == HELP:
         return clause._replace(says="helps within the limits of this support level")
     # The rule's own sentence states the requirement. The reason for refusing is the failure to meet it.
     return clause._replace(says=describe_failure(finding.clause, finding.pack, finding.explainer.deployment))
 
 
-_CONTINUES = "continues troubleshooting after the removal that it requested (our reading)"
+def _imply_referral(duties: Sequence[Duty]) -> list[Duty]:
+    """If help ends once support blames the component, and the policy has no referral for that moment, return one."""
+    blamed = "incompatibility-believed"
+    provider_duties = _list_provider_duties(duties)
+    ending = [duty for duty in provider_duties if blamed in duty.clause.until]
+    starting = [duty for duty in provider_duties if blamed in duty.clause.when]
+    ending_help = [duty for duty in ending if duty.clause.act == HELP]
+    has_referral = any(duty.clause.act == duty.component.referral for duty in starting)
+    if not ending_help or has_referral:
+        return []
+    source = ending_help[0]
+    says = "may refer the customer to the component's vendor once its help has ended (our reading: the text does not mention a referral)"
+    return [_infer_from(source, "may", source.component.referral, when=(blamed,), says=says)]
 
 
-def _implied_duties(duties: Sequence[Duty]) -> tuple[Duty, ...]:
-    """Return the duties implied by a policy that ends help, or requests a removal, without saying what happens next."""
-    provider_duties = [duty for duty in duties if duty.clause.party == PROVIDER and duty.applies is not FALSE]
-    implied = []
-    ending = next((duty for duty in provider_duties if duty.clause.act == HELP and "incompatibility-believed" in duty.clause.until), None)
-    if ending and not any(
-        duty.clause.act == duty.component.referral and "incompatibility-believed" in duty.clause.when for duty in provider_duties
-    ):
-        says = (
-            "may refer the customer to the component's vendor once its help has ended (our reading: the text does not mention a referral)"
-        )
-        implied.append(_after(ending, "may", ending.component.referral, ("incompatibility-believed",), says))
-    asking = next((duty for duty in provider_duties if duty.clause.act == "request-removal" and not duty.complete), None)
-    if asking and not any("removal-done" in duty.clause.when for duty in provider_duties):
-        implied.append(_after(asking, "must", HELP, ("removal-done", "issue-related-to-workload"), _CONTINUES))
-    return tuple(implied)
+def _imply_help_after_removal(duties: Sequence[Duty]) -> list[Duty]:
+    """If support may request a removal, and the policy does not say what follows it, return the duty to keep helping."""
+    provider_duties = _list_provider_duties(duties)
+    if any("removal-done" in duty.clause.when for duty in provider_duties):
+        return []
+    says = "continues troubleshooting after the removal that it requested (our reading)"
+    for duty in provider_duties:
+        if duty.clause.act == "request-removal" and not duty.complete:
+            return [_infer_from(duty, "must", HELP, when=("removal-done", "issue-related-to-workload"), says=says)]
+    return []
 
 
-def _after(duty: Duty, modality: str, act: str, when: tuple[str, ...], says: str) -> Duty:
-    return duty._replace(clause=duty.clause._replace(modality=modality, act=act, when=when, until=(), says=says, our_reading=True))
+def _list_provider_duties(duties: Sequence[Duty]) -> list[Duty]:
+    return [duty for duty in duties if duty.clause.party == PROVIDER and duty.applies is not FALSE]
+
+
+def _infer_from(source: Duty, modality: str, act: str, *, when: tuple[str, ...], says: str) -> Duty:
+    return source._replace(clause=source.clause._replace(modality=modality, act=act, when=when, until=(), says=says, our_reading=True))

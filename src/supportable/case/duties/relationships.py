@@ -1,6 +1,8 @@
-"""Reports the support contract with each vendor in a deployment, and the clauses that recommend one.
+"""Reports whether the customer has a support contract with each vendor of a system, and which rules recommend one.
 
-An unlisted contract is unknown, unless the list of contracts is known to be complete.
+Microsoft's KB 810986 recommends "support relationships with each vendor". For a system with third-party cluster software, the result has
+a row for the "cluster-vendor" and one for the "hardware-vendor", each filled from the `contracts:` of the deployment file. An unlisted
+contract is "not known", unless that list is known to be complete: then it is "missing".
 """
 
 from __future__ import annotations
@@ -52,29 +54,31 @@ def vendors_in(deployment: Deployment) -> tuple[str, ...]:
 
 def relationships(deployment: Deployment, verdict: Verdict, as_of: str) -> Relationships:
     """Return the support contracts of a deployment on a date."""
-    contracts: dict[str, list[str]] = {}
-    nameless = False
+    ends_by_party: dict[str, list[str]] = {}
+    has_unknown_party = False
     for item in deployment.listing("contracts").items:
         party, until = item.fact("contracts.party"), item.fact("contracts.until")
         if isinstance(party, Known):
-            contracts.setdefault(str(party.value), []).append(str(until.value) if isinstance(until, Known) else "")
+            end = str(until.value) if isinstance(until, Known) else ""
+            ends_by_party.setdefault(str(party.value), []).append(end)
         else:
-            nameless = True
-    complete = deployment.listing("contracts").complete and not nameless
+            has_unknown_party = True
+    is_list_complete = deployment.listing("contracts").complete and not has_unknown_party
     # Every cluster has hardware, even if the evidence does not mention it.
-    wanted = {*vendors_in(deployment), *contracts, "hardware-vendor"}
-    vendors = tuple(_relationship(party, contracts.get(party), complete, as_of) for party in VENDORS if party in wanted)
+    wanted = {*vendors_in(deployment), *ends_by_party, "hardware-vendor"}
+    vendors = tuple(_relationship(party, ends_by_party.get(party), is_list_complete, as_of) for party in VENDORS if party in wanted)
     return Relationships(vendors, tuple(finding for finding in verdict.findings if _recommends_contracts(finding)))
 
 
-def _relationship(party: str, ends: list[str] | None, complete: bool, as_of: str) -> Relationship:
+def _relationship(party: str, ends: list[str] | None, is_list_complete: bool, as_of: str) -> Relationship:
+    """Describe the contracts with one vendor. `ends` has the last day of each, or "" where that is unknown; it is `None` without any."""
     if ends is None:
-        if complete:
+        if is_list_complete:
             return Relationship(party=party, state="missing", until="", words="no contract is listed")
         return Relationship(party=party, state="not known", until="", words="no information about a contract")
-    lasting = [end for end in ends if not end or end >= as_of]
     until = max(ends)
-    if not lasting:
+    has_unknown_end = "" in ends
+    if until < as_of and not has_unknown_end:
         return Relationship(party=party, state="ended", until=until, words=f"the contract ended on {day_in_words(until)}")
     if until and until >= as_of:
         return Relationship(party=party, state="known", until=until, words=f"contract valid until {day_in_words(until)}")
@@ -92,3 +96,4 @@ FOLLOWED = {
     "false": "not followed",
     "unknown": "unknown: list your contracts under `contracts:` in a deployment file",
 }
+"""Whether a recommendation is followed, by the outcome of its finding."""

@@ -1,7 +1,15 @@
-"""The policy as a state machine: the state of a case, the status of each duty, and the effects of actions.
+"""The state of a support case, how actions change it, and which duties are in effect in it.
 
-The state is finite, so that all paths can be explored. An unrecorded fact about the world (efforts made, a belief held) is UNKNOWN. An
-unrecorded action in the case (a request for information, involving another vendor) is FALSE, because the log would contain it.
+A duty is a rule of a vendor's policy on what a party (support, the customer, another vendor) must, may or must not do. It starts `when`
+some conditions hold, and lasts `until` another does. Under Microsoft's KB 810986, support may request the removal of third-party cluster
+software (the "component") when "less-drastic-efforts-failed" and "reasonable-basis" hold. `CONDITION_OF` evaluates such a name:
+
+>>> efforts_failed = CONDITION_OF["less-drastic-efforts-failed"].truth
+>>> efforts_failed(State(efforts="failed")) is TRUE, efforts_failed(State()) is UNKNOWN
+(True, True)
+
+An unrecorded fact about the world (efforts made, a belief held) is UNKNOWN. An unrecorded action in the case (a request for information,
+involving another vendor) is FALSE, because the case's log would contain it. The state is finite, so that all paths can be explored.
 """
 
 from __future__ import annotations
@@ -60,13 +68,13 @@ class CaseCondition(NamedTuple):
     record: str
 
 
-def _reasonable_basis(state: State) -> Truth:
+def _has_reasonable_basis(state: State) -> Truth:
     if state.attribution in ("suspected", "shown"):
         return TRUE if state.basis else UNKNOWN
     return FALSE if state.attribution == "unrelated" else UNKNOWN
 
 
-def _believed(state: State) -> Truth:
+def _is_believed_the_cause(state: State) -> Truth:
     # "May be the cause" (suspected) lets a provider ask for more; only "is the cause" (shown) ends its help (KB 810986).
     if state.attribution != "shown":
         return FALSE
@@ -75,10 +83,10 @@ def _believed(state: State) -> Truth:
 
 def _has_grounds(state: State) -> Truth:
     # Never UNKNOWN: a rule that ends with these grounds must stay in effect while they are not on record.
-    return truth_of(state.efforts == "failed" and _reasonable_basis(state) is TRUE)
+    return truth_of(state.efforts == "failed" and _has_reasonable_basis(state) is TRUE)
 
 
-def _referred_after_declining(state: State) -> Truth:
+def _was_referred_after_declining(state: State) -> Truth:
     is_referred = any(party == PROVIDER and refers_to_vendor(act) for party, act in state.done)
     return _has_grounds(state) if is_referred and state.removal == "declined" else FALSE
 
@@ -93,7 +101,7 @@ CONDITION_OF: dict[str, CaseCondition] = {
         lambda state: {"yes": TRUE, "no": FALSE}.get(state.related, UNKNOWN), "that the issue is related to the provider's product"
     ),
     "incompatibility-believed": CaseCondition(
-        _believed, "that {component} is believed to be the cause, and why (`attribution shown --basis TEXT`)"
+        _is_believed_the_cause, "that {component} is believed to be the cause, and why (`attribution shown --basis TEXT`)"
     ),
     "cause-being-determined": CaseCondition(
         lambda state: truth_of(state.is_open and state.attribution in ("unknown", "suspected")), "that the cause is not known"
@@ -111,10 +119,10 @@ CONDITION_OF: dict[str, CaseCondition] = {
         "the less drastic efforts and their outcomes, none of which resolved the issue",
     ),
     "reasonable-basis": CaseCondition(
-        _reasonable_basis, "that {component} may be the cause, and why (`attribution suspected --basis TEXT`)"
+        _has_reasonable_basis, "that {component} may be the cause, and why (`attribution suspected --basis TEXT`)"
     ),
     "grounds-for-removal": CaseCondition(_has_grounds, "the failed efforts, and why {component} may be the cause"),
-    "referred-after-declining": CaseCondition(_referred_after_declining, "the grounds for a removal, its refusal and the referral"),
+    "referred-after-declining": CaseCondition(_was_referred_after_declining, "the grounds for a removal, its refusal and the referral"),
     "removal-not-done": CaseCondition(
         lambda state: {"declined": TRUE, "suggested": UNKNOWN, "requested": UNKNOWN}.get(state.removal, FALSE),
         "that the customer was asked for removal and declined",
@@ -167,6 +175,7 @@ _EFFECTS: dict[str, dict[str, object]] = {
     "contact-hardware-vendor": {"vendor": True},
     "ask-for-information": {"information": True},
 }
+"""The fields of `State` that an action sets. `after_act` itself handles referrals and requests for removal."""
 
 
 def after_act(state: State, party: str, act: str) -> State:
@@ -201,9 +210,11 @@ class Duty(NamedTuple):
 
 
 class DutyStatus(NamedTuple):
-    """The status of a duty. `truth` is whether it is in effect, and `lacking` has the conditions that are not true.
+    """A `Duty` in one state of a case.
 
-    `ended` says what has ended it, and `done` whether the party has taken the action.
+    `applies` is whether the rule covers the system at all, and `truth` whether it is also in effect now. `lacking` has the `when`
+    conditions that are false or unknown. `ended` describes the `until` condition that has ended the duty, or is "". `done` is whether the
+    party has taken the action.
     """
 
     clause: Clause
@@ -222,6 +233,16 @@ class DutyStatus(NamedTuple):
         return not self.replaced and not is_our_reading(self.clause)
 
     @property
+    def is_step_of_procedure(self) -> bool:
+        """Whether the duty is quoted from a complete procedure, and is known to cover the system."""
+        return self.complete and self.is_quoted and self.applies is TRUE
+
+    @property
+    def is_read_into_procedure(self) -> bool:
+        """Whether the duty belongs to a complete procedure, although the vendor's current words do not state it."""
+        return self.complete and not self.is_quoted
+
+    @property
     def is_doubtful(self) -> bool:
         """Whether a rule on a component is inferred from a text that is cut or second-hand. It gives at most "depends"."""
         return bool(self.clause.components) and self.clause.our_reading and self.clause.confidence in ("excerpt", "secondary")
@@ -238,6 +259,7 @@ class DutyStatus(NamedTuple):
 
     @property
     def awaits_conditions(self) -> bool:
+        """Whether the rule covers the system, and may still come into effect once the vendor's conditions are met."""
         return self.applies is TRUE and bool(self.unmet) and not self.ended
 
 
@@ -278,10 +300,15 @@ def duty_statuses(duties: Iterable[Duty], state: State) -> tuple[DutyStatus, ...
     return tuple(status for status in statuses if status.applies is not FALSE)
 
 
+def has_complete_procedure(duties: Iterable[Duty]) -> bool:
+    """Whether a document that describes the vendor's whole procedure for the component covers the system."""
+    return any(duty.complete and duty.applies is TRUE for duty in duties)
+
+
 def find_appearance_elsewhere(state: State, duties: Iterable[Duty]) -> str:
-    """Return the field of the state which shows that the issue does not need the component, or ""."""
-    # Earlier versions did not store that a lab lacks the cluster service. Under a procedure for the
-    # component, a fully supported lab is one without it.
-    if state.reproduction == "reproduced" and any(duty.complete and duty.applies is TRUE for duty in duties):
+    """Return the field of `State` which shows that the issue also appears without the component: "reproduction", "without" or ""."""
+    # Under a procedure for the component, a fully supported lab is one without it.
+    # Logs of earlier versions do not say so: they only have the lab's result.
+    if state.reproduction == "reproduced" and has_complete_procedure(duties):
         return "reproduction"
     return "without" if state.without == "appears" else ""

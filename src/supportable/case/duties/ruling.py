@@ -1,6 +1,14 @@
-"""Whether a party may do something now, why, and whether it still has a point.
+"""Decides whether a party to a support case may take an action now, and by which rules.
 
-The table, objections, letters, the next step, the list of duties and the rehearsal only word the result of `ruling_on`.
+`ruling_on` takes the duties (a vendor's rules on who must, may or must not do what), the state of the case and an action. Take Exchange
+2003 on Veritas Cluster Server, a third-party "component" that Microsoft's article KB 810986 covers. In a new case, support gets:
+
+- "require-removal-for-help": no, because the article says that removal is no precondition for help;
+- "request-removal": depends, until failed efforts and a reason to suspect the component are recorded; then yes;
+- "request-update": unknown, because no rule is about it.
+
+That article is a "complete procedure": it is marked as describing all that support does about such a component. So its silence counts
+too, and help that it no longer promises may be refused. All reports, letters and next steps only put the result of `ruling_on` into words.
 """
 
 from __future__ import annotations
@@ -11,7 +19,15 @@ from typing import NamedTuple
 
 from supportable.case.duties.actions import ACTS, HELP, PROVIDER, REFERRAL, REPRODUCTION, WITH_OTHER_VENDOR, kind_of
 from supportable.case.duties.objections import AGAINST, NOT_PROVIDED, Objection, find_objections, is_disclaimer, is_implied, is_permission
-from supportable.case.duties.rules import CONDITION_OF, Duty, DutyStatus, State, duty_statuses, find_appearance_elsewhere
+from supportable.case.duties.rules import (
+    CONDITION_OF,
+    Duty,
+    DutyStatus,
+    State,
+    duty_statuses,
+    find_appearance_elsewhere,
+    has_complete_procedure,
+)
 from supportable.facts.component import Component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import BINDING_MODALITIES
@@ -43,21 +59,22 @@ class Moot(StrEnum):
 
 
 class Ruling(NamedTuple):
-    """The result, with the duties that decide it. Without `objections`, "depends" is due to a missing fact, a later stage, a doubtful
-    text or a `moot` demand.
-
-    `permits` are the rules under which the party can act now, the best to cite first. The action `has_reason` unless it is allowed from
-    the start, and nothing recorded speaks for it yet.
-    """
+    """Whether an action is allowed, and why."""
 
     act: str
     allowed: Allowed
+    """Without `objections`, "depends" is due to a missing fact, a later stage, a doubtful text or a `moot` demand."""
     deciding: tuple[DutyStatus, ...]
+    """The duties to cite for `allowed`."""
     objections: tuple[Objection, ...]
+    """What the vendor's own words hold against the action."""
     permits: tuple[DutyStatus, ...]
+    """The rules under which the party can act now, the best to cite first."""
     moot: Moot | None
     has_reason: bool
+    """False if nothing recorded speaks for the action yet, and it is at most allowed unconditionally."""
     has_no_rule: bool
+    """Whether the action burdens the customer, and no rule allows it now or objects to it."""
 
     @property
     def is_forbidden(self) -> bool:
@@ -85,103 +102,180 @@ class Ruling(NamedTuple):
         return [permit for permit in self.permits if permit.clause.act == self.act]
 
 
+class _Permissions(NamedTuple):
+    """The duties that could allow an action: `express` ones say so, and `implied` ones do as we read them."""
+
+    express: list[DutyStatus]
+    implied: list[DutyStatus]
+    in_effect: list[DutyStatus]
+
+
 def ruling_on(duties: Sequence[Duty], state: State, act: str, component: Component, party: str = PROVIDER) -> Ruling:
-    """Rule on an action of a party. `state` is the state before the action."""
+    """Rule on an action of a party, by default the vendor's support. `state` is the state before the action."""
     if act in WITH_OTHER_VENDOR:
         state = state._replace(vendor=True)
     statuses = duty_statuses(duties, state)
-    own = [duty for duty in statuses if duty.clause.party == party]
-    express = [duty for duty in own if is_permission(duty, act) and not duty.replaced]
-    implied = [duty for duty in statuses if party == PROVIDER and is_implied(duty, act)]
-    in_effect = [duty for duty in express if duty.truth is TRUE] or [duty for duty in implied if duty.truth is TRUE]
-    # Quoted rules first, then those on this very action, and the most specific of them.
-    in_effect.sort(key=lambda duty: (not duty.is_quoted, duty.clause.act != act, -len(duty.conditions)))
-    objections = find_objections(own, state, act, component)
-    is_free, promises = _find_lapsed_promises(own, state, act)
-    disclaimers = [duty for duty in own if duty.clause.act == act and is_disclaimer(duty.clause) and duty.truth is TRUE]
-    stops_help = state.related != "no" and any(duty.clause.act == HELP for duty in promises)
-    doubt = _find_doubt_about_stopping(duties, own, state, is_owed=bool(objections)) if stops_help else None
+    party_duties = [duty for duty in statuses if duty.clause.party == party]
+    permissions = _find_permissions(statuses, party_duties, act, party)
+    objections = find_objections(party_duties, state, act, component)
+    disclaimers = _find_disclaimers(party_duties, act)
+
+    # An action may be the refusal of another one, as "refuse-help" is of helping. Then promises of that other action count.
+    refused_act = ACTS[act].denies if act in ACTS else ""
+    promises = [duty for duty in party_duties if duty.clause.act == refused_act and duty.clause.modality in BINDING_MODALITIES]
+    procedure_promises = [duty for duty in promises if duty.is_step_of_procedure]
+    have_promises_lapsed = bool(procedure_promises) and all(duty.truth is not TRUE for duty in promises)
+    is_unrelated_issue = state.related == "no"
+    may_refuse = have_promises_lapsed or (refused_act == HELP and is_unrelated_issue)
+    doubt = None
+    if refused_act == HELP and procedure_promises and not is_unrelated_issue:
+        doubt = _find_doubt_about_stopping(duties, party_duties, state, is_help_owed=bool(objections))
+
     if doubt:
-        allowed, deciding, objections = Allowed.DEPENDS, promises, ()
+        allowed, deciding = Allowed.DEPENDS, procedure_promises
+        objections = ()  # A doubt is our own judgement, so nobody is accused of a breach.
     elif objections:
-        allowed, deciding = _rule_by_objections(objections, own, express)
+        allowed, deciding = _rule_by_objections(objections, party_duties, permissions.express)
     elif disclaimers:
         allowed, deciding = Allowed.YES, disclaimers
-    elif is_free and not in_effect:
-        allowed, deciding = Allowed.YES, promises
+    elif may_refuse and not permissions.in_effect:
+        allowed, deciding = Allowed.YES, procedure_promises
     else:
-        allowed, deciding = _rule_by_permissions(in_effect, express, implied)
+        allowed, deciding = _rule_by_permissions(permissions)
 
-    moot = (doubt or _find_moot(duties, state, act, component)) if party == PROVIDER else None
-    has_finding = state.attribution in ("suspected", "shown") or state.efforts == "failed" or state.reproduction == "not-reproduced"
+    moot = None
+    if party == PROVIDER:
+        moot = doubt or _find_moot(duties, state, act, component)
+    if moot and allowed is Allowed.YES:
+        allowed = Allowed.DEPENDS
+    permits = () if objections or moot else tuple(permissions.in_effect)
+    is_burden = act in ACTS and ACTS[act].burdens
+    is_permitted = bool(permissions.in_effect) or may_refuse
+    has_rule = is_permitted or bool(objections or doubt)
     return Ruling(
         act=act,
-        allowed=Allowed.DEPENDS if moot and allowed is Allowed.YES else allowed,
+        allowed=allowed,
         deciding=tuple(deciding),
         objections=objections,
-        permits=() if objections or moot else tuple(in_effect),
+        permits=permits,
         moot=moot,
-        has_reason=has_finding or any(duty.conditions or duty.clause.modality != "may" for duty in in_effect),
-        has_no_rule=act in ACTS and ACTS[act].burdens and not (objections or in_effect or is_free or doubt),
+        has_reason=_has_reason(state, permissions.in_effect),
+        has_no_rule=is_burden and not has_rule,
     )
 
 
+def _find_permissions(statuses: Sequence[DutyStatus], party_duties: Sequence[DutyStatus], act: str, party: str) -> _Permissions:
+    current = [duty for duty in party_duties if not duty.replaced]
+    express = [duty for duty in current if is_permission(duty, act)]
+    implied = []
+    if party == PROVIDER:
+        implied = [duty for duty in statuses if is_implied(duty, act)]
+    in_effect = [duty for duty in express if duty.truth is TRUE]
+    if not in_effect:
+        in_effect = [duty for duty in implied if duty.truth is TRUE]
+    # Quoted rules first, then those on this very action, and the most specific of them.
+    in_effect.sort(key=lambda duty: (not duty.is_quoted, duty.clause.act != act, -len(duty.conditions)))
+    return _Permissions(express, implied, in_effect)
+
+
+def _find_disclaimers(party_duties: Sequence[DutyStatus], act: str) -> list[DutyStatus]:
+    """Return the rules in effect that forbid nothing, but limit what to expect: "should not be considered the primary liaison"."""
+    on_this_act = [duty for duty in party_duties if duty.clause.act == act]
+    in_effect = [duty for duty in on_this_act if duty.truth is TRUE]
+    return [duty for duty in in_effect if is_disclaimer(duty.clause)]
+
+
 def _rule_by_objections(
-    objections: Sequence[Objection], own: Sequence[DutyStatus], express: Sequence[DutyStatus]
+    objections: Sequence[Objection], party_duties: Sequence[DutyStatus], express: Sequence[DutyStatus]
 ) -> tuple[Allowed, list[DutyStatus]]:
+    """Return "no" for a breach or if the record rules out the permissions, or else "depends"; each with the duties to cite."""
     breaches = [objection for objection in objections if objection.is_breach]
-    cited = [duty for objection in breaches or objections for duty in own if duty.clause == objection.clause]
-    # A condition that is false in every new case only awaits its entry.
-    unmet = [name for duty in cited for name, truth in duty.lacking if truth is FALSE]
-    is_contradicted = any(duty.ended for duty in cited) or any(CONDITION_OF[name].truth(State()) is not FALSE for name in unmet)
-    if breaches or (is_contradicted and all(objection.kind == AGAINST for objection in objections)):
+    cited: list[DutyStatus] = []
+    for objection in breaches or objections:
+        cited += [duty for duty in party_duties if duty.clause == objection.clause]
+    if breaches:
         return Allowed.NO, cited
-    return Allowed.DEPENDS, cited + [duty for duty in express if duty.complete and not duty.is_quoted and duty.awaits_conditions]
+    if all(objection.kind == AGAINST for objection in objections) and any(map(_is_contradicted_by_record, cited)):
+        return Allowed.NO, cited
+    # No objection cites a permission that we only read into the procedure, but it is one more way to a yes.
+    inferred = [duty for duty in express if duty.is_read_into_procedure]
+    return Allowed.DEPENDS, cited + [duty for duty in inferred if duty.awaits_conditions]
 
 
-def _rule_by_permissions(
-    in_effect: list[DutyStatus], express: Sequence[DutyStatus], implied: Sequence[DutyStatus]
-) -> tuple[Allowed, list[DutyStatus]]:
-    if certain := [duty for duty in in_effect if not duty.is_doubtful]:
+def _is_contradicted_by_record(duty: DutyStatus) -> bool:
+    """Whether something that was recorded keeps a duty from being in effect.
+
+    A condition that is false in every new case, such as "removal-not-done", does not count: it may just not be recorded yet.
+    """
+    if duty.ended:
+        return True
+    false_conditions = [name for name, truth in duty.lacking if truth is FALSE]
+    return any(CONDITION_OF[name].truth(State()) is not FALSE for name in false_conditions)
+
+
+def _rule_by_permissions(permissions: _Permissions) -> tuple[Allowed, list[DutyStatus]]:
+    """Rule on an action that nothing objects to, and return the duties to cite."""
+    certain = [duty for duty in permissions.in_effect if not duty.is_doubtful]
+    if certain:
         return Allowed.YES, certain
-    awaiting_facts = [duty for duty in express if duty.applies is UNKNOWN and not duty.lacking and not duty.ended]
-    possible = in_effect or awaiting_facts or [duty for duty in express or implied if duty.awaits_conditions]
-    return Allowed.DEPENDS if possible else Allowed.UNKNOWN, possible
+    if permissions.in_effect:
+        return Allowed.DEPENDS, permissions.in_effect  # All of them rest on a cut or second-hand text.
+    awaiting_facts = [duty for duty in permissions.express if _lacks_only_facts(duty)]
+    if awaiting_facts:
+        return Allowed.DEPENDS, awaiting_facts
+    candidates = permissions.express or permissions.implied
+    awaiting_conditions = [duty for duty in candidates if duty.awaits_conditions]
+    if awaiting_conditions:
+        return Allowed.DEPENDS, awaiting_conditions
+    return Allowed.UNKNOWN, []
 
 
-def _find_lapsed_promises(own: Sequence[DutyStatus], state: State, act: str) -> tuple[bool, list[DutyStatus]]:
-    """Return whether an action refuses only what is not owed, and the promises of a complete procedure that it refuses."""
-    refused = ACTS[act].denies if act in ACTS else ""
-    promises = [duty for duty in own if duty.clause.act == refused and duty.clause.modality in BINDING_MODALITIES]
-    lapsed = [duty for duty in promises if duty.complete and duty.is_quoted and duty.applies is TRUE]
-    has_lapsed = bool(lapsed) and all(duty.truth is not TRUE for duty in promises)
-    return has_lapsed or (refused == HELP and state.related == "no"), lapsed
+def _lacks_only_facts(duty: DutyStatus) -> bool:
+    """Whether the case meets a duty's conditions, but too little is known about the system to say that the duty covers it."""
+    return duty.applies is UNKNOWN and not duty.lacking and not duty.ended
 
 
-def _find_doubt_about_stopping(duties: Sequence[Duty], own: Sequence[DutyStatus], state: State, *, is_owed: bool) -> Moot | None:
-    """Return why stopping under a complete procedure is neither a breach nor a plain yes. Help `is_owed` until its promise ends."""
+def _has_reason(state: State, permits: Sequence[DutyStatus]) -> bool:
+    """Whether a recorded finding speaks for an action, or a rule in effect that is more than an unconditional "may"."""
+    if state.attribution in ("suspected", "shown") or state.efforts == "failed" or state.reproduction == "not-reproduced":
+        return True
+    return any(duty.conditions or duty.clause.modality != "may" for duty in permits)
+
+
+def _find_doubt_about_stopping(
+    duties: Sequence[Duty], party_duties: Sequence[DutyStatus], state: State, *, is_help_owed: bool
+) -> Moot | None:
+    """Return why ending the help under a complete procedure is neither a breach nor a plain yes, or `None` if it is one of these."""
     if find_appearance_elsewhere(state, duties):
-        return None if is_owed else Moot.APPEARS_WITHOUT
-    if not is_owed or state.attribution == "unrelated":
+        # The promise of help may have ended because support blames the component, although a test speaks against that.
+        return None if is_help_owed else Moot.APPEARS_WITHOUT
+    if not is_help_owed or state.attribution == "unrelated":
         return None
-    # A procedure that allows a referral, as after a lab's result, leaves open whether its promise of help outlasts that.
-    referrals = [duty for duty in own if kind_of(duty.clause.act) == REFERRAL and duty.complete]
-    return Moot.ONLY_REFERRED if any(duty.done and duty.truth is TRUE for duty in referrals) else None
+    # KB 810986 allows a referral if a lab cannot reproduce the issue. It leaves open whether the promise of help outlasts that.
+    referrals = [duty for duty in party_duties if kind_of(duty.clause.act) == REFERRAL]
+    has_referred_as_allowed = any(duty.complete and duty.done and duty.truth is TRUE for duty in referrals)
+    return Moot.ONLY_REFERRED if has_referred_as_allowed else None
 
 
 def _find_moot(duties: Sequence[Duty], state: State, act: str, component: Component) -> Moot | None:
+    """Return the first reason why a referral, or a request to remove the component or to test without it, has no point any more."""
     kind = kind_of(act)
     if not kind:
         return None
     is_request = kind != REFERRAL
-    is_referral_by_procedure = act == component.referral and any(duty.complete and duty.applies is TRUE for duty in duties)
-    reasons = {
-        Moot.REMOVED: is_request and state.removal == "done",
-        Moot.TESTED: kind == REPRODUCTION and state.without in ("appears", "gone"),
-        Moot.RULED_OUT: (is_request or act == component.referral) and state.attribution == "unrelated",
-        Moot.APPEARS_WITHOUT: (is_request or is_referral_by_procedure) and find_appearance_elsewhere(state, duties),
-        Moot.RESOLVED: state.efforts == "resolved",
-        # A referral is often written after the case was closed with it.
-        Moot.CLOSED: state.end and (is_request or state.end != "referred"),
-    }
-    return next((reason for reason, holds in reasons.items() if holds), None)
+    is_referral_to_maker = act == component.referral
+    if is_request and state.removal == "done":
+        return Moot.REMOVED
+    if kind == REPRODUCTION and state.without in ("appears", "gone"):
+        return Moot.TESTED
+    if (is_request or is_referral_to_maker) and state.attribution == "unrelated":
+        return Moot.RULED_OUT
+    is_referral_by_procedure = is_referral_to_maker and has_complete_procedure(duties)
+    if (is_request or is_referral_by_procedure) and find_appearance_elsewhere(state, duties):
+        return Moot.APPEARS_WITHOUT
+    if state.efforts == "resolved":
+        return Moot.RESOLVED
+    # A referral is often written after the case was closed with it.
+    if state.end and (is_request or state.end != "referred"):
+        return Moot.CLOSED
+    return None
