@@ -1,4 +1,13 @@
-"""Advice on a demand of support, without a case: may they, on which words, what can still be expected, and what to reply."""
+"""Advises a customer on one demand of a vendor's support, without opening a case: may they ask that, by which rules, and what to reply.
+
+`advise` takes a `Reading` (the facts about a system, from files or words) and a kind of demand. For Exchange 2003 on Veritas Cluster
+Server in 2008, and the demand "remove-before-help", the advice begins:
+
+    No: Microsoft says that removing Veritas Cluster Server is no precondition for help, but may request it later
+
+The third-party product is the "component", and the vendor whose support makes the demand is the "issuer". `packs` are the vendors' cited
+rules, of which the "duties" say what each party must or may do. `ruling_on` decides by these; this module puts the advice together.
+"""
 
 from __future__ import annotations
 
@@ -73,7 +82,10 @@ class UnknownDemandError(UsageError):
 
 
 class Subject(NamedTuple):
-    """What advice is about. The `component` has the catalogue's name, and that of the `situation` the user's."""
+    """The system, vendor and third-party product that advice is about.
+
+    `component` has the product's name from the catalogue. `situation.component` is the same product as the user called it, for use in text.
+    """
 
     reading: Reading
     situation: Situation
@@ -87,10 +99,12 @@ def find_subject(
 ) -> Subject:
     """Select the vendor, the product and their duties."""
     reading, component, doubts = settle_maker(reading, component, doubts)
-    reading = with_components(_without_name_of(component, reading), [component] if component else [])
+    reading = with_components(_recognise_name_of(component, reading), [component] if component else [])
     situation = situation_of(reading, question, packs, component=component, issuer=issuer)
-    renamed = _with_makers_of_the_time(_with_users_name(situation, reading, component))
-    return Subject(reading, renamed, situation.component, bool(component), doubts)
+    catalogue_component = situation.component
+    situation = _with_users_name(situation, reading, component)
+    situation = _without_outdated_maker(situation)
+    return Subject(reading, situation, catalogue_component, bool(component), doubts)
 
 
 def advise(
@@ -107,7 +121,11 @@ def advise(
     only_suggested: bool = False,
     result_first: bool = False,
 ) -> DemandAdvice:
-    """Advise on a `Demand`, or on an action of the provider. `packs` must be selected for the question's date. Nothing is stored."""
+    """Advise on a `Demand`, or on an action of support. `packs` must be selected for the question's date. Nothing is stored.
+
+    `only_disabling` means that support asked to disable the product and not to remove it, and `only_suggested` that it merely suggested the
+    removal. With `result_first`, the headline begins with the result even if the release is past its end of support.
+    """
     subject = find_subject(reading, question, packs, component, issuer, doubts)
     reading, situation, doubts = subject.reading, subject.situation, subject.doubts
     about = situation.about
@@ -117,7 +135,7 @@ def advise(
         act = SUGGESTION
     unread = list_not_understood(reading)
     if situation.component is None and not doubts.named and needs_component("acted", {"act": act}):
-        raise _without_component((*doubts.unknown, *unread), find_mentioned_software(reading.deployment))
+        raise _no_component_error((*doubts.unknown, *unread), find_mentioned_software(reading.deployment))
     ruling = ruling_on(situation.duties, state_before(act), act, about)
     vendor = issuer_name(situation.issuer)
     rules = tuple(dict.fromkeys(cited_rule(duty, situation) for duty in ruling.deciding))
@@ -141,14 +159,17 @@ def advise(
         alternatives=alternatives,
     )
     choices = list_choices(subject, packs, issuer, needs_product=is_of_a_component("acted", {"act": act}))
-    return _waiting_for(choices, advice) if choices else advice
+    return _ask_to_choose(choices, advice) if choices else advice
 
 
 def list_choices(subject: Subject, packs: Sequence[Compiled], issuer: str, *, needs_product: bool) -> tuple[Choice, ...]:
     """Return the products and vendors among which the user has yet to choose."""
     reading, situation, doubts = subject.reading, subject.situation, subject.doubts
-    names = [words for words in _unread_words(reading) if words != words.lower()]
-    products = product_choices(situation, names, doubts) if needs_product and not subject.is_component_given else []
+    # An unread word with a capital letter may be a product's name.
+    names = [words for words in _list_unread_words(reading) if words != words.lower()]
+    products = []
+    if needs_product and not subject.is_component_given:
+        products = product_choices(situation, names, doubts)
     # An unknown name may be the application, whose vendor made the demand.
     is_doubted = doubts.vendor or (bool(names) and "workload.product" not in reading.deployment.values)
     vendors = []
@@ -158,28 +179,35 @@ def list_choices(subject: Subject, packs: Sequence[Compiled], issuer: str, *, ne
     return (*products, *vendors)
 
 
-def _waiting_for(choices: tuple[Choice, ...], advice: DemandAdvice) -> DemandAdvice:
+def _ask_to_choose(choices: tuple[Choice, ...], advice: DemandAdvice) -> DemandAdvice:
     """Return the advice without anything that rests on a guess."""
     candidates = (advice.component, *advice.other_components) if advice.component else ()
     emptied = advice._replace(rules=(), related=(), expect=(), alternatives=(), reply="", component=None, other_components=candidates)
     return emptied._replace(allowed=Allowed.UNKNOWN, headline=question_for(choices), choices=choices)
 
 
-def _without_name_of(component: Component | str, reading: Reading) -> Reading:
+def _recognise_name_of(component: Component | str, reading: Reading) -> Reading:
     """Return a reading in which the name of a component that the user described no longer counts as unrecognised."""
     if isinstance(component, str):
         return reading
-    kept = tuple(read for read in reading.deployment.words if read.fields or read.text or not is_called(component, read.words))
-    return reading._replace(deployment=reading.deployment._replace(words=kept))
+    kept = []
+    for phrase in reading.deployment.words:
+        has_meaning = phrase.fields or phrase.text
+        if has_meaning or not is_called(component, phrase.words):
+            kept.append(phrase)
+    return reading._replace(deployment=reading.deployment._replace(words=tuple(kept)))
 
 
 def _with_users_name(situation: Situation, reading: Reading, given: Component | str) -> Situation:
     """Call the component what the user called it. The catalogue's name may be that of another product of its maker."""
     about = situation.about
-    for text in (*(read.words for read in reading.deployment.words), given if isinstance(given, str) else ""):
+    texts = [phrase.words for phrase in reading.deployment.words]
+    texts.append(given if isinstance(given, str) else "")
+    for text in texts:
         for start, end, product in products_in(text):
-            if product.name == about.product and text[start:end] not in (product.id, product.name.lower()):
-                return _with_component(situation, about._replace(product=text[start:end]))
+            typed_name = text[start:end]
+            if product.name == about.product and typed_name not in (product.id, product.name.lower()):
+                return _with_component(situation, about._replace(product=typed_name))
     return situation
 
 
@@ -187,7 +215,7 @@ def _with_component(situation: Situation, component: Component) -> Situation:
     return situation._replace(component=component, duties=tuple(duty._replace(component=component) for duty in situation.duties))
 
 
-def _with_makers_of_the_time(situation: Situation) -> Situation:
+def _without_outdated_maker(situation: Situation) -> Situation:
     """Leave the maker unnamed in advice for an earlier year. Products change hands, and the packs know only today's makers."""
     newest = max((document.retrieved for pack in situation.sources.values() for document in pack.documents), default="")
     if situation.component is None or add_days(situation.as_of, _MAKERS_LAST_DAYS) >= newest:
@@ -204,23 +232,23 @@ def find_act(demand: str, duties: Sequence[Duty], component: Component) -> str:
         return act
     kinds = f"the kinds are {', '.join(Demand)}"
     if act in ACTS and PROVIDER in ACTS[act].by:
-        raise UsageError(f"`{act}` does not apply to {component.name}", None, kinds)
+        raise UsageError(f"`{act}` does not apply to {component.name}", hint=kinds)
     near = nearest(typed, (*Demand, *known))
-    raise UnknownDemandError(f"`{demand[:80]}` is not a kind of demand", None, f"did you mean `{near}`?" if near else kinds)
+    raise UnknownDemandError(f"`{demand[:80]}` is not a kind of demand", hint=f"did you mean `{near}`?" if near else kinds)
 
 
-def _unread_words(reading: Reading) -> list[str]:
-    return [words.words for words in reading.deployment.words if words.is_unread and not words.text]
+def _list_unread_words(reading: Reading) -> list[str]:
+    return [phrase.words for phrase in reading.deployment.words if phrase.is_unread and not phrase.text]
 
 
 def list_not_understood(reading: Reading) -> tuple[str, ...]:
     """Return the words and files that advice does not account for."""
     deployment = reading.deployment
-    clauses = [*find_clauses(_unread_words(reading), deployment.unchecked), *deployment.list_remarks()]
+    clauses = [*find_clauses(_list_unread_words(reading), deployment.unchecked), *deployment.list_remarks()]
     return (*clauses, *(file for file, _ in reading.unread))
 
 
-def _without_component(unread: Sequence[str], cluster_software: str) -> UsageError:
+def _no_component_error(unread: Sequence[str], cluster_software: str) -> UsageError:
     problem = "this demand is about a third-party product, but the system shows none"
     if unread:
         problem += f" (not recognised: {', '.join(unread[:3])})"

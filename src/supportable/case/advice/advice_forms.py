@@ -1,4 +1,8 @@
-"""The advice on a demand as text and as JSON values."""
+"""Shows the advice on a demand of a vendor's support as text (`as_text`) and as JSON values (`plain`).
+
+The text has a headline ("No: Microsoft says that ..."), sections such as "What Microsoft says:" and "What you can still expect:", and a
+reply that the customer can send. Unless it is asked for in `full`, it shows only the most important items that fit into `LINES_MAX` lines.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +24,9 @@ from supportable.pages.words import printable, wrap_lines
 LINES_MAX = 20
 """The lines before the reply."""
 
+_MAIN_RULE, _REMARK, _ALTERNATIVE, _FURTHER_RULE, _EXPECTATION, _RELATED_RULE = range(6)
+"""The ranks of items, the most important first."""
+
 
 class _Item(NamedTuple):
     """Lines under a heading. Where not all items fit, those of the lowest `rank` are shown."""
@@ -31,18 +38,15 @@ class _Item(NamedTuple):
 
 def plain(advice: DemandAdvice) -> dict[str, Any]:
     """Return the advice as JSON values."""
-    return {
-        **advice._asdict(),
-        "allowed": str(advice.allowed),
-        "rules": [rule._asdict() for rule in advice.rules],
-        "related": [rule._asdict() for rule in advice.related],
-        "alternatives": [step._asdict() for step in advice.alternatives],
-        "choices": [choice._asdict() for choice in advice.choices],
-        "expect": list(advice.expect),
-        "component": advice.component.plain() if advice.component else None,
-        "other_components": [component.plain() for component in advice.other_components],
-        "not_understood": list(advice.not_understood),
-    }
+    values = advice._asdict()
+    for field in ("rules", "related", "alternatives", "choices"):
+        values[field] = [record._asdict() for record in values[field]]
+    values["allowed"] = str(advice.allowed)
+    values["expect"] = list(advice.expect)
+    values["component"] = advice.component.plain() if advice.component else None
+    values["other_components"] = [component.plain() for component in advice.other_components]
+    values["not_understood"] = list(advice.not_understood)
+    return values
 
 
 def as_text(advice: DemandAdvice, width: int, mail: MailFacts | None = None, *, full: bool = False) -> str:
@@ -50,12 +54,14 @@ def as_text(advice: DemandAdvice, width: int, mail: MailFacts | None = None, *, 
     lines = wrap_lines(printable(advice.headline), width, 0, 2)
     if advice.choices:
         return "\n".join([*lines, *choice_lines(advice.choices), ""])
-    items = list(_items(advice, width, full=full))
+    items = list(_list_items(advice, width, full=full))
     if full:
-        lines += [*_with_headings(items), *(["", *mail_lines(mail, width)] if mail else [])]
+        lines += _with_headings(items)
+        if mail:
+            lines += ["", *mail_lines(mail, width)]
     else:
         closing = ["", *wrap_lines("Your support agreement takes precedence. All rules and steps: `--full`.", width, 0, 2)]
-        lines += [*_fitting(items, LINES_MAX - len(lines) - len(closing) - 1), *closing]
+        lines += [*_fit_items(items, LINES_MAX - len(lines) - len(closing) - 1), *closing]
     if advice.reply:
         lines += ["", f"{reply_title(advice)}:", "", *_reply_lines(advice.reply, width)]
     return "\n".join([*lines, ""])
@@ -68,7 +74,7 @@ def choice_lines(choices: Sequence[Choice]) -> list[str]:
     return ["", "No reply was written. Repeat the command with your choice:", *options, other]
 
 
-def _items(advice: DemandAdvice, width: int, *, full: bool) -> Iterator[_Item]:
+def _list_items(advice: DemandAdvice, width: int, *, full: bool) -> Iterator[_Item]:
     def bullet(text: str) -> list[str]:
         return wrap_lines(printable(f"- {text}"), width, 2, 4)
 
@@ -77,15 +83,18 @@ def _items(advice: DemandAdvice, width: int, *, full: bool) -> Iterator[_Item]:
         # Each rule is one case in which support may, so none can be left out.
         rules = [list(_lines_by_source(advice.rules, width))]
     for place, lines in enumerate(rules):
-        yield _Item(f"{rules_title(advice)}:", lines, 3 if place else 0)
+        yield _Item(f"{rules_title(advice)}:", lines, _MAIN_RULE if place == 0 else _FURTHER_RULE)
     for step in advice.alternatives:
-        yield _Item("What you can offer instead:", [*bullet(f"{step.text[0].upper()}{step.text[1:]}."), f"    {step.address}"], 2)
+        yield _Item(
+            "What you can offer instead:", [*bullet(f"{step.text[0].upper()}{step.text[1:]}."), f"    {step.address}"], _ALTERNATIVE
+        )
     for place, rule in enumerate(advice.related):
-        yield _Item("Related, but not deciding:", list(rule_lines(rule, width, full=full)), 6 if place or advice.rules else 0)
+        rank = _MAIN_RULE if place == 0 and not advice.rules else _RELATED_RULE
+        yield _Item("Related, but not deciding:", list(rule_lines(rule, width, full=full)), rank)
     for text in advice.expect:
-        yield _Item("What you can still expect:", bullet(text), 5)
-    for remark in remarks(advice) if full else _warnings(advice):
-        yield _Item("", wrap_lines(printable(remark), width, 0, 2), 1)
+        yield _Item("What you can still expect:", bullet(text), _EXPECTATION)
+    for remark in remarks(advice) if full else _list_warnings(advice):
+        yield _Item("", wrap_lines(printable(remark), width, 0, 2), _REMARK)
 
 
 def _lines_by_source(rules: Sequence[CitedRule], width: int) -> Iterator[str]:
@@ -97,16 +106,19 @@ def _lines_by_source(rules: Sequence[CitedRule], width: int) -> Iterator[str]:
         yield from rule_lines(last, width, full=False)
 
 
-def _fitting(items: Sequence[_Item], room: int) -> list[str]:
+def _fit_items(items: Sequence[_Item], room: int) -> list[str]:
     """Return the most important items that fit. No item is shown without those before it under its heading."""
     kept: list[_Item] = []
-    closed = set()
+    cut_headings = set()
     for candidate in sorted(items, key=lambda item: item.rank):
-        more = [item for item in items if item in kept or item is candidate]
-        if candidate.heading not in closed and (not kept or len(_with_headings(more)) <= room):
-            kept = more
+        if candidate.heading in cut_headings:
+            continue
+        with_candidate = [item for item in items if item in kept or item is candidate]
+        # The most important item is shown even if it is too long.
+        if not kept or len(_with_headings(with_candidate)) <= room:
+            kept = with_candidate
         else:
-            closed.add(candidate.heading)
+            cut_headings.add(candidate.heading)
     return _with_headings(kept)
 
 
@@ -118,7 +130,8 @@ def _with_headings(items: Sequence[_Item]) -> list[str]:
     return lines
 
 
-def _warnings(advice: DemandAdvice) -> Iterator[str]:
+def _list_warnings(advice: DemandAdvice) -> Iterator[str]:
+    # `system` is a headline such as "Limited support by Microsoft: Exchange runs on third-party cluster software".
     problem = advice.system.split(": ", 1)[-1]
     if advice.status not in (NOT_SUPPORTED, LIMITED):
         yield from age_warnings(advice.as_of)
@@ -129,13 +142,13 @@ def _warnings(advice: DemandAdvice) -> Iterator[str]:
 
 
 def reply_title(advice: DemandAdvice) -> str:
-    """Return the heading of the reply. Where it depends, the reply asks for what support's mail may already say."""
+    """Return the heading of the reply. For "it depends", the reply asks for grounds that support may already have given."""
     condition = ", unless support has already given its grounds" if advice.allowed is Allowed.DEPENDS else ""
     return f"A reply that you can send{condition}"
 
 
 def rules_title(advice: DemandAdvice) -> str:
-    """Return the heading of the deciding rules, which claims no more than they are."""
+    """Return the heading of the deciding rules. It does not attribute them to the vendor if all are only our reading."""
     return "What this rests on" if all(rule.our_reading for rule in advice.rules) else f"What {issuer_name(advice.issuer)} says"
 
 
@@ -162,8 +175,10 @@ def _section(title: str, lines: Iterator[str]) -> list[str]:
 
 def rule_lines(rule: CitedRule, width: int, *, full: bool) -> Iterator[str]:
     """Yield a rule with its quotation and source."""
-    quotation = f' "{rule.quotation}"' if rule.quotation and (full or not rule.our_reading) else ""
-    yield from wrap_lines(printable(f"- {'Our reading: ' if rule.our_reading else ''}{rule.text}{quotation}"), width, 2, 4)
+    label = "Our reading: " if rule.our_reading else ""
+    shows_quotation = full or not rule.our_reading
+    quotation = f' "{rule.quotation}"' if rule.quotation and shows_quotation else ""
+    yield from wrap_lines(printable(f"- {label}{rule.text}{quotation}"), width, 2, 4)
     if rule.note and (full or not rule.is_replaced):
         yield from wrap_lines(f"Note: {rule.note}.", width, 4, 6)
     if rule.document and full:

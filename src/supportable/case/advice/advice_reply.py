@@ -1,6 +1,11 @@
-"""The reply to a demand of support. It cites only the vendor's own current words, and otherwise asks.
+"""Writes the mail with which a customer can answer a demand of a vendor's support.
 
-The customer does not know what support has found, so even a "no" asks for the findings and accuses nobody.
+It is built from a `Ruling`, which says whether the vendor's rules allow the demand. If Microsoft makes the removal of Veritas Cluster
+Server a condition for help, the mail quotes "removal of the third-party clustering solution is not a precondition", and goes on: "Please
+continue troubleshooting with Veritas Cluster Server in place for now."
+
+The mail cites only the vendor's own current words, and otherwise asks. The customer does not know what support has found, so even a "no"
+asks for the findings and accuses nobody.
 """
 
 from __future__ import annotations
@@ -38,15 +43,16 @@ def reply_to(
     if is_harmless(act):
         return ""
     about = situation.about
-    for most, count in product(_NAME_WORDS, range(len(offers), -1, -1)):
-        component = about._replace(product=first_words(about.product, most), maker=first_words(about.maker, most))
+    # Until the reply is short enough, drop offers from the end; then cut the names further, and try again with all offers.
+    for name_words, offer_count in product(_NAME_WORDS, range(len(offers), -1, -1)):
+        component = about._replace(product=first_words(about.product, name_words), maker=first_words(about.maker, name_words))
         reference = f"In ticket {first_words(ticket, 2)}, you" if ticket else "You"
-        questions = questions_about(act, component, has_offer=count > 0, only_disabling=only_disabling)
+        questions = questions_about(act, component, has_offer=offer_count > 0, only_disabling=only_disabling)
         paragraphs = [
             f"Dear {first_words(vendor, 4)} Support,",
             f"{reference} {what_support_did(act, component, only_disabling=only_disabling)}.",
-            *_body(ruling, act, situation, component, questions),
-            *_offer(offers[:count]),
+            *_write_body(ruling, act, situation, component, questions),
+            *_write_offers(offers[:offer_count]),
             "Kind regards",
         ]
         reply = "\n\n".join(paragraphs)
@@ -55,18 +61,19 @@ def reply_to(
     return reply
 
 
-def _offer(offers: Sequence[Alternative]) -> Iterator[str]:
+def _write_offers(offers: Sequence[Alternative]) -> Iterator[str]:
     if offers:
         yield "Would a smaller, documented step be enough at first? We can:"
-        yield _items(*(f"{step.offer}: {step.address}" for step in offers))
+        yield _bullets(*(f"{step.offer}: {step.address}" for step in offers))
 
 
-def _body(ruling: Ruling, act: str, situation: Situation, component: Component, questions: Sequence[str]) -> Iterator[str]:
+def _write_body(ruling: Ruling, act: str, situation: Situation, component: Component, questions: Sequence[str]) -> Iterator[str]:
     if situation.ended:
         yield "We understand that our release is outside its regular support period. On what terms can you help?"
     if situation.ended or not ruling.objections:
+        # No rule can be held against support, so the mail only asks.
         yield COOPERATION
-        yield _items(*questions)
+        yield _bullets(*questions)
         return
     duty = ruling.deciding[0]._replace(component=component)
     rule = cited_rule(duty, situation)
@@ -74,51 +81,54 @@ def _body(ruling: Ruling, act: str, situation: Situation, component: Component, 
     if ruling.not_provided_for:
         yield "We did not find this step in your document below. Please tell us what it rests on."
         yield COOPERATION
-        yield _items(*questions)
+        yield _bullets(*questions)
     elif ruling.allowed is Allowed.DEPENDS:
-        yield from _conditions(ruling, act, quotation, component, questions)
+        yield from _ask_about_conditions(ruling, act, quotation, component, questions)
     elif act in ACTS and ACTS[act].denies == HELP:
         yield f"{quotation} We read it as follows: {first_words(rule.text, 40)}"
-        yield _after_refusal(situation, component)
+        yield _ask_to_keep_helping(situation, component)
     else:
         yield quotation
-        yield from _after_prohibited_demand(ruling, act, situation, component)
+        yield from _ask_to_reconsider(ruling, act, situation, component)
     yield "If that document does not cover our release, please tell us which one does."
     yield f"Source: {first_words(rule.document, 20)}\n{rule.address}"
 
 
-def _conditions(ruling: Ruling, act: str, quotation: str, component: Component, questions: Sequence[str]) -> Iterator[str]:
-    permits = [duty._replace(component=component) for duty in ruling.deciding if is_permission(duty, act) and duty.unmet]
-    ways = list(dict.fromkeys(map(condition_words, permits)))[:3]
-    if not ways:
+def _ask_about_conditions(ruling: Ruling, act: str, quotation: str, component: Component, questions: Sequence[str]) -> Iterator[str]:
+    conditional = [duty for duty in ruling.deciding if is_permission(duty, act) and duty.unmet]
+    permits = [duty._replace(component=component) for duty in conditional]
+    cases = list(dict.fromkeys(map(condition_words, permits)))[:3]
+    if not cases:
         yield f"{quotation} Please tell us whether that applies to our system."
-    elif len(ways) == 1:
-        yield f"{quotation} As we read it, that is for a case in which {ways[0]}. Is that so here?"
+    elif len(cases) == 1:
+        yield f"{quotation} As we read it, that is for a case in which {cases[0]}. Is that so here?"
     else:
         yield "As we read your document below, it provides for that in these cases. Which of them applies here?"
-        yield _items(*(f"{way[0].upper()}{way[1:]}." for way in ways))
+        yield _bullets(*(f"{case[0].upper()}{case[1:]}." for case in cases))
         questions = questions[:1]
     yield "We would also like to know:"
-    yield _items(*questions)
+    yield _bullets(*questions)
 
 
-def _after_refusal(situation: Situation, component: Component) -> str:
+def _ask_to_keep_helping(situation: Situation, component: Component) -> str:
     request = "If that applies to our system, please continue to help with this issue; if not, please tell us why."
     if situation.component is None:
         return request
     return component.fill(f"{request} If you believe that {{component}} is the cause, please send us the findings for {{maker}}.")
 
 
-def _after_prohibited_demand(ruling: Ruling, act: str, situation: Situation, component: Component) -> Iterator[str]:
+def _ask_to_reconsider(ruling: Ruling, act: str, situation: Situation, component: Component) -> Iterator[str]:
     if act in ACTS and ACTS[act].denies == ASSIST:
         yield component.fill("Please assist us in working with {maker}, or tell us why that does not apply here.")
         return
     if act != CONDITION:
         yield f"Please reconsider your {'referral' if kind_of(act) == REFERRAL else 'request'}, or tell us why that does not apply here."
         return
+    # Support made the removal a condition for help. The mail admits that it may still request the removal later.
     yield component.fill("Please continue troubleshooting with {component} in place for now.")
     requests = filter(is_request_for_removal, list_related(situation.duties, ruling))
-    later = next((duty for duty in requests if duty.is_quoted and duty.unmet), None)
+    conditional_requests = (duty for duty in requests if duty.is_quoted and duty.unmet)
+    later = next(conditional_requests, None)
     if later is not None:
         conditions = condition_words(later._replace(component=component))
         may_refer = any((duty.clause.party, duty.clause.act) == (PROVIDER, component.referral) for duty in situation.duties)
@@ -127,5 +137,5 @@ def _after_prohibited_demand(ruling: Ruling, act: str, situation: Situation, com
         yield "If that stage is reached, please send us your findings."
 
 
-def _items(*lines: str) -> str:
+def _bullets(*lines: str) -> str:
     return "\n".join(f"- {line}" for line in lines)

@@ -1,4 +1,12 @@
-"""The sentences of the advice on a demand: its first line, its rules, and what the customer can still expect."""
+"""The sentences of the advice on a demand of a vendor's support: its first line, its rules, and what the customer can still expect.
+
+A duty is one of the vendor's rules on what a party must or may do, and a `Ruling` says which duties allow or forbid the demand. The
+`Situation` has the vendor, the third-party product (`about`) and the source of each rule. From these, `headline` makes a line such as:
+
+    No: Microsoft says that removing Veritas Cluster Server is no precondition for help, but may request it later
+
+Wherever a rule is only inferred from the vendor's text ("our reading"), the sentence says so.
+"""
 
 from __future__ import annotations
 
@@ -53,15 +61,16 @@ def cited_rule(duty: DutyStatus, situation: Situation) -> CitedRule:
     """Return a duty with its source."""
     clause = duty.clause
     pack = situation.sources[clause.id]
-    text = _sentence(duty, situation)
+    text = _describe_rule(duty, situation)
     if duty.replaced:
         text = f"{_REPLACED}: {text}"
     if pack.life_cycle:
-        return CitedRule(clause.id, text, "", "", "", "", our_reading=True, note="")
+        return CitedRule(clause.id, text, quotation="", document="", address="", revision="", our_reading=True, note="")
     document = pack.document(clause.citation.document)
     undecided = "" if duty.applies is TRUE else f"whether this rule applies depends on {describe_missing(duty, situation)}"
-    later = "this source is newer than the date asked about" if (document.published or "") > situation.as_of else ""
+    too_new = "this source is newer than the date asked about" if (document.published or "") > situation.as_of else ""
     second_hand = CONFIDENCE_WORDS[clause.confidence] if duty.is_doubtful else ""
+    first_warning = replaced_note(clause, pack) or undecided or too_new or second_hand
     return CitedRule(
         rule=clause.id,
         text=text,
@@ -70,7 +79,7 @@ def cited_rule(duty: DutyStatus, situation: Situation) -> CitedRule:
         address=address_of(document),
         revision="; ".join(filter(None, (dated(document), CONFIDENCE_WORDS[clause.confidence]))),
         our_reading=clause.our_reading,
-        note=replaced_note(clause, pack) or undecided or later or second_hand,
+        note=first_warning,
         source_age=source_age_in_words(document.last_current[:4], document.final),
     )
 
@@ -81,7 +90,7 @@ def describe_missing(duty: DutyStatus, situation: Situation) -> str:
     return f"facts that were not given ({facts})" if facts else "facts that were not given"
 
 
-def _sentence(duty: DutyStatus, situation: Situation) -> str:
+def _describe_rule(duty: DutyStatus, situation: Situation) -> str:
     """Return the rule's own sentence. One that was derived from the support status has none, and is described by its action."""
     clause = duty.clause
     if situation.is_derived(clause):
@@ -99,25 +108,25 @@ def condition_words(duty: DutyStatus) -> str:
 def headline(ruling: Ruling, act: str, situation: Situation, *, result_first: bool = False) -> str:
     """Return the first line of the advice: the result, and its reason or condition.
 
-    An end of support precedes it, unless a question asked for the `result_first`.
+    If the release is past its end of support, the line says that first, or with `result_first` last.
     """
     vendor = issuer_name(situation.issuer)
     action = act_words(act, situation.about)
     match ruling.allowed:
         case Allowed.YES:
-            text = _yes(ruling.deciding[0], vendor, act, situation)
+            text = _say_yes(ruling.deciding[0], vendor, act, situation)
         case Allowed.NO:
-            text = _no(ruling, vendor, act, situation)
+            text = _say_no(ruling, vendor, act, situation)
         case Allowed.DEPENDS if ruling.not_provided_for:
             text = f"It depends on the basis that {vendor} gives: its procedure for this case has no step in which it may {action}"
         case Allowed.DEPENDS if not ruling.objections and ruling.deciding[0].applies is TRUE:
-            text = _depends_on_rule(ruling.deciding[0], vendor, action)
+            text = _say_depends_on_rule(ruling.deciding[0], vendor, action)
         case Allowed.DEPENDS:
-            text = _depends(ruling.deciding, act, vendor, action, situation)
+            text = _say_depends(ruling.deciding, act, vendor, action, situation)
         case Allowed.UNKNOWN:
-            text = _unknown(list_related(situation.duties, ruling), act, vendor, action)
-    is_the_reason = ruling.allowed is Allowed.YES and ruling.deciding[0].clause.life_cycle
-    if is_the_reason or not situation.ended:
+            text = _say_unknown(list_related(situation.duties, ruling), act, vendor, action)
+    end_is_the_reason = ruling.allowed is Allowed.YES and ruling.deciding[0].clause.life_cycle
+    if end_is_the_reason or not situation.ended:
         return one_line(text)
     if result_first:
         return one_line(qualify_by_end(text, situation))
@@ -132,16 +141,17 @@ def qualify_by_end(result: str, situation: Situation) -> str:
     return f"{result}. That holds if {vendor} still takes the case: {situation.ended.rstrip('.')}"
 
 
-def _depends_on_rule(duty: DutyStatus, vendor: str, action: str) -> str:
+def _say_depends_on_rule(duty: DutyStatus, vendor: str, action: str) -> str:
+    """Nothing objects and the rule covers the system, but its source is weak or its conditions are not met yet."""
     if duty.truth is TRUE:
         return f"It depends: {vendor} may {action}, as we read a text that is only {CONFIDENCE_WORDS[duty.clause.confidence]}"
     return f"It depends on what was found: {vendor} may {action} in the case below, and perhaps earlier"
 
 
-def _yes(permit: DutyStatus, vendor: str, act: str, situation: Situation) -> str:
+def _say_yes(permit: DutyStatus, vendor: str, act: str, situation: Situation) -> str:
     clause = permit.clause
     if is_disclaimer(clause):
-        return f"Yes, but do not count on it: {_sentence(permit, situation).rstrip('.')}"
+        return f"Yes, but do not count on it: {_describe_rule(permit, situation).rstrip('.')}"
     if not is_permission(permit, act):
         purpose = " for a test" if kind_of(act) == REMOVAL else ""
         return f"Yes, as we read its documents: {vendor} may {act_words(act, situation.about)}{purpose}"
@@ -160,11 +170,11 @@ def _yes(permit: DutyStatus, vendor: str, act: str, situation: Situation) -> str
     return f"Yes{basis}: {vendor} {verb} {act_words(clause.act, situation.about)}"
 
 
-def _no(ruling: Ruling, vendor: str, act: str, situation: Situation) -> str:
+def _say_no(ruling: Ruling, vendor: str, act: str, situation: Situation) -> str:
     duty = ruling.deciding[0]
     if duty.clause.act in ONGOING:
         # The rule's own sentence has its limits and conditions, some of which may only be assumed.
-        return f"No, within the limits of this rule: {_sentence(duty, situation).rstrip('.')}"
+        return f"No, within the limits of this rule: {_describe_rule(duty, situation).rstrip('.')}"
     if act == CONDITION:
         related = list_related(situation.duties, ruling)
         later = ", but may request it later" if any(map(is_request_for_removal, related)) else ""
@@ -177,22 +187,25 @@ def is_request_for_removal(duty: DutyStatus) -> bool:
     return (duty.clause.party, duty.clause.act) == (PROVIDER, "request-removal") and not duty.replaced
 
 
-def _depends(rules: Sequence[DutyStatus], act: str, vendor: str, action: str, situation: Situation) -> str:
-    ways = list(dict.fromkeys(condition_words(duty) for duty in rules if is_permission(duty, act) and duty.unmet))
-    if not ways:
+def _say_depends(rules: Sequence[DutyStatus], act: str, vendor: str, action: str, situation: Situation) -> str:
+    permits = [duty for duty in rules if is_permission(duty, act)]
+    cases = list(dict.fromkeys(condition_words(permit) for permit in permits if permit.unmet))
+    if not cases:
         return f"It depends on {describe_missing(rules[0], situation)}: a rule on whether {vendor} may {action} is only for some systems"
-    if len(ways) > 1:
-        return f"It depends on what was found: as we read its policy, {vendor} may {action} in {len(ways)} cases"
-    return f"It depends: {vendor} may {action} if {ways[0]}"
+    if len(cases) > 1:
+        return f"It depends on what was found: as we read its policy, {vendor} may {action} in {len(cases)} cases"
+    return f"It depends: {vendor} may {action} if {cases[0]}"
 
 
-def _unknown(related: Sequence[DutyStatus], act: str, vendor: str, action: str) -> str:
+def _say_unknown(related: Sequence[DutyStatus], act: str, vendor: str, action: str) -> str:
     may_ask = any(is_request_for_removal(duty) and duty.truth is TRUE for duty in related)
     if act == CONDITION and may_ask:
         return f"Unknown: {vendor} may ask for removal, but no rule is known that says whether it may {action}"
-    reserved = [duty for duty in related if duty.clause.party == PROVIDER and duty.clause.act not in ACTS and duty.is_quoted]
-    if reserved and act in ACTS and ACTS[act].denies:
-        return f"Unknown for this issue: {vendor} {reserved[0].clause.says.rstrip('.')}"
+    # For a refusal, the nearest answer is a right that the vendor reserves, under a name that only its own rules have.
+    of_provider = [duty for duty in related if duty.clause.party == PROVIDER]
+    reserved_rights = [duty for duty in of_provider if duty.clause.act not in ACTS and duty.is_quoted]
+    if reserved_rights and act in ACTS and ACTS[act].denies:
+        return f"Unknown for this issue: {vendor} {reserved_rights[0].clause.says.rstrip('.')}"
     if related and all(duty.replaced for duty in related):
         return f"Unknown: {vendor} has replaced its text on this, and the current one was not available"
     return f"Unknown: no rule is known that says whether {vendor} may {action}"
@@ -200,22 +213,30 @@ def _unknown(related: Sequence[DutyStatus], act: str, vendor: str, action: str) 
 
 def expectations(situation: Situation, act: str, shown: Sequence[DutyStatus], allowed: Allowed) -> tuple[str, ...]:
     """Return what the provider still owes, and what the customer may do about the component, apart from the duties already `shown`."""
-    duties = [duty for duty in duty_statuses(situation.duties, state_before(act)) if duty not in shown and _is_assurance(duty, act)]
-    if allowed is Allowed.UNKNOWN or (act in ACTS and ACTS[act].denies == HELP):
+    not_shown = [duty for duty in duty_statuses(situation.duties, state_before(act)) if duty not in shown]
+    duties = [duty for duty in not_shown if _is_assurance(duty, act)]
+    refuses_help = act in ACTS and ACTS[act].denies == HELP
+    if allowed is Allowed.UNKNOWN or refuses_help:
         # Our reading that help is owed would answer what the headline leaves open.
-        duties = [duty for duty in duties if duty.clause.act != HELP or not duty.clause.our_reading]
+        duties = [duty for duty in duties if not _is_inferred_help(duty)]
+    # Quoted rules first, then support's, then those that are in effect already.
     duties.sort(key=lambda duty: (not duty.is_quoted, duty.clause.party != PROVIDER, duty.truth is not TRUE))
     is_help_stated = any(duty.clause.act == HELP and not duty.clause.our_reading for duty in (*duties, *shown))
     sentences = []
     for duty in duties:
         if not duty.clause.our_reading:
-            sentences.append(_sentence(duty, situation))
+            sentences.append(_describe_rule(duty, situation))
         elif duty.truth is TRUE and not is_help_stated:
             sentences.append(f"As we read its policy, {duty_sentence(duty.clause, situation.issuer, duty.component)}")
     return tuple(dict.fromkeys(sentences))[:EXPECTATIONS_MAX]
 
 
+def _is_inferred_help(duty: DutyStatus) -> bool:
+    return duty.clause.act == HELP and duty.clause.our_reading
+
+
 def _is_assurance(duty: DutyStatus, act: str) -> bool:
+    """Whether a rule is good news for the customer: support helps, must not burden them, or lets them restore a removed product."""
     clause = duty.clause
     if duty.applies is not TRUE or duty.replaced or duty.ended:
         return False
@@ -223,5 +244,6 @@ def _is_assurance(duty: DutyStatus, act: str) -> bool:
         return clause.act == "restore-component" and kind_of(act) == REMOVAL
     if clause.party != PROVIDER or clause.act not in ACTS:
         return False
-    burdens = ACTS[clause.act].burdens
-    return clause.modality == "must-not" if burdens else clause.modality in ("must", "should", "will-try", "may")
+    if ACTS[clause.act].burdens:
+        return clause.modality == "must-not"
+    return clause.modality in ("must", "should", "will-try", "may")

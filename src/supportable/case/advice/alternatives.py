@@ -1,4 +1,8 @@
-"""The steps short of removal that a vendor publishes, which a customer can offer whatever the ruling is."""
+"""Finds the smaller steps that a customer can offer when a vendor's support asks to remove a third-party product.
+
+They come from the vendor's own rules on what the customer may do ("duties"), and hold whether or not support may ask for the removal. For
+CrowdStrike under SQL Server, the first is to "ask the vendor for updates, and apply them, ...".
+"""
 
 from __future__ import annotations
 
@@ -39,9 +43,12 @@ def alternatives_to(act: str, situation: Situation, *, only_disabling: bool = Fa
     if kind_of(act) not in (REMOVAL, REPRODUCTION):
         return ()
     statuses = duty_statuses(situation.duties, NEW_CASE)
-    offered = [duty for duty in statuses if duty.clause.party == CUSTOMER and duty.applies is TRUE and not duty.replaced]
+    of_customer = [duty for duty in statuses if duty.clause.party == CUSTOMER]
+    offered = [duty for duty in of_customer if duty.applies is TRUE and not duty.replaced]
     alternatives = []
-    for step in SMALLER_STEPS[:-1] if only_disabling else SMALLER_STEPS:
+    for step in SMALLER_STEPS:
+        if only_disabling and step == "disable-component":
+            continue
         duty = next((duty for duty in offered if step in (duty.clause.act, *duty.clause.act_aliases)), None)
         if duty is not None:
             source = cited_rule(duty, situation)

@@ -1,4 +1,8 @@
-"""Lets the reply to a question begin with the advice, if it asks whether support may make a demand or takes a step."""
+"""Lets the reply of `supportable ask` begin with advice, if the question is about what a vendor's support may do.
+
+That is a demand ("Can Microsoft make us remove LifeKeeper from Exchange 2019?"), or one step of the vendor's procedure, a `Point` ("Will
+Microsoft try to reproduce the issue?"). The reply to any other question stays as it is.
+"""
 
 from __future__ import annotations
 
@@ -21,12 +25,12 @@ def with_demand_advice(reply: Reply, words: str, question: PolicyQuery, packs: C
         return reply
     # The rules of a case take long to load, and other questions do not need them.
     from supportable.ask.demands.whole_text import read_asked_demand
-    from supportable.case.advice.advice_in_words import point_to_table, with_advice, with_point_answer
+    from supportable.case.advice.ask_replies import point_to_table, with_advice, with_point_answer
 
-    dated = question._replace(as_of=reply.decision.as_of)
+    dated_question = question._replace(as_of=reply.decision.as_of)
     if isinstance(asked, Point):
-        return with_point_answer(reply, text, asked, dated, packs(dated))
+        return with_point_answer(reply, text, asked, dated_question, packs(dated_question))
     demand = read_asked_demand(text)
     if demand is None:
-        return point_to_table(reply, text, dated, packs(dated))
-    return with_advice(reply, text, demand, dated, packs(dated))
+        return point_to_table(reply, text, dated_question, packs(dated_question))
+    return with_advice(reply, text, demand, dated_question, packs(dated_question))

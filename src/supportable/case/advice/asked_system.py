@@ -1,4 +1,9 @@
-"""The system that a question about support names."""
+"""Reads the system from a question that is also about a demand of a vendor's support.
+
+The words of the demand must not count as facts. "Can Microsoft make us remove CrowdStrike from SQL Server 2022?" is about a system that
+still has CrowdStrike, and is read as "CrowdStrike, SQL Server 2022". If a question leaves the system open, it is assumed from the vendor's
+procedure that the search found for the question.
+"""
 
 from __future__ import annotations
 
@@ -24,21 +29,23 @@ from supportable.policy.question import PolicyQuery
 from supportable.search.query import words_of
 from supportable.search.scope import scope_of
 
-_OF_DEMANDS = frozenset({"refuse", "refer", "reproduce", "tell", "help", "troubleshoot"})
+_DEMAND_WORD_LISTS = frozenset({"refuse", "refer", "reproduce", "tell", "help", "troubleshoot"})
+"""The names of the word lists (see `lists_in`) whose words show that a part of a sentence is about what support does."""
 
 
 class AskedSystem(NamedTuple):
-    """The facts, a `description` that gives the same, and the third-party products in it.
-
-    Unless it `is_read_whole`, only the names in the question count. `assumed` is the system if the
-    question leaves a part of it open.
-    """
+    """The system that a question is about."""
 
     reading: Reading
+    """Its facts."""
     description: str
+    """A text without the demand that gives the same facts, for use in a printed command."""
     named: tuple[Component, ...]
+    """The third-party products in the question."""
     is_read_whole: bool
+    """False if only the names in the question were read, and not what else it says."""
     assumed: str = ""
+    """The part of the system that the question leaves open, in words."""
 
     def qualify(self, headline: str) -> str:
         """Return a headline with the assumption that it rests on."""
@@ -48,10 +55,10 @@ class AskedSystem(NamedTuple):
 def read_system(reply: Reply, words: str, question: PolicyQuery, packs: Sequence[Compiled]) -> AskedSystem:
     """Return the system in a question. Raise `UsageError` if it names none, or several."""
     named, description = components_named(words), system_named(words)
-    assumed = " with ".join(_complete_system(reply, words, named, packs))
+    assumed = " with ".join(_list_assumptions(reply, words, named, packs))
     if assumed:
         description = ", ".join(filter(None, (description, assumed)))
-        return AskedSystem(reading_of_words(description, question), description, named, False, assumed)
+        return AskedSystem(reading_of_words(description, question), description, named, is_read_whole=False, assumed=assumed)
     return read_beside_demand(words, question)
 
 
@@ -61,34 +68,45 @@ def read_beside_demand(words: str, question: PolicyQuery) -> AskedSystem:
     named, description = components_named(words), system_named(words)
     reading = reading_of_words(without_demand(words), question)
     by_names = reading_of_words(description, question)
-    # "Disable the agent" is read as a system without it.
+    # "Disable the agent" would be read as a system without that agent. If a named product gets lost so, only the names count.
     present = {component.id for component in components_of(reading.deployment)}
     is_read_whole = all(component.id in present for component in named)
     if not is_read_whole:
         reading = by_names
     elif stated_facts(reading.deployment) != stated_facts(by_names.deployment):
         description = without_demand(words)
-    kept = tuple(read for read in reading.deployment.words if read.fields or not _is_demand_on(named, read.words))
+    # Words that gave no fact are reported as not understood, unless they belong to the demand.
+    phrases = reading.deployment.words
+    kept = tuple(phrase for phrase in phrases if phrase.fields or not _is_demand_on(named, phrase.words))
     reading = reading._replace(deployment=reading.deployment.with_words(kept).with_unchecked(_list_remarks(words)))
     return AskedSystem(reading, description, named, is_read_whole)
 
 
 def _list_remarks(words: str) -> list[str]:
-    """Return the unread clauses that are no part of the demand, or of the question about it."""
-    told = [quotation.words for quotation in parse(words).quotations if not (quotation.is_asked or quotation.is_stray)]
-    return [clause for clause in told if _OF_DEMANDS.isdisjoint(lists_in(words_of(clause))) and not demand_in(clause)]
+    """Return the unread parts of the text that are no part of the demand, or of the question about it."""
+    remarks = []
+    for quotation in parse(words).quotations:
+        if quotation.is_asked or quotation.is_stray:
+            continue
+        has_demand_word = not _DEMAND_WORD_LISTS.isdisjoint(lists_in(words_of(quotation.words)))
+        if not has_demand_word and not demand_in(quotation.words):
+            remarks.append(quotation.words)
+    return remarks
 
 
 def _is_demand_on(named: Sequence[Component], words: str) -> bool:
     """Whether some words only say what support demands, perhaps of one of these products."""
     names = {word for component in named for word in words_of(f"{component.product} {component.maker}")}
-    return is_about_demands(" ".join(word for word in words_of(words) if word not in (*names, "before") and not takes_product(word)))
+    ignored = {*names, "before"}
+    rest = [word for word in words_of(words) if word not in ignored and not takes_product(word)]
+    return is_about_demands(" ".join(rest))
 
 
-def _complete_system(reply: Reply, words: str, named: Sequence[Component], packs: Sequence[Compiled]) -> list[str]:
+def _list_assumptions(reply: Reply, words: str, named: Sequence[Component], packs: Sequence[Compiled]) -> list[str]:
     """Return what the procedure in the reply is about, as far as the question does not name it.
 
-    Somebody who has a vendor's article at hand asks about "the vendor" and names no application.
+    Somebody who has a vendor's article at hand names no application: "Will PSS act as the primary liaison with the cluster vendor?"
+    For that, the article's Exchange Server and a third-party cluster service are assumed.
     """
     application = _find_application(reply, packs)
     if not application or any(component.id != CLUSTER_SERVICE.id for component in named):
@@ -97,18 +115,20 @@ def _complete_system(reply: Reply, words: str, named: Sequence[Component], packs
     missing = [] if PRODUCT in stated else [name_of(PRODUCT, application)]
     if named:
         return missing
-    if stated.get(SERVICE, ABSENT) is not ABSENT or not may_mean_cluster_vendor(words):
+    names_cluster_service = stated.get(SERVICE, ABSENT) is not ABSENT
+    if names_cluster_service or not may_mean_cluster_vendor(words):
         return []
     return [*missing, f"a third-party {CLUSTER_SERVICE.noun}"]
 
 
 def _find_application(reply: Reply, packs: Sequence[Compiled]) -> str:
-    """Return the application of the closest rule, if that is from a complete procedure for cluster software."""
+    """Return the application of the rule that best matches the question, if its document is a whole procedure for cluster software."""
     frame = reply.frame
     if frame.kind != PROCESS or frame.notes or frame.passages[0].applies is False:
         return ""
+    closest_id = frame.passages[0].clause
     for pack in (compiled.pack for compiled in packs):
-        clause = next((clause for clause in pack.clauses if clause.id == frame.passages[0].clause), None)
+        clause = next((clause for clause in pack.clauses if clause.id == closest_id), None)
         if clause is not None and CLUSTER_SERVICE.id in pack.document(clause.citation.document).complete_for:
             scope = scope_of(clause.applies, {matrix.id: matrix for matrix in pack.matrices})
             return next(iter(scope.get(PRODUCT, ())), "")

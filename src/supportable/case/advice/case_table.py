@@ -1,4 +1,8 @@
-"""The table of rulings for a stored case: what support may do after all that was recorded."""
+"""Makes the table of what a vendor's support may demand in a stored case, after all that was recorded in it.
+
+It has the rows of `table.py`, one for each kind of demand, such as "remove" or "refer". There they are for a new case; here they follow the
+record. A removal that depends on failed efforts and a suspicion, for example, is allowed once both are recorded.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,8 @@ def make_case_table(case: CaseFile, demand: str = "") -> DemandTable:
     """Rule on each kind of demand, or on one, by the policy that the case was opened under."""
     assert case.policy is not None, "a loaded case has its policy"
     about = case.component if case.has_component else None
-    situation = make_situation(case.policy, case.verdict, case.answer, about, case.components if about else (), case.duties)
+    components = case.components if about else ()
+    situation = make_situation(case.policy, case.verdict, case.answer, about, components, case.duties)
     # Most rules hold only while a case is open, so a closed one shows its last state.
     state = case.ledger.state._replace(is_open=True, end="")
     acts = [find_act(demand, case.duties, case.component)] if demand else []

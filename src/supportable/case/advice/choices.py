@@ -1,4 +1,8 @@
-"""What the user has to choose before a reply can be written: the product that support means, and whose support it is."""
+"""What the user has to choose before advice on a demand of support can be given: the product that support means, and whose support it is.
+
+If support says "remove it" of a SQL Server with CrowdStrike and Veeam, the advice is "Unknown until you say which product support means",
+and offers `--component CrowdStrike` and `--component Veeam`. A "component" is a third-party product, and an "issuer" a vendor with rules.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,7 @@ COMPONENT, ISSUER, HYPERVISOR = "component", "issuer", "hypervisor"
 
 
 class Choice(NamedTuple):
-    """A candidate for the argument `option`. A product that is not known also `needs_kind`."""
+    """One value for the command's `option`, with its `name` for display. A product that is not in the catalogue also `needs_kind`."""
 
     option: str
     value: str
@@ -29,7 +33,7 @@ class Choice(NamedTuple):
 
 
 class Doubts(NamedTuple):
-    """What a mail leaves open. Then even a single candidate has to be confirmed.
+    """Whether a mail leaves the `product` or the `vendor` open. Then even a single candidate has to be confirmed.
 
     `named` are the products that its demand may be about, and `unknown` the names in the demand that were not recognised.
     """
@@ -55,14 +59,17 @@ def product_choices(situation: Situation, unknown_names: Sequence[str], doubts: 
 def vendor_choices(situation: Situation, further: Sequence[str], *, is_product_open: bool, is_doubted: bool) -> list[Choice]:
     """Return the vendors whose support may have made a demand, or nothing if only one can be meant.
 
-    Another vendor of the system counts if it has rules on third-party software. The hypervisor's has no say in what a guest runs.
+    Beside the vendor that was selected, these are the `further` ones, and the system's others that have rules on third-party software.
     """
     components = (situation.about, *situation.other_components)
+    # The hypervisor's vendor has no say in what a guest runs, and the product's own maker is no candidate once the product is settled.
     excluded = {component.issuer for component in components if HYPERVISOR in component.kinds}
     if not is_product_open:
         excluded.add(situation.about.issuer)
     issuers = dict.fromkeys((situation.issuer, *(issuer for issuer in further if issuer not in excluded)))
-    for pack in {pack.id: pack for pack in situation.sources.values()}.values():
+    packs_by_id = {pack.id: pack for pack in situation.sources.values()}
+    for pack in packs_by_id.values():
+        # Rules that are only about cluster software do not count.
         has_rules = any(clause.party == PROVIDER and clause.components not in ((), CLUSTER_SERVICE.kinds) for clause in pack.clauses)
         if has_rules and pack.issuer not in excluded:
             issuers[pack.issuer] = None

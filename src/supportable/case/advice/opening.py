@@ -1,4 +1,8 @@
-"""Opens the case that advice describes."""
+"""Opens a stored support case from the advice on a demand, so that the user need not type its facts again.
+
+The case gets the vendor and the third-party product of the advice, and its first entries record what support demanded. `at` is the present
+time, and `opening.when` the time of the demand, if known.
+"""
 
 from __future__ import annotations
 
@@ -16,13 +20,14 @@ def open_case_from(store: CaseStore, advice: DemandAdvice, opening: Opening, at:
     opening = _complete_opening(opening, advice, at)
     case = open_case(store, opening, at, beside)
     if state_before(advice.act).vendor:
+        # An action such as refusing to assist with the product's maker shows that this maker is involved already.
         involved = Record("vendor", CUSTOMER, opening.when, {"text": case.component.vendor})
         case = add(store, case, involved, at, beside=beside)
     return add(store, case, Perform(PROVIDER, advice.act, opening.when), at, beside=beside)
 
 
 def open_unclear_case(store: CaseStore, about: DemandTable, said: str, opening: Opening, at: str, beside: EntryDetails) -> CaseFile:
-    """Open a case that notes what support `said`, and records no demand. Its next step asks which it was."""
+    """Open a case that notes what support `said`, and records no demand. The case's next step then asks which demand it was."""
     opening = _complete_opening(opening, about, at)._replace(has_unclear_demand=True)
     case = open_case(store, opening, at, beside)
     return add(store, case, Record("note", CUSTOMER, opening.when, {"text": said}), at, beside=beside)

@@ -1,4 +1,8 @@
-"""Answers a question about a step of the procedure with yes, no or "it depends"."""
+"""Answers a question about one step (a "point") of a vendor's support procedure with yes, no or "it depends".
+
+The answer cites one duty, a rule of the vendor on what a party must or may do. For Exchange on third-party cluster software,
+`Point.IS_LIAISON` gives "No: Microsoft should not be considered the primary liaison between customer and vendor".
+"""
 
 from __future__ import annotations
 
@@ -15,12 +19,13 @@ from supportable.case.duties.ruling import Allowed, ruling_on
 from supportable.evidence.names import issuer_name
 from supportable.facts.truth import TRUE
 
-_ACTS = {
+_ACT_AND_STATE = {
     Point.REPRODUCES: ("reproduce-issue", NEW_CASE),
     Point.SUGGESTS_REMOVAL: ("suggest-removal", NEW_CASE),
     Point.ASSISTS_WITH_VENDOR: ("assist-customer-with-vendor", WITH_VENDOR),
     Point.IS_LIAISON: ("act-as-primary-liaison", WITH_VENDOR),
 }
+"""The action of support that a point asks about, and the state of the case in which it is judged."""
 _RESULTS = {Allowed.YES: "Yes", Allowed.NO: "No", Allowed.DEPENDS: "It depends"}
 
 
@@ -37,7 +42,7 @@ def answer_point(point: Point, situation: Situation) -> PointAnswer | None:
         return _answer_on_help(point, situation)
     if point in (Point.CUSTOMER_ENGAGES_VENDOR, Point.SUPPORT_ENGAGES_VENDOR):
         return _answer_on_engaging(point, situation)
-    act, state = _ACTS[point]
+    act, state = _ACT_AND_STATE[point]
     ruling = ruling_on(situation.duties, state, act, situation.about)
     if ruling.allowed is Allowed.UNKNOWN or ruling.not_provided_for:
         return None
@@ -47,7 +52,7 @@ def answer_point(point: Point, situation: Situation) -> PointAnswer | None:
 
 
 def _answer_on_help(point: Point, situation: Situation) -> PointAnswer | None:
-    """Support helps where it may not refuse."""
+    """Answer whether support helps, or whether its help ends, by whether it may refuse to help."""
     refusal = ruling_on(situation.duties, NEW_CASE, "refuse-help", situation.about)
     if refusal.allowed is Allowed.YES and situation.ended:
         vendor = issuer_name(situation.issuer)
@@ -63,6 +68,7 @@ def _answer_on_help(point: Point, situation: Situation) -> PointAnswer | None:
 
 
 def _answer_on_engaging(point: Point, situation: Situation) -> PointAnswer | None:
+    """Answer who contacts the product's maker, by a rule that the customer must do so."""
     for duty in duty_statuses(situation.duties, WITH_VENDOR):
         clause = duty.clause
         if (clause.party, clause.modality, clause.act) != (CUSTOMER, "must", "engage-vendor"):

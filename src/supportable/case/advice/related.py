@@ -1,4 +1,8 @@
-"""The state that advice without a case starts from, and the rules that bear on a demand without deciding it."""
+"""Finds the rules that bear on a demand of support without deciding it, and defines the state that advice without a case starts from.
+
+If support makes the removal of a product a condition for help, the rule that forbids this decides. The rule that support may request the
+removal later is related: the customer should know of it too. A "duty" is such a rule on what a party must or may do.
+"""
 
 from __future__ import annotations
 
@@ -22,17 +26,19 @@ _CUSTOMERS_PART = {
     REPRODUCE: REPRODUCTION,
     "engage-vendor": REFERRAL,
 }
+"""The kind of demand that each action of the customer fulfils."""
 
 
 def state_before(act: str) -> State:
-    """Return what an action of the provider shows about a new case."""
+    """Return the state of a new case in which support takes an action. Some actions show that another vendor is involved."""
     return WITH_VENDOR if act in WITH_OTHER_VENDOR else NEW_CASE
 
 
 def list_related(duties: Sequence[Duty], ruling: Ruling) -> tuple[DutyStatus, ...]:
     """Return the other duties that bear on an action: quoted ones first, then the provider's, and suggestions last."""
     statuses = duty_statuses(duties, state_before(ruling.act))
-    related = [duty for duty in statuses if duty not in ruling.deciding and _bears_on(duty, ruling.act)]
+    others = [duty for duty in statuses if duty not in ruling.deciding]
+    related = [duty for duty in others if _bears_on(duty, ruling.act)]
     related.sort(key=lambda duty: (not duty.is_quoted, duty.clause.party != PROVIDER, duty.clause.act.startswith("suggest")))
     return tuple(related)
 
@@ -45,6 +51,7 @@ def _bears_on(duty: DutyStatus, act: str) -> bool:
     if duty.applies is not TRUE:
         return False
     if clause.party == PROVIDER and clause.act not in ACTS:
+        # An action that only this vendor's rules name.
         return clause.modality == "may" and bool(clause.components)
     own_kind = kind_of(clause.act) if clause.party == PROVIDER else _CUSTOMERS_PART.get(clause.act)
     return bool(kind) and own_kind == kind

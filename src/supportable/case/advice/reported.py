@@ -1,4 +1,15 @@
-"""A text that describes a system, and may go on with what support said."""
+"""Reads a text that describes a system, and may go on with what the vendor's support said.
+
+    SQL Server 2022 on Windows Server 2022 with CrowdStrike. Microsoft told us to uninstall CrowdStrike.
+
+gives the system "SQL Server 2022, Windows Server 2022, CrowdStrike", the vendor that speaks (the "issuer") "microsoft", and the third-party
+product that it speaks of (the "component") "CrowdStrike". `read_report` works in this order:
+
+1. It splits the text into the description (here the first sentence) and support's words. Without the latter, all is description.
+2. It reads the system from the whole text, unless that loses a fact of the description.
+3. It takes the vendor from support's words, unless the caller gives one.
+4. It takes the product from the whole text if that names only one. For a table, the only one in support's words is enough.
+"""
 
 from __future__ import annotations
 
@@ -40,59 +51,70 @@ class Reported(NamedTuple):
 def read_report(text: str, question: PolicyQuery, packs: Sequence[Compiled], issuer: str = "", *, for_table: bool = False) -> Reported:
     """Return what a text is about. Raise `UsageError` if it names no system, or several.
 
-    A reply needs the user's choice wherever another product may be meant. A table, which names its product and writes to nobody, does not.
+    `for_table` allows more guesses: the table of all demands names its vendor and product, and is sent to nobody, unlike a reply.
     """
-    described, said = split_report(text)
-    if not said:
+    description, support_words = split_report(text)
+    if not support_words:
         return Reported(reading_of_words(text, question), text, issuer)
-    system = _read_system(_without_other_design(text, described), described, question)
+    system = _read_system(_without_other_design(text, description), description, question)
     reading = system.reading
-    # The reply to a demand goes to whoever made it, or to nobody.
-    is_addressed = not for_table and bool(demand_reported(text) or read_whole_demand(text))
-    issuer = issuer or (vendor_in(said) if is_addressed else _find_speaker(said, reading, question, packs))
+    needs_reply = not for_table and bool(demand_reported(text) or read_whole_demand(text))
+    if not issuer:
+        # A reply must go to whoever made the demand, so that vendor counts even if it has no policy for the system.
+        issuer = vendor_in(support_words) if needs_reply else _find_speaker(support_words, reading, question, packs)
     component = component_meant(system.named, reading, question, packs, issuer)
     if for_table:
-        reading = _keep_unread_of(described, reading)
-        component = component or component_meant(components_named(without_own_test(said)), reading, question, packs, issuer)
-    elif not is_addressed and not component:
+        reading = _keep_unread_of(description, reading)
+        component = component or component_meant(components_named(without_own_test(support_words)), reading, question, packs, issuer)
+    elif not needs_reply and not component:
         # With neither a demand nor its product, the whole text may be a description after all.
         with suppress(UsageError):
             return Reported(reading_of_words(text, question), text, issuer)
     return Reported(reading, system.description, issuer, component)
 
 
-def _without_other_design(text: str, described: str) -> str:
-    """Return a text without designs that need other cluster software than it names. They are support's lab, or its proposal."""
+def _without_other_design(text: str, description: str) -> str:
+    """Blank out the designs of a cluster that need other cluster software than the text names. They are support's lab, or its proposal."""
     mentions = mentions_in(text).mentions
-    named = {mention.fields[SERVICE] for mention in mentions if SERVICE in mention.fields}
-    others = [(mention.start, mention.end) for mention in mentions if SERVICE in mention.implied and mention.implied[SERVICE] not in named]
-    return blanked(text, [(start, end) for start, end in others if text[start:end] not in described]) if named else text
+    named_services = {mention.fields[SERVICE] for mention in mentions if SERVICE in mention.fields}
+    if not named_services:
+        return text
+    spans = []
+    for mention in mentions:
+        implies_other_service = SERVICE in mention.implied and mention.implied[SERVICE] not in named_services
+        if implies_other_service and text[mention.start : mention.end] not in description:
+            spans.append((mention.start, mention.end))
+    return blanked(text, spans)
 
 
-def _read_system(text: str, described: str, question: PolicyQuery) -> AskedSystem:
+def _read_system(text: str, description: str, question: PolicyQuery) -> AskedSystem:
     """Read the whole text, unless that loses a part of the description. Support also speaks of labs and of other releases."""
-    alone = None
+    by_description = None
     with suppress(UsageError):
-        alone = AskedSystem(reading_of_words(described, question), described, components_named(text), is_read_whole=False)
+        by_description = AskedSystem(reading_of_words(description, question), description, components_named(text), is_read_whole=False)
     try:
-        whole = read_beside_demand(text, question)
+        by_whole_text = read_beside_demand(text, question)
     except UsageError as error:
-        if alone is None:
+        if by_description is None:
             # Its message would quote the text without the words of the demand.
             raise UsageError("the text has a demand, but does not describe one system", hint=error.hint) from None
-        return alone
-    return whole if alone is None or _list_stated(alone.reading) <= _list_stated(whole.reading) else alone
+        return by_description
+    if by_description is None:
+        return by_whole_text
+    keeps_all_facts = _collect_stated_facts(by_description.reading) <= _collect_stated_facts(by_whole_text.reading)
+    return by_whole_text if keeps_all_facts else by_description
 
 
-def _list_stated(reading: Reading) -> set[object]:
+def _collect_stated_facts(reading: Reading) -> set[object]:
     deployment = reading.deployment
-    facts = {fact for words in deployment.words if not words.implied for fact in words.fields}
+    typed_phrases = [phrase for phrase in deployment.words if not phrase.implied]
+    facts = {fact for phrase in typed_phrases for fact in phrase.fields}
     return {*facts, *(component.id for component in components_of(deployment))}
 
 
-def _find_speaker(said: str, reading: Reading, question: PolicyQuery, packs: Sequence[Compiled]) -> str:
+def _find_speaker(support_words: str, reading: Reading, question: PolicyQuery, packs: Sequence[Compiled]) -> str:
     """Return the vendor that speaks, unless it makes the third-party cluster software or has no policy for the system."""
-    vendor = vendor_in(said)
+    vendor = vendor_in(support_words)
     makers = [issuer_called(other.maker) for other in components_of(reading.deployment) if other.id == CLUSTER_SERVICE.id]
     if vendor in makers and is_third_party_cluster(reading.deployment):
         return ""
@@ -106,7 +128,12 @@ def _find_speaker(said: str, reading: Reading, question: PolicyQuery, packs: Seq
 
 def _keep_unread_of(description: str, reading: Reading) -> Reading:
     """Return a reading in which the words of support do not count as unknown parts of the system."""
-    deployment, own = reading.deployment, set(words_of(description))
-    words = tuple(read for read in deployment.words if read.fields or read.text or own.issuperset(words_of(read.words)))
-    clauses = [clause for clause in deployment.unchecked if own.issuperset(words_of(clause))]
-    return reading._replace(deployment=deployment.with_words(words).with_unchecked(clauses))
+    deployment = reading.deployment
+    described_words = set(words_of(description))
+    phrases = []
+    for phrase in deployment.words:
+        has_meaning = phrase.fields or phrase.text
+        if has_meaning or described_words.issuperset(words_of(phrase.words)):
+            phrases.append(phrase)
+    clauses = [clause for clause in deployment.unchecked if described_words.issuperset(words_of(clause))]
+    return reading._replace(deployment=deployment.with_words(tuple(phrases)).with_unchecked(clauses))

@@ -1,4 +1,9 @@
-"""What each side may and must do in a support case about a third-party component, without opening a case."""
+"""Finds what each side may and must do in a support case about a third-party product (a "component"), without opening a case.
+
+`situation_of` checks a system and gathers what all advice starts from. For Exchange 2003 on Veritas Cluster Server, that is the vendor
+(the "issuer") Microsoft, the component Veritas Cluster Server, and the duties: the rules on conduct, such as those of Microsoft's article
+KB 810986. `support_process` lists these duties in words. A "clause" is one cited rule, and a "pack" a folder of one vendor's clauses.
+"""
 
 from __future__ import annotations
 
@@ -59,8 +64,7 @@ class SupportProcess(NamedTuple):
 class Situation(NamedTuple):
     """What a new case would start from: its vendor, its component (`None` where the facts show none) and their duties.
 
-    `sources` has the pack of each clause, and `missing` the unknown facts that it depends on. `headline` and `status` are those of `check`.
-    `ended` says which of the vendor's releases is outside its support period, if any.
+    `headline` and `status` are those that `check` gives for the system.
     """
 
     issuer: str
@@ -68,11 +72,14 @@ class Situation(NamedTuple):
     other_components: tuple[Component, ...]
     duties: tuple[Duty, ...]
     sources: Mapping[str, Pack]
+    """The pack of each clause, by the clause's id."""
     headline: str
     status: str
     as_of: str
     missing: Mapping[str, tuple[str, ...]]
+    """By a duty's id, the unknown facts that decide whether it applies."""
     ended: str = ""
+    """A sentence on the vendor's release that is outside its support period, or "" if none is."""
     promise: Clause | None = None
     """The help that the vendor promises beside this component, whatever the support status."""
     statements: tuple[Clause, ...] = ()
@@ -99,7 +106,7 @@ def situation_of(
     policy, verdict = select_policy(deployment, question, issuer, packs)
     answer = vendor_answer(verdict, question, policy.others, every=packs, waivers=reading.waivers)
     if answer is not None and answer["status"] == NOT_COVERED:
-        # The assumptions about usual systems cannot rule out a right to refuse one that no rule covers.
+        # No rule covers this system, so it is not a usual one. Assuming usual values must not decide whether support may refuse it.
         refusals = {finding.clause.id for finding in verdict.findings if finding.clause.act == "refuse-help"}
         answer["duties_assumed"] = {name: holds for name, holds in answer.get("duties_assumed", {}).items() if name not in refusals}
     components = components_of(deployment, policy.issuer)
@@ -119,23 +126,34 @@ def make_situation(
 ) -> Situation:
     """Gather what advice needs from a checked system, for the one of its components that the duties are `about`."""
     sources = {clause.id: compiled.pack for compiled in (*policy.compiled, *policy.others) for clause in compiled.pack.clauses}
+    sources |= {finding.clause.id: finding.pack for finding in verdict.findings}
     overall = (answer or {}).get("overall", {})
-    dated = {finding.clause.id for finding in verdict.findings if finding.clause.life_cycle}
-    ended = [problem for problem in (answer or {}).get("findings", ()) if problem["clause"] in dated and problem["status"] == NOT_SUPPORTED]
+    promise = _find_promise(verdict, about) if about else None
+    other_components = tuple(other for other in components if other != about)
+    statements = tuple(finding.clause for finding in verdict.findings if _is_for_table(finding))
+    missing = {finding.clause.id: _name_missing_facts(finding) for finding in verdict.findings if finding.clause.kind == "duty"}
     return Situation(
-        ended=as_sentence(ended[0]["text"]) if ended else "",
-        promise=_find_promise(verdict, about) if about else None,
         issuer=policy.issuer,
         component=about,
-        other_components=tuple(other for other in components if other != about),
+        other_components=other_components,
         duties=duties,
-        statements=tuple(finding.clause for finding in verdict.findings if _is_for_table(finding)),
-        sources=sources | {finding.clause.id: finding.pack for finding in verdict.findings},
+        sources=sources,
         headline=overall.get("headline", ""),
-        as_of=policy.as_of,
         status=overall.get("status", ""),
-        missing={finding.clause.id: _labels(finding) for finding in verdict.findings if finding.clause.kind == "duty"},
+        as_of=policy.as_of,
+        missing=missing,
+        ended=_describe_end_of_support(verdict, answer or {}),
+        promise=promise,
+        statements=statements,
     )
+
+
+def _describe_end_of_support(verdict: Verdict, answer: Mapping[str, Any]) -> str:
+    life_cycle_ids = {finding.clause.id for finding in verdict.findings if finding.clause.life_cycle}
+    for problem in answer.get("findings", ()):
+        if problem["clause"] in life_cycle_ids and problem["status"] == NOT_SUPPORTED:
+            return as_sentence(problem["text"])
+    return ""
 
 
 def _is_for_table(finding: Finding) -> bool:
@@ -143,21 +161,24 @@ def _is_for_table(finding: Finding) -> bool:
 
 
 def _find_promise(verdict: Verdict, component: Component) -> Clause | None:
+    """Return the first promise of help that is made for this kind of component, unless it can only be cited with a caveat."""
     for finding in verdict.findings:
         clause = finding.clause
         is_promise = (clause.party, clause.act) == (PROVIDER, HELP) and "case-open" in clause.when
-        if is_promise and finding.outcome == "true" and clause.components and duty_for(clause, component):
+        if not is_promise or finding.outcome != "true":
+            continue
+        if clause.components and duty_for(clause, component):
             return None if caveat(clause, finding.pack) else clause
     return None
 
 
 def vendors_without_requirements(reading: Reading, packs: Sequence[Compiled]) -> list[str]:
     """Return the vendors whose support may make a demand although they have no verdict on the system."""
-    verdicts = judge(reading.deployment, packs)
-    return [verdict.issuer for verdict in verdicts if not verdict.applies and has_rules_on_components(verdict)]
+    not_applying = [verdict for verdict in judge(reading.deployment, packs) if not verdict.applies]
+    return [verdict.issuer for verdict in not_applying if has_rules_on_components(verdict)]
 
 
-def _labels(finding: Finding) -> tuple[str, ...]:
+def _name_missing_facts(finding: Finding) -> tuple[str, ...]:
     return tuple(dict.fromkeys(label(read.field) for read in finding.missing))
 
 
@@ -166,24 +187,29 @@ def support_process(
 ) -> SupportProcess:
     """Return the duties for a component. Those that definitely apply come first, starting with those specific to its kind."""
     situation = situation_of(reading, question, packs, component=component, issuer=issuer)
-    duties = [duty for duty in situation.duties if duty.applies is not FALSE and concerns_a_case(duty.clause)]
+    possible = [duty for duty in situation.duties if duty.applies is not FALSE]
+    duties = [duty for duty in possible if concerns_a_case(duty.clause)]
     duties.sort(key=lambda duty: (duty.applies is not TRUE, not duty.clause.components, bool(duty.replaced), duty.clause.act not in ACTS))
-    obligations = (_obligation(duty, situation.sources.get(duty.clause.part_of or duty.clause.id), situation.issuer) for duty in duties)
+    obligations = (
+        _make_obligation(duty, situation.sources.get(duty.clause.part_of or duty.clause.id), situation.issuer) for duty in duties
+    )
     return SupportProcess(
         situation.issuer, situation.component, tuple(dict.fromkeys(obligations)), situation.other_components, situation.headline
     )
 
 
-def _obligation(duty: Duty, pack: Pack | None, issuer: str) -> Obligation:
+def _make_obligation(duty: Duty, pack: Pack | None, issuer: str) -> Obligation:
     clause, component = duty.clause, duty.component
+    when = tuple(component.fill(CASE_CONDITIONS[name]) for name in clause.when if name != "case-open")
+    until = tuple(component.fill(CASE_CONDITIONS[name]) for name in clause.until)
     return Obligation(
         rule=clause.part_of or clause.id,
         party=clause.party,
         modality=clause.modality,
         text=duty_sentence(clause, issuer, component),
         says=clause.says,
-        when=tuple(component.fill(CASE_CONDITIONS[name]) for name in clause.when if name != "case-open"),
-        until=tuple(component.fill(CASE_CONDITIONS[name]) for name in clause.until),
+        when=when,
+        until=until,
         certain=duty.applies is TRUE,
         inferred=is_our_reading(clause),
         note=replaced_note(clause, pack),

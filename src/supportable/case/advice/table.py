@@ -1,4 +1,12 @@
-"""The ruling on each kind of demand, for one vendor and product. The user picks the row, so no wording can be misread."""
+"""Makes the table of what a vendor's support may demand about a third-party product (a "component"), with a row for each kind of demand.
+
+The user picks the row, so no wording of theirs can be misread. For Exchange 2003 on Veritas Cluster Server, two of the rows are:
+
+    remove-before-help  No: it says that removal is not a precondition for support.
+    reproduce           Its procedure does not ask that of you. It may try to reproduce the issue itself.
+
+`ruling_on` decides each row by the vendor's duties, its rules on what each party must or may do. This module finds the words.
+"""
 
 from __future__ import annotations
 
@@ -28,6 +36,7 @@ from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
 
 _DEALINGS_WITH_VENDOR = ("engage-vendor", "work-with-vendor", "act-as-primary-liaison")
+"""Actions that are no demands, but whose rules are noted below the table: who deals with the component's maker."""
 
 
 class DemandRuling(NamedTuple):
@@ -72,7 +81,7 @@ class DemandTable(NamedTuple):
     @property
     def known(self) -> list[DemandRuling]:
         """The rows that a rule or the record decides."""
-        return [row for row in self.rulings if row.allowed is not Allowed.UNKNOWN or row.moot]
+        return [row for row in self.rulings if row.moot or row.allowed is not Allowed.UNKNOWN]
 
 
 def make_table(
@@ -97,8 +106,7 @@ def make_table(
 def list_rows(situation: Situation, state: State, acts: Sequence[str] = ()) -> list[DemandRuling]:
     """Return the ruling on some actions, by default each kind of demand, in one state of a case."""
     rows: list[DemandRuling] = []
-    if_promised = [REFUSE_TO_ASSIST] if situation.component and _list_own_words(situation, [ASSIST]) else []
-    for act in acts or (*list_demands(situation.component).values(), *if_promised):
+    for act in acts or _list_usual_acts(situation):
         ruling = ruling_on(situation.duties, state, act, situation.about)
         rules = tuple(dict.fromkeys(cited_rule(duty, situation) for duty in ruling.deciding))
         is_repeated = any(row.rules == rules and row.allowed is ruling.allowed for row in rows)
@@ -108,20 +116,33 @@ def list_rows(situation: Situation, state: State, acts: Sequence[str] = ()) -> l
     return rows
 
 
+def _list_usual_acts(situation: Situation) -> list[str]:
+    acts = list(list_demands(situation.component).values())
+    # Refusing to assist with the component's maker gets a row only if the vendor has a rule on such assistance.
+    if situation.component and _list_quoted_duties(situation, [ASSIST]):
+        acts.append(REFUSE_TO_ASSIST)
+    return acts
+
+
 def tabulate(situation: Situation, rows: Sequence[DemandRuling]) -> DemandTable:
     """Return the rows with their headline, notes and sources."""
-    dealings = _list_own_words(situation, _DEALINGS_WITH_VENDOR) if situation.component else []
+    dealings = _list_quoted_duties(situation, _DEALINGS_WITH_VENDOR) if situation.component else []
     notes = [_describe_dealing(duty, situation) for duty in dealings]
-    notes += _note_statements(situation)
-    notes += _note_replaced_texts(situation)
+    notes += _describe_statements(situation)
+    on_components = [duty for duty in situation.duties if duty.clause.components]
+    if any(duty.replaced and duty.applies is TRUE for duty in on_components):
+        notes.append(f"{issuer_name(situation.issuer)} has replaced its text on this, and the current one was not available.")
     if situation.status == NOT_SUPPORTED and not situation.ended:
         notes.append(f"The system: {as_sentence(situation.headline)}")
-    cited = [*(rule for row in rows for rule in row.rules), *(cited_rule(duty, situation) for duty in dealings)]
+    cited = [rule for row in rows for rule in row.rules]
+    cited += [cited_rule(duty, situation) for duty in dealings]
+    addresses = [rule.address for rule in cited if rule.address]
+    has_rules = any(row.rules for row in rows)
     return DemandTable(
-        headline=_write_headline(situation, has_rules=any(row.rules for row in rows)),
+        headline=_write_headline(situation, has_rules=has_rules),
         rulings=tuple(rows),
         notes=tuple(dict.fromkeys(notes)),
-        sources=tuple(dict.fromkeys(rule.address for rule in cited if rule.address)),
+        sources=tuple(dict.fromkeys(addresses)),
         issuer=situation.issuer,
         component=situation.component,
         other_components=situation.other_components,
@@ -150,40 +171,56 @@ def _describe_by_record(ruling: Ruling, situation: Situation) -> str:
     if ruling.allowed is Allowed.NO:
         return f"No: {reasons}."
     if ruling.moot:
-        return situation.about.fill(f"{'Questionable' if ruling.is_questionable else 'No longer needed'}: {ruling.moot}.")
+        label = "Questionable" if ruling.is_questionable else "No longer needed"
+        return situation.about.fill(f"{label}: {ruling.moot}.")
     if any(is_disclaimer(duty.clause) for duty in ruling.deciding):
-        return f"Yes, but do not count on it: it {_predicate(ruling.deciding[0], situation)}."
+        return f"Yes, but do not count on it: it {_phrase_rule(ruling.deciding[0], situation)}."
     if ruling.allowed is Allowed.YES and not ruling.permits:
         return f"Yes, as we read it: nothing in its procedure now forbids it to {act_words(ruling.act, situation.about)}."
-    return f"Not yet: {reasons}." if situation.is_case and len(ruling.deciding) == 1 and reasons else ""
+    if situation.is_case and len(ruling.deciding) == 1 and reasons:
+        return f"Not yet: {reasons}."
+    return ""
 
 
 def _describe_ruling(ruling: Ruling, act: str, situation: Situation, *, is_repeated: bool) -> str:
-    """Return the text of a row. It `is_repeated` if an earlier row has the same rules."""
+    """Return the text of a row from its rules. If it `is_repeated`, an earlier row has the same rules, which are not spelt out again."""
     if ruling.allowed is Allowed.UNKNOWN:
         return "No rule is known."
     if ruling.not_provided_for:
-        own_tests = _list_own_words(situation, ["reproduce-issue"]) if kind_of(act) == REPRODUCTION else []
-        return " ".join(("Its procedure does not ask that of you.", *(f"It {_predicate(duty, situation)}." for duty in own_tests)))
+        own_tests = _list_quoted_duties(situation, ["reproduce-issue"]) if kind_of(act) == REPRODUCTION else []
+        return " ".join(("Its procedure does not ask that of you.", *(f"It {_phrase_rule(duty, situation)}." for duty in own_tests)))
     first = ruling.deciding[0]
     if first.applies is not TRUE:
         return f"It depends on {describe_missing(first, situation)}."
     if ruling.allowed is Allowed.NO:
-        return f"No: it {_predicate(first, situation)}."
+        return f"No: it {_phrase_rule(first, situation)}."
     if ruling.allowed is Allowed.YES:
         result = "Yes, as we read it" if _is_inferred(first, act) else "Yes"
-        return f"{result}: it may {act_words(act, situation.about)}." if is_repeated else f"{result}: it {_predicate(first, situation)}."
+        if is_repeated:
+            return f"{result}: it may {act_words(act, situation.about)}."
+        return f"{result}: it {_phrase_rule(first, situation)}."
     if is_repeated:
         return f"It depends: by the rule above, it may also {act_words(act, situation.about)}."
-    # Without a condition of the vendor's, a rule's sentence alone would read as a yes.
-    is_conditional = ruling.objections and first.clause.modality == "may"
-    sentences = ["Not yet."] if situation.is_case and ruling.objections else []
-    sentences += [] if is_conditional else ["It depends."]
+    return _describe_conditions(ruling, act, situation)
+
+
+def _describe_conditions(ruling: Ruling, act: str, situation: Situation) -> str:
+    """Return the text of a row whose result is "it depends", with a sentence for each rule."""
+    sentences = []
+    if situation.is_case and ruling.objections:
+        sentences.append("Not yet.")
+    # "It may ... if ..." shows by itself that it depends. A sentence without a condition would read as a yes.
+    states_condition = ruling.objections and ruling.deciding[0].clause.modality == "may"
+    if not states_condition:
+        sentences.append("It depends.")
     for duty in ruling.deciding:
-        opening = "As we read it, it" if _is_inferred(duty, act) else "It"
         if duty.is_doubtful:
             opening = "As we read an incomplete or second-hand text, it"
-        sentences.append(f"{opening} {_predicate(duty, situation)}.")
+        elif _is_inferred(duty, act):
+            opening = "As we read it, it"
+        else:
+            opening = "It"
+        sentences.append(f"{opening} {_phrase_rule(duty, situation)}.")
     return " ".join(dict.fromkeys(sentences))
 
 
@@ -191,8 +228,8 @@ def _is_inferred(duty: DutyStatus, act: str) -> bool:
     return duty.clause.our_reading or is_implied(duty, act)
 
 
-def _predicate(duty: DutyStatus, situation: Situation) -> str:
-    """Return what a rule says of support, with the pack's modal verb."""
+def _phrase_rule(duty: DutyStatus, situation: Situation) -> str:
+    """Return what a rule says of support, to follow "it": "may try to reproduce the issue itself"."""
     clause = duty.clause
     if situation.is_derived(clause):
         return f"{duty_words(clause, duty.component)}, given the system's support status"
@@ -200,10 +237,10 @@ def _predicate(duty: DutyStatus, situation: Situation) -> str:
     return says if clause.party == PROVIDER else f"says that the customer {says}"
 
 
-def _list_own_words(situation: Situation, acts: Sequence[str]) -> list[DutyStatus]:
+def _list_quoted_duties(situation: Situation, acts: Sequence[str]) -> list[DutyStatus]:
     """Return the duties for some actions that apply to the system, and that the vendor states itself."""
-    duties = duty_statuses(situation.duties, NEW_CASE)
-    return [duty for duty in duties if duty.clause.act in acts and duty.applies is TRUE and duty.is_quoted]
+    on_acts = [duty for duty in duty_statuses(situation.duties, NEW_CASE) if duty.clause.act in acts]
+    return [duty for duty in on_acts if duty.applies is TRUE and duty.is_quoted]
 
 
 def _describe_dealing(duty: DutyStatus, situation: Situation) -> str:
@@ -213,14 +250,9 @@ def _describe_dealing(duty: DutyStatus, situation: Situation) -> str:
     return one_line(f"{party} {duty.component.fill(duty.clause.in_short)}.")
 
 
-def _note_statements(situation: Situation) -> Iterator[str]:
+def _describe_statements(situation: Situation) -> Iterator[str]:
     """Yield, as one sentence, what else the documents with duties on this component say of the vendor."""
     documents = {duty.clause.citation.document for duty in situation.duties if duty.clause.components}
     predicates = [clause.in_short for clause in situation.statements if clause.citation.document in documents]
     if predicates:
         yield one_line(f"{issuer_name(situation.issuer)} {situation.about.fill(joined(predicates))}.")
-
-
-def _note_replaced_texts(situation: Situation) -> Iterator[str]:
-    if any(duty.replaced and duty.applies is TRUE and duty.clause.components for duty in situation.duties):
-        yield f"{issuer_name(situation.issuer)} has replaced its text on this, and the current one was not available."

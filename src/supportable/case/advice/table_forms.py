@@ -1,4 +1,11 @@
-"""The table of rulings as text and as JSON values."""
+"""Shows the table of what a vendor's support may demand as text and as JSON values.
+
+In the text, a row is the word for a kind of demand, and whether support may make it:
+
+    remove-before-help  No: it says that removal is not a precondition for support.
+
+Demands on which no rule is known get no row, and are listed in one sentence below the table.
+"""
 
 from __future__ import annotations
 
@@ -34,8 +41,8 @@ def table_lines(table: DemandTable, width: int, *, full: bool = False) -> list[s
         if full:
             lines += [line for rule in row.rules for line in rule_lines(rule, width, full=True)]
     unknown = [row.demand for row in table.rulings if row not in table.known]
-    unruled = f"No rule is known for: {', '.join(unknown)}." if unknown and table.known else ""
-    for paragraph in (" ".join((*table.notes, unruled)).strip(), *remarks(table)):
+    no_rule_note = f"No rule is known for: {', '.join(unknown)}." if unknown and table.known else ""
+    for paragraph in (" ".join((*table.notes, no_rule_note)).strip(), *remarks(table)):
         lines += wrap_lines(printable(paragraph), width)
     return [*lines, *(printable(f"Source: {address}") for address in table.sources)]
 

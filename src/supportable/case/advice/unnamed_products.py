@@ -1,4 +1,8 @@
-"""A product that a description names only by its maker, so that it may or may not be the cluster software."""
+"""Settles which product is meant where the description of a system names only its maker.
+
+Such a description gives a placeholder component ("MAKER software"). If the maker also sells cluster software, it stays open whether the
+system uses that, and the deployment has an "unsettled" record with the facts that might hold. Advice needs the very product.
+"""
 
 from __future__ import annotations
 
@@ -15,22 +19,25 @@ from supportable.facts.unsettled import list_unsettled
 
 
 def settle_maker(reading: Reading, given: Component | str, doubts: Doubts) -> tuple[Reading, Component | str, Doubts]:
-    """Put the product that is `given` in the place of its maker's name. Without one, offer the maker's products to choose from."""
+    """Return the arguments with the product that the user has `given` in the place of its maker's placeholder.
+
+    If the user gave no product, or only the maker again, return "" for it, and doubts that offer the maker's products to choose from.
+    """
     deployment = reading.deployment
-    for unnamed in components_of(deployment):
-        products = list_products_meant(unnamed)
-        facts = [product.fact for product in products if product.fact]
-        records = [record for record in list_unsettled(deployment) if dict(record.might) in facts]
-        if not records:
+    for placeholder in components_of(deployment):
+        products = list_products_meant(placeholder)
+        possible_facts = [product.fact for product in products if product.fact]
+        open_records = [record for record in list_unsettled(deployment) if dict(record.might) in possible_facts]
+        if not open_records:
             continue
         name = given if isinstance(given, str) else given.product
-        if not given or name_key(name) == name_key(unnamed.maker):
+        if not given or name_key(name) == name_key(placeholder.maker):
             candidates = [of_product(product).component for product in products]
             return reading, "", doubts._replace(product=True, named=(*doubts.named, *candidates))
         for product in products:
             if is_called(of_product(product).component, name):
-                others = tuple(record for record in deployment.unsettled if record not in records)
-                settled = without_component(deployment, unnamed)._replace(unsettled=others)
+                other_records = tuple(record for record in deployment.unsettled if record not in open_records)
+                settled = without_component(deployment, placeholder)._replace(unsettled=other_records)
                 if SERVICE in product.fact:
                     settled = with_answers(settled, {SERVICE: product.name})
                 return reading._replace(deployment=settled), given, doubts
