@@ -198,7 +198,7 @@ def test_a_deployment_file_round_trips(facts):
 
 def test_referring_actions_are_known_actions():
     """The actions that the search treats as referrals are in the catalogue of actions."""
-    from supportable.case.rehearsal.rehearsal import _POINTING
+    from supportable.case.rehearsal.gaps import _POINTING
 
     assert set(_POINTING) <= set(ACTS)
 

@@ -1,4 +1,8 @@
-"""Prepares and runs a rehearsal for evidence or for an existing case."""
+"""Prepares and runs a rehearsal, which plays through every course that a support case can take: for a system's files, or for a stored case.
+
+A rehearsal needs one vendor (the "issuer"), one third-party product (the "component"), and the duties: the vendors' rules on what each
+party must or may do. For Exchange 2003 on Veritas Cluster Server, these are Microsoft, Veritas Cluster Server, and above all KB 810986.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,8 @@ from supportable.case.duties.case_policy import Policy, duties_of, select_policy
 from supportable.case.duties.components import find_component
 from supportable.case.duties.new_facts import suspect_ids, with_components
 from supportable.case.duties.rules import Duty
-from supportable.case.rehearsal.rehearsal import Rehearsal, rehearse, stage_of
+from supportable.case.rehearsal.rehearsal import Rehearsal, rehearse
+from supportable.case.rehearsal.stage_edges import stage_of
 from supportable.evidence.names import issuer_name
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -56,20 +61,19 @@ def rehearse_evidence(
     policy, verdict = select_policy(deployment, question, issuer, compiled)
     answer = vendor_answer(verdict, question, policy.others, every=compiled, waivers=reading.waivers)
     components = components_of(deployment, policy.issuer) or (CLUSTER_SERVICE,)
-    about = (find_component(components, suspect_ids(deployment, policy.issuer, [component])[0]) if component else None) or components[0]
+    about = components[0]
+    if component:
+        suspect_id = suspect_ids(deployment, policy.issuer, [component])[0]
+        about = find_component(components, suspect_id) or about
     duties = duties_of(verdict, deployment, policy._replace(others=()), answer, about, question.as_of)
-    foreign = tuple(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer != verdict.issuer)
-    others = judge_deployment(verdict.deployment, foreign)
+
+    other_packs = tuple(each for each in compiled if each.pack.issuer != verdict.issuer)
+    others = judge_deployment(verdict.deployment, other_packs)
     for other in others:
+        other_policy = Policy(other.issuer, tuple(each for each in other_packs if each.pack.issuer == other.issuer))
+        other_duties = duties_of(other, verdict.deployment, other_policy, answer=None, component=about)
         # From another vendor's packs, use only the duties of vendors. Its own customers and support are not parties to this case.
-        texts = duties_of(
-            other,
-            verdict.deployment,
-            Policy(other.issuer, tuple(compiled_pack for compiled_pack in foreign if compiled_pack.pack.issuer == other.issuer)),
-            None,
-            about,
-        )
-        duties = (*duties, *(duty for duty in texts if duty.clause.party in VENDORS))
+        duties += tuple(duty for duty in other_duties if duty.clause.party in VENDORS)
     return RehearsalReport(
         deployment=deployment,
         verdict=verdict,
@@ -86,6 +90,7 @@ def rehearse_evidence(
 def rehearse_case(case: CaseFile) -> RehearsalReport:
     """Explore every path for the deployment of a case, from the beginning."""
     opening = case.opening
+    others = judge_deployment(case.verdict.deployment, case.policy.others) if case.policy is not None else ()
     return RehearsalReport(
         deployment=case.deployment,
         verdict=case.verdict,
@@ -93,7 +98,7 @@ def rehearse_case(case: CaseFile) -> RehearsalReport:
         rehearsal=rehearse(case.duties, issuer_name(opening["issuer"])),
         as_of=opening["as_of"],
         known=opening["known"],
-        others=judge_deployment(case.verdict.deployment, case.policy.others) if case.policy is not None else (),
+        others=others,
         answer=case.answer,
         other_components=tuple(component for component in case.components if component.id != case.component.id),
         stage=stage_of(case.ledger.state),

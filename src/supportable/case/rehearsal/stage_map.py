@@ -1,5 +1,6 @@
-"""Lays out a stage diagram: the pixel positions of its boxes, arrows and labels.
+"""Lays out the diagram of the stages that a support case can pass through: the pixel positions of its boxes, arrows and labels.
 
+`draw` turns a `Diagram`, which only says which stages ("open", "suspected", ...) are connected, into a `Drawing` for an SVG picture.
 The set of stages is fixed, so each has a fixed grid position and most arrows have a fixed route. Unused rows are collapsed.
 """
 
@@ -11,8 +12,11 @@ from typing import NamedTuple
 
 from supportable.case.rehearsal.stages import ENDS, TONES, Connection, Diagram, members
 
-_WIDE, _HIGH, _COLUMN, _ROW = 136.0, 44.0, 160.0, 96.0
+# In pixels: the size of a box, the size of a cell of the grid, and the centre of the top left cell.
+_WIDE, _HIGH = 136.0, 44.0
+_COLUMN, _ROW = 160.0, 96.0
 _LEFT, _TOP = 89.0, 66.0
+_OUTCOME_ROW = 7
 _GRID = {
     "open": (2, 0), "suspected": (1, 1), "believed": (2, 1), "unrelated": (3, 1),
     "reproduced": (3, 2), "not reproduced": (4, 2),
@@ -24,7 +28,10 @@ _GRID = {
 """Column and row of each stage."""
 
 _HALF_WIDE, _HALF_HIGH = _WIDE / 2 / _COLUMN, _HIGH / 2 / _ROW
+"""Half the size of a box, in columns and rows."""
 Point = tuple[float, float]
+_Rectangle = tuple[float, float, float, float]
+"""Left, top, right and bottom."""
 
 _ROUTES: dict[tuple[str, str], tuple[Point, ...]] = {
     ("open", "believed"): ((0, _HALF_HIGH), (0, 1 - _HALF_HIGH)),
@@ -107,15 +114,18 @@ class _Grid:
     def __init__(self, stages: tuple[str, ...]) -> None:
         self.left = _LEFT - _COLUMN * min(_GRID[stage][0] for stage in stages)
         used = {_GRID[stage][1] for stage in stages}
-        self.at = [0.0]
-        for row in range(1, 8):
+        self.row_offsets = [0.0]
+        for row in range(1, _OUTCOME_ROW + 1):
             # Leave a gap between the outcomes and the frame around the open stages.
-            height = _ROW * (1.25 if row == 7 else 1)
-            self.at.append(self.at[-1] + (height if row in used else 0))
+            height = _ROW * (1.25 if row == _OUTCOME_ROW else 1)
+            self.row_offsets.append(self.row_offsets[-1] + (height if row in used else 0))
 
     def y(self, row: float) -> float:
-        whole = min(max(int(row), 0), 6)
-        return _TOP + self.at[whole] + (row - whole) * ((self.at[whole + 1] - self.at[whole]) or _ROW)
+        """Return the pixel position of a row. The corners of arrows lie between rows, at 1.5 for example."""
+        above = min(max(int(row), 0), _OUTCOME_ROW - 1)
+        distance = self.row_offsets[above + 1] - self.row_offsets[above]
+        is_collapsed = distance == 0
+        return _TOP + self.row_offsets[above] + (row - above) * (_ROW if is_collapsed else distance)
 
     def middle(self, stage: str) -> Point:
         column, row = _GRID[stage]
@@ -130,44 +140,52 @@ class _Grid:
         route = _ROUTES.get((way.origin, way.target))
         column, row = _GRID[way.origin]
         if route is None:
-            return _straight(self.middle(way.origin), (x, y))
+            return _route_directly(self.middle(way.origin), (x, y))
         points = [(self.left + (column + across) * _COLUMN, self.y(row + down)) for across, down in route]
         # Snap both ends to their boxes, because collapsed rows distort the offsets.
-        return [_edge(points[0], self.middle(way.origin)), *points[1:-1], _edge(points[-1], (x, y))]
+        return [_snap_to_box(points[0], self.middle(way.origin)), *points[1:-1], _snap_to_box(points[-1], (x, y))]
 
 
-def _edge(point: Point, middle: Point) -> Point:
-    if abs(point[0] - middle[0]) >= _WIDE / 2 - 1:
-        height = min(max(point[1], middle[1] - _HIGH / 4), middle[1] + _HIGH / 4)
-        return (middle[0] + (_WIDE / 2 if point[0] > middle[0] else -_WIDE / 2), height)
-    return (point[0], middle[1] + (_HIGH / 2 if point[1] > middle[1] else -_HIGH / 2))
+def _snap_to_box(point: Point, middle: Point) -> Point:
+    """Move the end of an arrow onto the border of the box around `middle`."""
+    (x, y), (box_x, box_y) = point, middle
+    is_at_side = abs(x - box_x) >= _WIDE / 2 - 1
+    if is_at_side:
+        side_x = box_x + _WIDE / 2 if x > box_x else box_x - _WIDE / 2
+        return side_x, min(max(y, box_y - _HIGH / 4), box_y + _HIGH / 4)
+    border_y = box_y + _HIGH / 2 if y > box_y else box_y - _HIGH / 2
+    return x, border_y
 
 
-def _straight(origin: Point, target: Point) -> list[Point]:
+def _route_directly(origin: Point, target: Point) -> list[Point]:
     """Route an arrow that has no fixed route: down, across between two rows, and down again."""
-    down = target[1] > origin[1]
-    side = _HIGH / 2 if down else -_HIGH / 2
-    start, end = (origin[0] + 36, origin[1] + side), (target[0] + 36, target[1] - side)
-    if abs(origin[1] - target[1]) < 1:
-        step = _WIDE / 2 if target[0] > origin[0] else -_WIDE / 2
-        return [(origin[0] + step, origin[1]), (target[0] - step, target[1])]
-    turn = end[1] - side * 1.2
-    return [start, (start[0], turn), (end[0], turn), end]
+    (from_x, from_y), (to_x, to_y) = origin, target
+    is_same_row = abs(from_y - to_y) < 1
+    if is_same_row:
+        to_side = _WIDE / 2 if to_x > from_x else -_WIDE / 2
+        return [(from_x + to_side, from_y), (to_x - to_side, to_y)]
+    to_border = _HIGH / 2 if to_y > from_y else -_HIGH / 2
+    off_centre = 36
+    start_x, end_x = from_x + off_centre, to_x + off_centre
+    end_y = to_y - to_border
+    turn_y = end_y - to_border * 1.2
+    return [(start_x, from_y + to_border), (start_x, turn_y), (end_x, turn_y), (end_x, end_y)]
 
 
 def draw(diagram: Diagram) -> Drawing:
     """Return the picture of a diagram."""
     grid = _Grid(diagram.stages)
-    frames = _frames(diagram, grid)
-    boxes = tuple(_box(stage, grid, diagram) for stage in diagram.stages)
+    frames = _make_frames(diagram, grid)
+    boxes = tuple(_make_box(stage, grid, diagram) for stage in diagram.stages)
+    # A label must cover neither a box nor an earlier label.
     taken = [(box.x - _WIDE / 2, box.y - _HIGH / 2, box.x + _WIDE / 2, box.y + _HIGH / 2) for box in boxes]
     arrows = []
     for way in diagram.ways:
         corners = grid.corners(way, frames)
         label = ", ".join(map(str, way.numbers))
-        x, y = _place(corners, 9 + 4.0 * len(label), taken)
+        x, y = _place_label(corners, half_width=9 + 4.0 * len(label), taken=taken)
         taken.append((x - 11, y - 11, x + 11, y + 11))
-        arrows.append(Arrow(path=_path(corners), label=label, x=x, y=y, by_clause=way.by_clause, marked=way.marked))
+        arrows.append(Arrow(path=_write_path(corners), label=label, x=x, y=y, by_clause=way.by_clause, marked=way.marked))
     height = max(box.y for box in boxes) + _HIGH / 2 + 28
     # Draw highlighted arrows on top.
     ordered = sorted(arrows, key=lambda arrow: arrow.marked)
@@ -175,71 +193,74 @@ def draw(diagram: Diagram) -> Drawing:
     return Drawing(width=width, height=height, frames=tuple(frames.values()), boxes=boxes, arrows=tuple(ordered))
 
 
-def _box(stage: str, grid: _Grid, diagram: Diagram) -> Box:
+def _make_box(stage: str, grid: _Grid, diagram: Diagram) -> Box:
     x, y = grid.middle(stage)
-    rank = ENDS.index(stage) if stage in ENDS else -1
-    below = "" if rank < 0 else {0: "best outcome", len(ENDS) - 1: "withdrawn"}.get(rank, f"outcome {rank + 1} of {len(ENDS)}")
-    return Box(
-        stage=stage,
-        x=x,
-        y=y,
-        lines=tuple(wrap(diagram.label(stage), 20)),
-        tone=TONES[rank] if rank >= 0 else "",
-        below=below,
-        marked=stage in diagram.marked,
-    )
+    tone = below = ""
+    if stage in ENDS:
+        rank = ENDS.index(stage)
+        tone = TONES[rank]
+        captions = {0: "best outcome", len(ENDS) - 1: "withdrawn"}
+        below = captions.get(rank, f"outcome {rank + 1} of {len(ENDS)}")
+    lines = tuple(wrap(diagram.label(stage), 20))
+    return Box(stage=stage, x=x, y=y, lines=lines, tone=tone, below=below, marked=stage in diagram.marked)
 
 
-def _frames(diagram: Diagram, grid: _Grid) -> dict[str, Frame]:
+def _make_frames(diagram: Diagram, grid: _Grid) -> dict[str, Frame]:
     """Return a frame around each group. The inner frame is omitted if it would contain the same stages as the outer one."""
-    frames: dict[str, Frame] = {}
-    stages = diagram.stages
-    if members("search", stages) != members("case", stages):
-        # An arrow leaves a frame directly above its target.
-        beside = [grid.middle(way.target)[0] for way in diagram.ways if way.origin == "search"]
-        frames["search"] = _around(
-            diagram.label("search"), [grid.middle(stage) for stage in members("search", stages)], beside, (6, 18, 27)
-        )
-    frames["case"] = _around(diagram.label("case"), [grid.middle(stage) for stage in members("case", stages)], [], (13, 38, 32))
-    return dict(reversed(frames.items()))
+    outer = [grid.middle(stage) for stage in members("case", diagram.stages)]
+    inner = [grid.middle(stage) for stage in members("search", diagram.stages)]
+    frames = {"case": _frame_around(diagram.label("case"), outer, exits=[], padding=(13, 38, 32))}
+    if inner != outer:
+        # An arrow leaves a frame directly above its target, so the frame has to reach that far.
+        targets = [grid.middle(way.target) for way in diagram.ways if way.origin == "search"]
+        frames["search"] = _frame_around(diagram.label("search"), inner, exits=[x for x, _ in targets], padding=(6, 18, 27))
+    return frames
 
 
-def _around(title: str, places: list[Point], beside: list[float], pad: tuple[float, float, float]) -> Frame:
-    across, columns = pad[0] + _WIDE / 2, [x for x, _ in places] + beside
-    left, right = min(x for x, _ in places) - across, max(columns) + across
-    top, bottom = min(y for _, y in places) - _HIGH / 2 - pad[1], max(y for _, y in places) + _HIGH / 2 + pad[2]
+def _frame_around(title: str, centres: list[Point], exits: list[float], padding: tuple[float, float, float]) -> Frame:
+    """Return a frame around the boxes at `centres`, which reaches right as far as the x positions in `exits`."""
+    pad_sides, pad_top, pad_bottom = padding
+    xs, ys = [x for x, _ in centres], [y for _, y in centres]
+    margin = pad_sides + _WIDE / 2
+    left, right = min(xs) - margin, max(xs + exits) + margin
+    top, bottom = min(ys) - _HIGH / 2 - pad_top, max(ys) + _HIGH / 2 + pad_bottom
     return Frame(title=title, x=left, y=top, width=right - left, height=bottom - top)
 
 
-def _place(corners: list[Point], half: float, taken: list[tuple[float, float, float, float]]) -> Point:
-    """Return the position of an arrow's label: the first free spot along the arrow."""
-    spots = [spot for pair in pairwise(corners) for spot in _spots(*pair)]
-    total = len(spots)
-    order = sorted(range(total), key=lambda index: abs(index - total * 0.35))
-    free = (spots[index] for index in order if not any(_near(spots[index], half, box) for box in taken))
-    return next(free, spots[total // 2])
+def _place_label(corners: list[Point], half_width: float, taken: list[_Rectangle]) -> Point:
+    """Return the free spot that is nearest to about a third of the way along an arrow, or its middle if none is free."""
+    spots = [spot for start, end in pairwise(corners) for spot in _list_spots(start, end)]
+    preferred = len(spots) * 0.35
+    for index in sorted(range(len(spots)), key=lambda index: abs(index - preferred)):
+        if not any(_would_overlap(spots[index], half_width, area) for area in taken):
+            return spots[index]
+    return spots[len(spots) // 2]
 
 
-def _spots(start: Point, end: Point) -> list[Point]:
+def _list_spots(start: Point, end: Point) -> list[Point]:
+    """Return points about 8 pixels apart along a line."""
     length = abs(end[0] - start[0]) + abs(end[1] - start[1])
     count = max(int(length // 8), 1)
     return [(start[0] + (end[0] - start[0]) * step / count, start[1] + (end[1] - start[1]) * step / count) for step in range(count + 1)]
 
 
-def _near(spot: Point, half: float, box: tuple[float, float, float, float]) -> bool:
-    return box[0] - half < spot[0] < box[2] + half and box[1] - 10 < spot[1] < box[3] + 10
+def _would_overlap(spot: Point, half_width: float, area: _Rectangle) -> bool:
+    x, y = spot
+    left, top, right, bottom = area
+    return left - half_width < x < right + half_width and top - 10 < y < bottom + 10
 
 
-def _path(corners: list[Point]) -> str:
+def _write_path(corners: list[Point]) -> str:
     """Return an SVG path with rounded corners."""
     parts = [f"M{corners[0][0]:.0f} {corners[0][1]:.0f}"]
     for before, corner, after in zip(corners, corners[1:], corners[2:], strict=False):
-        first, second = _towards(corner, before), _towards(corner, after)
+        first, second = _step_towards(corner, before), _step_towards(corner, after)
         parts.append(f"L{first[0]:.0f} {first[1]:.0f}Q{corner[0]:.0f} {corner[1]:.0f} {second[0]:.0f} {second[1]:.0f}")
     return "".join([*parts, f"L{corners[-1][0]:.0f} {corners[-1][1]:.0f}"])
 
 
-def _towards(corner: Point, other: Point, radius: float = 9) -> Point:
+def _step_towards(corner: Point, other: Point, radius: float = 9) -> Point:
+    """Return where the rounding of a corner meets the line to `other`: `radius` pixels along it, and at most half way."""
     across, down = other[0] - corner[0], other[1] - corner[1]
     length = (across**2 + down**2) ** 0.5 or 1.0
     share = min(radius, length / 2) / length

@@ -1,7 +1,8 @@
-"""Turns a rehearsal into a format-independent diagram with numbered arrows.
+"""Turns a rehearsal (all courses that a support case can take) into a diagram with numbered arrows, independent of any output format.
 
-A transition out of every stage of a group is drawn once from the group, so that "the customer withdraws" is one arrow and not twelve. Each
-number stands for one event, wherever it occurs.
+Its boxes are stages, such as "suspected" or "removal requested". Each number stands for one event, wherever it occurs, and the legend names
+the clause (the vendor's rule) that provides for it. A transition out of every stage of a group is drawn once from the group, so that "the
+customer withdraws" is not a separate arrow from each of them.
 """
 
 from __future__ import annotations
@@ -10,12 +11,14 @@ from collections.abc import Iterable
 from itertools import pairwise
 from typing import NamedTuple
 
-from supportable.case.rehearsal.rehearsal import END_ORDER, STAGES, Edge, Rehearsal, picture, stage_of, stages_along, within_stages
+from supportable.case.rehearsal.exploration import END_ORDER
+from supportable.case.rehearsal.rehearsal import Rehearsal
+from supportable.case.rehearsal.stage_edges import STAGES, Edge, picture, stage_of, stages_along, within_stages
 from supportable.facts.component import CLUSTER_SERVICE, Component
 
 ENDS = STAGES[-len(END_ORDER) :]
 SEARCH = ("open", "unrelated", "suspected", "believed")
-CASE = tuple(stage for stage in STAGES if stage not in ENDS and stage != "removed")
+CASE = tuple(stage for stage in STAGES if stage not in (*ENDS, "removed"))
 GROUPS = {"case": CASE, "search": SEARCH}
 """Groups of stages, the outer one first."""
 
@@ -67,7 +70,10 @@ class Entry(NamedTuple):
 
 
 class Diagram(NamedTuple):
-    """The reachable stages, the arrows, the legend, and the events that do not change the stage."""
+    """The reachable `stages`, the arrows (`ways`) and the legend (`entries`).
+
+    `inside` are the events that have no arrow, and `marked` the highlighted stages.
+    """
 
     stages: tuple[str, ...]
     ways: tuple[Connection, ...]
@@ -84,37 +90,55 @@ class Diagram(NamedTuple):
 
 def diagram(rehearsal: Rehearsal, mark: str = "request-removal", *, stage: str = "") -> Diagram:
     """Build the diagram. It highlights `stage` if given, or else the shortest path to the action `mark`."""
-    edges = picture(rehearsal.exploration)
-    course = next((request.course for request in rehearsal.requests if request.act == mark and request.course), ())
-    along_course = stages_along(rehearsal.exploration, course) if course else ()
-    marked = (stage,) if stage else along_course
-    reached = {stage_of(rehearsal.exploration.start), *(edge.target for edge in edges)}
-    stages = tuple(stage for stage in STAGES if stage in reached)
-    meanings: dict[tuple[str, str, str, str], list[Edge]] = {}
-    for edge in sorted(edges, key=lambda edge: (STAGES.index(edge.target), STAGES.index(edge.origin), edge.clause)):
-        meanings.setdefault((edge.party, edge.words, edge.clause, edge.kind), []).append(edge)
-    entries: list[Entry] = []
-    numbers: dict[tuple[str, str], list[int]] = {}
-    by_clause: set[tuple[str, str]] = set()
-    for number, ((party, words, clause, kind), same_edges) in enumerate(meanings.items(), 1):
-        entries.append(Entry(number=number, party=party, words=words, clause=clause, kind=kind, ways=_grouped(same_edges, stages)))
-        for way in entries[-1].ways:
-            numbers.setdefault(way, []).append(number)
-            if clause:
-                by_clause.add(way)
-    steps = set(pairwise(marked))
-    ways = tuple(
-        Connection(*pair, tuple(labels), pair in by_clause, any((origin, pair[1]) in steps for origin in members(pair[0], stages)))
-        for pair, labels in numbers.items()
-    )
+    exploration = rehearsal.exploration
+    edges = picture(exploration)
+    reached = {stage_of(exploration.start), *(edge.target for edge in edges)}
+    stages = tuple(name for name in STAGES if name in reached)
+    marked = (stage,) if stage else _find_stages_to(mark, rehearsal)
+    entries = _make_legend(edges, stages)
     return Diagram(
         stages=stages,
-        ways=ways,
-        entries=tuple(entries),
-        inside=within_stages(rehearsal.exploration),
+        ways=_make_arrows(entries, stages, marked),
+        entries=entries,
+        inside=within_stages(exploration),
         marked=marked,
-        component=rehearsal.exploration.component,
+        component=exploration.component,
     )
+
+
+def _find_stages_to(act: str, rehearsal: Rehearsal) -> tuple[str, ...]:
+    for request in rehearsal.requests:
+        if request.act == act and request.course:
+            return stages_along(rehearsal.exploration, request.course)
+    return ()
+
+
+def _make_legend(edges: Iterable[Edge], stages: tuple[str, ...]) -> tuple[Entry, ...]:
+    """Number the events in the order of the stages that they lead to."""
+    edges_by_event: dict[tuple[str, str, str, str], list[Edge]] = {}
+    for edge in sorted(edges, key=lambda edge: (STAGES.index(edge.target), STAGES.index(edge.origin), edge.clause)):
+        edges_by_event.setdefault(edge.event, []).append(edge)
+    entries = []
+    for number, (event, event_edges) in enumerate(edges_by_event.items(), 1):
+        party, words, clause, kind = event
+        entries.append(Entry(number, party, words, clause, kind, ways=_merge_by_group(event_edges, stages)))
+    return tuple(entries)
+
+
+def _make_arrows(entries: Iterable[Entry], stages: tuple[str, ...], marked: tuple[str, ...]) -> tuple[Connection, ...]:
+    """Return one arrow for each origin and target, with the numbers of all events between them."""
+    entries_by_way: dict[tuple[str, str], list[Entry]] = {}
+    for entry in entries:
+        for way in entry.ways:
+            entries_by_way.setdefault(way, []).append(entry)
+    marked_steps = set(pairwise(marked))
+    arrows = []
+    for (origin, target), way_entries in entries_by_way.items():
+        numbers = tuple(entry.number for entry in way_entries)
+        by_clause = any(entry.clause for entry in way_entries)
+        is_marked = any((member, target) in marked_steps for member in members(origin, stages))
+        arrows.append(Connection(origin, target, numbers, by_clause, is_marked))
+    return tuple(arrows)
 
 
 def members(name: str, stages: Iterable[str]) -> tuple[str, ...]:
@@ -122,14 +146,15 @@ def members(name: str, stages: Iterable[str]) -> tuple[str, ...]:
     return tuple(stage for stage in GROUPS.get(name, (name,)) if stage in stages)
 
 
-def _grouped(edges: list[Edge], stages: tuple[str, ...]) -> tuple[tuple[str, str], ...]:
+def _merge_by_group(edges: list[Edge], stages: tuple[str, ...]) -> tuple[tuple[str, str], ...]:
     """Return the stage pairs of some edges, merging those that leave every stage of a group."""
     pairs: dict[tuple[str, str], None] = {}
     for target in dict.fromkeys(edge.target for edge in edges):
         origins = dict.fromkeys(edge.origin for edge in edges if edge.target == target)
         for group in GROUPS:
-            grouped = members(group, stages)
-            if len(grouped) > 1 and target not in grouped and all(stage in origins for stage in grouped):
-                origins = {group: None, **{origin: None for origin in origins if origin not in grouped}}
+            group_stages = members(group, stages)
+            leaves_from_all = all(stage in origins for stage in group_stages)
+            if leaves_from_all and len(group_stages) > 1 and target not in group_stages:
+                origins = {group: None, **{origin: None for origin in origins if origin not in group_stages}}
         pairs |= {(origin, target): None for origin in origins}
     return tuple(pairs)

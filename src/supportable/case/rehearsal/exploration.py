@@ -1,0 +1,217 @@
+"""Finds every state that a support case can reach under a vendor's policy, by a breadth-first search.
+
+The policy is a list of duties: rules (clauses) on what each party must or may do about a third-party product, the "component". Support
+(the "provider") and other vendors act only as these allow. The customer may take any action, and efforts and trials may have any result.
+Under Microsoft's KB 810986, one path is: an effort fails, support suspects the cluster software, support requests its removal.
+
+States are `rules.State` values, reached with the same functions that real cases use, so the results also hold for real cases.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable, Iterator, Sequence
+from typing import NamedTuple
+
+from supportable.case.duties.actions import CUSTOMER, ONGOING, PROVIDER, REPRODUCE, act_for, act_words
+from supportable.case.duties.rules import Duty, State, after_act, duty_statuses
+from supportable.case.duties.ruling import ruling_on
+from supportable.facts.component import CLUSTER_SERVICE, Component
+from supportable.facts.truth import FALSE, TRUE
+from supportable.policy.engine.clauses import BINDING_MODALITIES, Clause
+
+_ANYONE = "anyone"
+DOABLE_MODALITIES = ("may", *BINDING_MODALITIES)
+"""The verbs of the rules under which a party can act, as opposed to prohibitions."""
+
+
+class Move(NamedTuple):
+    """One possible step: the party, a description, and the clause that allows or requires it, if any.
+
+    `kind` is `act`, or the kind of record: effort, related, attribution, trial, known-issue, vendor, change or close.
+    """
+
+    kind: str
+    party: str
+    what: str
+    words: str
+    clause: Clause | None = None
+
+
+class Transition(NamedTuple):
+    """A move and the state after it."""
+
+    move: Move
+    after: State
+
+
+class Exploration(NamedTuple):
+    """All reachable states. `steps` has the transitions out of each, and `before` the state and move that lead to it on a shortest path."""
+
+    start: State
+    steps: dict[State, tuple[Transition, ...]]
+    before: dict[State, tuple[State, Move]]
+    component: Component = CLUSTER_SERVICE
+
+    def course(self, state: State) -> tuple[Transition, ...]:
+        """Return a shortest path from the start to a state."""
+        transitions: list[Transition] = []
+        while state in self.before:
+            earlier, move = self.before[state]
+            transitions.append(Transition(move, state))
+            state = earlier
+        return tuple(reversed(transitions))
+
+    def first(self, wanted: Callable[[State], bool]) -> State | None:
+        """Return the nearest matching state, or `None`. States are in breadth-first order."""
+        return next((state for state in self.steps if wanted(state)), None)
+
+
+def explore(duties: Sequence[Duty], start: State | None = None) -> Exploration:
+    """Return every state reachable from `start`, by default a new case whose issue is related to the application."""
+    first = start or State(related="yes")
+    component = _component_of(duties)
+    duties = [duty for duty in duties if duty.applies is not FALSE]
+    steps: dict[State, tuple[Transition, ...]] = {}
+    before: dict[State, tuple[State, Move]] = {}
+    waiting = deque([first])
+    while waiting:
+        state = waiting.popleft()
+        steps[state] = tuple(moves(state, duties))
+        for move, after in steps[state]:
+            if after != first and after not in before:
+                before[after] = (state, move)
+                waiting.append(after)
+    return Exploration(first, steps, before, component)
+
+
+def _component_of(duties: Sequence[Duty]) -> Component:
+    return duties[0].component if duties else CLUSTER_SERVICE
+
+
+def moves(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
+    """Yield everything that can happen next; nothing in a closed case."""
+    if not state.is_open:
+        return
+    yield from _list_actions(state, duties)
+    yield from _list_findings(state, _component_of(duties))
+    yield from _list_optional_findings(state, duties)
+    yield from _list_closings(state)
+
+
+def _list_actions(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
+    component = _component_of(duties)
+    statuses = duty_statuses(duties, state)
+    possible: dict[tuple[str, str], None] = {}
+    for duty in statuses:
+        clause = duty.clause
+        if duty.truth is not TRUE or clause.modality not in DOABLE_MODALITIES:
+            continue
+        # Ongoing actions do not change the state, and a duty without conditions is no step in the course of a case.
+        if clause.act not in ONGOING and (clause.when or clause.until):
+            possible[clause.party, clause.act] = None
+    for party, act in possible:
+        if after_act(state, party, act) != state:
+            for permit in ruling_on(duties, state, act, component, party).stated_permits:
+                yield from _take_action(state, party, act, permit.clause, component)
+    # The customer needs no rule to act.
+    if state.removal in ("suggested", "requested"):
+        for act in (act_for("remove-component", component), "decline-removal"):
+            yield from _take_action(state, CUSTOMER, act, None, component)
+    if any("information-requested" in duty.clause.when for duty in statuses):
+        yield from _take_action(state, CUSTOMER, "ask-for-information", None, component)
+
+
+def _take_action(state: State, party: str, act: str, clause: Clause | None, component: Component) -> Iterator[Transition]:
+    after = after_act(state, party, act)
+    if after != state:
+        yield Transition(Move(kind="act", party=party, what=act, words=act_words(act, component), clause=clause), after)
+
+
+_EFFORT_WORDS = {"failed": "a less drastic effort does not resolve the issue", "resolved": "the issue is resolved by an effort"}
+
+
+def _list_findings(state: State, component: Component) -> Iterator[Transition]:
+    """Yield what can be found out next: the result of an effort or of a lab's trial, and what the cause is."""
+    for outcome, words in _EFFORT_WORDS.items():
+        if state.efforts not in ("resolved", outcome):
+            yield Transition(Move(kind="effort", party=_ANYONE, what=outcome, words=words), state._replace(efforts=outcome))
+    if state.related == "unknown":
+        for answer in ("yes", "no"):
+            words = f"the issue is found to be {'related' if answer == 'yes' else 'not related'} to the application"
+            yield Transition(Move(kind="related", party=_ANYONE, what=answer, words=words), state._replace(related=answer))
+    if (PROVIDER, "reproduce-issue") in state.done and state.reproduction in ("none", "undecided"):
+        for outcome in ("reproduced", "not-reproduced"):
+            words = f"the issue is {outcome.replace('-', ' ')} in a fully supported environment"
+            yield Transition(Move(kind="trial", party=_ANYONE, what=outcome, words=words), state._replace(reproduction=outcome))
+    for attribution in _list_next_attributions(state):
+        basis = attribution in ("suspected", "shown")
+        move = Move(kind="attribution", party=PROVIDER, what=attribution, words=component.fill(_ATTRIBUTION_WORDS[attribution]))
+        yield Transition(move, state._replace(attribution=attribution, basis=basis))
+
+
+def _list_optional_findings(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
+    """Yield the findings that only some policies depend on. For other policies they would only multiply the states."""
+    conditions = {name for duty in duties for name in (*duty.clause.when, *duty.clause.until)}
+    if "known-issue" in conditions and not state.known_issue:
+        move = Move(kind="known-issue", party=PROVIDER, what="yes", words="the issue is recognised as a known issue")
+        yield Transition(move, state._replace(known_issue=True))
+    removal_is_a_test = state.removal == "done" and "gone-without-component" in conditions
+    is_tried = (CUSTOMER, REPRODUCE) in state.done or removal_is_a_test
+    if state.without == "requested" or (state.without == "none" and is_tried):
+        for result, verb in (("appears", "also appears"), ("gone", "does not appear")):
+            move = Move(kind="trial", party=CUSTOMER, what=result, words=f"the issue {verb} without {_component_of(duties).name}")
+            yield Transition(move, state._replace(without=result, done=state.done | {(CUSTOMER, REPRODUCE)}))
+
+
+_ATTRIBUTION_WORDS = {
+    "unrelated": "{component} is found not to be the cause",
+    "suspected": "{component} may be the cause, and the basis is stated",
+    "shown": "{component} is believed to be the cause, and the basis is stated",
+}
+
+
+def _list_next_attributions(state: State) -> tuple[str, ...]:
+    # Findings only become firmer here. Allowing retractions would add paths but no new outcomes.
+    return {"unknown": ("suspected", "shown", "unrelated"), "suspected": ("shown", "unrelated")}.get(state.attribution, ())
+
+
+def _list_closings(state: State) -> Iterator[Transition]:
+    if state.efforts == "resolved" or state.removal == "done":
+        words = "the case is closed as resolved"
+        yield Transition(Move(kind="close", party=_ANYONE, what="resolved", words=words), state._replace(is_open=False, end="resolved"))
+    if any(act.startswith("refer-to-") for _, act in state.done):
+        words = "the case is closed as referred"
+        yield Transition(Move(kind="close", party=PROVIDER, what="referred", words=words), state._replace(is_open=False, end="referred"))
+    yield Transition(
+        Move(kind="close", party=CUSTOMER, what="withdrawn", words="the customer withdraws the case"),
+        state._replace(is_open=False, end="withdrawn"),
+    )
+
+
+def ends_in_order(component: Component) -> tuple[str, ...]:
+    """Return the possible outcomes, best first for a customer who wants to keep the deployment."""
+    return (
+        f"resolved, the {component.noun} kept",
+        f"resolved, after the {component.noun} was removed",
+        "referred to the vendor, whom the customer engaged",
+        "referred to the vendor, whom nobody engaged",
+        "withdrawn by the customer",
+    )
+
+
+END_ORDER = ends_in_order(CLUSTER_SERVICE)
+
+
+def end_rank(state: State) -> int:
+    """Return the index of a closed state in the order of outcomes."""
+    if state.end == "resolved":
+        return 1 if state.removal == "done" else 0
+    if state.end == "referred":
+        return 2 if (CUSTOMER, "engage-vendor") in state.done else 3
+    return 4
+
+
+def end_of(state: State, component: Component = CLUSTER_SERVICE) -> str:
+    """Return the outcome of a closed state."""
+    return ends_in_order(component)[end_rank(state)]
