@@ -1,4 +1,9 @@
-"""The letters with which the customer acts: declining a removal, engaging the other vendor, and returning from it."""
+"""Writes the letters with which the customer acts: declining a removal, engaging the other vendor, and returning from it.
+
+The provider (`self.vendor`) is the vendor whose support has the case. The component (`self.own`) is a third party's product, whose maker
+is the other vendor. If the provider asks to remove it, `Decline` answers "We have decided to keep ... in place".
+`customer_occasions.py` says when each letter is due, and `Draft` has the shared parts.
+"""
 
 from __future__ import annotations
 
@@ -41,13 +46,13 @@ class Engage(Draft):
         return f"{self.title()}{reference}"
 
     def title(self) -> str:
-        return f"Support request for {self._product()}"
+        return f"Support request for {self._name_product()}"
 
     def body(self) -> Iterator[Part]:
         ticket = f" (ticket {self.ticket})" if self.ticket else ""
         referral = f"On {day_of(self.due.done.when)} {self.vendor} referred us to you." if self.due.done else ""
-        yield paragraph(self._system(), f"We reported an issue to {self.vendor}{ticket}{self.quoted(self.case.issue)}.", referral)
-        findings = (*list(self._findings())[: self.room.reasons], *self.appearances().values())
+        yield paragraph(self._describe_system(), f"We reported an issue to {self.vendor}{ticket}{self.quoted(self.case.issue)}.", referral)
+        findings = (*list(self._list_findings())[: self.room.reasons], *self.appearances().values())
         if findings:
             yield Part(findings, is_list=len(findings) > 1)
         is_removed = self.case.ledger.state.removal == "done"
@@ -57,34 +62,36 @@ class Engage(Draft):
         )
         yield from self.citation()
 
-    def _product(self) -> str:
+    def _name_product(self) -> str:
         return f"{self.own.name} {self.name(find_version(self.case.deployment, self.due.component))}".strip()
 
-    def _system(self) -> str:
+    def _describe_system(self) -> str:
         provider = issuer_name(self.case.opening["issuer"])
         products = list(dict.fromkeys(self.name(row.product) for row in stack_of(self.case.answer) if row.vendor == provider))
         # The stack runs from the application down to the operating system.
-        ends = " and ".join(dict.fromkeys(products[:1] + products[-1:]))
-        return f"We use {self._product()} with {ends}." if ends else f"We use {self._product()}."
+        application_and_os = " and ".join(dict.fromkeys(products[:1] + products[-1:]))
+        return f"We use {self._name_product()} with {application_and_os}." if application_and_os else f"We use {self._name_product()}."
 
-    def _findings(self) -> Iterator[str]:
-        """Yield what was tried and found. A ground is only what the provider said."""
+    def _list_findings(self) -> Iterator[str]:
+        """Yield what was tried and found. Grounds, the provider's reasons for a demand, are reported as its words and not as facts."""
         ledger, name = self.case.ledger, self.own.name
         state = ledger.state
-        efforts = {done.body["first"]: done.body for done in self.log if done.body.get("what") == "effort"}
-        failed = [self.quoted(effort["effort"], "") for effort in efforts.values() if effort["outcome"] == "not-resolved"]
-        if named := list(filter(None, failed)):
-            more = ", and earlier steps" if len(failed) > self.room.reasons else ""
-            yield f"Tried without success: {', '.join(named[-self.room.reasons :])}{more}."
-        reports = [done for done in self.log if done.body.get("grounds")]
-        grounds = dict.fromkeys(ground for done in reports for ground in done.body["grounds"] if ground != "removal-declined")
+        efforts = {event.body["first"]: event.body for event in self.log if event.body.get("what") == "effort"}
+        failed_steps = [self.quoted(effort["effort"], "") for effort in efforts.values() if effort["outcome"] == "not-resolved"]
+        named_steps = list(filter(None, failed_steps))
+        if named_steps:
+            more = ", and earlier steps" if len(failed_steps) > self.room.reasons else ""
+            yield f"Tried without success: {', '.join(named_steps[-self.room.reasons :])}{more}."
+        ground_reports = [event for event in self.log if event.body.get("grounds")]
+        all_grounds = [ground for event in ground_reports for ground in event.body["grounds"]]
+        grounds = dict.fromkeys(ground for ground in all_grounds if ground != "removal-declined")
         if grounds:
             yield f"{self.vendor} told us that {describe_grounds(grounds, self.own)}."
-        cause = next((done for done in self.log if done.number == ledger.shown.get("attribution")), None)
-        if cause and cause not in reports and state.attribution in ("suspected", "shown"):
-            finder = {PROVIDER: self.vendor, CUSTOMER: "We", self.own.party: "You"}.get(cause.body["by"], "Another vendor")
+        cause_event = next((event for event in self.log if event.number == ledger.shown.get("attribution")), None)
+        if cause_event and cause_event not in ground_reports and state.attribution in ("suspected", "shown"):
+            finder = {PROVIDER: self.vendor, CUSTOMER: "We", self.own.party: "You"}.get(cause_event.body["by"], "Another vendor")
             finding = f"concluded that {name} is" if state.attribution == "shown" else f"found that {name} may be"
-            yield f"{finder} {finding} the cause{self.quoted(cause.body.get('basis', ''))}."
+            yield f"{finder} {finding} the cause{self.quoted(cause_event.body.get('basis', ''))}."
         if state.reproduction == "not-reproduced" and "not-reproduced" not in grounds:
             yield "The issue could not be reproduced in a fully supported environment."
         elif state.without == "gone":

@@ -1,4 +1,11 @@
-"""Determines when the customer declines a removal, engages the other vendor or returns from it, and which rule each letter cites."""
+"""Determines when the customer of a support case has a letter of their own to write, and which rule of the policy it cites.
+
+The provider is the vendor whose support has the case, and the component is a third party's product. There are three such letters:
+
+- `decline`: the provider asked to remove the component, and the customer keeps it;
+- `engage`: the customer opens a case with the component's vendor, for example after a referral;
+- `return`: that vendor rejected the case, so the customer asks the provider for assistance.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +37,7 @@ class Occasion(NamedTuple):
 
 
 def find_occasions(case: CaseFile, log: Sequence[DatedEvent], wanted: str) -> list[Occasion]:
-    """Return the letters that the next step offers. A `wanted` one can also be written earlier or later."""
+    """Return the letters that the case's next step offers, and the `wanted` kind if it can be written at all."""
     possible = list(_list_possible(case, log, wanted))
     step = case.next_step() if possible else None
     offered = step.letters if step else ()
@@ -40,14 +47,15 @@ def find_occasions(case: CaseFile, log: Sequence[DatedEvent], wanted: str) -> li
 def _list_possible(case: CaseFile, log: Sequence[DatedEvent], wanted: str) -> Iterator[Occasion]:
     state, replied, referral = case.ledger.state, case.ledger.replied, case.component.referral
     if replied is not None and (replied.party, replied.answer) == (case.component.party, "rejected"):
-        rejection = next(done for done in log if done.number == replied.event)
+        rejection = next(event for event in log if event.number == replied.event)
         yield Occasion(RETURN, ASSIST, _find_rule(case, state, PROVIDER, ASSIST), rejection)
     request = _find_demand(log, REMOVAL_REQUESTS)
     if request and state.removal in ("suggested", "requested", "declined"):
-        # That removal is no precondition says nothing against a request that the policy allows.
+        # Prefer the rule on what follows if the component stays: "removal is no condition for help" does not forbid asking for it.
         rule = find_referral_if_kept(case) or _find_rule(case, state, PROVIDER, "require-removal-for-help")
         yield Occasion(DECLINE, request.body["act"], rule, request)
     has_reason = state.vendor or state.attribution in ("suspected", "shown") or state.removal == "done"
+    # `state.vendor` says that the other vendor is involved, as it will be after this letter.
     rule = _find_rule(case, state._replace(vendor=True), CUSTOMER, "engage-vendor")
     if has_reason or (rule and wanted == ENGAGE):
         yield Occasion(ENGAGE, referral, rule, _find_demand(log, (referral,)))
@@ -61,11 +69,14 @@ def find_referral_if_kept(case: CaseFile) -> DutyStatus | None:
 
 
 def _find_demand(log: Sequence[DatedEvent], acts: Sequence[str]) -> DatedEvent | None:
-    return next((done for done in reversed(log) if done.is_demand and done.body["act"] in acts), None)
+    """Return the latest event in which the provider took one of these actions."""
+    demands = (event for event in reversed(log) if event.is_demand)
+    return next((event for event in demands if event.body["act"] in acts), None)
 
 
 def _find_rule(case: CaseFile, state: State, party: str, act: str) -> DutyStatus | None:
     """Return the most specific duty on an action that is in effect, and in the vendor's own words."""
     duties = [duty for duty in case.duties if (duty.clause.party, duty.clause.act) == (party, act)]
-    rules = [duty for duty in duty_statuses(duties, state._replace(is_open=True)) if duty.truth is TRUE and duty.is_quoted]
+    in_effect = [duty for duty in duty_statuses(duties, state._replace(is_open=True)) if duty.truth is TRUE]
+    rules = [duty for duty in in_effect if duty.is_quoted]
     return max(rules, key=lambda duty: len(duty.clause.when), default=None)

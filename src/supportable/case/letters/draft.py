@@ -1,4 +1,9 @@
-"""What all letters share: the frame, the first sentences and the citation, each within limits on its length."""
+"""What all letters of a support case share: greeting, first sentence, citation, source and signature.
+
+A subclass of `Draft` adds the title and the body. The first sentence has the form "On DAY we reported an issue on a system that uses
+COMPONENT", where the component is the third party's product that the case is about. The provider is the vendor whose support has the case.
+Every text is cut to the draft's `Limits`, so that `letter.py` can try again with tighter ones.
+"""
 
 from __future__ import annotations
 
@@ -45,19 +50,22 @@ class Draft(ABC):
     def __init__(self, case: CaseFile, due: Due, room: Limits) -> None:
         self.case, self.due, self.room = case, due, room
         self.vendor = first_words(issuer_name(case.opening["issuer"]), 4)
-        self.log = [done for done in effective_events(case.log) if is_about(done, case)]
-        opened = case.opening.get("when", case.log[0].at)
-        began_with_demand = any(done.number == 2 and done.is_demand and done.when <= opened for done in self.log)
-        self.opened = "" if began_with_demand else day_of(opened)
-        """The day on which the issue was reported. A case that began with support's demand does not show it."""
+        self.log = [event for event in effective_events(case.log) if is_about(event, case)]
+        opened_at = case.opening.get("when", case.log[0].at)
+        # Event 1 opens the case.
+        second_events = [event for event in self.log if event.number == 2]
+        began_with_demand = any(event.is_demand and event.when <= opened_at for event in second_events)
+        self.opened = "" if began_with_demand else day_of(opened_at)
+        """The day on which the issue was reported. It is "" for a case that began with support's demand, because that day is unknown."""
         self.ticket = self.name(case.ledger.about.ticket)
         self.own = due.component._replace(product=self.name(due.component.product), maker=self.name(due.component.maker))
-        is_other = kind_of(due.act) == REFERRAL and due.act != due.component.referral
-        other = self.name(f"the {due.act.removeprefix('refer-to-').replace('-', ' ')}")
-        self.component = self.own._replace(maker=other) if is_other else self.own
-        """The component, with the target of the referral as its vendor."""
+        """The component with its own maker, and with shortened names."""
+        refers_elsewhere = kind_of(due.act) == REFERRAL and due.act != due.component.referral
+        referral_target = self.name(f"the {due.act.removeprefix('refer-to-').replace('-', ' ')}")
+        self.component = self.own._replace(maker=referral_target) if refers_elsewhere else self.own
+        """Like `own`, but if support refers to someone else, such as "the hardware vendor", that party stands in for the maker."""
         self.rule = due.rule if due.rule is not None and due.rule.is_quoted else None
-        """The duty to cite. Our own reading is never cited."""
+        """The duty to cite. A rule that we only inferred from the vendor's text ("our reading") is never cited."""
 
     def letter(self, sender: Person, recipient: Person) -> Letter:
         to, by = self.parties()
@@ -78,8 +86,8 @@ class Draft(ABC):
 
     def find_action(self, party: str, act: str) -> DatedEvent | None:
         """Return the latest entry of an action."""
-        actions = (done for done in reversed(self.log) if done.kind == "acted")
-        return next((done for done in actions if (done.body["party"], done.body["act"]) == (party, act)), None)
+        actions = (event for event in reversed(self.log) if event.kind == "acted")
+        return next((event for event in actions if (event.body["party"], event.body["act"]) == (party, act)), None)
 
     @abstractmethod
     def title(self) -> str:
@@ -90,6 +98,7 @@ class Draft(ABC):
         """Yield the paragraphs between the greeting and the source."""
 
     def name(self, text: str) -> str:
+        """Shorten a name. Return "" if it was erased from the log."""
         return "" if text == REMOVED_TEXT else first_words(text, self.room.name)
 
     def quoted(self, text: str, before: str = ": ", after: str = "") -> str:
@@ -106,18 +115,18 @@ class Draft(ABC):
         return f"{start} reported an issue{where}{self.quoted(self.case.issue)}."
 
     def appearances(self) -> dict[int, str]:
-        """Return where else the issue appeared, by event. No letter omits that, however short it must be."""
+        """Return, by event number, sentences on where else the issue appeared. No letter omits them, however short it must be."""
         ledger = self.case.ledger
         name, state = self.own.name, ledger.state
         in_lab = "The issue also appeared in a fully supported environment"
         if state.without == "appears" and self.is_without_in_lab():
             return {ledger.shown["without"]: f"{in_lab}, without {name}."}
-        found = {}
+        sentences = {}
         if state.without == "appears":
-            found[ledger.shown["without"]] = f"The issue also appeared without {name}."
+            sentences[ledger.shown["without"]] = f"The issue also appeared without {name}."
         if state.reproduction == "reproduced":
-            found[ledger.shown["reproduction"]] = f"{in_lab}."
-        return found
+            sentences[ledger.shown["reproduction"]] = f"{in_lab}."
+        return sentences
 
     def is_without_in_lab(self) -> bool:
         """Whether the result without the component comes from a trial."""
@@ -125,6 +134,7 @@ class Draft(ABC):
         return any(attempt.number == ledger.shown.get("without") for attempt in ledger.attempts)
 
     def source(self) -> Source | None:
+        """Return the document that the letter cites, if it cites one."""
         if self.rule is None or (pack := self.case.sources.get(self.rule.clause.id)) is None:
             return None
         document = pack.document(self.rule.clause.citation.document)
@@ -156,10 +166,12 @@ class Reply(Draft):
 
     @property
     def refused(self) -> str:
+        """The action that the provider refused, such as helping, or "" if it made a demand."""
         return ACTS[self.due.act].denies if self.due.act in ACTS else ""
 
     @property
     def noun(self) -> str:
+        """What the letter calls the provider's action."""
         if self.due.act == CONDITION:
             return "condition"
         if self.refused:
@@ -169,15 +181,16 @@ class Reply(Draft):
     def subject(self) -> str:
         """Return the action as a noun phrase."""
         what = TITLES.get(kind_of(self.due.act), "decision not to help" if self.refused else "request")
-        what = "condition that we remove {component}" if self.due.act == CONDITION else what
+        if self.due.act == CONDITION:
+            what = "condition that we remove {component}"
         return f"your {self.component.fill(what)}"
 
     def events(self) -> Part:
         """Return the first paragraph: the issue, and what the provider did."""
-        done = self.due.done
-        assert done is not None
+        event = self.due.done
+        assert event is not None
         action = what_support_did(self.due.act, self.component)
-        when = "The same day" if day_of(done.when) == self.opened else f"On {day_of(done.when)}"
+        when = "The same day" if day_of(event.when) == self.opened else f"On {day_of(event.when)}"
         return paragraph(
-            self.reported("we"), f"{when} you {action}{self.quoted(done.body['text'], ' (', ')')}.", *self.appearances().values()
+            self.reported("we"), f"{when} you {action}{self.quoted(event.body['text'], ' (', ')')}.", *self.appearances().values()
         )

@@ -1,6 +1,10 @@
-"""Composes a letter: the dated events, the rule with its source, and the request.
+"""Writes a letter of a support case: the dated events, the rule with its source, and the request.
 
-The letter is redrafted with tighter limits on names, free text and history until it has fewer than `MAX_WORDS` words.
+`letter_due.py` says which letter is due. If support made a removal a condition for help, against its policy, the customer's letter has
+the title "objection to your condition that we remove ...", quotes the policy, and asks support to withdraw the condition.
+
+Each kind of letter is a subclass of `Draft`; three more are in `customer_letters.py`. The letter is redrafted with tighter limits on
+names, free text and history until it has fewer than `MAX_WORDS` words.
 """
 
 from __future__ import annotations
@@ -24,13 +28,13 @@ from supportable.policy.engine.clauses import CASE_CONDITIONS
 
 MAX_WORDS = 200
 _LIMITS = (
-    Limits(30, 8, 4),
-    Limits(18, 6, 4),
-    Limits(12, 6, 3),
-    Limits(10, 5, 2),
-    Limits(8, 4, 1),
-    Limits(4, 3, 1, 40),
-    Limits(2, 2, 0, 12),
+    Limits(text=30, name=8, reasons=4),
+    Limits(text=18, name=6, reasons=4),
+    Limits(text=12, name=6, reasons=3),
+    Limits(text=10, name=5, reasons=2),
+    Limits(text=8, name=4, reasons=1),
+    Limits(text=4, name=3, reasons=1, policy=40),
+    Limits(text=2, name=2, reasons=0, policy=12),
 )
 
 
@@ -43,9 +47,9 @@ def write_letter(case: CaseFile, due: Due, sender: Person = NOBODY, recipient: P
         ENGAGE: Engage,
         RETURN: Return,
     }
-    draft, about = drafts.get(due.kind, _Request), case.about(due.component)
-    for room in _LIMITS:
-        letter = draft(about, due, room).letter(sender, recipient)
+    draft_class, component_case = drafts.get(due.kind, _Request), case.about(due.component)
+    for limits in _LIMITS:
+        letter = draft_class(component_case, due, limits).letter(sender, recipient)
         if letter.words < MAX_WORDS:
             break
     return letter
@@ -75,9 +79,10 @@ class _Objection(Reply):
     def body(self) -> Iterator[Part]:
         yield self.events()
         yield from self.citation()
-        yield paragraph(self._finding(), self._demand())
+        yield paragraph(self._state_objection(), self._state_request())
 
-    def _finding(self) -> str:
+    def _state_objection(self) -> str:
+        """Say why the action is not allowed, or ask whether the conditions that would allow it are met."""
         rule, finding = self.due.rule, self.due.finding
         if finding == NOT_PROVIDED or rule is None:
             return f"Your {self.noun} is not provided for in the {self.vendor} documents that we know of."
@@ -86,36 +91,39 @@ class _Objection(Reply):
             if finding == NOT_SHOWN:
                 return f"Until it is clear whether this applies here, {not_shown}"
             return f"Your {self.noun} is against that policy."
-        unmet = [name for name, truth in rule.lacking if name not in STAGES and (finding == NOT_SHOWN or truth is FALSE)]
+        # Conditions that only name a stage of the case are left out. A breach rests on those that are known to be false.
+        conditions = [(name, truth) for name, truth in rule.lacking if name not in STAGES]
+        unmet = [name for name, truth in conditions if finding == NOT_SHOWN or truth is FALSE]
         lacking = [self.own.fill(CASE_CONDITIONS[name]) for name in unmet[: self.room.reasons]]
         if self.due.asks_about_test(self.case):
-            return f"We note that {self._result()}. {self._open_point()}"
+            return f"We note that {self._describe_test_result()}. {self._describe_doubt_about_test()}"
         if finding == NOT_SHOWN:
-            noted = f"We note that {result}. " if (result := self._result()) else ""
-            return noted + self._ask_about(lacking)
+            result = self._describe_test_result()
+            preface = f"We note that {result}. " if result else ""
+            return preface + self._ask_about(lacking)
         reason = self.own.fill(OPPOSITES[unmet[0]]) if lacking else "its conditions are not met"
         return f"According to our records, {reason}."
 
     def _ask_about(self, lacking: list[str]) -> str:
-        """Ask about conditions. That the case does not record them does not show that support was silent."""
+        """Ask whether conditions are met. "You did not say" needs a record that support gave no grounds for its demand."""
         assert self.due.done is not None
-        answers = [done.body["grounds"] for done in self.log if done.body.get("demand") == self.due.done.number]
+        answers = [event.body["grounds"] for event in self.log if event.body.get("demand") == self.due.done.number]
         if len(lacking) == 1 and answers and not any(answers):
             return f"You did not say that {lacking[0]}."
         return f"Is it the case that {', and that '.join(lacking) or 'this applies here'}?"
 
-    def _result(self) -> str:
+    def _describe_test_result(self) -> str:
         """Return the recorded result that speaks for the provider, or ""."""
         if self.case.ledger.state.without == "gone":
             return f"the issue did not appear without {self.own.name}"
         return "the issue did not appear in a test" if self.case.has_unqualified_result else ""
 
-    def _open_point(self) -> str:
+    def _describe_doubt_about_test(self) -> str:
         if self.case.ledger.state.reproduction == "undecided":
             return "The attempts that we know of are too few for the goal that was set."
         return "We do not know yet whether that test ran in a fully supported environment."
 
-    def _demand(self) -> str:
+    def _state_request(self) -> str:
         if self.due.asks_about_test(self.case):
             has_trials = self.case.ledger.state.reproduction == "undecided"
             question = "how many attempts were made in all" if has_trials else "which system was used"
@@ -146,57 +154,68 @@ class _Request(Draft):
         return self.component.fill(self.due.title_template)
 
     def body(self) -> Iterator[Part]:
-        days, reported = self._reasons(), self.reported("you")
+        days, reported = self._group_findings_by_day(), self.reported("you")
         if len(days) > 1:
             yield paragraph(reported, "The findings so far:")
             yield Part(tuple(f"{day}: {text}" for day, text in days), is_list=True)
         else:
-            yield paragraph(reported, *(text if day == self.opened else f"On {day} {text[0].lower()}{text[1:]}" for day, text in days))
+            yield paragraph(reported, *(self._with_day(day, text) for day, text in days))
         request = "We are referring you to {maker}." if self.due.kind == REFERRAL else _REQUESTS.get(self.due.act, _REMOVE)
-        yield paragraph(*map(self.component.fill, (request, *self._next())))
+        yield paragraph(*map(self.component.fill, (request, *self._list_next_steps())))
         yield from self.citation()
 
-    def _reasons(self) -> list[tuple[str, str]]:
-        """Return the findings grouped by date."""
+    def _with_day(self, day: str, sentence: str) -> str:
+        if day == self.opened:
+            return sentence
+        return f"On {day} {sentence[0].lower()}{sentence[1:]}"
+
+    def _group_findings_by_day(self) -> list[tuple[str, str]]:
+        """Return each day on which something was found out about the cause, with the sentences that say what."""
         log = self.log
         findings: dict[int, str] = {}
-        for number, text in list(self._findings({done.number: done for done in log}))[: self.room.reasons]:
+        for number, text in list(self._list_findings({event.number: event for event in log}))[: self.room.reasons]:
             # One entry of grounds can report several findings.
             findings[number] = f"{findings.get(number, '')} {text}".lstrip()
         findings |= self.appearances()
-        by_day = groupby((done for done in log if done.number in findings), key=lambda done: day_of(done.when))
-        return [(day, " ".join(findings[done.number] for done in same)) for day, same in by_day]
+        events = [event for event in log if event.number in findings]
+        by_day = groupby(events, key=lambda event: day_of(event.when))
+        return [(day, " ".join(findings[event.number] for event in of_day)) for day, of_day in by_day]
 
-    def _findings(self, log: dict[int, DatedEvent]) -> Iterator[tuple[int, str]]:
-        """Yield each finding with its event number, most important first."""
+    def _list_findings(self, events: dict[int, DatedEvent]) -> Iterator[tuple[int, str]]:
+        """Yield each finding with the number of the event that shows it, most important first.
+
+        In the state, `attribution` is whether the component is the cause, and `without` is the result of a test without it.
+        """
         ledger, name = self.case.ledger, self.own.name
-        state, shown = ledger.state, ledger.shown
+        state, event_number = ledger.state, ledger.shown
         if state.attribution in ("suspected", "shown"):
             belief = f"We concluded that {name} is the cause" if state.attribution == "shown" else f"We found that {name} may be the cause"
-            yield shown["attribution"], f"{belief}{self.quoted(log[shown['attribution']].body.get('basis', ''))}."
+            yield event_number["attribution"], f"{belief}{self.quoted(events[event_number['attribution']].body.get('basis', ''))}."
         is_same_test = state.reproduction == "not-reproduced" and self.is_without_in_lab()
         if state.without == "gone" and not is_same_test:
-            yield shown["without"], f"The issue did not appear without {name}."
+            yield event_number["without"], f"The issue did not appear without {name}."
         if state.reproduction == "not-reproduced":
-            yield shown["reproduction"], "The issue could not be reproduced in a fully supported environment."
+            yield event_number["reproduction"], "The issue could not be reproduced in a fully supported environment."
         if state.removal == "declined":
-            yield shown["removal"], f"You decided to keep {name}."
-        if "known_issue" in shown:
-            yield shown["known_issue"], f"We {'recognised' if state.known_issue else 'did not recognise'} it as a known issue."
-        if state.efforts == "failed" and "grounds" in log[shown["efforts"]].body:
-            yield shown["efforts"], "Less drastic efforts did not resolve the issue."
+            yield event_number["removal"], f"You decided to keep {name}."
+        if "known_issue" in event_number:
+            yield event_number["known_issue"], f"We {'recognised' if state.known_issue else 'did not recognise'} it as a known issue."
+        if state.efforts == "failed" and "grounds" in events[event_number["efforts"]].body:
+            yield event_number["efforts"], "Less drastic efforts did not resolve the issue."
         elif state.efforts == "failed":
-            last = next(done for done in reversed(log.values()) if done.body.get("what") == "effort")
-            if (count := len(ledger.efforts)) == 1:
+            last = next(event for event in reversed(events.values()) if event.body.get("what") == "effort")
+            count = len(ledger.efforts)
+            if count == 1:
                 yield last.number, f"One troubleshooting step was tried without success{self.quoted(last.body['effort'])}."
             else:
                 yield last.number, f"The last of {count} troubleshooting steps failed{self.quoted(last.body['effort'])}."
 
-    def _next(self) -> Iterator[str]:
+    def _list_next_steps(self) -> Iterator[str]:
         """Yield the customer's next steps and the assurances that the policy gives."""
         state = self.case.ledger.state
-        later = own_duties(self.case, state._replace(vendor=state.vendor or self.due.kind == REFERRAL))
-        in_force = {(duty.clause.modality, duty.clause.act) for duty in later if duty.truth is TRUE and duty.is_quoted}
+        state_after_letter = state._replace(vendor=state.vendor or self.due.kind == REFERRAL)
+        quoted_duties = [duty for duty in own_duties(self.case, state_after_letter) if duty.is_quoted]
+        in_force = {(duty.clause.modality, duty.clause.act) for duty in quoted_duties if duty.truth is TRUE}
         if self.due.kind == REPRODUCTION:
             yield "Please tell us whether it still appears, and send us the logs of that attempt."
         elif self.due.kind == REMOVAL:
@@ -209,12 +228,11 @@ class _Request(Draft):
             elif may_refer and ("may", CONDITION) in in_force:
                 yield f"If {consequence}"
         else:
-            engaged = (CUSTOMER, "engage-vendor") in state.done or self.case.ledger.replied is not None
-            yield (
-                "Please continue with them and tell us what they find."
-                if engaged
-                else "Please open a case with them and send us its number."
-            )
+            has_engaged_vendor = (CUSTOMER, "engage-vendor") in state.done or self.case.ledger.replied is not None
+            if has_engaged_vendor:
+                yield "Please continue with them and tell us what they find."
+            else:
+                yield "Please open a case with them and send us its number."
             if in_force & {("must", "assist-customer-with-vendor"), ("will-try", "assist-customer-with-vendor")}:
                 yield "We will try to assist you in that work."
             if ("should-not", "act-as-primary-liaison") in in_force:

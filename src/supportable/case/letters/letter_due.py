@@ -1,7 +1,14 @@
-"""Determines which letters are due in a case.
+"""Determines which letters are due in a support case. `letter.py` writes them.
 
-An objection is due while the policy would still object to the provider's action. Where no rule is known for that action, or it is
-questionable, the customer's questions are due instead. An engineer's letter is due while the ruling permits its action, recorded or not.
+A case is between a customer and a provider (a vendor's support), about a component (a third party's product). For example, once it
+records that Microsoft made the removal of a cluster service a condition for help, against its policy, the customer's objection is due.
+
+A duty is a rule of the policy on what a party must or may do. A ruling says whether the duties allow an action now. Due are:
+
+- an objection, while the ruling still objects to a recorded action of the provider;
+- the customer's questions, if no rule is known for that action, or the findings so far speak against it;
+- a letter of the provider's engineer, while the ruling permits its action, recorded or not;
+- the letters with which the customer acts; see `customer_occasions.py`.
 """
 
 from __future__ import annotations
@@ -64,9 +71,9 @@ class Due(NamedTuple):
         return self.done is None and self.kind in KINDS_OF_DEMAND
 
     def asks_about_test(self, case: CaseFile) -> bool:
-        """Whether the letter turns on a recorded test, of which it is not known whether it qualifies."""
-        is_open = self.finding == NOT_SHOWN and self.rule is not None and NOT_REPRODUCED in dict(self.rule.lacking)
-        return is_open and case.about(self.component).has_unqualified_result
+        """Whether the letter asks about a test without the issue, because it is not known whether that test meets the policy."""
+        lacks_test = self.finding == NOT_SHOWN and self.rule is not None and NOT_REPRODUCED in dict(self.rule.lacking)
+        return lacks_test and case.about(self.component).has_unqualified_result
 
 
 class Choice(NamedTuple):
@@ -80,11 +87,12 @@ class Choice(NamedTuple):
 def choose_letter(case: CaseFile, kind: str = "", component: str = "") -> Choice:
     """Return the most recent letter that is due, optionally limited to a kind and a component."""
     case = case.about(component)
-    every = letters_due(case, kind)
-    due = next(
-        (letter for letter in every if kind in ("", letter.kind) and (not component or letter.component.id == case.component.id)), None
-    )
-    return Choice(due, tuple(letter for letter in every if letter is not due), () if due else tuple(_not_yet(case, kind)))
+    letters = letters_due(case, kind)
+    for due in letters:
+        fits_component = not component or due.component.id == case.component.id
+        if kind in ("", due.kind) and fits_component:
+            return Choice(due, others=tuple(letter for letter in letters if letter is not due))
+    return Choice(due=None, others=letters, not_yet=tuple(_explain_when_due(case, kind)))
 
 
 def letters_due(case: CaseFile, wanted: str = "") -> tuple[Due, ...]:
@@ -95,105 +103,135 @@ def letters_due(case: CaseFile, wanted: str = "") -> tuple[Due, ...]:
     if case.ledger.state.end in ("resolved", "withdrawn"):
         return ()
     log = effective_events(case.log)
-    place = {done.number: number for number, done in enumerate(log, 1)}
-    requests = (due for view in (case, *case.component_views()) for due in _requests(view, log, wanted))
-    letters = [*_objections(case, log), *_questions(case, log), *requests]
+    place = {event.number: number for number, event in enumerate(log, 1)}
+    requests = (due for view in (case, *case.component_views()) for due in _find_engineers_letters(view, log, wanted))
+    letters = [*_find_objections(case, log), *_find_questions(case, log), *requests]
 
     def age(due: Due) -> tuple[int, int]:
         if due.done:
             return -place[due.done.number], 0
         # Among actions that are allowed but not recorded, the one with the most conditions became available last.
-        return 0, -len(due.rule.clause.when) if due.rule and due.rule.clause.act == due.act else 1
+        if due.rule and due.rule.clause.act == due.act:
+            return 0, -len(due.rule.clause.when)
+        return 0, 1
 
     letters.sort(key=age)
     letters = _add_customers_letters(letters, case, log, wanted)
-    first: dict[tuple[str, str], Due] = {}
+    first_of_kind: dict[tuple[str, str], Due] = {}
     for due in letters:
-        first.setdefault((due.kind, due.component.id), due)
-    return tuple(first.values())
+        first_of_kind.setdefault((due.kind, due.component.id), due)
+    return tuple(first_of_kind.values())
 
 
 def _add_customers_letters(letters: list[Due], case: CaseFile, log: list[DatedEvent], wanted: str) -> list[Due]:
-    """Add the letters with which the customer acts. They follow the engineer's, unless the customer keeps the case."""
-    own = []
-    for occasion in find_occasions(case, [done for done in log if is_about(done, case)], wanted):
-        own.append(Due(occasion.kind, case.component, occasion.act, occasion.rule, occasion.done))
-    is_kept_by_customer = any(done.body.get("what") == "grounds" for done in log)
+    """Add the letters with which the customer declines a removal, engages the other vendor, or returns from it."""
+    customers_letters = []
+    for occasion in find_occasions(case, [event for event in log if is_about(event, case)], wanted):
+        customers_letters.append(Due(occasion.kind, case.component, occasion.act, occasion.rule, occasion.done))
+    # Grounds are the reasons that support gave for a demand. If the log reports any, the customer's letters come first.
+    is_kept_by_customer = any(event.body.get("what") == "grounds" for event in log)
     has_old_objection = bool(letters) and letters[0].kind == OBJECTION and letters[0].done != log[-1]
     if is_kept_by_customer or has_old_objection or case.ledger.awaits_return:
-        return [*own, *letters]
-    return [*letters, *own]
+        return [*customers_letters, *letters]
+    return [*letters, *customers_letters]
 
 
-def is_about(done: DatedEvent, case: CaseFile) -> bool:
+def is_about(event: DatedEvent, case: CaseFile) -> bool:
     """Whether an entry applies to the current component."""
-    return components.is_about(done.kind, done.body, case.component)
+    return components.is_about(event.kind, event.body, case.component)
 
 
 def own_duties(case: CaseFile, state: State | None = None) -> list[DutyStatus]:
-    """Return the status of the provider's duties as if the case were open, without those of replaced texts."""
-    statuses = duty_statuses(case.duties, (state or case.ledger.state)._replace(is_open=True))
-    return [duty for duty in statuses if duty.clause.party == PROVIDER and not duty.replaced]
+    """Return the status of the provider's duties as if the case were open, without those from replaced versions of a document."""
+    open_state = (state or case.ledger.state)._replace(is_open=True)
+    duties = [duty for duty in duty_statuses(case.duties, open_state) if duty.clause.party == PROVIDER]
+    return [duty for duty in duties if not duty.replaced]
 
 
-def _objections(whole: CaseFile, log: list[DatedEvent]) -> Iterator[Due]:
-    problems = [problem for problem in whole.conduct(today="") if problem.objection.party == PROVIDER and problem.objection.kind != NOT_MET]
-    for position, done in enumerate(log):
-        then = [problem.objection for problem in problems if problem.number == done.number]
-        if not then:
+def _find_objections(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[Due]:
+    """Yield an objection to each action of the provider that the policy objected to when it was taken, and still does."""
+    problems = [problem for problem in whole_case.conduct(today="") if problem.objection.party == PROVIDER]
+    about_actions = [problem for problem in problems if problem.objection.kind != NOT_MET]
+    for position, event in enumerate(log):
+        objections_then = [problem.objection for problem in about_actions if problem.number == event.number]
+        if not objections_then:
             continue
-        case = whole.about(then[0].component)
-        now = case.ruling_on(then[0].act)
-        if now.objections and not now.is_fulfilled and not _is_withdrawn(now.act, log[position + 1 :]):
-            # Later information does not turn an action that was merely not shown to be allowed into a breach.
-            is_against = all(any(objection.kind == AGAINST for objection in held) for held in (then, now.objections))
-            doubt = NOT_PROVIDED if now.not_provided_for else NOT_SHOWN
-            nearest = min(now.deciding, key=lambda rule: (not rule.is_quoted, rule.truth is FALSE, len(rule.lacking)))
-            yield Due(OBJECTION, case.component, now.act, nearest, done, finding=AGAINST if is_against else doubt)
-
-
-def _questions(whole: CaseFile, log: list[DatedEvent]) -> Iterator[Due]:
-    """Yield the customer's reply to each demand that is questionable, or for which the vendor has no words, while it is unanswered."""
-    in_doubt = {action.number: action for action in whole.in_doubt()}
-    for position, done in enumerate(log):
-        if not done.is_demand:
+        case = whole_case.about(objections_then[0].component)
+        ruling = case.ruling_on(objections_then[0].act)
+        if not ruling.objections or ruling.is_fulfilled or _is_withdrawn(ruling.act, log[position + 1 :]):
             continue
-        doubt = in_doubt.get(done.number)
-        case = whole.about(doubt.component if doubt else components.component_of(done.kind, done.body) or whole.component)
-        now = case.ruling_on(done.body["act"])
-        is_questioned = doubt is not None and doubt.ruling.is_questionable and now.is_questionable
-        lacks_words = (doubt is not None and now.has_no_rule) or _is_only_our_reading(now)
-        later = log[position + 1 :]
-        if (is_questioned and not _is_withdrawn(now.act, later)) or (lacks_words and _is_unanswered(case, now, later)):
-            yield Due(kind=QUESTIONS, component=case.component, act=now.act, rule=None, done=done)
+        # Later information does not turn an action that was merely not shown to be allowed into a breach.
+        was_breach = any(objection.kind == AGAINST for objection in objections_then)
+        if was_breach and any(objection.kind == AGAINST for objection in ruling.objections):
+            finding = AGAINST
+        else:
+            finding = NOT_PROVIDED if ruling.not_provided_for else NOT_SHOWN
+        # Cite the vendor's own words if possible, and of those the rule that is nearest to being in effect.
+        nearest = min(ruling.deciding, key=lambda rule: (not rule.is_quoted, rule.truth is FALSE, len(rule.lacking)))
+        yield Due(OBJECTION, case.component, ruling.act, nearest, event, finding=finding)
+
+
+def _find_questions(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[Due]:
+    """Yield the customer's reply to each open demand that the findings speak against, or that no rule of the vendor states."""
+    doubts = {action.number: action for action in whole_case.in_doubt()}
+    for position, event in enumerate(log):
+        if not event.is_demand:
+            continue
+        doubt = doubts.get(event.number)
+        if doubt:
+            case = whole_case.about(doubt.component)
+        else:
+            case = whole_case.about(components.component_of(event.kind, event.body) or whole_case.component)
+        ruling = case.ruling_on(event.body["act"])
+        is_still_questionable = doubt is not None and doubt.ruling.is_questionable and ruling.is_questionable
+        has_no_stated_rule = (doubt is not None and ruling.has_no_rule) or _is_only_our_reading(ruling)
+        later_events = log[position + 1 :]
+        stays_questioned = is_still_questionable and not _is_withdrawn(ruling.act, later_events)
+        if stays_questioned or (has_no_stated_rule and _is_unanswered(case, ruling, later_events)):
+            yield Due(kind=QUESTIONS, component=case.component, act=ruling.act, rule=None, done=event)
 
 
 def _is_only_our_reading(ruling: Ruling) -> bool:
-    """Whether an action is only implied by a rule, or is a removal for which the vendor has no words."""
-    best = next(iter(ruling.permits), None)
-    return best is not None and (not is_permission(best, ruling.act) or (kind_of(ruling.act) == REMOVAL and not best.is_quoted))
+    """Whether an action is only implied by a rule, or is a removal that the vendor does not allow in its own words."""
+    if not ruling.permits:
+        return False
+    best_rule = ruling.permits[0]
+    if not is_permission(best_rule, ruling.act):
+        return True
+    return kind_of(ruling.act) == REMOVAL and not best_rule.is_quoted
 
 
-def _is_unanswered(case: CaseFile, ruling: Ruling, later: list[DatedEvent]) -> bool:
+def _is_unanswered(case: CaseFile, ruling: Ruling, later_events: list[DatedEvent]) -> bool:
+    """Whether nothing has settled a demand yet. New evidence (a `judged` event) settles a request for an update."""
     if ruling.act == UPDATE:
-        return case.ledger.state.is_open and not any(done.kind == "judged" for done in later)
+        return case.ledger.state.is_open and not any(event.kind == "judged" for event in later_events)
     if ACTS[ruling.act].denies == HELP:
-        return not _is_withdrawn(ruling.act, later)
+        return not _is_withdrawn(ruling.act, later_events)
     # Without a named component, the letter would ask about a product that nobody mentioned.
-    return bool(kind_of(ruling.act)) and case.component != CLUSTER_SERVICE and not ruling.moot and not _was_declined(case, ruling.act)
+    if not kind_of(ruling.act) or case.component == CLUSTER_SERVICE:
+        return False
+    return not ruling.moot and not _was_declined(case, ruling.act)
 
 
-def _is_withdrawn(act: str, later: list[DatedEvent]) -> bool:
-    """Whether the provider has since done what it refused."""
-    refused = ACTS[act].denies if act in ACTS else ""
-    return bool(refused) and any(
-        done.kind == "reopened" or (done.kind == "acted" and (done.body["party"], done.body["act"]) == (PROVIDER, refused))
-        for done in later
-    )
+def _is_withdrawn(act: str, later_events: list[DatedEvent]) -> bool:
+    """Whether an action is a refusal, and the provider has since reopened the case or done what it refused."""
+    refused_act = ACTS[act].denies if act in ACTS else ""
+    if not refused_act:
+        return False
+    for event in later_events:
+        if event.kind == "reopened":
+            return True
+        if _is_providers_action(event) and event.body["act"] == refused_act:
+            return True
+    return False
+
+
+def _is_providers_action(event: DatedEvent) -> bool:
+    return event.kind == "acted" and event.body["party"] == PROVIDER
 
 
 def _was_declined(case: CaseFile, act: str) -> bool:
-    """Whether the customer declined a removal, or the other vendor a referral. Support may repeat it, but its letter is an old one."""
+    """Whether the customer declined a removal, or the other vendor a referral. Its letter is then written only if asked for by kind."""
     ledger = case.ledger
     is_sent_back = ledger.replied is not None and ledger.replied.answer == "rejected" and ledger.came_back
     return {REFERRAL: is_sent_back, REMOVAL: ledger.state.removal == "declined"}.get(kind_of(act), False)
@@ -201,21 +239,25 @@ def _was_declined(case: CaseFile, act: str) -> bool:
 
 def _list_demands(case: CaseFile) -> list[str]:
     """Return the actions that have an engineer's letter, first those that the provider's rules name."""
-    own = [duty.clause for duty in case.duties if duty.clause.party == PROVIDER and duty.applies is not FALSE]
-    named = [clause.act for clause in own if clause.modality != "must-not"]
+    duties = [duty for duty in case.duties if duty.applies is not FALSE]
+    clauses = [duty.clause for duty in duties if duty.clause.party == PROVIDER]
+    named = [clause.act for clause in clauses if clause.modality != "must-not"]
     return [act for act in dict.fromkeys((*named, *case.usual_demands)) if kind_of(act)]
 
 
-def _requests(case: CaseFile, log: list[DatedEvent], wanted: str) -> Iterator[Due]:
-    acted = {done.body["act"]: done for done in log if done.kind == "acted" and done.body["party"] == PROVIDER and is_about(done, case)}
+def _find_engineers_letters(case: CaseFile, log: list[DatedEvent], wanted: str) -> Iterator[Due]:
+    """Yield a letter for each permitted demand that is recorded, that the case gives a reason for, or whose kind is `wanted`."""
+    actions = filter(_is_providers_action, log)
+    event_by_act = {event.body["act"]: event for event in actions if is_about(event, case)}
     for act in _list_demands(case):
         ruling, kind = case.ruling_on(act), kind_of(act)
-        is_offered = (act in acted or (ruling.has_reason and ruling.stated_permits)) and not _was_declined(case, act)
+        has_occasion = act in event_by_act or (ruling.has_reason and ruling.stated_permits)
+        is_offered = has_occasion and not _was_declined(case, act)
         if ruling.permits and (is_offered or kind == wanted):
-            yield Due(kind=kind, component=case.component, act=act, rule=ruling.permits[0], done=acted.get(act))
+            yield Due(kind=kind, component=case.component, act=act, rule=ruling.permits[0], done=event_by_act.get(act))
 
 
-def _not_yet(case: CaseFile, kind: str) -> Iterator[str]:
+def _explain_when_due(case: CaseFile, kind: str) -> Iterator[str]:
     """Yield a sentence for each way in which a letter would become due."""
     if case.ledger.state.end in ("resolved", "withdrawn"):
         yield f"The case was closed as {case.ledger.state.end}."
@@ -229,8 +271,8 @@ def _not_yet(case: CaseFile, kind: str) -> Iterator[str]:
     for candidate in KINDS_OF_DEMAND:
         if kind not in ("", candidate):
             continue
-        rules = [rule for rule in own_duties(case) if kind_of(rule.clause.act) == candidate and is_permission(rule, rule.clause.act)]
-        ways = dict.fromkeys(_describe_conditions(rule) for rule in rules if not rule.ended and rule.truth is not TRUE)
+        ways = _list_ways_to_permit(case, candidate)
+        # A demand is moot if it has no point any more, as when the component is already removed.
         moot = next((case.ruling_on(act).moot for act in _list_demands(case) if kind_of(act) == candidate), None)
         if ways and not moot:
             for number, way in enumerate(ways):
@@ -239,6 +281,17 @@ def _not_yet(case: CaseFile, kind: str) -> Iterator[str]:
         elif kind:
             why = f"is no longer needed: {moot}" if moot else "is not due, because no rule is known that provides for it"
             yield one_line(case.component.fill(f"A {TITLES[candidate]} {why}."))
+
+
+def _list_ways_to_permit(case: CaseFile, kind: str) -> list[str]:
+    """Return, for each rule that may yet permit a kind of demand, what would have to be recorded."""
+    ways = []
+    for rule in own_duties(case):
+        is_about_kind = kind_of(rule.clause.act) == kind and is_permission(rule, rule.clause.act)
+        is_pending = not rule.ended and rule.truth is not TRUE
+        if is_about_kind and is_pending:
+            ways.append(_describe_conditions(rule))
+    return list(dict.fromkeys(ways))
 
 
 def _describe_conditions(rule: DutyStatus) -> str:

@@ -23,14 +23,19 @@ _URL = re.compile(r"https?://[!-;=?-~]+")
 def as_text(letter: Letter, width: int = WIDTH) -> str:
     """Return the letter and its subject, wrapped to `width` columns. URLs are not broken."""
     head = "\n".join(wrap_lines(f"Subject: {letter.subject}", width, 0, 2))
-    return f"{head}\n\n" + _body(letter, lambda line, item: "\n".join(wrap_lines(line, width, 0, 2 * item)))
+
+    def wrap(line: str, is_list_item: bool) -> str:
+        return "\n".join(wrap_lines(line, width, rest=2 if is_list_item else 0))
+
+    return f"{head}\n\n" + _body(letter, wrap)
 
 
-def _body(letter: Letter, shown: Callable[[str, bool], str]) -> str:
+def _body(letter: Letter, format_line: Callable[[str, bool], str]) -> str:
+    """Join the parts of a letter. `format_line` gets each line, and whether it is an item of a list."""
     blocks = []
     for part in letter.parts:
         bullet = "- " if part.is_list else ""
-        blocks.append("\n".join(shown(bullet + line, part.is_list) for line in part.lines))
+        blocks.append("\n".join(format_line(bullet + line, part.is_list) for line in part.lines))
     return "\n\n".join(blocks) + "\n"
 
 
@@ -72,19 +77,19 @@ def _mailbox(person: Person, charset: Charset, header: str) -> str:
 def plain(choice: Choice, letter: Letter | None) -> dict[str, Any]:
     """Return a letter, the others that are due, and what would make one due, as JSON values."""
     return {
-        "letter": _letter(letter) if letter else None,
-        "others": [_due(letter) for letter in choice.others],
+        "letter": _letter_as_json(letter) if letter else None,
+        "others": [_due_as_json(letter) for letter in choice.others],
         "not_yet": list(choice.not_yet),
     }
 
 
-def _due(due: Due) -> dict[str, Any]:
+def _due_as_json(due: Due) -> dict[str, Any]:
     return {"kind": due.kind, "title": due.title, "component": due.component.plain()}
 
 
-def _letter(letter: Letter) -> dict[str, Any]:
+def _letter_as_json(letter: Letter) -> dict[str, Any]:
     return {
-        **_due(letter.due),
+        **_due_as_json(letter.due),
         "finding": letter.due.finding or None,
         "from": letter.sender._asdict(),
         "to": letter.recipient._asdict(),

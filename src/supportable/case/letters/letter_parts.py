@@ -1,4 +1,4 @@
-"""The format-independent parts of a letter."""
+"""The parts of a letter in a support case, such as its sender, paragraphs and source. `letter_forms.py` renders them."""
 
 from __future__ import annotations
 
@@ -30,12 +30,14 @@ def person_from(text: str) -> Person:
     Person(name='Lee, Ann', address='ann@example.org')
     """
     line = one_line(text)
-    name, bracket, address = line.removesuffix(">").rpartition("<") if line.endswith(">") else ("", "", line)
+    name, bracket, address = "", "", line
+    if line.endswith(">"):
+        name, bracket, address = line.removesuffix(">").rpartition("<")
     if not bracket and "@" not in line:
         return Person(first_words(line, 10))
     if len(address) > 254 or not _MAILBOX.fullmatch(address):
         hint = "use `Name <name@example.org>`, or only the name or the address"
-        raise UsageError(f"`{first_words(address, 5)}` is not a single email address", None, hint)
+        raise UsageError(f"`{first_words(address, 5)}` is not a single email address", hint=hint)
     return Person(first_words(name.strip().strip('"'), 10), address)
 
 
@@ -47,7 +49,7 @@ class Part(NamedTuple):
 
 
 class Source(NamedTuple):
-    """The document that a letter cites. `quotation` and `replaced` (a date) may be empty."""
+    """The document that a letter cites. `replaced` is the day on which a newer text replaced it. That and `quotation` may be empty."""
 
     title: str
     address: str

@@ -1,4 +1,11 @@
-"""The sentences that the customer's letters and the replies of `advise` share: what support did, and the questions about it."""
+"""The sentences that the customer's letters and the replies of `advise` share: what support did, and the questions about it.
+
+`{component}` is the third party's product that the case is about, and `{maker}` its vendor.
+
+>>> from supportable.facts.component import CLUSTER_SERVICE
+>>> what_support_did("request-removal", CLUSTER_SERVICE)
+'asked us to remove the cluster service'
+"""
 
 from __future__ import annotations
 
@@ -9,7 +16,7 @@ from supportable.facts.component import Component
 CONDITION = "require-removal-for-help"
 COOPERATION = "We want to help find the cause. To plan the next step, we have these questions:"
 
-_DID = {
+_ACTION_PHRASES = {
     CONDITION: "made the removal of {component} a condition for further help",
     "request-removal": "asked us to remove {component}",
     "suggest-removal": "suggested that we remove {component}",
@@ -20,8 +27,8 @@ _DID = {
     "refuse-to-assist-with-vendor": "declined to assist us in working with {maker}",
     UPDATE: "asked us to install an update",
 }
-_DID_ABOUT_DISABLING = {
-    **_DID,
+_ACTION_PHRASES_FOR_DISABLING = {
+    **_ACTION_PHRASES,
     CONDITION: "made disabling {component} a condition for further help",
     "request-removal": "asked us to disable {component}",
 }
@@ -31,11 +38,11 @@ _SMALLER_STEP = "Would a smaller step be enough, such as a test on one node or a
 _SMALLER_STEP_FOR_SCANNERS = "Would a smaller step be enough, such as exclusions or a test on one node?"
 _HOW_LONG = "For how long would it have to be removed?"
 _HOW_LONG_DISABLED = "For how long would it have to be disabled?"
-_TALK = "Will you work with {maker} if we have a case open with them?"
+_WORK_WITH_MAKER = "Will you work with {maker} if we have a case open with them?"
 _QUESTIONS: dict[str, tuple[str, ...]] = {
-    REMOVAL: (_FINDINGS, _SMALLER_STEP, _HOW_LONG, _TALK),
-    REPRODUCTION: (_FINDINGS, _SMALLER_STEP, "For how long should the test run?", _TALK),
-    REFERRAL: ("Which findings should we pass on to {maker}?", "Can we come back to you with their results?", _TALK),
+    REMOVAL: (_FINDINGS, _SMALLER_STEP, _HOW_LONG, _WORK_WITH_MAKER),
+    REPRODUCTION: (_FINDINGS, _SMALLER_STEP, "For how long should the test run?", _WORK_WITH_MAKER),
+    REFERRAL: ("Which findings should we pass on to {maker}?", "Can we come back to you with their results?", _WORK_WITH_MAKER),
     UPDATE: (
         "Which release or update do we need?",
         "Does it contain a fix that concerns this issue?",
@@ -43,19 +50,19 @@ _QUESTIONS: dict[str, tuple[str, ...]] = {
         "Can the analysis continue until we have installed it?",
     ),
 }
-_OTHERWISE = ("What is the reason for this decision?", "What would we have to change or show for you to continue?")
+_GENERAL_QUESTIONS = ("What is the reason for this decision?", "What would we have to change or show for you to continue?")
 
 
 def what_support_did(act: str, component: Component, *, only_disabling: bool = False) -> str:
     """Return an action of the provider as the rest of a sentence that begins with "you"."""
-    phrases = _DID_ABOUT_DISABLING if only_disabling else _DID
-    did = "referred us to {maker}" if kind_of(act) == REFERRAL else phrases.get(act)
-    return component.fill(did) if did else f"chose to {first_words(act_words(act, component), 15)}"
+    phrases = _ACTION_PHRASES_FOR_DISABLING if only_disabling else _ACTION_PHRASES
+    phrase = "referred us to {maker}" if kind_of(act) == REFERRAL else phrases.get(act)
+    return component.fill(phrase) if phrase else f"chose to {first_words(act_words(act, component), 15)}"
 
 
 def questions_about(act: str, component: Component, *, has_offer: bool = False, only_disabling: bool = False) -> tuple[str, ...]:
     """Return the customer's cooperative questions about an action of the provider. They claim nothing about its policy."""
-    questions = _QUESTIONS.get(kind_of(act) or act, _OTHERWISE)
+    questions = _QUESTIONS.get(kind_of(act) or act, _GENERAL_QUESTIONS)
     if has_offer:
         questions = tuple(question for question in questions if question != _SMALLER_STEP)
     if only_disabling:

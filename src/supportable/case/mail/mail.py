@@ -1,4 +1,8 @@
-"""Reads a saved mail: an Internet message, an Outlook message, or plain text.
+r"""Reads a saved mail: an Internet message, an Outlook message, or plain text.
+
+>>> mail = read_mail(b"From: ann@example.org\nSubject: Case 12345\n\nPlease remove it.", "reply.eml")
+>>> mail.sender, mail.subject, mail.text.strip()
+('ann@example.org', 'Case 12345', 'Please remove it.')
 
 A mail is untrusted. Only its headers and its text are read, within limits. Attachments are not opened, and no address in it is followed.
 """
@@ -25,10 +29,12 @@ PARTS_MAX, DEPTH_MAX = 200, 10
 OUTLOOK_SIGNATURE = bytes.fromhex("d0cf11e0a1b11ae1")
 
 _HEADER = re.compile(rb"(?im)^(?:from|subject|date|content-type):")
+# A name and a colon, or the line with which a mailbox file starts a message.
 _FIRST_HEADER = re.compile(rb"[!-9;-~]+:|From ")
 _CONTAINER = re.compile(rb"(?im)^content-type:\s{0,80}(?:multipart|message)/")
 _FORWARDING = re.compile(r"(?i)fwd?:")
 _QUOTED_SENDER = re.compile(r"(?m)^From: ")
+# "at 3:05 PM"
 _TWELVE_HOURS = re.compile(r"(?i)(?:at )?\b(\d\d?)(:\d\d(?::\d\d)?) ?([ap])m\b")
 _BOUNDARY = re.compile(rb"(?m)^--\S")
 
@@ -44,20 +50,21 @@ class _ShortHeaders(Compat32):
 def read_mail(data: bytes, name: str) -> Mail:
     """Read a mail, which is recognised by its content. Raise `UsageError`, naming the file, if it cannot be read."""
     if len(data) > BYTES_MAX:
-        raise UsageError(f"`{name}` is larger than {BYTES_MAX // 1_000_000} MB", None, "save the mail without its attachments")
+        raise UsageError(f"`{name}` is larger than {BYTES_MAX // 1_000_000} MB", hint="save the mail without its attachments")
     read = read_outlook_mail if data.startswith(OUTLOOK_SIGNATURE) else _read_text_or_message
     mail = read(data, name)
     if not (mail.text.strip() or mail.subject):
-        raise UsageError(f"`{name}` has no text that can be read", None, SAVE_AS_TEXT)
-    return mail._replace(forwarded=mail.forwarded or _forwarded_inline(mail))
+        raise UsageError(f"`{name}` has no text that can be read", hint=SAVE_AS_TEXT)
+    return mail._replace(forwarded=mail.forwarded or _find_inline_forward(mail))
 
 
-def _forwarded_inline(mail: Mail) -> Mail | None:
+def _find_inline_forward(mail: Mail) -> Mail | None:
+    """Return the mail that a "Fwd:" or "FW:" quotes in its text, from the line "From: " on."""
     start = _QUOTED_SENDER.search(mail.text) if _FORWARDING.match(mail.subject) else None
     if start is None:
         return None
     quoted = HeaderParser(policy=_ShortHeaders()).parsestr(mail.text[start.start() :])
-    return Mail(_header(quoted, "from"), _header(quoted, "subject") or mail.subject, _sent(quoted), str(quoted.get_payload()))
+    return Mail(_header(quoted, "from"), _header(quoted, "subject") or mail.subject, _read_sent_time(quoted), str(quoted.get_payload()))
 
 
 def _read_text_or_message(data: bytes, name: str) -> Mail:
@@ -65,36 +72,42 @@ def _read_text_or_message(data: bytes, name: str) -> Mail:
         data = data.decode("utf-16", "replace").encode()
     data = data.removeprefix(b"\xef\xbb\xbf").lstrip()
     if b"\0" in data[:4_000] or data.startswith((b"%PDF", b"{\\rtf")):
-        raise UsageError(f"`{name}` is neither a mail nor plain text", None, SAVE_AS_TEXT)
+        raise UsageError(f"`{name}` is neither a mail nor plain text", hint=SAVE_AS_TEXT)
     head = re.split(rb"\r?\n\r?\n", data[:200_000], maxsplit=1)[0]
     if not (_FIRST_HEADER.match(head) and _HEADER.search(head)):
         return Mail("", "", None, decoded(data[:TEXT_MAX]))
+    return _mail_of(_parse_within_limits(data, name))
+
+
+def _parse_within_limits(data: bytes, name: str) -> Message:
     if data.count(b"\n") + data.count(b"\r") - data.count(b"\r\n") > LINES_MAX:
-        raise UsageError(f"`{name}` has more than {LINES_MAX:,} lines", None, "save the mail without its attachments")
+        raise UsageError(f"`{name}` has more than {LINES_MAX:,} lines", hint="save the mail without its attachments")
     # The parser is recursive, and tests each line against every open boundary, so the limits are checked before it runs.
-    too_deep = UsageError(f"`{name}` has too many parts, or parts that are nested too deeply", None, SAVE_AS_TEXT)
+    too_deep = UsageError(f"`{name}` has too many parts, or parts that are nested too deeply", hint=SAVE_AS_TEXT)
     if len(_CONTAINER.findall(data)) > 3 * DEPTH_MAX or len(_BOUNDARY.findall(data)) > 50 * PARTS_MAX:
         raise too_deep
     try:
         message = BytesParser(policy=_ShortHeaders()).parsebytes(data)
-        parts = list(_parts(message))
+        parts = list(_walk_parts(message))
     except RecursionError:
         raise too_deep from None
     if len(parts) > PARTS_MAX or any(depth > DEPTH_MAX for depth, _ in parts):
         raise too_deep
-    return _mail_of(message)
+    return message
 
 
 def _mail_of(message: Message) -> Mail:
-    attached = [inner for _, part in _parts(message) if part.get_content_type() == "message/rfc822" for inner in _children(part)]
+    wrappers = [part for _, part in _walk_parts(message) if part.get_content_type() == "message/rfc822"]
+    attached = [inner for wrapper in wrappers for inner in _children(wrapper)]
     forwarded = _mail_of(attached[0]) if attached else None
-    return Mail(_header(message, "from"), _header(message, "subject"), _sent(message), _text_of(message), forwarded)
+    return Mail(_header(message, "from"), _header(message, "subject"), _read_sent_time(message), _text_of(message), forwarded)
 
 
-def _parts(message: Message, depth: int = 0) -> Iterator[tuple[int, Message]]:
+def _walk_parts(message: Message, depth: int = 0) -> Iterator[tuple[int, Message]]:
+    """Yield a message and all parts within it, each with its depth."""
     yield depth, message
     for part in _children(message):
-        yield from _parts(part, depth + 1)
+        yield from _walk_parts(part, depth + 1)
 
 
 def _children(message: Message) -> list[Message]:
@@ -105,23 +118,25 @@ def _children(message: Message) -> list[Message]:
 def _text_of(message: Message) -> str:
     """Return the texts of a mail, up to the part that takes them beyond the limit."""
     whole = ""
-    for text in _texts(message):
+    for text in _visible_texts(message):
         whole += f"{text}\n\n"
         if len(whole) > TEXT_MAX:
             break
     return whole
 
 
-def _texts(message: Message) -> Iterator[str]:
+def _visible_texts(message: Message) -> Iterator[str]:
     """Yield the texts that a mail program would show, those of forwarded mails included. Of alternatives, plain text is preferred."""
     kind, children = message.get_content_type(), _children(message)
     if kind == "multipart/alternative":
         children.sort(key=lambda part: part.get_content_type() != "text/plain")
-        yield next((text for part in children if (text := _text_of(part)).strip()), "")
+        alternatives = map(_text_of, children)
+        yield next((text for text in alternatives if text.strip()), "")
     elif children:
         for part in children:
-            yield from [_header(part, "subject")] if kind == "message/rfc822" else []
-            yield from _texts(part)
+            if kind == "message/rfc822":
+                yield _header(part, "subject")
+            yield from _visible_texts(part)
     elif kind in ("text/plain", "text/html") and message.get_content_disposition() != "attachment":
         payload = message.get_payload(decode=True)
         text = decoded(payload[:TEXT_MAX], _charset(message)) if isinstance(payload, bytes) else ""
@@ -143,10 +158,13 @@ def _header(message: Message, name: str) -> str:
         pieces = decode_header(text)
     except HeaderParseError:
         return text
-    return " ".join("".join(piece if isinstance(piece, str) else decoded(piece, charset or "") for piece, charset in pieces).split())
+    text = ""
+    for piece, charset in pieces:
+        text += piece if isinstance(piece, str) else decoded(piece, charset or "")
+    return " ".join(text.split())
 
 
-def _sent(message: Message) -> datetime | None:
+def _read_sent_time(message: Message) -> datetime | None:
     """Return the time in `Date`, or in the `Sent` that Outlook writes in a mail's text."""
     header = _header(message, "date") or _header(message, "sent")
     try:

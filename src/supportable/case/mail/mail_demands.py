@@ -1,9 +1,20 @@
-"""What a mail from support asks of the customer, as opposed to what it waives or reports of its own tests."""
+"""Finds what a mail from support asks of the customer, such as removing a product or turning to another vendor.
+
+`demand_in` goes by key words, so the clauses that only sound like a demand are dropped first. `_may_demand` drops:
+
+1. a promise of help: "we will help you in the meantime";
+2. a report of support's own test: "we tried to reproduce it";
+3. an aside: "refer to this article";
+4. a waiver: "you need not uninstall it".
+
+Words are looked up in the named lists of `support_words`: `lists_with(word)` gives the names of the lists that have a word, such as
+"remove" or "negation", and `lists_in(words)` those of several words.
+"""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import dropwhile, pairwise, takewhile
 
 from supportable.ask.demands.kinds import Demand, demand_in, takes_product
@@ -16,11 +27,14 @@ from supportable.search.query import words_of
 _CLAUSE_START = re.compile(r"(?i)(?<=[,;:])(?=\s)|(?=\s(?:and|but|so)\s)")
 _CONTRACTED_NOT = re.compile(r"(?i)n['\u2019]t\b")
 _DEMAND_LISTS = frozenset(("remove", "reproduce", "refer", "refuse", "update", "turn-to"))
+# What may stand between a negation and its verb: "we are not asking you to remove it".
 _LINKING_LISTS = frozenset(("filler", "must", "tell", "required"))
 _LINKING_WORDS = frozenset(("you", "able", "yet", "been", "going", "asking", "longer", "reason", "recommend", "hesitate"))
+# What may stand between "we" and "reproduce".
 _BEFORE_OWN_TEST = frozenset(("tried", "failed", "was", "were", "have", "did", "able", "been"))
 _AT_THE_SAME_TIME = frozenset(("meantime", "meanwhile", "regardless", "parallel"))
 _DOCUMENTS = frozenset(("article", "articles", "link", "links", "document", "documentation"))
+# These end the name of a product: "remove the agent from both nodes".
 _AFTER_OBJECT = frozenset(("and", "so", "from", "on", "in", "for", "before", "about"))
 _PLATFORMS = frozenset(("cluster.service", "nodes.hypervisor", "nodes.cloud"))
 
@@ -41,7 +55,12 @@ def demand_made(text: str) -> Demand | None:
 def asked_part(text: str) -> str:
     """Return a text without the clauses that waive a demand, report a test of support, promise help in any case, or are asides."""
     sentences = ("".join(filter(_may_demand, _CLAUSE_START.split(sentence))).strip(" ,;:") for sentence in sentences_of(text))
-    return " ".join(sentence if sentence[-1] in ".?!" else f"{sentence}." for sentence in sentences if sentence)
+    return join_as_sentences(sentences)
+
+
+def join_as_sentences(texts: Iterable[str]) -> str:
+    """Join the texts that are not empty, with a full stop after each that lacks a final mark."""
+    return " ".join(text if text[-1] in ".?!" else f"{text}." for text in filter(None, texts))
 
 
 def leaves_product_open(demands: str) -> bool:
@@ -53,10 +72,11 @@ def leaves_product_open(demands: str) -> bool:
     for sentence in sentences_of(demands):
         words = words_of(sentence)
         for place in (place for place, word in enumerate(words) if takes_product(word)):
-            named = list(takewhile(lambda word: word not in _AFTER_OBJECT, words[place + 1 :]))
+            product_words = list(takewhile(lambda word: word not in _AFTER_OBJECT, words[place + 1 :]))
             if words[place].endswith("ed"):
-                named += words[:place]  # "The agent must be removed."
-            if not all(map(lists_with, named)):
+                product_words += words[:place]  # "The agent must be removed."
+            # A word that is in no list is taken to describe a particular product.
+            if not all(map(lists_with, product_words)):
                 return False
     return True
 
@@ -64,11 +84,13 @@ def leaves_product_open(demands: str) -> bool:
 def without_lab_platform(text: str) -> str:
     """Return a text without the cluster service and the hypervisor on which support ran its own test."""
     clauses = (clause for sentence in sentences_of(text) for clause in _CLAUSE_START.split(f" {sentence}"))
-    return "".join(_without_platform(clause) if _reports_test(_words(clause)) else clause for clause in clauses).strip()
+    return "".join(_without_platform(clause) if _reports_test(_words_of_clause(clause)) else clause for clause in clauses).strip()
 
 
 def _without_platform(clause: str) -> str:
+    """Replace each name of a platform with ";", unless a word such as "your" shows that it is the customer's."""
     text = text_of(clause)
+    # From the end, so that the offsets of the other names stay valid.
     for name in sorted(text.names, key=lambda name: -name.first):
         start, end = text.tokens[name.first].start, text.tokens[name.last - 1].end
         is_customers = not {"without", "you", "your"}.isdisjoint(words_of(clause[:start])[-4:])
@@ -77,16 +99,18 @@ def _without_platform(clause: str) -> str:
     return clause
 
 
-def _words(clause: str) -> list[str]:
+def _words_of_clause(clause: str) -> list[str]:
     return words_of(_CONTRACTED_NOT.sub(" not", clause))
 
 
 def _may_demand(clause: str) -> bool:
-    words = _words(clause)
+    words = _words_of_clause(clause)
     lists = lists_in(words)
     promises_help = "help" in lists and lists.isdisjoint({"negation", *_DEMAND_LISTS}) and not _AT_THE_SAME_TIME.isdisjoint(words)
-    waived = [_is_waived(before, after) for before, after in _around(words, _DEMAND_LISTS)]
-    return not (promises_help or _reports_test(words) or _is_aside(words) or any(waived[:1]))
+    if promises_help or _reports_test(words) or _is_aside(words):
+        return False
+    first_verb = next(_split_at_listed_words(words, _DEMAND_LISTS), None)
+    return first_verb is None or not _is_waived(*first_verb)
 
 
 def _is_aside(words: Sequence[str]) -> bool:
@@ -104,8 +128,11 @@ def _is_aside(words: Sequence[str]) -> bool:
     return demands == {"reproduce"} or (not demands and "negation" in lists)
 
 
-def _around(words: Sequence[str], lists: frozenset[str]) -> Iterator[tuple[Sequence[str], Sequence[str]]]:
-    """Yield the words before and after each word of some lists. One in a condition is left out: "if you do not remove it" demands it."""
+def _split_at_listed_words(words: Sequence[str], lists: frozenset[str]) -> Iterator[tuple[Sequence[str], Sequence[str]]]:
+    """Yield the words before and after each word that is in one of the `lists`.
+
+    Stop at a condition, in which a negation waives nothing: "if you do not remove it" demands the removal.
+    """
     for place, word in enumerate(words):
         if word in ("if", "unless", "until", "why"):
             return
@@ -115,13 +142,14 @@ def _around(words: Sequence[str], lists: frozenset[str]) -> Iterator[tuple[Seque
 
 def _is_waived(before: Sequence[str], after: Sequence[str]) -> bool:
     """Whether a verb is negated, as in "no need to remove it" and "removing it is not required"."""
-    earlier = list(dropwhile(_is_linking, reversed(before)))
-    if earlier and _negates(earlier[0]):
+    nearest_first = list(dropwhile(_is_linking, reversed(before)))
+    if nearest_first and _negates(nearest_first[0]):
         # "You have not removed it" is a reminder.
-        return {"have", "has", "did"}.isdisjoint(earlier[1:2])
-    negated = list(dropwhile(lambda word: not _negates(word), after))
+        return {"have", "has", "did"}.isdisjoint(nearest_first[1:2])
+    # Otherwise the verb must be the subject of a later "not required".
+    from_negation = list(dropwhile(lambda word: not _negates(word), after))
     is_subject = all("filler" in lists_with(word) for word in before if word not in ("and", "but", "so"))
-    return is_subject and "required" in lists_in(negated[1:3]) and {"if", "that", "which"}.isdisjoint(after[: -len(negated)])
+    return is_subject and "required" in lists_in(from_negation[1:3]) and {"if", "that", "which"}.isdisjoint(after[: -len(from_negation)])
 
 
 def _is_linking(word: str) -> bool:
@@ -134,7 +162,7 @@ def _negates(word: str) -> bool:
 
 def _reports_test(words: Sequence[str]) -> bool:
     """Whether support speaks of its own reproduction, as in "we tried to reproduce it" and "it could not be reproduced"."""
-    for before, _ in _around(words, frozenset(("reproduce",))):
+    for before, _ in _split_at_listed_words(words, frozenset(("reproduce",))):
         subject = next(dropwhile(_is_before_own_test, reversed(before)), "")
         is_passive = "be" in before[-1:] and any(map(_negates, before[-2:]))
         return subject in ("we", "i", "team") or is_passive

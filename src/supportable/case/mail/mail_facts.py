@@ -1,4 +1,13 @@
-"""What a mail from support says, as far as its headers and known names show it. The kind of demand is only proposed."""
+"""Reads from a vendor's support mail its date, ticket, vendor and products, and what it seems to demand.
+
+"Case 12345: please uninstall Veeam" gives the ticket 12345, and proposes the demand `remove`. The user has to confirm the kind of demand.
+
+A component is a third party's product. Which components a demand is about is decided in this order:
+
+1. those in a sentence of the newest message that makes a demand: "Please uninstall Veeam.";
+2. without any, the owners of the drivers that the newest message names, unless only the subject or an earlier message makes a demand;
+3. without a named product so far, the only one in the mail, if a demand points back to it: "We saw Veeam. Please remove it."
+"""
 
 from __future__ import annotations
 
@@ -12,7 +21,7 @@ from supportable.ask.demands.named_products import components_named, owners_of_d
 from supportable.ask.demands.questions import is_suggestion
 from supportable.ask.statements.named_kinds import kinds_in, unknown_names
 from supportable.ask.text.posts import sentences_of
-from supportable.case.mail.mail_demands import asked_part, demand_made, leaves_product_open, without_lab_platform
+from supportable.case.mail.mail_demands import asked_part, demand_made, join_as_sentences, leaves_product_open, without_lab_platform
 from supportable.case.mail.mail_text import Mail
 from supportable.case.short_texts import first_words, one_line
 from supportable.evidence.names import issuer_called, issuer_name
@@ -27,20 +36,26 @@ READ_MAX = 8_000
 """The characters of a mail's text in which names are looked for. The newest message of a thread comes first."""
 
 _WITHOUT_THE_PRODUCT = (Demand.REMOVE, Demand.REMOVE_BEFORE_HELP, Demand.REPRODUCE)
+# "Case 12345", "SR 3-1234567890", "TrackingID#2401010040001234"
 _TICKET = re.compile(
     r"(?i)\b(?:tracking ?id|ticket|case|sr|service request|support request|incident|fall|vorgang)\b(?: ?(?:id|no\.?|nr\.?|number))?"
     r"[ :#]{0,4}((?:[a-z]{1,4}-?|\d-)?\d{5,20})\b"
 )
+# The line at which a quoted message starts: "> ...", "-----Original Message-----", a rule of underscores, "From: ".
 _EARLIER_MESSAGE = re.compile(r"(?im)^(?:>|-{3,} ?\w|_{10,}|(?:from|von): )")
 _ADDRESS = re.compile(r"(?i)\b(?:https?://|www\.)\S+|(?<!\S)\S{1,200}@\S+")
 
 
 class MailFacts(NamedTuple):
-    """What was read in a mail; each part is empty if it was not found. `sent` is a UTC time, and `issuer` the id of the sending vendor.
+    """What was read in a mail; each part is empty if it was not found.
 
-    `system` has the names that describe the system. `components` are the third-party products, those named beside a demand first.
-    `demanded` are those beside a demand, or else the owners of the drivers that it names; `unknown` are the names
-    in a demand that were not recognised. `only_disabling` is true if it asks to disable a product, and not to remove it.
+    - `sent` is a UTC time, and `issuer` the id of the sending vendor.
+    - `system` has the names that describe the customer's system.
+    - `components` are all third-party products. They begin with `demanded`, those that a demand is about.
+    - `unknown` are the names in a demand that were not recognised.
+    - `is_cut`: the text is longer than `READ_MAX`.
+    - `only_disabling`: the mail asks to disable a product, and not to remove it.
+    - `leaves_product_open`: its demands name the product only in general words, such as "the software".
     """
 
     subject: str
@@ -65,58 +80,68 @@ class MailFacts(NamedTuple):
 
     def plain(self) -> dict[str, Any]:
         """Return the facts as JSON values."""
-        components, demanded = ([component.plain() for component in some] for some in (self.components, self.demanded))
+        components = [component.plain() for component in self.components]
+        demanded = [component.plain() for component in self.demanded]
         return {**self._asdict(), "components": components, "demanded": demanded}
 
     def rows(self) -> Iterator[tuple[str, str]]:
         """Yield a label and a value for each part, also for one that was not found."""
-        yield from [("Subject", self.subject)] if self.subject else []
+        if self.subject:
+            yield "Subject", self.subject
         yield "Date", self.sent[:10] or "not found"
         yield "Ticket", self.ticket or "not found"
         yield "Vendor", issuer_name(self.issuer) if self.issuer else "not named by the sender's address"
         yield "Products", self.system or "none recognised"
         names = [*(component.name for component in self.demanded), *(f"{name} (not recognised)" for name in self.unknown)]
-        yield from [("Demand about", " or ".join(names))] if names else []
-        yield from [("Not read", f"the text after the first {READ_MAX:,} characters")] if self.is_cut else []
+        if names:
+            yield "Demand about", " or ".join(names)
+        if self.is_cut:
+            yield "Not read", f"the text after the first {READ_MAX:,} characters"
 
 
 def facts_of(mail: Mail, confirmed: str = "") -> MailFacts:
     """Return the date, ticket, vendor and products of a mail, and the kind of demand that its words suggest.
 
-    Once the user has `confirmed` a kind of demand, the products beside another kind are not taken to be meant.
-    Nor are those in the subject or in an earlier message of the thread, whose demand may have been met.
+    Once the user has `confirmed` a kind of demand, products in a sentence with another kind do not count as demanded.
+    Nor do those in the subject or in an earlier message of the thread, whose demand may have been met.
     """
+    # Someone other than a vendor forwarded the vendor's mail.
     if mail.forwarded and not _issuer_of(mail.sender):
         return facts_of(mail.forwarded, confirmed)
     text = _ADDRESS.sub(" ", redact_typed(mail.text[:READ_MAX]))
-    newest = _EARLIER_MESSAGE.split(text, maxsplit=1)[0]
-    whole = " ".join(f"{without_lab_platform(_as_sentences(text))} {redact_typed(mail.subject)}".split())
-    demanding = _demanding(_as_sentences(newest), confirmed)
-    is_only_quoted = not demanding and bool(_demanding(whole, confirmed))
+    newest_message = _EARLIER_MESSAGE.split(text, maxsplit=1)[0]
+    text_and_subject = " ".join(f"{without_lab_platform(_as_sentences(text))} {redact_typed(mail.subject)}".split())
+    demand_text = _extract_demands(_as_sentences(newest_message), confirmed)
     ticket = _TICKET.search(f"{mail.subject}\n{text}")
-    named = components_named(whole)
-    demanded = _among(named, components_named(demanding))
-    if not (demanded or is_only_quoted):
-        demanded = owners_of_drivers(newest)
+    components = components_named(text_and_subject)
+
+    demanded = _resolve_makers(components, components_named(demand_text))
+    has_only_old_demand = not demand_text and bool(_extract_demands(text_and_subject, confirmed))
+    if not (demanded or has_only_old_demand):
+        demanded = owners_of_drivers(newest_message)
     if not any(component.product for component in demanded):
-        demanded = _referred_to(named, _as_sentences(newest), confirmed) or demanded
-    unknown = [name for before, name in unknown_names(demanding, text_of(demanding)) if takes_product(before)]
-    known = {component.product for component in named}
+        demanded = _find_product_pointed_to(components, _as_sentences(newest_message), confirmed) or demanded
+
+    unknown_products = [name for before, name in unknown_names(demand_text, text_of(demand_text)) if takes_product(before)]
+    known_products = {component.product for component in components}
+    unknown_products = [name for name in dict.fromkeys(unknown_products) if name not in known_products]
+    proposed_demand = demand_made(_as_sentences(newest_message)) or _earlier_demand(text, newest_message)
+    sent = mail.sent.strftime("%Y-%m-%dT%H:%M:%SZ") if mail.sent and mail.sent.year >= 1970 else ""
     return MailFacts(
         subject=first_words(redact(mail.subject), 30),
-        sent=mail.sent.strftime("%Y-%m-%dT%H:%M:%SZ") if mail.sent and mail.sent.year >= 1970 else "",
+        sent=sent,
         ticket=ticket[1] if ticket else "",
         issuer=_issuer_of(mail.sender),
-        system=one_line(system_named(whole)),
-        components=tuple(dict.fromkeys((*demanded, *named))),
-        proposed_demand=demand_made(_as_sentences(newest)) or _earlier_demand(text, newest),
+        system=one_line(system_named(text_and_subject)),
+        components=tuple(dict.fromkeys((*demanded, *components))),
+        proposed_demand=proposed_demand,
         is_cut=len(mail.text) > READ_MAX,
         demanded=demanded,
         has_sender=bool(mail.sender),
-        unknown=tuple(name for name in dict.fromkeys(unknown) if name not in known),
-        only_disabling=is_only_about_disabling(demanding),
-        only_suggested=is_suggestion(demanding),
-        leaves_product_open=leaves_product_open(demanding),
+        unknown=tuple(unknown_products),
+        only_disabling=is_only_about_disabling(demand_text),
+        only_suggested=is_suggestion(demand_text),
+        leaves_product_open=leaves_product_open(demand_text),
     )
 
 
@@ -128,11 +153,12 @@ def _earlier_demand(text: str, newest: str) -> Demand | None:
     return None if is_waived else demand
 
 
-def _demanding(text: str, confirmed: str) -> str:
-    return " ".join(asked_part(sentence) for sentence in sentences_of(text) if _demands(sentence, confirmed))
+def _extract_demands(text: str, confirmed: str) -> str:
+    """Return the sentences that make a demand, without their clauses that demand nothing."""
+    return " ".join(asked_part(sentence) for sentence in sentences_of(text) if _makes_demand(sentence, confirmed))
 
 
-def _demands(sentence: str, confirmed: str) -> bool:
+def _makes_demand(sentence: str, confirmed: str) -> bool:
     """Whether a sentence makes a demand that may be the confirmed one. One mail can thank for a removal and refer to another vendor."""
     demand = demand_made(sentence)
     if confirmed in _WITHOUT_THE_PRODUCT:
@@ -140,17 +166,19 @@ def _demands(sentence: str, confirmed: str) -> bool:
     return demand is not None and not (confirmed == Demand.REFER and demand in _WITHOUT_THE_PRODUCT)
 
 
-def _referred_to(named: tuple[Component, ...], newest: str, confirmed: str) -> tuple[Component, ...]:
+def _find_product_pointed_to(in_mail: tuple[Component, ...], newest: str, confirmed: str) -> tuple[Component, ...]:
     """Return a mail's only installed product, if the sentence after its name makes a demand about "it" or about its kind."""
+    # A system has only one product of such a kind, as with its hypervisor.
     platforms = {kind.id for kind in component_kinds() if kind.single}
-    installed = [component for component in named if component.product and platforms.isdisjoint(component.kinds)]
+    products = [component for component in in_mail if component.product]
+    installed = [component for component in products if platforms.isdisjoint(component.kinds)]
     if len(installed) != 1:
         return ()
     (product,) = installed
-    for before, sentence in pairwise(sentences_of(newest)):
-        if not _demands(sentence, confirmed) or product not in components_named(before):
+    for previous_sentence, sentence in pairwise(sentences_of(newest)):
+        if not _makes_demand(sentence, confirmed) or product not in components_named(previous_sentence):
             continue
-        if denies(before) or any(unknown_names(before, text_of(before))):
+        if denies(previous_sentence) or any(unknown_names(previous_sentence, text_of(previous_sentence))):
             continue
         kinds = {found.kind.id for _, _, found in kinds_in(sentence, text_of(sentence))}
         if kinds <= set(product.kinds) and (kinds or points_back(sentence)):
@@ -158,25 +186,29 @@ def _referred_to(named: tuple[Component, ...], newest: str, confirmed: str) -> t
     return ()
 
 
-def _among(named: tuple[Component, ...], wanted: tuple[Component, ...]) -> tuple[Component, ...]:
-    """Return the wanted components. One that was only called by its maker's name is that maker's product elsewhere in the mail."""
-    found: list[Component] = []
-    for component in wanted:
-        of_maker = [other for other in named if component.maker and other.maker == component.maker]
-        found += of_maker if of_maker and component not in named else [component]
-    return tuple(dict.fromkeys(found))
+def _resolve_makers(in_mail: tuple[Component, ...], in_demand: tuple[Component, ...]) -> tuple[Component, ...]:
+    """Return the components of a demand. One that it only calls by its maker's name is that maker's product elsewhere in the mail."""
+    components: list[Component] = []
+    for component in in_demand:
+        of_same_maker = [other for other in in_mail if other.maker == component.maker]
+        if component.maker and of_same_maker and component not in in_mail:
+            components += of_same_maker
+        else:
+            components.append(component)
+    return tuple(dict.fromkeys(components))
 
 
 def _as_sentences(text: str) -> str:
     """Join wrapped lines, and end each paragraph with a full stop, so that a greeting or a signature is no part of a sentence."""
     paragraphs = (" ".join(paragraph.replace(">", " ").split()) for paragraph in re.split(r"\n[ \t\r>]*\n", text))
-    return " ".join(paragraph if paragraph[-1] in ".?!" else f"{paragraph}." for paragraph in paragraphs if paragraph)
+    return join_as_sentences(paragraphs)
 
 
 def _issuer_of(sender: str) -> str:
     """Return the vendor whose name is the sender's domain, or begins the sender's name."""
     name, _, address = sender.rpartition("<") if "<" in sender else (sender, "", sender)
     labels = address.partition("@")[2].rstrip("> ").split(".")
+    domain_name = labels[-2:-1]  # "microsoft" of "mail.microsoft.com"
     words = name.strip('" ').split()
-    candidates = (*labels[-2:-1], " ".join(words[:2]), " ".join(words[:1]))
+    candidates = (*domain_name, " ".join(words[:2]), " ".join(words[:1]))
     return next((issuer for issuer in map(issuer_called, candidates) if issuer in table()["issuer"]), "")

@@ -14,7 +14,7 @@ HEADER_MAX, TEXT_MAX = 1_000, 200_000
 
 SAVE_AS_TEXT = "save the mail as .eml or as text, or copy its text into a file"
 
-_NO_CHARACTER_SETS = ("idna", "punycode", "unicode-escape", "raw-unicode-escape")
+_REFUSED_CODECS = ("idna", "punycode", "unicode-escape", "raw-unicode-escape")
 """Codecs of Python that no mail uses. Some of them take quadratic time."""
 _TAG = re.compile(r"<(/?)([a-zA-Z!][^\s<>/]{0,40})[^<>]{0,4000}>")
 _INVISIBLE = ("script", "style", "head")
@@ -35,7 +35,7 @@ def decoded(data: bytes, charset: str = "") -> str:
     """Return bytes as text: in the stated character set if they fit it, else as UTF-8, else as Western European text from Windows."""
     for encoding in (charset, "utf-8"):
         with suppress(LookupError, ValueError):
-            if codecs.lookup(encoding).name not in _NO_CHARACTER_SETS:
+            if codecs.lookup(encoding).name not in _REFUSED_CODECS:
                 return data.decode(encoding).encode("utf-8", "replace").decode()
     return data.decode("cp1252", "replace")
 
@@ -46,7 +46,9 @@ def text_of_html(html: str) -> str:
     >>> text_of_html("<style>p {color: red}</style><p>Remove <b>it</b> &amp; retry.</p><img src='x'>")
     'Remove it & retry.'
     """
-    pieces, hidden_by, place = [], "", 0
+    pieces: list[str] = []
+    hidden_by = ""  # The invisible element that is open, if any.
+    place = 0
     for tag in _TAG.finditer(html):
         if not hidden_by:
             pieces.append(" ".join(re.split(r"\s+", html[place : tag.start()])))
@@ -59,5 +61,7 @@ def text_of_html(html: str) -> str:
         pieces.append("\n" if element in _BLOCKS else within_line)
         if element == "blockquote" and not is_end:
             pieces.append("> ")
+    if not hidden_by:
+        pieces.append(html[place:])
     # A numeric reference with thousands of digits would exceed the limit of `int`.
-    return unescape(re.sub(r"&#\d{9,}", "", "".join((*pieces, "" if hidden_by else html[place:])))).strip()
+    return unescape(re.sub(r"&#\d{9,}", "", "".join(pieces))).strip()

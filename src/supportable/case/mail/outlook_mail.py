@@ -1,4 +1,8 @@
-"""Reads the sender, subject, date and text of an Outlook message (MS-OXMSG), and of one attached to it. No other stream is opened."""
+"""Reads the sender, subject, date and text of an Outlook message (MS-OXMSG), and of one attached to it.
+
+A `.msg` file is a small file system, whose files are called streams. Each text has its own stream, named by the id of the property and its
+type: `__substg1.0_0037001F` is the subject in UTF-16. Values of fixed size, such as the date, share one stream. No other stream is opened.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +28,7 @@ def read_outlook_mail(data: bytes, name: str) -> Mail:
         import olefile
     except ImportError:
         hint = f"run `{install_command('outlook')}`, or {SAVE_AS_TEXT}"
-        raise UsageError(f"`{name}` is an Outlook message, and `olefile` is not installed", None, hint) from None
+        raise UsageError(f"`{name}` is an Outlook message, and `olefile` is not installed", hint=hint) from None
     try:
         _check_header(data)
         with olefile.OleFileIO(BytesIO(data)) as file:
@@ -32,19 +36,22 @@ def read_outlook_mail(data: bytes, name: str) -> Mail:
             forwarded = _mail_in(file, len(data), attached[0]) if attached else None
             return _mail_in(file, len(data))._replace(forwarded=forwarded)
     except Exception:  # the library reports damage with errors of many types
-        raise UsageError(f"`{name}` is damaged, or is not an Outlook message", None, SAVE_AS_TEXT) from None
+        raise UsageError(f"`{name}` is damaged, or is not an Outlook message", hint=SAVE_AS_TEXT) from None
 
 
 def _check_header(data: bytes) -> None:
     """Refuse tables that claim more sectors than the file has. The library would follow a circular chain that far."""
-    (shift,) = struct.unpack_from("<H", data, 30)
-    counts = [struct.unpack_from("<I", data, offset)[0] for offset in (44, 64, 72)]
-    sectors = len(data) >> shift
-    if shift not in (9, 12) or max(counts) > sectors or counts[0] > sectors // 100 + 2:
+    (sector_size_bits,) = struct.unpack_from("<H", data, 30)
+    # The sectors of the three allocation tables: FAT, mini FAT and DIFAT.
+    fat, mini_fat, difat = (struct.unpack_from("<I", data, offset)[0] for offset in (44, 64, 72))
+    sectors = len(data) >> sector_size_bits
+    if sector_size_bits not in (9, 12) or max(fat, mini_fat, difat) > sectors or fat > sectors // 100 + 2:
         raise ValueError("impossible table sizes")
 
 
 def _mail_in(file: Any, size: int, folder: str = "") -> Mail:
+    """Read the message in an open file of `size` bytes, or the attached one in its `folder`."""
+
     def stream(name: str) -> bytes:
         path = folder + name
         if not file.exists(path):
@@ -69,6 +76,7 @@ def _mail_in(file: Any, size: int, folder: str = "") -> Mail:
 
 
 def _sent(properties: bytes) -> datetime | None:
+    """Return the time of sending. Each property takes 16 bytes: its tag, flags and value."""
     for start in range(0, len(properties) - 15, 16):
         tag, _, value = struct.unpack_from("<IIQ", properties, start)
         if tag == _SUBMIT_TIME and value < 2**61:
