@@ -1,4 +1,11 @@
-"""The short text report of a case: answer, findings, current duties and next step. `text` has the full report."""
+"""The short text report of a support case, and its entry in a list of cases. `text` has the full report.
+
+The report has the answer (whether the deployment is supported), the findings on the cause, the duties (what each party must or may do
+now), and a line such as "next step for the customer: ...". The issuer is the vendor whose policy applies, and a component is a third
+party's product. A list is made from each case's stored `summary`, without its events.
+
+The two numbers of `wrap_lines` are the indents of the first line and of the others.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +29,7 @@ from supportable.pages.status import LABELS
 from supportable.pages.words import counted, printable, wrap_lines
 from supportable.verdict.words import answer, cited
 
-_ABOUT_A_COMPONENT = ("remove", "remove-before-help", "reproduce", "refuse")
+_DEMANDS_ABOUT_A_COMPONENT = ("remove", "remove-before-help", "reproduce", "refuse")
 _URGENCY = ("urgent", "high", "normal", "low")
 
 
@@ -44,7 +51,7 @@ def heading(case: CaseFile, width: int) -> Iterator[str]:
 
 
 def removal_lines(case: CaseFile, width: int) -> Iterator[str]:
-    """Yield what a closed case left removed."""
+    """Yield a warning for each component that is still removed although the case is closed."""
     for warning in case.warn_of_removals():
         yield from wrap_lines(printable(warning), width, 2, 4)
 
@@ -77,16 +84,20 @@ def status_in_words(summary: Mapping[str, Any]) -> str:
     return f"{LABELS[overall].lower()}; {own_status}" if overall and overall != status else own_status
 
 
-def _fix_lines(found: Mapping[str, Any], width: int) -> Iterator[str]:
+def _fix_lines(stored_answer: Mapping[str, Any], width: int) -> Iterator[str]:
     """Yield the fixes and purchases that would make the deployment supported."""
-    if found["status"] not in (NOT_SUPPORTED, OPEN):
+    status = stored_answer["status"]
+    if status not in (NOT_SUPPORTED, OPEN):
         return
-    decisive = [
-        finding for finding in found["findings"] if finding["status"] == NOT_SUPPORTED or (finding["unless"] and found["status"] == OPEN)
-    ]
-    ways = [f"to fix: {finding['fix'] or finding['text']}" for finding in decisive]
-    ways += [f"alternatively: {finding['unless']}" for finding in decisive if finding["unless"] and found["status"] == NOT_SUPPORTED]
-    for way in dict.fromkeys(ways):
+    fixes, alternatives = [], []
+    for finding in stored_answer["findings"]:
+        # `unless` is another way out, such as buying extended support.
+        may_decide_open_answer = status == OPEN and finding["unless"]
+        if finding["status"] == NOT_SUPPORTED or may_decide_open_answer:
+            fixes.append(f"to fix: {finding['fix'] or finding['text']}")
+            if finding["unless"] and status == NOT_SUPPORTED:
+                alternatives.append(f"alternatively: {finding['unless']}")
+    for way in dict.fromkeys(fixes + alternatives):
         yield from wrap_lines(printable(way), width, 0, 2)
 
 
@@ -100,20 +111,21 @@ def step_lines(case: CaseFile, width: int, indent: int = 0) -> Iterator[str]:
     step = case.next_step()
     if step is not None:
         yield from wrap_lines(_describe_step(step, case), width, indent, indent + 2)
-        depth = indent + 2
+        command_indent = indent + 2
         for option in step.options:
             if option.words:
                 yield from wrap_lines(printable(f"- {option.words}:"), width, indent + 2, indent + 4)
-                depth = indent + 6
-            yield command_line(option.command, depth)
+                command_indent = indent + 6
+            yield command_line(option.command, command_indent)
 
 
 def demand_lines(case: CaseFile, width: int) -> Iterator[str]:
     """Yield how a customer records what support said, until the case has such an entry."""
-    said = {act for party, act in case.ledger.state.done if party == PROVIDER and act in ACTS and ACTS[act].burdens}
-    if said or case.has_unclear_demand or not case.ledger.state.is_open:
+    providers_acts = [act for party, act in case.ledger.state.done if party == PROVIDER]
+    has_demand = any(act in ACTS and ACTS[act].burdens for act in providers_acts)
+    if has_demand or case.has_unclear_demand or not case.ledger.state.is_open:
         return
-    act, *others = _ABOUT_A_COMPONENT if case.has_component else ("refuse", "update")
+    act, *others = _DEMANDS_ABOUT_A_COMPONENT if case.has_component else ("refuse", "update")
     yield from wrap_lines(f"to record what support told you (or {', '.join(others)}, ...):", width, 0, 2)
     yield command_line(case.component_command("act", case.opening["issuer"], act), 2)
 
@@ -126,23 +138,26 @@ def _describe_step(step: Step, case: CaseFile) -> str:
 def now_lines(case: CaseFile, nexts: Sequence[PartyDuties], party: str, width: int) -> Iterator[str]:
     """Yield each party's current duties, and the number of actions that are not yet required or allowed."""
     packs, issuer = case.sources, case.opening["issuer"]
-    later, quoted = 0, {""}
-    replaced: dict[str, None] = {}
+    later_count = 0
+    quotes_shown = {""}  # Each quotation is shown once, and an empty one never.
+    notes_on_old_texts: dict[str, None] = {}
     for side in nexts:
         if party not in ("", side.party):
             continue
-        later += sum(not duty.replaced for duty in (*side.not_yet, *side.unclear))
-        now = [duty for duty in side.now if not duty.replaced]
-        replaced |= {replaced_note(duty.clause, packs.get(duty.clause.id)): None for duty in side.now if duty.replaced}
-        if now:
+        # A duty is `replaced` if it comes from an older version of its document.
+        later_count += sum(not duty.replaced for duty in (*side.not_yet, *side.unclear))
+        current_duties = [duty for duty in side.now if not duty.replaced]
+        notes_on_old_texts |= {replaced_note(duty.clause, packs.get(duty.clause.id)): None for duty in side.now if duty.replaced}
+        if current_duties:
             yield ""
         # Of several duties with the same sentence, the last one that is the vendor's own words is shown.
-        shown = {(duty.clause.modality, duty.clause.act): duty.clause for duty in now}
-        shown |= {(duty.clause.modality, duty.clause.act): duty.clause for duty in now if duty.is_quoted}
-        for clause in shown.values():
+        clauses = {(duty.clause.modality, duty.clause.act): duty.clause for duty in current_duties}
+        clauses |= {(duty.clause.modality, duty.clause.act): duty.clause for duty in current_duties if duty.is_quoted}
+        for clause in clauses.values():
             yield from wrap_lines(duty_sentence(clause, issuer, case.component), width, 0, 2)
-            if clause.id in packs and (quote := cited(clause, packs[clause.id]).quote) not in quoted:
-                quoted.add(quote)
+            quote = cited(clause, packs[clause.id]).quote if clause.id in packs else ""
+            if quote not in quotes_shown:
+                quotes_shown.add(quote)
                 yield from wrap_lines(f'"{quote}"', width, 2, 3)
             elif clause.act in ACTS and clause.citation.words.startswith("[") and not clause.our_reading:
                 yield from wrap_lines(f"It {clause.says.rstrip('.')}.", width, 2, 2)
@@ -151,14 +166,14 @@ def now_lines(case: CaseFile, nexts: Sequence[PartyDuties], party: str, width: i
                 yield from wrap_lines("to record it (LAB is a file or description; the other outcome is `appeared`):", width, 2, 4)
                 yield command_line(case.command(*TRIAL), 4)
     yield ""
-    for note in filter(None, replaced):
+    for note in filter(None, notes_on_old_texts):
         yield from wrap_lines(f"`--all` lists the rules of an old text: {note}", width, 0, 2)
-    is_owed = any((duty.clause.modality, duty.clause.act) == ("must", HELP) for side in nexts for duty in side.now)
-    if case.answer is not None and case.answer["status"] == OPEN and not is_owed:
+    is_help_owed = any((duty.clause.modality, duty.clause.act) == ("must", HELP) for side in nexts for duty in side.now)
+    if case.answer is not None and case.answer["status"] == OPEN and not is_help_owed:
         yield from wrap_lines("until the missing information is provided, nothing shows that help may be refused", width, 0, 2)
-    if later:
+    if later_count:
         yield from wrap_lines(
-            f"{counted(later, 'more action')} may be required or allowed later; use `--all` for the conditions", width, 0, 2
+            f"{counted(later_count, 'more action')} may be required or allowed later; use `--all` for the conditions", width, 0, 2
         )
 
 
@@ -169,14 +184,14 @@ def changed(found: EvidenceComparison, issuer: str, width: int) -> Iterator[str]
     for remark in found.remarks:
         yield from wrap_lines(printable(remark), width, 2, 4)
     for change in found.changes:
-        yield from wrap_lines(_change(change, issuer), width, 2, 4)
+        yield from wrap_lines(_describe_change(change, issuer), width, 2, 4)
     if not found.changes:
         yield "  no change to what either party must or may do"
     if found.today:
         yield from wrap_lines(printable(f"under today's policy: {found.today}"), width, 2, 4)
 
 
-def _change(change: Change, issuer: str) -> str:
+def _describe_change(change: Change, issuer: str) -> str:
     when = "now" if change.now else "no longer"
     return f"{provider_name(change.party, issuer, change.component)}, {when}: {duty_words(change.clause, change.component)}"
 
@@ -189,11 +204,11 @@ def is_late(summary: Mapping[str, Any], today: str) -> bool:
 
 def matches_filters(summary: Mapping[str, Any], today: str, *, owner: str | None, is_open: bool, late: bool) -> bool:
     """Whether a case matches the filters of a list."""
-    return (
-        (not owner or str(summary.get("owner", "")).casefold() == owner.casefold())
-        and (not is_open or summary.get("status") == "open")
-        and (not late or is_late(summary, today))
-    )
+    if owner and str(summary.get("owner", "")).casefold() != owner.casefold():
+        return False
+    if is_open and summary.get("status") != "open":
+        return False
+    return not late or is_late(summary, today)
 
 
 def by_urgency(rows: Iterable[Any], today: str) -> list[Any]:
@@ -220,11 +235,11 @@ def row_lines(case: str, summary: Mapping[str, Any], today: str, local: TimeForm
         component = component_from(summary["component"]) if "component" in summary else CLUSTER_SERVICE
         whom = the_party(step["party"], str(summary.get("issuer", "")), component)
         yield from wrap_lines(printable(f"waiting for {whom}{since}: {step['words']}{due}"), width, 2, 4)
-    about = [
-        str(summary.get("status", "")),
-        f"{summary.get('deployment', '')}, {status_in_words(summary)}",
-        f"owner {summary['owner']}" if summary.get("owner") else "",
-        f"priority {summary['priority']}" if summary.get("priority", "normal") != "normal" else "",
-        f"ticket {summary['ticket']}" if summary.get("ticket") else "",
-    ]
-    yield from wrap_lines(printable("; ".join(part for part in about if part)), width, 2, 4)
+    details = [str(summary.get("status", "")), f"{summary.get('deployment', '')}, {status_in_words(summary)}"]
+    if summary.get("owner"):
+        details.append(f"owner {summary['owner']}")
+    if summary.get("priority", "normal") != "normal":
+        details.append(f"priority {summary['priority']}")
+    if summary.get("ticket"):
+        details.append(f"ticket {summary['ticket']}")
+    yield from wrap_lines(printable("; ".join(part for part in details if part)), width, 2, 4)

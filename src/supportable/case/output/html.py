@@ -1,4 +1,7 @@
-"""Self-contained HTML reports about cases, with the same content as the text reports.
+"""Self-contained HTML reports about support cases, with the same content as the text reports.
+
+Each method of `Report` fills one template of `case/pages/`: `show` fills `show.html.jinja` with a case and its events. The names of the
+filters and keyword arguments here are those that the templates use. A clause is one cited rule of a policy, and a pack holds clauses.
 
 Colour is never the only cue: "must not" has a cross and a double border, and an action under a clause has a solid line.
 """
@@ -58,6 +61,7 @@ from supportable.trials.decision import Decision, Plan
 from supportable.verdict.judge import Verdict
 from supportable.verdict.words import Cited, answer, cited, dated
 
+# The fields of `PartyDuties`, each with its heading.
 PLACES = (("now", "Now"), ("unclear", "Possibly now"), ("not_yet", "Not yet"), ("done", "Done"), ("ended", "Ended"))
 
 KIND_WORDS = {
@@ -87,8 +91,8 @@ def interval(decision: Decision) -> Interval:
 def grouped(found: Sequence[ComplianceProblem]) -> list[tuple[str, list[tuple[str, list[ComplianceProblem]]]]]:
     """Group objections by party and then by kind, preserving their order."""
     by_party: dict[str, dict[str, list[ComplianceProblem]]] = {}
-    for objected in found:
-        by_party.setdefault(objected.objection.party, {}).setdefault(objected.objection.label, []).append(objected)
+    for problem in found:
+        by_party.setdefault(problem.objection.party, {}).setdefault(problem.objection.label, []).append(problem)
     return [(party, list(kinds.items())) for party, kinds in by_party.items()]
 
 
@@ -100,10 +104,17 @@ class Report:
         self.local = local
 
     def _page(self, template: str, packs: Mapping[str, Pack], component: Component = CLUSTER_SERVICE, **values: Any) -> str:
+        """Fill a template. `packs` has the pack of each clause, by the id of the clause."""
+
         def quoted(clause: Clause) -> Cited:
             if clause.id in packs:
                 return cited(clause, packs[clause.id])
             return Cited("", f"{clause.citation.document}, {clause.citation.section}")
+
+        def label_stage(name: str) -> Any:
+            """Only the page of a rehearsal uses this; `shown` is its diagram."""
+            label = values["shown"].label(name)
+            return f"[{label}]" if name in GROUPS else label
 
         filters: dict[str, Callable[..., Any]] = {
             "local": self.local,
@@ -136,12 +147,13 @@ class Report:
             "stack": stack_of,
             "vendor_line": vendor_line,
             "status_tone": lambda shown: status.TONES.get(shown, "open"),
-            "stage": lambda name: f"[{values['shown'].label(name)}]" if name in GROUPS else values["shown"].label(name),
+            "stage": label_stage,
             "end_tone": dict(zip(ends_in_order(component), TONES, strict=True)).__getitem__,
         }
         return page(template, filters, scale=_scale, **values)
 
     def _case(self, template: str, eyebrow: str, case: CaseFile, **values: Any) -> str:
+        """Fill a template about one case. The `eyebrow` is the small line above the heading."""
         title = f"{case.id}: {eyebrow[:1].lower()}{eyebrow[1:]}"
         return self._page(template, case.sources, case.component, eyebrow=eyebrow, title=title, case=case, **values)
 
@@ -196,7 +208,8 @@ class Report:
 
     def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
         """Render the compliance problems as of `today`, by party and kind."""
-        parties = {objected.objection.party for objected in found}
+        parties = {problem.objection.party for problem in found}
+        parties_without_problems = [party for party in ("support-provider", "customer") if party not in parties]
         return self._case(
             "case/pages/conduct.html.jinja",
             "Compliance with the policy",
@@ -205,7 +218,7 @@ class Report:
             in_doubt=case.in_doubt(),
             kind_words=KIND_WORDS,
             events={event.number: event for event in case.log},
-            silent=[party for party in ("support-provider", "customer") if party not in parties],
+            silent=parties_without_problems,
             acts=sum(event.kind in ("acted", "closed") for event in case.log),
             today=today,
         )

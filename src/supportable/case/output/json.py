@@ -1,10 +1,14 @@
-"""JSON reports about cases (schema `supportable/case/1`). The output is deterministic, and times are UTC."""
+"""The JSON reports of the `case` commands (schema `supportable/case/1`). The output is deterministic, and times are UTC.
+
+`Report` has a method for each report: `show` gives `{"schema": ..., "case": ..., "events": [...]}`. The functions named `..._of` turn one
+object into JSON values; packets and the server use them too. A clause is one cited rule of a policy, a duty is a clause on what a party
+must or may do, and a verdict is one vendor's result for the deployment.
+"""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterable, Sequence
-from itertools import compress
 from typing import Any
 
 from supportable.case.casework import CaseFile, Verified
@@ -34,13 +38,14 @@ def _document(**parts: Any) -> str:
 def case_of(case: CaseFile) -> dict[str, Any]:
     """Return a case as plain values, without its events."""
     state, ledger, step = case.ledger.state, case.ledger, case.next_step()
+    components = [{**component.plain(), "attribution": case.about(component).ledger.state.attribution} for component in case.components]
+    replied = ledger.replied._asdict() if ledger.replied is not None else None
+    next_step = step.plain() if step is not None else None
     return {
         "id": case.id,
         "opening": dict(case.opening),
         "component": case.component.plain(),
-        "components": [
-            {**component.plain(), "attribution": case.about(component).ledger.state.attribution} for component in case.components
-        ],
+        "components": components,
         "verdict_now": verdict_of(case.verdict),
         "state": {
             "open": state.is_open,
@@ -62,9 +67,9 @@ def case_of(case: CaseFile) -> dict[str, Any]:
         "answer": case.answer,
         **case.ledger.about._asdict(),
         "requests": [request._asdict() for request in case.ledger.requests],
-        "replied": case.ledger.replied._asdict() if case.ledger.replied is not None else None,
+        "replied": replied,
         "causes_by_trials": list(case.causes),
-        "next_step": step.plain() if step is not None else None,
+        "next_step": next_step,
     }
 
 
@@ -114,7 +119,7 @@ def duty_status_of(duty: DutyStatus) -> dict[str, Any]:
 
 
 def duty_of(duty: DutyStatus) -> dict[str, Any]:
-    """Like `duty_status_of`, plus whether the duty is the vendor's own current words, which the packet schema does not have."""
+    """Like `duty_status_of`, plus two fields that the packet schema lacks: whether the duty is from an old text, or only inferred."""
     return {**duty_status_of(duty), "replaced": duty.replaced or None, "our_reading": is_our_reading(duty.clause)}
 
 
@@ -127,20 +132,23 @@ def party_duties_of(side: PartyDuties, convert: Callable[[DutyStatus], dict[str,
 
 
 def doubts_of(actions: Iterable[ActionInDoubt]) -> dict[str, list[dict[str, Any]]]:
-    """Return the actions for which no rule is known, and the questionable ones, as JSON values."""
-    found: dict[str, list[dict[str, Any]]] = {"no_rule": [], "questionable": []}
+    """Return the actions for which no rule is known, and those that the findings speak against, as JSON values."""
+    no_rule, questionable = [], []
     for number, when, party, ruling, component in actions:
-        for key in compress(found, (ruling.has_no_rule, ruling.is_questionable)):
-            found[key].append({"event": number, "when": when, "party": party, "act": ruling.act, "component": component.id})
-    return found
+        action = {"event": number, "when": when, "party": party, "act": ruling.act, "component": component.id}
+        if ruling.has_no_rule:
+            no_rule.append(action)
+        if ruling.is_questionable:
+            questionable.append(action)
+    return {"no_rule": no_rule, "questionable": questionable}
 
 
-def objection_of(objected: ComplianceProblem) -> dict[str, Any]:
+def objection_of(problem: ComplianceProblem) -> dict[str, Any]:
     """Return a compliance problem as JSON values."""
-    objection = objected.objection
+    objection = problem.objection
     return {
-        "event": objected.number or None,
-        "when": objected.when or None,
+        "event": problem.number or None,
+        "when": problem.when or None,
         "kind": objection.kind,
         "not_recorded": objection.not_recorded,
         "party": objection.party,
@@ -165,7 +173,7 @@ def course_of(course: Sequence[Transition]) -> list[dict[str, Any]]:
     ]
 
 
-def _worst(worst: WorstOutcome | None) -> dict[str, Any] | None:
+def _worst_outcome_of(worst: WorstOutcome | None) -> dict[str, Any] | None:
     if worst is None:
         return None
     return {"end": worst.end, "course": course_of(worst.course), "left_undone": [clause_of(clause) for clause in worst.neglected]}
@@ -194,8 +202,11 @@ class Report:
 
     def listing(self, rows: Iterable[CaseRow], _where: str, _today: str = "", _store: str = "") -> str:
         """Return all cases with their stored summaries."""
-        names = ("id", "first_at", "last_at", "events", "summary")
-        return _document(cases=[dict(zip(names, (*row[:4], dict(row[4])), strict=True)) for row in rows])
+        cases = [
+            {"id": row.case, "first_at": row.first_at, "last_at": row.last_at, "events": row.number, "summary": dict(row.summary)}
+            for row in rows
+        ]
+        return _document(cases=cases)
 
     def show(self, case: CaseFile) -> str:
         """Return a case with all its events."""
@@ -227,6 +238,22 @@ class Report:
     def rehearsal(self, rehearsed: RehearsalReport) -> str:
         """Return the possible outcomes of a case."""
         rehearsal, related = rehearsed.rehearsal, relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
+        other_components = [component.plain() for component in rehearsed.other_components]
+        requests = [
+            {
+                "act": request.act,
+                "possible": request.course is not None,
+                "course": course_of(request.course or ()),
+                "clause": clause_of(request.clause),
+            }
+            for request in rehearsal.requests
+        ]
+        ends = [{"end": end, "course": course_of(course)} for end, course in rehearsal.ends]
+        gaps = [
+            {"kind": gap.kind, "why": gap.why, "course": course_of(gap.course), "clauses": list(map(clause_of, gap.clauses))}
+            for gap in rehearsal.gaps
+        ]
+        recommended = [{"outcome": finding.outcome, **(clause_of(finding.clause) or {})} for finding in related.recommended]
         return _document(
             deployment=rehearsed.deployment.name,
             as_of=rehearsed.as_of,
@@ -234,31 +261,15 @@ class Report:
             verdict=verdict_of(rehearsed.verdict),
             answer=rehearsed.answer,
             component=rehearsal.exploration.component.plain(),
-            other_components=[component.plain() for component in rehearsed.other_components],
+            other_components=other_components,
             states=len(rehearsal.exploration.steps),
-            asked=[
-                {
-                    "act": request.act,
-                    "possible": request.course is not None,
-                    "course": course_of(request.course or ()),
-                    "clause": clause_of(request.clause),
-                }
-                for request in rehearsal.requests
-            ],
-            ends=[{"end": end, "course": course_of(course)} for end, course in rehearsal.ends],
-            gaps=[
-                {
-                    "kind": gap.kind,
-                    "why": gap.why,
-                    "course": course_of(gap.course),
-                    "clauses": [clause_of(clause) for clause in gap.clauses],
-                }
-                for gap in rehearsal.gaps
-            ],
-            worst=_worst(rehearsal.worst),
-            worst_if_duties_are_left_undone=_worst(rehearsal.neglectful),
+            asked=requests,
+            ends=ends,
+            gaps=gaps,
+            worst=_worst_outcome_of(rehearsal.worst),
+            worst_if_duties_are_left_undone=_worst_outcome_of(rehearsal.neglectful),
             relationships=[vendor._asdict() for vendor in related.vendors],
-            recommended=[{"outcome": finding.outcome, **(clause_of(finding.clause) or {})} for finding in related.recommended],
+            recommended=recommended,
             picture=[edge._asdict() for edge in picture(rehearsal.exploration)],
         )
 
@@ -299,6 +310,8 @@ class Report:
 
     def attribution(self, case: CaseFile, found: Sequence[Difference], step: SearchStep) -> str:
         """Return which component makes the issue appear, or what to try next."""
+        tried = [{"as_in_the_subject": sorted(configuration), "outcome": decision.outcome} for configuration, decision in step.tried]
+        skipped = [{"as_in_the_subject": sorted(configuration), "reason": reason} for configuration, reason in step.skipped]
         return _document(
             case=case_of(case),
             differences=[difference._asdict() for difference in found],
@@ -307,6 +320,6 @@ class Report:
             more_at_least=step.more_at_least,
             why=step.why,
             contradiction=step.contradiction,
-            tried=[{"as_in_the_subject": sorted(configuration), "outcome": decision.outcome} for configuration, decision in step.tried],
-            skipped=[{"as_in_the_subject": sorted(configuration), "reason": reason} for configuration, reason in step.skipped],
+            tried=tried,
+            skipped=skipped,
         )

@@ -1,5 +1,6 @@
-"""Renders a rehearsal as a Mermaid state diagram (`stateDiagram-v2`), with the same stages and arrows as the HTML report.
+"""Renders a rehearsal, which is every way in which a support case could go, as a Mermaid state diagram (`stateDiagram-v2`).
 
+It has the same stages and arrows (`ways`) as the HTML report. The group `search` is nested in the group `case`, and the ends are outside.
 All text is reduced to letters, digits and safe punctuation, so that it cannot end a Mermaid line or label.
 """
 
@@ -50,42 +51,42 @@ class Report:
         return "\n".join(_lines(diagram(rehearsed.rehearsal), plain(rehearsed.deployment.name), rehearsed.verdict.issuer)) + "\n"
 
 
-def _lines(shown: Diagram, name: str, issuer: str) -> Iterator[str]:
+def _lines(chart: Diagram, name: str, issuer: str) -> Iterator[str]:
     yield "stateDiagram-v2"
     yield f"    %% every path that the policy allows for {name}"
     yield "    direction TB"
-    yield from _group("case", shown, "    ")
-    for stage in shown.stages:
+    yield from _group_lines("case", chart, "    ")
+    for stage in chart.stages:
         if stage not in CASE:
-            yield f"    {_state(stage, shown)}"
-    yield f"    [*] --> {identifier(shown.stages[0])}"
-    words = {entry.number: entry for entry in shown.entries}
-    for way in shown.ways:
+            yield f"    {_declare_state(stage, chart)}"
+    yield f"    [*] --> {identifier(chart.stages[0])}"
+    entries = {entry.number: entry for entry in chart.entries}
+    for way in chart.ways:
         labels = []
         for number in way.numbers:
-            entry = words[number]
-            who = f"{party_name(entry.party, issuer, shown.component)} - " if entry.kind == "act" else ""
+            entry = entries[number]
+            who = f"{party_name(entry.party, issuer, chart.component)} - " if entry.kind == "act" else ""
             clause = f" ({entry.clause})" if entry.clause else ""
             labels.append(plain(f"{number} {who}{entry.words}{clause}"))
         yield f"    {identifier(way.origin)} --> {identifier(way.target)} : {' / '.join(labels)}"
-    for stage in shown.stages:
+    for stage in chart.stages:
         if stage in ENDS:
             yield f"    {identifier(stage)} --> [*]"
     yield from (f"    classDef {tone} {colour}" for tone, colour in _COLOURS.items())
-    yield from (f"    class {identifier(stage)} {TONES[ENDS.index(stage)]}" for stage in shown.stages if stage in ENDS)
-    yield from (f"    class {identifier(stage)} marked" for stage in shown.marked if stage not in ENDS)
+    yield from (f"    class {identifier(stage)} {TONES[ENDS.index(stage)]}" for stage in chart.stages if stage in ENDS)
+    yield from (f"    class {identifier(stage)} marked" for stage in chart.marked if stage not in ENDS)
 
 
-def _state(stage: str, shown: Diagram) -> str:
-    return f'state "{plain(shown.label(stage))}" as {identifier(stage)}'
+def _declare_state(stage: str, chart: Diagram) -> str:
+    return f'state "{plain(chart.label(stage))}" as {identifier(stage)}'
 
 
-def _group(name: str, shown: Diagram, indent: str) -> Iterator[str]:
-    stages = members(name, shown.stages)
-    yield f'{indent}state "{plain(shown.label(name))}" as {identifier(name)} {{'
+def _group_lines(name: str, chart: Diagram, indent: str) -> Iterator[str]:
+    stages = members(name, chart.stages)
+    yield f'{indent}state "{plain(chart.label(name))}" as {identifier(name)} {{'
     if name == "case":
-        yield from _group("search", shown, indent + "    ")
+        yield from _group_lines("search", chart, indent + "    ")
     for stage in stages:
         if name == "search" or stage not in SEARCH:
-            yield f"{indent}    {_state(stage, shown)}"
+            yield f"{indent}    {_declare_state(stage, chart)}"
     yield f"{indent}}}"

@@ -1,4 +1,8 @@
-"""Says why the latest entry does not yet allow what such an entry usually leads to."""
+"""Says why the latest entry of a support case does not have the effect that its author may expect.
+
+For example, an engineer records that a product is the suspected cause, but gives no basis. The policy then still does not allow the next
+demand, and the report says "this has no effect without supporting evidence".
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,7 @@ from supportable.pages.words import printable
 
 
 class Shortfall(NamedTuple):
-    """What is missing. It `needs_trial` if a test went well, and nothing says where it ran."""
+    """What is missing. `needs_trial` is true if the entry is the result of a reproduction, whose trials should be recorded too."""
 
     text: str
     needs_trial: bool = False
@@ -35,17 +39,18 @@ def find_shortfall(case: CaseFile) -> Shortfall | None:
 
 
 def _find_remaining_objection(case: CaseFile, event: Event) -> Objection | None:
-    """Return the objection by the first permission that the entry works towards."""
+    """Return why a rule still does not allow its action, although the entry was meant to meet one of its conditions."""
     conditions = _list_conditions(event)
-    demanded = [entry.body["act"] for entry in case.log if entry.number == event.body.get("demand")]
+    # An entry of grounds names the demand that they were given for.
+    demanded_acts = [entry.body["act"] for entry in case.log if entry.number == event.body.get("demand")]
     for duty in case.duties:
         if conditions.isdisjoint(duty.clause.when):
             continue
-        act = demanded[0] if demanded else duty.clause.act
-        held = case.ruling_on(act).objections
-        if not held:
+        act = demanded_acts[0] if demanded_acts else duty.clause.act
+        objections = case.ruling_on(act).objections
+        if not objections:
             return None
-        for objection in held:
+        for objection in objections:
             if objection.clause == duty.clause and objection.kind == NOT_SHOWN:
                 return objection
     return None

@@ -1,4 +1,8 @@
-"""The sentences on the results of trials: what they count as in a case, and their statistics."""
+"""The sentences on the results of trials, which are attempts to reproduce an issue: "0 of 3 trials showed the issue".
+
+Trials run in an environment. The `subject` is like the customer's system; a `reference` is meant to be fully supported, and counts only if
+it is. A `Decision` is the statistical result for one environment, under a goal: the rate to detect, and the accepted risk `alpha`.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,10 @@ def describe_finding(environment: Environment, decision: Decision, ledger: Ledge
     trials = count.appeared + count.not_appeared
     finding = REPRODUCED if count.appeared else NOT_REPRODUCED
     is_unfit = environment.role == "reference" and not environment.is_reference
-    if not is_unfit and (ledger.has_goal or not environment.is_reference or not trials or finding == decision.outcome):
+    # Without a goal, one trial without the issue already counts as "not reproduced", although the statistics are undecided.
+    counts_without_statistics = environment.is_reference and trials > 0 and not ledger.has_goal
+    differs_from_statistics = counts_without_statistics and finding != decision.outcome
+    if not (is_unfit or differs_from_statistics):
         yield from describe_trial_result(environment, decision)
         return
     yield "recorded, without effect on the case" if is_unfit else finding.replace("-", " ")
@@ -50,9 +57,9 @@ def describe_trial_result(environment: Environment, decision: Decision) -> Itera
     }[decision.outcome]
     if environment.role == "reference":
         yield from describe_reference(environment)
-    tried = f"{count.appeared} of {count.appeared + count.not_appeared} trials showed the issue"
-    none = f"; {count.no_outcome} more had no outcome and are not counted" if count.no_outcome else ""
-    yield f"{tried}{none}; the rate is between {decision.lower:.3g} and {decision.upper:.3g}"
+    tally = f"{count.appeared} of {count.appeared + count.not_appeared} trials showed the issue"
+    uncounted = f"; {count.no_outcome} more had no outcome and are not counted" if count.no_outcome else ""
+    yield f"{tally}{uncounted}; the rate is between {decision.lower:.3g} and {decision.upper:.3g}"
     if decision.outcome == "undecided":
         absent, present = decision.more_expected
         expected = f"on average {absent:.0f} more if the issue is absent, {present:.0f} if it appears at a rate of {goal.rate:g}"
@@ -74,7 +81,8 @@ _WAYS_OUT = "(describe the lab again, or use `--vouched-by NAME`)"
 def describe_reference(environment: Environment) -> Iterator[str]:
     """Yield whether an environment counts as fully supported, and what that needs or assumes."""
     level = environment.apart_from_end or environment.level
-    lacking, unstated = (printable(" and ".join(environment.list_lacking(unstated=is_open))) for is_open in (False, True))
+    lacking = printable(" and ".join(environment.list_lacking(unstated=False)))
+    unstated = printable(" and ".join(environment.list_lacking(unstated=True)))
     if lacking:
         yield f"does not count as a reference: the policy asks for a lab with {lacking}"
     elif unstated and not environment.vouched:
@@ -82,9 +90,9 @@ def describe_reference(environment: Environment) -> Iterator[str]:
     elif environment.vouched and (level != "full" or unstated):
         yield "counts as fully supported because a person vouches for it"
     elif not environment.is_reference:
-        known = f"its support level is {environment.level_in_words}" if level else "it is not known to be fully supported"
+        reason = f"its support level is {environment.level_in_words}" if level else "it is not known to be fully supported"
         hint = "" if environment.missing or level in ("limited", "unsupported") else f" {_WAYS_OUT}"
-        yield f"does not count as a reference: {known}{hint}"
+        yield f"does not count as a reference: {reason}{hint}"
     if environment.missing and not environment.vouched:
         yield f"more information needed: {'; '.join(map(printable, environment.missing))} {_WAYS_OUT}"
     if environment.supposed and not lacking:
@@ -93,7 +101,7 @@ def describe_reference(environment: Environment) -> Iterator[str]:
         yield f"assumptions: {'; '.join(details)}"
 
 
-def compare_environments(found: Sequence[tuple[Environment, Decision]]) -> str:
+def compare_environments(results: Sequence[tuple[Environment, Decision]]) -> str:
     """Compare the results of the subject and the reference. Return "" unless both exist."""
-    roles = {environment.role: decision for environment, decision in found}
-    return compare(roles["subject"], roles["reference"]) if {"subject", "reference"} <= roles.keys() else ""
+    by_role = {environment.role: decision for environment, decision in results}
+    return compare(by_role["subject"], by_role["reference"]) if {"subject", "reference"} <= by_role.keys() else ""

@@ -1,0 +1,37 @@
+"""The lines that several text reports about a support case share: its heading, and the source of a rule (a clause)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from supportable.case.casework import CaseFile
+from supportable.case.log.commands import closed_by
+from supportable.case.output import brief
+from supportable.case.words import TimeFormatter
+from supportable.evidence.names import issuer_name
+from supportable.pages.words import printable, wrap_lines
+from supportable.policy.engine.clauses import Clause, Pack
+from supportable.verdict.words import answer, cited
+
+
+def quotation_lines(clause: Clause, packs: Mapping[str, Pack], width: int, indent: int, text: str = "") -> Iterator[str]:
+    """Yield the vendor's words for a clause, and their place. Without a quotation, yield our summary unless `text` already has it."""
+    if clause.id in packs:
+        quote, place = cited(clause, packs[clause.id])
+        if quote or clause.says not in text:
+            yield from wrap_lines(f'"{quote}"' if quote else clause.says, width, indent, indent + 1)
+        yield from wrap_lines(f"{place}; {clause.id}", width, indent, indent + 2)
+
+
+def full_heading(case: CaseFile, local: TimeFormatter, width: int) -> Iterator[str]:
+    """Yield the title of a case, whether it is open, the support status of its deployment, and its third-party products."""
+    opening, state = case.opening, case.ledger.state
+    yield from wrap_lines(f"{case.id}: {printable(opening['title'])}", width, 0, 2)
+    end = closed_by(case.log)
+    status = f"closed as {state.end} on {local(end.body['when'])}" if end is not None else f"open since {local(opening['when'])}"
+    yield from wrap_lines(f"{status}; {printable(opening['deployment']['name'])}, as of {opening['as_of']}", width, 0, 2)
+    if case.answer is not None:
+        yield from brief.answer_lines(case.answer, opening["issuer"], width)
+    else:
+        yield from wrap_lines(f"{issuer_name(opening['issuer'])}: {answer(case.verdict)} ({case.verdict.label})", width, 0, 2)
+    yield from brief.component_lines(case, width)
