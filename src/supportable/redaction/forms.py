@@ -1,7 +1,9 @@
 """The ways of writing a secret other than `name=value`: in commands, addresses, SQL and sentences.
 
+In `mysql -pSommer12`, the word `mysql` selects a form, its label `-p` announces the secret, and `text.py` writes `mysql -p[secret]`.
+The forms are applied in their order, each to the result of the last. A line is matched with a line break at each end.
+
 The shell collector runs this table too, so the patterns have the limits that `settings` describes.
-A line is matched with a line break at each end.
 """
 
 from typing import NamedTuple
@@ -15,6 +17,7 @@ class Form(NamedTuple):
     The text after the label must start with `only_if`, and not with `unless`. The secret is what
     `value` matches, without a final `@`, or else one word or a quoted text. All is matched in lower
     case, except the label of an option, which counts only after one of the words.
+    A form `is_prose` if it matches sentences, in which the caller may recognise the value as a fact and keep it.
     """
 
     words: tuple[str, ...]
@@ -35,9 +38,12 @@ def _option(commands: str, label: str) -> Form:
 _PASSWORDS = ("pass", "kennwort", "pw")
 _ARGUMENT = r"[^\s]+ +"
 _QUOTE = r"""n?["'][^\s]"""
+# Letters next to a digit or around a symbol, or five digits: `sommer12`, `a!b`, `12345`.
 _NO_WORD = r"[^\s]*([a-z][_.-]?[0-9]|[0-9][a-z]|[a-z0-9][!#$%&*+@^][a-z0-9])|[0-9][0-9][0-9][0-9][0-9]"
 _UNUSUAL = f"{_QUOTE}|{_NO_WORD}"
+# Unusual, but no password: `30s`, `sha-256`, `node1`, `name=value`.
 _TECHNICAL = rf"[-(<=:]|@[\w.-]+ *=|[\w.-]+=[^\s=]|https?:|([0-9]+m?s|md5|(scram-)?sha-?[0-9]+|node[0-9]+){WORD_END}"
+# What a sentence says about a password: "the password is wrong", "the password was changed".
 _STATE = (
     f"({SMALL_WORD}|[a-z][a-z][a-z]+ed|[a-z][a-z][a-z][a-z]+ly|[a-z]+[ai]ble|already|also|always|bad"
     "|being|blank|correct|different|empty|expiring|fine|given|hidden|identical|incorrect|invalid"
@@ -45,7 +51,9 @@ _STATE = (
     "|right|same|sent|set|short|shown|still|too|unknown|used|valid|weak|working|written|wrong"
     f"|abgelaufen|falsch|korrekt|leer|nicht|richtig){WORD_END}"
 )
+# " for the admin account"
 _WHOSE = r"( (for|of|on|für|von)( the| user)? [^\s]+( user| account| device)?)?"
+# One word of a password that has several.
 _PART = r"""[^\s"'#=:|<>]([^\s"'=:|<>]*[^\s"'=:|<>,.?])?"""
 _MORE_PARTS = f" {_PART}( {_PART})?( {_PART})?"
 _IN_ADDRESS = r"""[^/\s"<>]+"""
@@ -89,13 +97,18 @@ FORMS = (
     _option("curl etcdctl", r"""(-u *|--user[ =])["']?[\w.@-]+:"""),
     _option("smbclient", r"-U *[^\s%]+%"),
     Form(("ipmitool",), "user set password [0-9]+ +"),
+    # `hdbuserstore set KEY host:30013 SYSTEM SECRET`
     Form(("hdbuserstore",), f"hdbuserstore +set +{_ARGUMENT * 3}"),
+    # `net user ann SECRET`
     Form(("net use",), rf"(net user +|[\s]/user:){_ARGUMENT}", unless="/"),
+    # Db2: `connect to orders user ann using SECRET`
     Form(("connect to",), f" user +{_ARGUMENT}using +"),
     Form(("crm", "cibsecret", "hares"), rf" (set|-modify) +({_ARGUMENT})?{PASSWORD} +", unless=_STATE),
     Form(("pass",), rf"""{PASSWORD}(_in)?["']? +(-v|--?value|--parameter-value)[ =]+"""),
+    # `echo ann:SECRET | chpasswd`
     Form(("chpasswd",), r"""echo +["']?[\w.-]+:"""),
     Form(("passwd", "sudo -s"), "echo +(-[en] +)?", only_if="[^|]+[|] *((sudo +)?passwd|sudo -s)"),
+    # PowerShell: `ConvertTo-SecureString "SECRET"`
     Form(("securestring",), "convertto-securestring( +-(string|asplaintext|force))* +", unless="[-$(]"),
     Form(("securestring",), r"[\s(=]", only_if="""("[^"]+"|'[^']+') *[|] *convertto-securestring"""),
     Form(("networkcredential",), "networkcredential[(][^,()]+, *", only_if=_QUOTE),
@@ -114,6 +127,7 @@ FORMS = (
         r"(requirepass|masterauth|auth_pass|rootpw|bindpw|r[ow]community)[ \t]+",
         unless=f"[=:]|{SMALL_WORD} ",
     ),
+    # iSCSI: `IncomingUser ann SECRET`
     Form(("inguser",), rf"(incoming|outgoing)user +{_ARGUMENT}"),
     Form(("auth",), r"""(stats auth|[\s]auth:) +["']?[\w.-]+:"""),
     # SQL.

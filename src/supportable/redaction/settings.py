@@ -1,5 +1,8 @@
 r"""Which names of settings indicate a secret, and where a value ends.
 
+`text.py` hides a value if its name matches `SECRET_NAME` and not `HARMLESS_NAME`, unless it is a `HARMLESS_VALUE`.
+So `db_pass=Sommer12` is hidden, while `password_file=x` and `password=none` stay.
+
 The shell collector runs these patterns in awk. So they use only what POSIX and Python share, with
 `\w` and `\s` only inside brackets. Names and the text after them are matched in lower case.
 """
@@ -31,6 +34,7 @@ HARMLESS_NAME = (
 )
 """Settings that are about a secret and do not hold one, such as `password_encryption`."""
 
+# Closing punctuation, and then a space, a tag or the end.
 WORD_END = r"""[]"'`.,;:?)}]*([\s<]|/?>|$)"""
 _ARCHITECTURE = "(all|amd64|arm64|armhf|i386|ppc64el|riscv64|s390x)"
 HARMLESS_VALUE = (
@@ -53,6 +57,7 @@ SMALL_WORD = (
     "|parameter|see|that|the|this|to|was|we|what|when|with)"
 )
 
+# In this order: "x", 'x' or SQL's N'x', \"x\", &quot;x&quot;, `x`, ["x"].
 QUOTED_VALUE = (
     r'''"([^"\\\n]|\\[^\n]|"")*"'''
     r"""|N?'([^'\n]|''|'\\'')*'"""

@@ -1,7 +1,16 @@
-"""Replaces the secrets in a text. Names of settings, quotes and line numbers stay.
+"""Replaces the secrets in a text: `password=Sommer12` becomes `password=[secret]`. Names of settings, quotes and line numbers stay.
 
-`evidence/collectors/posix/redact.awk` takes the same steps. A pattern is compiled only when a text
-has one of its words, because every command redacts, and few texts have a secret.
+`Redactor.redact` takes these steps in order, each on the result of the last:
+
+1. secrets by their shape or section: private keys, tokens, the values of Pacemaker's alerts;
+2. YAML and JSON with the value apart from its name: `name: password` above `value: Sommer12`;
+3. XML: `<nvpair name="passwd" value="Sommer12"/>`, `<password>Sommer12</password>`;
+4. the `FORMS` of commands, addresses, SQL and sentences, line by line: `mysql -pSommer12`;
+5. settings and options, by the names in `settings.py`: `password=Sommer12`;
+6. email addresses, if accounts are hidden too.
+
+A label is the text that announces a secret, such as `password=`. `evidence/collectors/posix/redact.awk` takes the same steps.
+A pattern is compiled only when a text has one of its words, because every command redacts, and few texts have a secret.
 """
 
 from __future__ import annotations
@@ -19,7 +28,7 @@ LOOK_AHEAD = 300
 """How many characters after a label decide whether a secret follows. This keeps the time linear."""
 
 FactTest = Callable[[str, int], bool]
-"""Says whether so many characters at the start of a text state a fact."""
+"""Takes a text and a length, and says whether that start of the text is a fact about the system, and so no secret."""
 _HARD_SPACE = "\xa0"
 _Span = tuple[int, int]
 
@@ -36,7 +45,9 @@ _NAMED = (
 )
 # After an unclosed quote, the value is the rest of the line. ODBC quotes with braces.
 _QUOTED = rf"""{settings.QUOTED_VALUE}|["'][^\r\n]*|(?<==)\{{[^{{}}\n]+\}}(?=[;"\s])|[“„][^“„”\n]*[”“]"""
+# A line with those that continue it, after a backslash or after the backtick of PowerShell.
 _LINE = r"(?:[^\n]*+(?:(?<=\\)|(?<=\\\r)|(?<= `)|(?<= `\r))\n)*[^\n]++"
+# A list of accounts: `UserNames = { admin = ... }`.
 _USERS = r"\b(?:UserNames|Users|ESXDetails)\s*+(?:@[\w.-]+\s*)?=\s*\{(?P<value>[^{}]*+)\}"
 # Alert agents name their options freely, and a webhook's address is its secret. So no value of an
 # alert stays, in a CIB or in `pcs config`.
@@ -50,6 +61,7 @@ _PEM = (
 )
 _BEARER = r"(?i)\bbearer\s++(?P<value>[\w.~+/=!#$%*^-]{8,})"
 _TOKEN_STARTS = ("eyj", "akia", "ghp_", "github_pat_", "glpat-", "xoxb-", "hvs.", "$")
+# A JSON web token, a key of AWS, GitHub, GitLab, Slack or Vault, or a password hash such as `$6$...`.
 _TOKEN = (
     r"(?<![\w-])(?P<value>eyJ[\w-]{8,}+\.[\w-]+(?:\.[\w-]*)?|AKIA[0-9A-Z]{12,}"  # noqa: S105
     r"|(?:ghp_|github_pat_|glpat-|xoxb-|hvs\.)[\w-]{16,}|\$(?:[156y]|2[aby])\$[\w./$=]{16,})"
@@ -104,9 +116,9 @@ def names_secret(name: str, *, accounts: bool = False) -> bool:
 
 
 class Redactor:
-    """Redacts texts, and counts the values that it replaces.
+    """Redacts texts, and counts the values that it replaces. With `accounts`, it also hides logins and email addresses.
 
-    Where a sentence leaves open whether a word is a secret, it stays if it `states_fact`.
+    In a sentence, the word after "password is" need not be a secret. It stays if `states_fact` recognises it.
     """
 
     def __init__(self, *, accounts: bool = False, states_fact: FactTest | None = None) -> None:
@@ -120,26 +132,27 @@ class Redactor:
             return self._redact_pasted(text)
         lower = text.lower()
         # Most texts are identifiers, which have no room for a label.
-        possible = WORDS if _has_any(text, " \t\n:=/(<@") else _TOKEN_STARTS
-        present = set(filter(lower.__contains__, possible))
-        if not present:
+        trigger_words = WORDS if _has_any(text, " \t\n:=/(<@") else _TOKEN_STARTS
+        words_present = set(filter(lower.__contains__, trigger_words))
+        if not words_present:
             return text
-        has_name = not present.isdisjoint(settings.NAME_WORDS)
-        text = self._redact_blocks(f"\n{text}\n", present)
+        has_name = not words_present.isdisjoint(settings.NAME_WORDS)
+        # The patterns expect a line break at each end. The last line removes them.
+        text = self._redact_blocks(f"\n{text}\n", words_present)
         if has_name and ":" in text:
             for pattern in (_YAML_BLOCK, _NEXT_LINE, _NAME_AND_VALUE):
                 text = _pattern(pattern).sub(self._hide_if_named, text)
-        if "<" in present:
+        if "<" in words_present:
             text = _pattern(_TAG).sub(self._redact_tag, text)
             text = _pattern(_ELEMENT).sub(self._redact_element, text)
-        forms = [form for form in FORMS if not present.isdisjoint(form.words)]
-        if self._accounts and "@" in present:
+        forms = [form for form in FORMS if not words_present.isdisjoint(form.words)]
+        if self._accounts and "@" in words_present:
             forms += ACCOUNT_FORMS
         if forms:
             text = _pattern(_LINE).sub(lambda line: self._redact_line(line[0], forms), text)
         if has_name:
             text = self._redact_outside_tags(text)
-        if self._accounts and "@" in present:
+        if self._accounts and "@" in words_present:
             text, addresses = _pattern(_MAIL).subn(ADDRESS, text)
             self.count += addresses
         return text[1:-1]
@@ -150,9 +163,9 @@ class Redactor:
         lines = zip(text.split("\n"), clean.split("\n"), strict=True)
         return "\n".join(old if old.replace(_HARD_SPACE, " ") == new else new for old, new in lines)
 
-    def _redact_blocks(self, text: str, present: set[str]) -> str:
+    def _redact_blocks(self, text: str, words_present: set[str]) -> str:
         """Hide what is a secret by its own shape, or by the section that it is in."""
-        if "alerts" in present:
+        if "alerts" in words_present:
             text = _pattern(_PRINTED_ALERTS).sub(lambda part: self._hide_all(_PRINTED_VALUE, part[0]), text)
             text = _pattern(_ALERTS).sub(lambda part: self._hide_all(_VALUE_ATTRIBUTE, part[0]), text)
         for words, pattern in (
@@ -161,13 +174,14 @@ class Redactor:
             (_TOKEN_STARTS, _TOKEN),
             (("user", "esxdetails"), _USERS),
         ):
-            if not present.isdisjoint(words):
+            if not words_present.isdisjoint(words):
                 text = self._hide_all(pattern, text)
         return text
 
     def _redact_tag(self, found: re.Match[str]) -> str:
         """Hide each attribute that is named for a secret, and `value` if the tag is."""
         tag = found[0]
+        # The recipient of a Pacemaker alert may be a webhook, whose address is its secret.
         is_recipient = tag.startswith("<recipient")
         if not is_recipient and not _has_any(tag.lower(), settings.NAME_WORDS):
             return tag
@@ -179,7 +193,8 @@ class Redactor:
             if name in ("id", "name") or (name == "key" and has_value):
                 return attribute[0]
             is_value = name.lower() == "value"
-            if (is_value and is_recipient) or self._is_secret(setting if is_value else name, quoted):
+            deciding_name = setting if is_value else name
+            if (is_value and is_recipient) or self._is_secret(deciding_name, quoted):
                 return f"{name}{mark}{self._hide(quoted)}"
             # Values such as mount options and command lines can contain further settings.
             return f"{name}{mark}{quoted[0]}{self._redact_settings(quoted[1:-1])}{quoted[0]}"
@@ -195,6 +210,7 @@ class Redactor:
         return found[0]
 
     def _redact_line(self, line: str, forms: Iterable[Form]) -> str:
+        """Apply the forms to one line, in their order. The name and version in a line of dpkg's list are kept."""
         line = f"\n{line}\n"
         package = _pattern(settings.PACKAGE_LINE).match(line)
         kept = package[0][:-1] if package else ""
@@ -207,24 +223,27 @@ class Redactor:
         return (kept + line)[1:-1]
 
     def _find_form(self, form: Form, line: str, lower: str) -> Iterator[_Span]:
-        searched, at = lower, 0
+        """Yield the start and end of each secret of one form. `lower` is the line in lower case."""
+        searched, position = lower, 0
+        # The case of an option matters (`-p`, `-P`), and it counts only after the name of its command.
         if form.is_option:
-            searched, at = line, min(lower.find(word) for word in form.words if word in lower)
-        while label := _pattern(form.label).search(searched, at):
-            start = at = label.end()
+            searched, position = line, min(lower.find(word) for word in form.words if word in lower)
+        while label := _pattern(form.label).search(searched, position):
+            start = position = label.end()
             following = lower[start : start + LOOK_AHEAD]
             if not _starts(following, form.only_if) or _starts(following, settings.HARMLESS_VALUE):
                 continue
             if form.unless and _starts(following, form.unless):
                 continue
             if not form.value:
-                at = _value_end(line, start)
+                position = _value_end(line, start)
             elif value := _pattern(form.value).match(lower, start):
-                at = start + len(value[0].removesuffix("@"))
-            if not (form.is_prose and self._is_fact(line, start, at)):
-                yield start, at
+                position = start + len(value[0].removesuffix("@"))
+            if not (form.is_prose and self._is_fact(line, start, position)):
+                yield start, position
 
     def _redact_outside_tags(self, text: str) -> str:
+        """Redact the settings between XML tags. The split puts that text at the even positions."""
         parts = _pattern(f"({_TAG})").split(text) if "<" in text else [text]
         parts[::2] = map(self._redact_settings, parts[::2])
         return "".join(parts)
@@ -233,23 +252,25 @@ class Redactor:
         return self._hide_spans(text, self._find_settings(text))
 
     def _find_settings(self, text: str) -> Iterator[_Span]:
-        at = 0
-        while label := _pattern(_NAMED).search(text, at):
-            start = at = label.end()
+        """Yield the start and end of the value of each setting or option that is named for a secret."""
+        position = 0
+        while label := _pattern(_NAMED).search(text, position):
+            start = position = label.end()
             name = (label["name"] or label["option"]).lower()
             following = text[start : start + LOOK_AHEAD].lower()
             if not self._is_secret(name, following):
                 # What looked like `@node =` may be the next name.
-                at = label.end("name" if label["name"] else "option")
+                position = label.end("name" if label["name"] else "option")
                 continue
             is_prose = label[0].endswith(": ")
             if (is_prose or label["option"]) and _continues_sentence(name, following):
                 continue
-            at = _value_end(text, start)
-            if not (is_prose and self._is_fact(text, start, at)):
-                yield start, at
+            position = _value_end(text, start)
+            if not (is_prose and self._is_fact(text, start, position)):
+                yield start, position
 
     def _is_secret(self, name: str, value: str) -> bool:
+        """Whether a name indicates a secret, and its value is no harmless one, as in `token: 3000` or `password: none`."""
         if not names_secret(name, accounts=self._accounts):
             return False
         value = value[:LOOK_AHEAD].lower()
@@ -268,15 +289,16 @@ class Redactor:
         return found[0].removesuffix(found["value"]) + self._hide(found["value"])
 
     def _hide_all(self, pattern: str, text: str) -> str:
+        """Hide the group `value` of each match."""
         return self._hide_spans(text, (found.span("value") for found in _pattern(pattern).finditer(text)))
 
     def _hide_spans(self, text: str, spans: Iterable[_Span]) -> str:
         parts: list[str] = []
-        at = 0
+        position = 0
         for start, end in spans:
-            parts += [text[at:start], self._hide(text[start:end])]
-            at = end
-        return "".join([*parts, text[at:]])
+            parts += [text[position:start], self._hide(text[start:end])]
+            position = end
+        return "".join([*parts, text[position:]])
 
     def _hide(self, value: str) -> str:
         """Return the placeholder for a secret, with its quotes and its number of lines."""
@@ -290,6 +312,7 @@ class Redactor:
 
 
 def _value_end(text: str, start: int) -> int:
+    """Return where the value that begins at `start` ends. For one that is already hidden, that is `start`."""
     # Two placeholders mean that only the start of a value such as `a/b@c` was hidden.
     if text.startswith((SECRET, ADDRESS), start) and not text.startswith(f"{SECRET}/[", start):
         return start
@@ -301,6 +324,7 @@ def _value_end(text: str, start: int) -> int:
 
 
 def _continues_sentence(name: str, following: str) -> bool:
+    """Whether the text after a label reads as prose, as in "lost the token: both nodes"."""
     if _starts(following, f"{settings.SMALL_WORD} [a-z]"):
         return True
     return _starts(name, settings.EVERYDAY_NAME) and _starts(following, settings.TWO_WORDS)

@@ -1,4 +1,9 @@
-"""Renders the files of a packet: a summary and the details as pages, the same data as JSON, a TSANet collaboration request and a manifest.
+"""Renders the files of a packet, with which another vendor takes over a support case. The case is already redacted.
+
+- `packet.html` and `details.html`: a summary, and the whole case;
+- `packet.json`: the same as data, from `packet_json.py`;
+- `tsanet.json`: a collaboration request for TSANet Connect, a channel between vendors' support teams;
+- `MANIFEST.json`: the size and hash of each other file.
 
 The output is identical on every machine: times are UTC and floats have six significant digits. Compliance results are never included.
 """
@@ -6,7 +11,6 @@ The output is identical on every machine: times are UTC and floats have six sign
 from __future__ import annotations
 
 import json
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from hashlib import sha256
 from typing import Any
@@ -15,26 +19,19 @@ from supportable.answer.judgement import make_judgement
 from supportable.case.casework import latest_evidence
 from supportable.case.duties.components import describe_component
 from supportable.case.duties.rules import DutyStatus
-from supportable.case.log.compliance import PartyDuties, next_acts
 from supportable.case.log.events import Event
 from supportable.case.log.state import reproduction_of
 from supportable.case.output.html import PLACES, Report, interval
-from supportable.case.output.json import case_of, clause_of, decision_of, duty_status_of, party_duties_of, verdict_of
+from supportable.case.packets.packet_json import count_pseudonyms, list_duties, list_facts, packet_of, receipt_of
 from supportable.case.packets.packet_parts import Packet, Referral
-from supportable.case.packets.redaction import Renamed
 from supportable.case.packets.summary import ITEMS_MAX, list_documents, list_efforts, summarise
 from supportable.case.words import CONDITION_LABELS, cause_rows, event_words, in_order, missing_for, the_party
 from supportable.facts.component import CLUSTER_SERVICE
-from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Known, Unknown
 from supportable.facts.truth import TRUE
 from supportable.pages.words import counted, printable, shortened
-from supportable.policy.engine.evaluate import Read
 from supportable.report.content import fact_lines, outline
-from supportable.verdict.judge import Verdict
 from supportable.verdict.words import answer
 
-SCHEMA = "supportable/packet/1"
 TO_FILL = (
     "documentId",
     "receiverInternalCaseNumber",
@@ -52,30 +49,31 @@ MAX_SUMMARY, MAX_DESCRIPTION = 500, 5000
 
 def members(packet: Packet, events: Sequence[Event]) -> Iterator[tuple[str, bytes]]:
     """Yield the files of a packet, with the manifest last. `events` are those that concern the recipient."""
-    shown = in_order(events)
-    pages = _Pages(0, utc)
+    ordered_events = in_order(events)
+    pages = _Pages(width=0, local=utc)
     documents = [
-        ("packet.html", pages.summary(packet, shown)),
-        ("details.html", pages.details(packet, shown)),
-        ("packet.json", _document(packet_of(packet, shown))),
-        ("tsanet.json", _document(request_of(packet, shown))),
+        ("packet.html", pages.summary(packet, ordered_events)),
+        ("details.html", pages.details(packet, ordered_events)),
+        ("packet.json", _document(packet_of(packet, ordered_events))),
+        ("tsanet.json", _document(request_of(packet, ordered_events))),
     ]
-    whole = [(name, text.encode()) for name, text in documents]
-    yield from whole
-    listed = [
-        {"name": name, "bytes": len(data), "sha256": sha256(data).hexdigest(), "to_fill": _to_fill(packet) if name == "tsanet.json" else []}
-        for name, data in whole
-    ]
-    manifest = {"schema": "supportable/packet-manifest/1", "case": packet.case.id, "receipt": _receipt(packet), "members": listed}
+    files = [(name, text.encode()) for name, text in documents]
+    yield from files
+    manifest_entries = []
+    for name, data in files:
+        to_fill = _list_fields_to_fill(packet) if name == "tsanet.json" else []
+        manifest_entries.append({"name": name, "bytes": len(data), "sha256": sha256(data).hexdigest(), "to_fill": to_fill})
+    manifest = {
+        "schema": "supportable/packet-manifest/1",
+        "case": packet.case.id,
+        "receipt": receipt_of(packet),
+        "members": manifest_entries,
+    }
     yield "MANIFEST.json", _document(manifest).encode()
 
 
 def _document(value: object) -> str:
     return json.dumps(value, indent=2, ensure_ascii=False) + "\n"
-
-
-def _receipt(packet: Packet) -> dict[str, Any]:
-    return {"number": packet.case.log[-1].number, "digest": packet.case.log[-1].digest}
 
 
 def utc(at: str) -> str:
@@ -87,186 +85,29 @@ def utc(at: str) -> str:
     return f"{at[:10]} {at[11:16]} UTC"
 
 
-def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
-    """Return a packet as plain values, schema `supportable/packet/1`."""
-    case = packet.case
-    opening = case.opening
-    return {
-        "schema": SCHEMA,
-        "recipient": packet.recipient,
-        "case": {
-            "id": case.id,
-            "title": opening["title"],
-            "opened": opening["when"],
-            "issuer": opening["issuer"],
-            "as_of": opening["as_of"],
-            "known": opening["known"],
-            "state": case_of(case)["state"],
-            "receipt": _receipt(packet),
-        },
-        "verdict": {**verdict_of(case.verdict), "findings": _findings(case.verdict)},
-        "referral": {
-            "recorded": [
-                {
-                    "event": referral.done.number,
-                    "when": referral.done.when,
-                    "act": referral.done.body["act"],
-                    "text": referral.done.body["text"],
-                    "clauses": [clause_of(duty.clause) for duty in referral.clauses],
-                }
-                for referral in packet.referrals
-            ],
-            "possible": [duty_status_of(duty) for duty in packet.possible],
-        },
-        "duties": [party_duties_of(side, duty_status_of) for side in _duties(packet)],
-        "events": [
-            {
-                "number": event.number,
-                "when": event.body["when"],
-                "kind": event.kind,
-                "words": event_words(event),
-                "body": _body(event),
-            }
-            for event in events
-        ],
-        "trials": [_rounded(_trial(environment, decision, packet)) for environment, decision in reproduction_of(case.ledger)],
-        "deployment": _deployment(case.deployment),
-        "left_out": {
-            "facts": sum(packet.left_out.values()),
-            "fields": [{"field": field, "facts": count} for field, count in packet.left_out.items()],
-            "events": packet.events_left_out,
-        },
-        "names_replaced": dict(sorted(_counted(packet.renamed).items())),
-    }
-
-
-def _counted(renamed: Sequence[Renamed]) -> Counter[str]:
-    return Counter(kind for kind, _ in {(name.kind, name.pseudonym) for name in renamed})
-
-
-def _duties(packet: Packet) -> list[PartyDuties]:
-    case = packet.case
-    return [side for side in next_acts(case.ledger.state, case.duties) if side.party in packet.sides] if case.ledger.state.is_open else []
-
-
-def _findings(verdict: Verdict) -> list[dict[str, Any]]:
-    return [{"kind": finding.clause.kind, "outcome": finding.outcome, **(clause_of(finding.clause) or {})} for finding in verdict.findings]
-
-
-_NOT_IN_PACKETS = ("digest", "supposed", "missing", "vouched", "without", "apart_from_end", "lacks")
-"""Internal fields of an environment that are not sent."""
-_INTERNAL_FIELDS = (
-    "deployment",
-    "read",
-    "unread",
-    "when",
-    "answer",
-    "person",
-    "owner",
-    "priority",
-    "ticket",
-    "files",
-    "other_packs",
-    "lacks_issue",
-    "has_unclear_demand",
-)
-"""Event fields that are internal to the sender, or that refer to files which the recipient does not have."""
-
-
-def _body(event: Event) -> dict[str, Any]:
-    """Return the body of an event without its internal fields."""
-    body = {name: value for name, value in event.body.items() if name not in _INTERNAL_FIELDS}
-    if "environment" in body:
-        body["environment"] = {name: value for name, value in body["environment"].items() if name not in _NOT_IN_PACKETS}
-    return body
-
-
-def _trial(environment: Any, decision: Any, packet: Packet) -> dict[str, Any]:
-    trial = decision_of(environment, decision)
-    trial["environment"] = {name: value for name, value in trial["environment"].items() if name not in _NOT_IN_PACKETS}
-    attempts = [attempt for attempt in packet.case.ledger.attempts if attempt.environment == environment.name]
-    trial["attempts"] = [
-        {
-            "event": attempt.number,
-            "when": attempt.when,
-            "by": attempt.by,
-            "outcome": attempt.outcome,
-            "trials": attempt.trials,
-            "reason": attempt.reason,
-            "evidence": [{"file": file, "sha256": digest} for file, digest in attempt.evidence],
-            "components": [{"component": component, "value": value} for component, value in attempt.components],
-        }
-        for attempt in attempts
-    ]
-    redacted = packet.environments.get(environment.name)
-    trial["facts"] = _deployment(redacted.deployment)["facts"] if redacted is not None else []
-    return trial
-
-
-def _rounded(value: Any) -> Any:
-    """Round floats to six significant digits, so that they are identical on every machine."""
-    if isinstance(value, float):
-        return float(f"{value:.6g}")
-    if isinstance(value, dict):
-        return {name: _rounded(inner) for name, inner in value.items()}
-    return [_rounded(inner) for inner in value] if isinstance(value, list | tuple) else value
-
-
-def reads(deployment: Deployment) -> Iterator[Read]:
-    """Yield every recorded fact of a deployment, and the completeness of each list."""
-    for name, fact in sorted(deployment.facts.items()):
-        yield Read(name, None, fact)
-    for listing, listed in sorted(deployment.listings.items()):
-        whole = Known(len(listed.items), listed.sources) if listed.complete else Unknown(listed.reason, listed.sources)
-        yield Read(listing, None, whole)
-        for name in dict.fromkeys(name for item in listed.items for name in sorted(item.facts)):
-            yield from (Read(name, item.name, item.facts[name]) for item in listed.items if name in item.facts)
-
-
-def _deployment(deployment: Deployment) -> dict[str, Any]:
-    listings = [
-        {"listing": name, "items": [item.name for item in listing.items], "complete": listing.complete}
-        for name, listing in sorted(deployment.listings.items())
-    ]
-    return {"name": deployment.name, "listings": listings, "facts": [_fact(read) for read in reads(deployment)]}
-
-
-def _fact(read: Read) -> dict[str, Any]:
-    fact = read.fact
-    sources = [{"file": source.file, "line": source.line, "place": source.place} for source in fact.sources]
-    state = "absent"
-    if isinstance(fact, Known):
-        state = "known"
-    elif isinstance(fact, Unknown):
-        state = "unknown"
-    value, reason = getattr(fact, "value", None), getattr(fact, "reason", None)
-    return {"field": read.field, "item": read.item, "state": state, "value": value, "reason": reason, "sources": sources}
-
-
 def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
     """Return a TSANet Connect collaboration request. Fields that the case does not know are empty, for the sender to complete."""
     case = packet.case
     stored_answer, replied = latest_evidence(case.log).get("answer"), case.ledger.replied
     level = stored_answer["status"].replace("-", " ").upper() if stored_answer else answer(case.verdict)
     summary = f"{case.opening['title']} ({case.opening['issuer']}: {level})"
-    lines = [
-        f"Issue: {case.opening['title']}",
-        *([f"Third party: {describe_component(case.component)}"] if case.component != CLUSTER_SERVICE else []),
-        *(
-            [stored_answer["overall"]["headline"]]
-            if stored_answer and stored_answer["overall"]["status"] != stored_answer["status"]
-            else []
-        ),
-        f"Policy: {case.opening['issuer']}, {level}: {stored_answer['headline'] if stored_answer else case.verdict.label}",
-        *(_referred(referral) for referral in packet.referrals),
-        "History:",
-        *(f"- {utc(event.body['when'])}: {event_words(event)}" for event in events),
-        "Facts, trials and duties: packet.html and packet.json.",
-    ]
+    lines = [f"Issue: {case.opening['title']}"]
+    if case.component != CLUSTER_SERVICE:
+        lines.append(f"Third party: {describe_component(case.component)}")
+    # The overall status includes the policies of other vendors.
+    if stored_answer and stored_answer["overall"]["status"] != stored_answer["status"]:
+        lines.append(stored_answer["overall"]["headline"])
+    headline = stored_answer["headline"] if stored_answer else case.verdict.label
+    lines.append(f"Policy: {case.opening['issuer']}, {level}: {headline}")
+    lines += map(_describe_referral, packet.referrals)
+    lines.append("History:")
+    lines += [f"- {utc(event.body['when'])}: {event_words(event)}" for event in events]
+    lines.append("Facts, trials and duties: packet.html and packet.json.")
+    recipients_ticket = replied.number if replied is not None and replied.party == packet.recipient else ""
     return {
         "documentId": "",
         "internalCaseNumber": case.ledger.about.ticket or case.id,
-        "receiverInternalCaseNumber": replied.number if replied is not None and replied.party == packet.recipient else "",
+        "receiverInternalCaseNumber": recipients_ticket,
         "problemSummary": cut(printable(summary), MAX_SUMMARY),
         "problemDescription": cut("\n".join(map(printable, lines)), MAX_DESCRIPTION),
         "priority": _PRIORITY.get(case.ledger.about.priority, ""),
@@ -283,12 +124,12 @@ _PRIORITY = {"urgent": "HIGH", "high": "HIGH", "low": "LOW"}
 """Maps case priorities to TSANet Connect. `normal` is omitted, because it is also the default when none was chosen."""
 
 
-def _referred(referral: Referral) -> str:
+def _describe_referral(referral: Referral) -> str:
     reasons = "; ".join(duty.clause.says for duty in referral.clauses if duty.truth is TRUE)
     return f"Referred on {utc(referral.done.when)}" + (f": {reasons}" if reasons else "")
 
 
-def _to_fill(packet: Packet) -> list[str]:
+def _list_fields_to_fill(packet: Packet) -> list[str]:
     request = request_of(packet, ())
     return [name for name in TO_FILL if not request.get(name)]
 
@@ -299,15 +140,15 @@ def cut(text: str, most: int) -> str:
     >>> cut("abcdef", 5), cut("abcde", 5)
     ('ab...', 'abcde')
     """
-    if _units(text) <= most:
+    if _count_utf16_units(text) <= most:
         return text
     shortened = text[: most - 3]
-    while _units(shortened) > most - 3:
+    while _count_utf16_units(shortened) > most - 3:
         shortened = shortened[:-1]
     return shortened + "..."
 
 
-def _units(text: str) -> int:
+def _count_utf16_units(text: str) -> int:
     return len(text) + sum(character > "\uffff" for character in text)
 
 
@@ -338,11 +179,11 @@ class _Pages(Report):
 
     def details(self, packet: Packet, events: Sequence[Event]) -> str:
         case = packet.case
-        judged = make_judgement(case.deployment, case.verdict.packs, as_of=case.opening["as_of"], known=case.opening["known"])
-        opinion = outline(judged).opinions[0]
+        judgement = make_judgement(case.deployment, case.verdict.packs, as_of=case.opening["as_of"], known=case.opening["known"])
+        opinion = outline(judgement).opinions[0]
         reasons = {reason.clause for reason in opinion.why}
-        cited = [finding.clause for finding in case.verdict.findings if finding.clause.id in reasons]
-        cited += [duty.clause for duty in _cited_duties(packet)]
+        cited_clauses = [finding.clause for finding in case.verdict.findings if finding.clause.id in reasons]
+        cited_clauses += [duty.clause for duty in _cited_duties(packet)]
         return self._packet_page(
             "case/pages/packet_details.html.jinja",
             "Details for",
@@ -350,15 +191,15 @@ class _Pages(Report):
             events=events,
             efforts=list_efforts(events),
             opinion=opinion,
-            documents=list_documents(case, cited),
-            nexts=[side._asdict() for side in _duties(packet)],
+            documents=list_documents(case, cited_clauses),
+            nexts=[side._asdict() for side in list_duties(packet)],
             places=PLACES,
             missing=missing_for(case.verdict),
             labels=CONDITION_LABELS,
             interval=interval,
-            lines=fact_lines(reads(case.deployment)),
+            lines=fact_lines(list_facts(case.deployment)),
             left_out=sum(packet.left_out.values()),
-            names=sorted(_counted(packet.renamed).items()),
+            names=sorted(count_pseudonyms(packet.renamed).items()),
             few=6,
         )
 
@@ -372,7 +213,7 @@ def _cited_duties(packet: Packet) -> Iterator[DutyStatus]:
         yield from referral.clauses
     if not packet.referrals:
         yield from packet.possible
-    for side in _duties(packet):
+    for side in list_duties(packet):
         yield from (*side.now, *side.not_yet, *side.unclear, *side.done, *side.ended, *side.always)
 
 
@@ -382,7 +223,9 @@ def describe(packet: Packet, output: str, names: Mapping[str, int], form: str) -
     if form == "json":
         parts = {"events": packet.events_left_out, "facts": left_out, "fields": dict(packet.left_out)}
         summary = {"packet": output, "recipient": packet.recipient, "left_out": parts, "names_replaced": dict(sorted(names.items()))}
-        return _document({"schema": "supportable/packet-summary/1", "case": packet.case.id, **summary, "to_fill": _to_fill(packet)})
+        return _document(
+            {"schema": "supportable/packet-summary/1", "case": packet.case.id, **summary, "to_fill": _list_fields_to_fill(packet)}
+        )
     replaced = ", ".join(counted(count, kind) for kind, count in sorted(names.items()))
     typed = ", ".join(shortened(packet.typed_names, _NAMES_SHOWN))
     lines = [
@@ -391,7 +234,7 @@ def describe(packet: Packet, output: str, names: Mapping[str, int], form: str) -
         f"  names replaced: {replaced or 'none'}",
         *([f"  taken for names in your text: {typed}"] if typed else []),
         f"  omitted: {counted(left_out, 'fact')} that no rule or trial uses, {counted(packet.events_left_out, 'event')} about others",
-        f"  fields to complete in tsanet.json: {', '.join(_to_fill(packet))}",
+        f"  fields to complete in tsanet.json: {', '.join(_list_fields_to_fill(packet))}",
         "  read packet.html and details.html first. Unless the evidence names them, these are not detected:",
         "    people, companies, public addresses, hosts without a number or domain, hosts in file names",
     ]

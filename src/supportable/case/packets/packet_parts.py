@@ -1,4 +1,4 @@
-"""The data types of a hand-over packet."""
+"""The data types of a packet: the redacted support case with which another vendor can take it over. `packets.py` builds it."""
 
 from __future__ import annotations
 
@@ -19,10 +19,11 @@ class Referral(NamedTuple):
 
 
 class Packet(NamedTuple):
-    """The content for one recipient, and the pseudonym mapping that stays with the sender.
+    """The content for one recipient, and the pseudonyms (`renamed`), which stay with the sender.
 
-    `case` is redacted, and `stored_id` is its id in the store. `possible` has the clauses that could refer it to the recipient.
-    `events_left_out` counts the omitted events.
+    `case` is redacted, and `stored_id` is its real id. `left_out` counts the omitted facts by field, and `events_left_out` the events.
+    `possible` has the rules under which the case could be referred to the recipient. `environments` are the systems on which the issue was
+    tested, and `members` the name and content of each file in the ZIP archive.
     """
 
     case: CaseFile

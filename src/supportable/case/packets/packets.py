@@ -1,4 +1,14 @@
-"""Builds a packet for one recipient. The redacted case is checked again, and rejected if any result differs."""
+"""Builds a packet: the ZIP file with which another vendor can take over a support case, without secrets or names.
+
+`supportable case packet mail --to cluster-vendor -o packet.zip` takes these steps:
+
+1. Find the names in the case, and give each a pseudonym: `EXN1` becomes `node-1`.
+2. Redact the deployment (the facts about the system) and the log, and drop the facts that no clause (a rule of the policy) or trial uses.
+3. Judge the redacted case again. If its verdict, its state or a party's duties differ, raise an error.
+4. Choose the events that concern the recipient, and render the files.
+
+A component is a third party's product in the case. The `sides` are the provider, the customer and the recipient.
+"""
 
 from __future__ import annotations
 
@@ -35,53 +45,57 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
     policy = policy_of(store, case, cache)
     if case.component.party != recipient:
         case = next((case.about(component) for component in case.components if component.party == recipient), case)
-    rules = _rules(case, policy)
+    rules = _collect_rules(case, policy)
     environments = {environment.name: stored_deployment(store, environment.digest) for environment in case.ledger.environments.values()}
     deployments = (case.deployment, *environments.values(), *_load_earlier_deployments(store, case))
     texts = [text for event in case.log for text in texts_of(event.body)]
-    guessed = guess_names(case.log)
-    pseudonyms = () if keep_names else names_of(deployments, texts, recipient, rules, guessed)
+    guessed_names = guess_names(case.log)
+    pseudonyms = () if keep_names else names_of(deployments, texts, recipient, rules, guessed_names)
     redaction = Redaction(pseudonyms, rules)
 
-    included = _choose_fields(case, rules, recipient)
+    included_fields = _choose_fields(case, rules, recipient)
     sides = frozenset(("support-provider", "customer", recipient))
-    redacted = _redact_keeping_verdict(case, redaction, included, sides, policy)
+    redacted = _redact_keeping_verdict(case, redaction, included_fields, sides, policy)
     log = _redact_log(case, redaction)
     component = _find_component(log, case.component)
-    after = _replay_redacted(case, log, component, redacted, redaction, policy)
-    shown = _choose_events(log, component, recipient, sides)
+    redacted_case = _replay_redacted(case, log, component, redacted, redaction, policy)
+    events_for_recipient = _choose_events(log, component, recipient, sides)
 
+    typed_names = tuple(name for _, name in guessed_names if redaction.text(name) != name)
+    redacted_environments = {
+        redaction.different("environment", name): redact_deployment(deployment, redaction, included_fields, sides)
+        for name, deployment in environments.items()
+    }
     bare_packet = Packet(
-        case=after,
+        case=redacted_case,
         stored_id=case.id,
         recipient=recipient,
         renamed=redaction.renamed,
-        typed_names=tuple(name for _, name in guessed if redaction.text(name) != name),
+        typed_names=typed_names,
         left_out=redacted.left_out,
-        events_left_out=len(log) - len(shown),
-        referrals=tuple(_referrals(after, recipient)),
-        possible=_possible(after.duties, after, recipient),
-        environments={
-            redaction.different("environment", name): redact_deployment(deployment, redaction, included, sides)
-            for name, deployment in environments.items()
-        },
+        events_left_out=len(log) - len(events_for_recipient),
+        referrals=tuple(_list_referrals(redacted_case, recipient)),
+        possible=_list_possible_referrals(redacted_case.duties, redacted_case, recipient),
+        environments=redacted_environments,
     )
     # Imported late, because only building a packet needs the page templates.
     from supportable.case.packets import packet_files
 
-    return bare_packet._replace(members=tuple(packet_files.members(bare_packet, shown)))
+    return bare_packet._replace(members=tuple(packet_files.members(bare_packet, events_for_recipient)))
 
 
 _HINT = "this is a bug in supportable; `--keep-names` may work around it"
 
 
-def _rules(case: CaseFile, policy: Policy) -> Rules:
+def _collect_rules(case: CaseFile, policy: Policy) -> Rules:
     """Return the clauses whose facts a packet retains: those of the case's vendor, and the duties of the component's vendor."""
     vendor_rules = [
         (clause, compiled.pack.matrices) for compiled in for_topics(policy.compiled, case.deployment) for clause in compiled.pack.clauses
     ]
     makers = [compiled.pack for compiled in policy.others if compiled.pack.issuer == case.component.issuer]
-    return [*vendor_rules, *((clause, pack.matrices) for pack in makers for clause in pack.clauses if clause.party == case.component.party)]
+    makers_rules = [(clause, pack.matrices) for pack in makers for clause in pack.clauses]
+    makers_duties = [(clause, matrices) for clause, matrices in makers_rules if clause.party == case.component.party]
+    return [*vendor_rules, *makers_duties]
 
 
 def _load_earlier_deployments(store: CaseStore, case: CaseFile) -> list[Deployment]:
@@ -94,7 +108,10 @@ def _load_earlier_deployments(store: CaseStore, case: CaseFile) -> list[Deployme
 
 def _choose_fields(case: CaseFile, rules: Rules, recipient: str) -> frozenset[str]:
     """Return the fields that a packet keeps: those for the rules and the trials, the topics, and the recipient's own versions."""
-    in_trials = [name for attempt in case.ledger.attempts for pair in attempt.components for name in pair]
+    in_trials: list[str] = []
+    for attempt in case.ledger.attempts:
+        for name_and_value in attempt.components:
+            in_trials += name_and_value
     included = fields_to_include(rules, in_trials) | topics_of(case.deployment)
     if recipient == case.component.party:
         included |= frozenset(list_version_fields(case.component))
@@ -104,7 +121,7 @@ def _choose_fields(case: CaseFile, rules: Rules, recipient: str) -> frozenset[st
 def _redact_log(case: CaseFile, redaction: Redaction) -> tuple[Event, ...]:
     """Return all events redacted, and without the other components that their evidence lists."""
     acts = frozenset((*ACTS, *(duty.clause.act for duty in case.duties)))
-    return tuple(redact_event(_only_about(event, case.component), redaction, acts) for event in case.log)
+    return tuple(redact_event(_drop_other_components(event, case.component), redaction, acts) for event in case.log)
 
 
 def _find_component(log: Sequence[Event], original: Component) -> Component:
@@ -120,20 +137,21 @@ def _replay_redacted(
     duties = duties_of(verdict, redacted.deployment, policy, case.answer, component, case.opening["as_of"])
     if case.earlier and case.ledger.state.removal == "done":
         duties = duties_after_removal(case.duties, duties)
-    after = CaseFile(redaction.text(case.id), log, redacted.deployment, verdict, duties, ledger_of(log, component), policy=policy)
-    if after.ledger.state != case.ledger.state or _without_sentences(after.duties) != _without_sentences(case.duties):
+    redacted_case = CaseFile(redaction.text(case.id), log, redacted.deployment, verdict, duties, ledger_of(log, component), policy=policy)
+    if redacted_case.ledger.state != case.ledger.state or _without_sentences(redacted_case.duties) != _without_sentences(case.duties):
         raise CaseError("redaction would change the state of the case; nothing was written", hint=_HINT)
-    return after
+    return redacted_case
 
 
 def _choose_events(log: Sequence[Event], component: Component, recipient: str, sides: frozenset[str]) -> tuple[Event, ...]:
     """Return the events that the recipient sees: those about its component and these parties, unless they were retracted."""
     retracted = retracted_events(log)
-    standing = [event for event in log if event.number not in retracted]
-    return tuple(event for event in standing if _is_about(event, component, recipient) and _concerns(event.kind, event.body, sides))
+    events = [event for event in log if event.number not in retracted]
+    about_component = [event for event in events if _is_about(event, component, recipient)]
+    return tuple(event for event in about_component if _concerns_sides(event.kind, event.body, sides))
 
 
-def _only_about(event: Event, component: Component) -> Event:
+def _drop_other_components(event: Event, component: Component) -> Event:
     """Return an event without the other components that its evidence lists."""
     if "third_party" not in event.body:
         return event
@@ -148,9 +166,9 @@ def _is_about(event: Event, component: Component, recipient: str) -> bool:
 
 def same_findings(first: Verdict, other: Verdict) -> bool:
     """Whether two verdicts have the same level, bounds and label, and the same outcome for every clause."""
-    ends = [(verdict.level, verdict.worst, verdict.best, verdict.label, verdict.applies) for verdict in (first, other)]
+    levels = [(verdict.level, verdict.worst, verdict.best, verdict.label, verdict.applies) for verdict in (first, other)]
     codes = [[(finding.clause.id, finding.code) for finding in verdict.findings] for verdict in (first, other)]
-    return ends[0] == ends[1] and codes[0] == codes[1]
+    return levels[0] == levels[1] and codes[0] == codes[1]
 
 
 def _without_sentences(duties: Sequence[Duty]) -> list[Duty]:
@@ -162,15 +180,16 @@ def _redact_keeping_verdict(
     case: CaseFile, redaction: Redaction, included: frozenset[str], sides: frozenset[str], policy: Policy
 ) -> Redacted:
     """Redact the deployment, omitting other parties' contracts if no clause depends on them. Raise if the verdict changes."""
+    # `None` keeps the contracts with all parties.
     for parties in (sides, None):
-        # The verdict has no expired contract. Without its date, one would look active.
+        # The verdict's deployment lacks expired contracts. Redaction may drop a contract's date, and it would then look active.
         redacted = redact_deployment(case.verdict.deployment, redaction, included, parties)
         if same_findings(case.verdict, by_policy(redacted.deployment, policy)):
             return redacted
     raise CaseError("redaction would change the verdict; nothing was written", hint=_HINT)
 
 
-def _concerns(kind: str, body: Mapping[str, object], sides: frozenset[str]) -> bool:
+def _concerns_sides(kind: str, body: Mapping[str, object], sides: frozenset[str]) -> bool:
     """Whether an event concerns these parties. Efforts and trials concern everyone."""
     if kind in ("corrected", "removed") or body.get("what") in ("owner", "priority", "ticket"):
         return False
@@ -188,30 +207,37 @@ def refers(act: str, recipient: str) -> bool:
     return act.startswith("refer-to-") if recipient == "customer" else act in (f"refer-to-{recipient}", f"contact-{recipient}")
 
 
-def _referrals(case: CaseFile, recipient: str) -> list[Referral]:
-    done = effective_events(case.log)
+def _list_referrals(case: CaseFile, recipient: str) -> list[Referral]:
+    """Return the recorded referrals to the recipient, each with the duties that explain it at the time when it was made."""
+    entries = effective_events(case.log)
     referrals = []
-    for number, entry in enumerate(done):
-        if entry.kind == "acted" and refers(entry.body["act"], recipient) and _is_about(case.log[entry.number - 1], case.component, ""):
-            before = ledger_of((case.log[0], *(case.log[other.number - 1] for other in done[:number])), case.component).state
-            act_duties = [
-                duty
-                for duty in duty_statuses(case.duties, before)
-                if (duty.clause.party, duty.clause.act) == (entry.body["party"], entry.body["act"]) and duty.is_quoted
-            ]
-            held = [duty for duty in act_duties if duty.truth.name == "TRUE"]
-            # Only a complete procedure is the reason for a referral even where its conditions are not known to be met.
-            procedure = [duty for duty in act_duties if duty.complete]
-            referrals.append(Referral(entry, tuple(held or [duty for duty in procedure if duty.truth.name != "FALSE"] or procedure)))
+    for position, entry in enumerate(entries):
+        if entry.kind != "acted" or not refers(entry.body["act"], recipient):
+            continue
+        # Events are numbered from 1.
+        if not _is_about(case.log[entry.number - 1], case.component, recipient=""):
+            continue
+        earlier_events = [case.log[earlier.number - 1] for earlier in entries[:position]]
+        state_before = ledger_of((case.log[0], *earlier_events), case.component).state
+        quoted_duties = [duty for duty in duty_statuses(case.duties, state_before) if duty.is_quoted]
+        act_duties = [duty for duty in quoted_duties if (duty.clause.party, duty.clause.act) == (entry.body["party"], entry.body["act"])]
+        referrals.append(Referral(entry, tuple(_choose_reasons(act_duties))))
     return referrals
 
 
-def _possible(duties: Sequence[Duty], case: CaseFile, recipient: str) -> tuple[DutyStatus, ...]:
-    return tuple(
-        duty
-        for duty in duty_statuses(duties, case.ledger.state)
-        if refers(duty.clause.act, recipient) and "not" not in duty.clause.modality and duty.is_quoted
-    )
+def _choose_reasons(duties: Sequence[DutyStatus]) -> list[DutyStatus]:
+    """Return the duties that were in effect for a referral, or else the nearest ones of a procedure that its pack marks as complete."""
+    in_effect = [duty for duty in duties if duty.truth.name == "TRUE"]
+    # Only a complete procedure is the reason for a referral even where its conditions are not known to be met.
+    procedure = [duty for duty in duties if duty.complete]
+    not_ruled_out = [duty for duty in procedure if duty.truth.name != "FALSE"]
+    return in_effect or not_ruled_out or procedure
+
+
+def _list_possible_referrals(duties: Sequence[Duty], case: CaseFile, recipient: str) -> tuple[DutyStatus, ...]:
+    """Return the duties, in the vendor's own words, under which the case could be referred to the recipient."""
+    on_referral = [duty for duty in duty_statuses(duties, case.ledger.state) if refers(duty.clause.act, recipient)]
+    return tuple(duty for duty in on_referral if "not" not in duty.clause.modality and duty.is_quoted)
 
 
 def save(made: Packet, output: Path, mapping: Path | None, replace: bool) -> None:

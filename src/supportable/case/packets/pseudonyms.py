@@ -1,4 +1,15 @@
-"""Finds the names in deployments and typed text, and gives each a stable pseudonym (`node-1`)."""
+"""Finds the names that a packet for another vendor must not show, and gives each a stable pseudonym.
+
+The node `EXN1.contoso.example` gives `node-1` for `EXN1`, and `domain-1` for both `contoso.example` and `contoso`.
+`redaction.py` then replaces them. A deployment is all facts about a system, and a label is a part of a domain between dots.
+
+The first meaning of a name stays, and numbers are given in the order of finding. So the order of `names_of` matters:
+
+1. names in facts: the deployment, its nodes, cluster, domains, sites and contracts;
+2. domains that follow these nodes in texts, the labels of all domains, and private IP addresses;
+3. names that no fact has, such as the server in a path, with their domains, and machines in a known domain;
+4. words of typed text that only look like names.
+"""
 
 from __future__ import annotations
 
@@ -41,12 +52,12 @@ class _Name(NamedTuple):
 
 
 def _name(kind: str, text: str, *, of: str | None = None) -> _Name:
-    """Return the name of a thing, or another name `of` one."""
+    """Return a name that was found. With `of`, it is a second name for that thing, and shares its pseudonym."""
     thing = text if of is None else of
     return _Name(kind, text, thing.casefold())
 
 
-_PRIVATE = re.compile(r"(?<![\w.])(?:10(?:\.\d{1,3}){3}|(?:192\.168|172\.(?:1[6-9]|2\d|3[01]))(?:\.\d{1,3}){2})(?!\w|\.\d)")
+_PRIVATE_ADDRESS = re.compile(r"(?<![\w.])(?:10(?:\.\d{1,3}){3}|(?:192\.168|172\.(?:1[6-9]|2\d|3[01]))(?:\.\d{1,3}){2})(?!\w|\.\d)")
 _PLACEHOLDER = re.compile(r"node \d+|\((?:node )?\d+\)")
 """What this program calls a node whose name it was not told."""
 _TYPED_FIELDS = ("title", "text", "effort", "basis", "reason")
@@ -59,29 +70,30 @@ def names_of(
 
     Contracts with the recipient retain their names. So do values that a clause mentions, because the policy is public.
     """
-    every = list(texts)
+    all_texts = list(texts)
     names = _names_in_facts(deployments, recipient, rules)
     hosts = [name.text for name in names.values() if name.kind == "node"]
-    _add_names(names, [_name("domain", domain) for domain in _domains_in(every, hosts)])
+    _add_names(names, [_name("domain", domain) for domain in _domains_in(all_texts, hosts)])
     for name in list(names.values()):
         if name.kind == "domain":
             labels = [label for label in _labels_of(name.text) if label.casefold() not in word_list("host_labels")]
             _add_names(names, [name._replace(text=label) for label in labels])
-    for text in every:
-        _add_names(names, [_name("address", address) for address in _PRIVATE.findall(text)])
+    for text in all_texts:
+        _add_names(names, [_name("address", address) for address in _PRIVATE_ADDRESS.findall(text)])
 
     # These come last, so that the names above have the same pseudonyms as in packets of earlier versions.
-    others = [named for deployment in deployments for named in deployment.other_names]
-    for text in every:
-        others += names_in_paths(text)
-    _add_other_names(names, others)
-    other_hosts = [host_of(name) for kind, name in others if kind == "node"]
-    _add_other_names(names, [("domain", domain) for domain in _domains_in(every, other_hosts)])
-    full_domains = [name.text for name in names.values() if name.kind == "domain" and "." in name.text]
-    _add_other_names(names, _machines_in(every, full_domains))
-    certain = set(names)
+    other_names = [named for deployment in deployments for named in deployment.other_names]
+    for text in all_texts:
+        other_names += names_in_paths(text)
+    _add_other_names(names, other_names)
+    other_hosts = [host_of(name) for kind, name in other_names if kind == "node"]
+    _add_other_names(names, [("domain", domain) for domain in _domains_in(all_texts, other_hosts)])
+    domains = [name.text for name in names.values() if name.kind == "domain"]
+    full_domains = [domain for domain in domains if "." in domain]
+    _add_other_names(names, _machines_in(all_texts, full_domains))
+    certain_names = set(names)
     _add_other_names(names, guessed)
-    for text in names.keys() - certain:
+    for text in names.keys() - certain_names:
         names[text] = names[text]._replace(is_guess=True)
 
     # A placeholder uses up its number, so that no other machine is taken for that node.
@@ -94,7 +106,7 @@ def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: Ru
     public = {kind: literals.get(field, ()) for field, kind in NAMING.items()}
     names: dict[str, _Name] = {}
     for deployment in deployments:
-        for name in _named(deployment, recipient):
+        for name in _names_in_deployment(deployment, recipient):
             if name.text.strip() and name.text not in public.get(name.kind, ()):
                 _add_names(names, [name])
     return names
@@ -151,7 +163,8 @@ def _is_ordinary(name: str) -> bool:
         return False
     parsed = understand(name)
     is_product = any((start, end) == (0, len(name)) for start, end, _ in products_in(name))
-    return is_plain(name) or is_product or not (parsed.left or parsed.corrections)
+    is_understood = not (parsed.left or parsed.corrections)
+    return is_plain(name) or is_product or is_understood
 
 
 def _machines_in(texts: Iterable[str], domains: Sequence[str]) -> Iterator[Named]:
@@ -166,7 +179,7 @@ def _machines_in(texts: Iterable[str], domains: Sequence[str]) -> Iterator[Named
 
 
 def _with_pseudonyms(found: list[_Name]) -> tuple[Renamed, ...]:
-    """Number the groups of each kind, skipping pseudonyms that collide with a real name."""
+    """Number the things of each kind, skipping pseudonyms that collide with a real name."""
     taken = {name.text.casefold() for name in found}
     pseudonyms: dict[tuple[str, str], str] = {}
     numbers: Counter[str] = Counter()
@@ -182,13 +195,15 @@ def _with_pseudonyms(found: list[_Name]) -> tuple[Renamed, ...]:
     return tuple(Renamed(name.kind, name.text, pseudonyms[name.kind, name.thing]) for name in found)
 
 
-def _named(deployment: Deployment, recipient: str) -> Iterator[_Name]:
+def _names_in_deployment(deployment: Deployment, recipient: str) -> Iterator[_Name]:
     """Yield each name in a deployment."""
     slug = re.sub(r"[^a-z0-9]+", "-", deployment.name.lower()).strip("-")
     yield _name("deployment", deployment.name)
     yield _name("deployment", slug, of=deployment.name)
     nodes = [item.name for item in deployment.nodes]
-    nodes += [fact.item for fact in deployment.unattributed if fact.item and fact.field.partition(".")[0] == "nodes"]
+    # Unattributed facts belong to no known machine, but may still name one.
+    node_facts = [fact for fact in deployment.unattributed if fact.field.partition(".")[0] == "nodes"]
+    nodes += [fact.item for fact in node_facts if fact.item]
     for name in nodes:
         host = host_of(name)
         yield _name("node", host)
@@ -214,6 +229,7 @@ def _every_fact(deployment: Deployment) -> Iterator[tuple[str, Fact]]:
 
 
 def _reported_values(fact: Fact) -> Iterable[str]:
+    """Return the text of a fact, or all of its values if its sources disagree."""
     match fact:
         case Known(value) if isinstance(value, str):
             return (value,)
@@ -229,6 +245,7 @@ def _domains_in(texts: Iterable[str], hosts: Sequence[str]) -> Iterator[str]:
         return
     for text in texts:
         for match in pattern.finditer(text):
+            # The last group of the pattern is what follows the host.
             labels = match[match.lastindex or 0].lstrip(".").split(".")
             while labels and (labels[-1].casefold() in word_list("file_endings") or labels[-1].isdigit()):
                 labels.pop()

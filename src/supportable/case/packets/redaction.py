@@ -1,7 +1,10 @@
-"""Removes secrets, names and unused facts from deployments and events, without changing the outcome of any clause.
+"""Removes secrets, names and unused facts from a support case before another vendor gets it.
 
-Names become stable pseudonyms (`node-1`). The replacement must be one-to-one for each field, because a clause may compare the values of two
-nodes (`same: nodes.domain`). It must also preserve any value that a clause compares against.
+It redacts deployments (the facts about a system) and the events of the log. Names become the pseudonyms that `pseudonyms.py` chose:
+`EXN1.contoso.example` becomes `node-1.domain-1`.
+
+No clause (a rule of the policy) may change its outcome. So values that differed still differ, because a clause may compare two nodes
+(`same: nodes.domain`). And a value that a clause compares against, a literal, is not replaced.
 """
 
 from __future__ import annotations
@@ -47,14 +50,18 @@ class Redacted(NamedTuple):
 
 
 # Also matches a domain without a dot: `operator@exn1` identifies a person too.
-_LOCAL = r"[\w.+%'!#$&*?^{|}~-]"
-_ACCOUNT = re.compile(rf"""(?:"[^"\n]+"|(?<!{_LOCAL}){_LOCAL}+)@[\w-]+(?:\.[\w-]+)*(?:{_LOCAL}*@[\w-]+(?:\.[\w-]+)*)*""")
+_LOCAL_CHAR = r"[\w.+%'!#$&*?^{|}~-]"
+_ACCOUNT = re.compile(rf"""(?:"[^"\n]+"|(?<!{_LOCAL_CHAR}){_LOCAL_CHAR}+)@[\w-]+(?:\.[\w-]+)*(?:{_LOCAL_CHAR}*@[\w-]+(?:\.[\w-]+)*)*""")
+# These only look like accounts: `postgresql@14-main.service`, `node@18.2`.
 _UNIT_OR_VERSION = re.compile(rf"[^@]+@(?:\d+(?:\.\d+){{0,2}}(?:-[\w-]+)?|[\w.-]+\.(?:{UNITS}))")
+# `CONTOSO\svc`
 _WINDOWS_ACCOUNT = re.compile(r"(?<![\w\\.$%-])(\w[\w.-]{1,80})\\{1,2}(\w(?:[\w.$-]{0,80}[\w$])?)(?![\w.$-]*[\w$\\])")
 _NO_DOMAIN = re.compile(r"HK[A-Z_]+|AUTHORITY|SERVICE|BUILTIN|(?i:files|root)")
 """A registry hive, Windows' own accounts, the end of `Program Files`, and a namespace of WMI."""
-_DISPLAYED = re.compile(r"""(?:"[^"\n]*"|(?<!\w)[A-Z]\w*(?:[ ][A-Z][\w.]*){0,3})[ ]<\[mail[ ]address\]>""")
+# `Ann Lee <[mail address]>`: the name before an address that is already hidden.
+_ADDRESS_WITH_NAME = re.compile(r"""(?:"[^"\n]*"|(?<!\w)[A-Z]\w*(?:[ ][A-Z][\w.]*){0,3})[ ]<\[mail[ ]address\]>""")
 IP_ADDRESS = re.compile(r"[\d.:]+")
+# `ABCDE-12345-ABCDE-12345-ABCDE`, or five and more groups of four.
 _PRODUCT_KEY = re.compile(
     r"(?<![\w-])(?:[A-Za-z0-9]{5}(?:-[A-Za-z0-9]{5}){4}|[A-Z0-9]{4}(?:-[A-Z0-9]{4}){4,15}(?:-[A-Z0-9]{1,3})?)(?![\w-])"
 )
@@ -69,7 +76,7 @@ def without_secrets(text: str) -> str:
     text = _ACCOUNT.sub(_hide_account, redact(text))
     text = _WINDOWS_ACCOUNT.sub(_hide_windows_account, redact_with_accounts(text))
     text = _PRODUCT_KEY.sub(SECRET, text)
-    return _DISPLAYED.sub(ADDRESS, text)
+    return _ADDRESS_WITH_NAME.sub(ADDRESS, text)
 
 
 def _hide_windows_account(found: re.Match[str]) -> str:
@@ -104,7 +111,10 @@ def is_searchable(name: str) -> bool:
 
 
 def whole_words(names: Sequence[str], after: str = "") -> re.Pattern[str] | None:
-    """Return a pattern with one group per name, tried in order. A name matches only if no letter or digit is next to it."""
+    """Return a pattern with one group per name, tried in order. A name matches only if no letter or digit is next to it.
+
+    With the pattern `after`, that must follow the name instead.
+    """
     if not names:
         return None
     behind = after or r"(?![^\W_])"
@@ -134,33 +144,39 @@ def fields_to_include(rules: Rules, components: Iterable[str]) -> frozenset[str]
     wanted = set(components)
     # A component may be a group of fields.
     prefixes = tuple(f"{name}." for name in wanted)
-    of_trials = {name for name in in_order({*FIELDS, *wanted}) if name in wanted or name.startswith(prefixes)}
+    candidates = in_order({*FIELDS, *wanted})
+    of_trials = {name for name in candidates if name in wanted or name.startswith(prefixes)}
     return frozenset(read | of_trials)
 
 
 class Redaction:
-    """Replaces names and secrets consistently, and keeps distinct values distinct."""
+    """Replaces names and secrets consistently, and keeps distinct values distinct.
+
+    It remembers its answers. If two originals would get the same replacement, the one that is redacted first gets `domain-1`, and the
+    other `domain-1 (2)`. So use one instance for a whole packet, and call it in a fixed order.
+    """
 
     def __init__(self, renamed: Sequence[Renamed], rules: Rules) -> None:
         self.renamed = tuple(renamed)
         self._literals = literals_of(rules)
-        self._exact = {(name.kind, name.name.casefold()): name.pseudonym for name in self.renamed}
-        longest = [name for name in self.renamed if is_searchable(name.name)]
-        longest.sort(key=lambda name: (-len(name.name), name.name))
-        self._pseudonyms = [name.pseudonym for name in longest]
-        self._pattern = whole_words([name.name for name in longest])
-        self._texts: dict[str, str] = {}
-        self._made: dict[str, dict[str, str]] = {}
+        self._pseudonym_by_name = {(name.kind, name.name.casefold()): name.pseudonym for name in self.renamed}
+        # Longer names are tried first, so that a domain is replaced whole and not label by label.
+        longest_first = [name for name in self.renamed if is_searchable(name.name)]
+        longest_first.sort(key=lambda name: (-len(name.name), name.name))
+        self._pseudonyms = [name.pseudonym for name in longest_first]
+        self._pattern = whole_words([name.name for name in longest_first])
+        self._redacted_texts: dict[str, str] = {}
+        self._replacements: dict[str, dict[str, str]] = {}
         self._taken: dict[str, set[str]] = {}
 
     def text(self, text: str) -> str:
         """Redact secrets and names in text. Field names are not changed."""
         if text in FIELDS or text in LISTINGS:
             return text
-        if text not in self._texts:
+        if text not in self._redacted_texts:
             plain = without_secrets(text)
-            self._texts[text] = self._pattern.sub(self._pseudonym, plain) if self._pattern is not None else plain
-        return self._texts[text]
+            self._redacted_texts[text] = self._pattern.sub(self._pseudonym, plain) if self._pattern is not None else plain
+        return self._redacted_texts[text]
 
     def _pseudonym(self, found: re.Match[str]) -> str:
         return self._pseudonyms[(found.lastindex or 1) - 1]
@@ -169,26 +185,26 @@ class Redaction:
         """Redact a field value one-to-one. A value that a clause mentions is not changed."""
         if not isinstance(value, str) or FIELDS[field].kind != "text" or value in self._literals.get(field, ()):
             return value
-        exact = self._exact.get((NAMING.get(field, ""), value.casefold()))
+        exact = self._pseudonym_by_name.get((NAMING.get(field, ""), value.casefold()))
         return self.different(field, value, exact or self.text(value))
 
     def different(self, kind: str, original: str, replaced: str | None = None) -> str:
         """Return the redacted text, with a numeric suffix if another original of this kind has the same replacement."""
-        replacements = self._made.setdefault(kind, {})
+        replacements = self._replacements.setdefault(kind, {})
         if original not in replacements:
             taken = self._taken.setdefault(kind, {str(literal) for literal in self._literals.get(kind, ())})
             first = self.text(original) if replaced is None else replaced
-            tried, number = first, 2
-            while tried in taken:
-                tried, number = f"{first} ({number})", number + 1
-            taken.add(tried)
-            replacements[original] = tried
+            candidate, number = first, 2
+            while candidate in taken:
+                candidate, number = f"{first} ({number})", number + 1
+            taken.add(candidate)
+            replacements[original] = candidate
         return replacements[original]
 
     def item(self, listing: str, name: str) -> str:
         """Return the pseudonym of a list item."""
         key = host_of(name) if listing == "nodes" else name
-        return self.different(listing, name, self._exact.get((listing.removesuffix("s"), key.casefold())))
+        return self.different(listing, name, self._pseudonym_by_name.get((listing.removesuffix("s"), key.casefold())))
 
     def source(self, source: Source) -> Source:
         """Return a source with the names in its file and place replaced."""
@@ -216,21 +232,22 @@ def redact_deployment(
     left_out.update(name for name in deployment.facts if name not in included)
     listings = {}
     for name, listing in deployment.listings.items():
-        if name not in included and not any(FIELDS[field].listing == name for field in included if field in FIELDS):
+        if name not in included and not _has_included_field(name, included):
             left_out.update([name] * len(listing.items))
             left_out.update(field for item in listing.items for field in item.facts)
             continue
         items = []
         for item in listing.items:
             party = party_of(item)
-            if name == "contracts" and parties is not None and party is not None and party not in parties:
+            is_other_party = parties is not None and party is not None and party not in parties
+            if name == "contracts" and is_other_party:
                 left_out.update([name, *item.facts])
                 continue
             left_out.update(field for field in item.facts if field not in included)
-            items.append(_item(name, item, redaction, included))
-        listings[name] = _listing(listing, tuple(items), redaction)
+            items.append(_redact_item(name, item, redaction, included))
+        listings[name] = _redact_listing(listing, tuple(items), redaction)
     facts = {name: redaction.fact(name, fact) for name, fact in deployment.facts.items() if name in included}
-    doubts = [_doubt(record, redaction, included) for record in list_unsettled(deployment) if record.field in included]
+    doubts = [_redact_doubt(record, redaction, included) for record in list_unsettled(deployment) if record.field in included]
     redacted = deployment_of(redaction.text(deployment.name), facts, listings)._replace(unsettled=tuple(doubts))
     # Unread words are left out, and so are their names under `accept_unchecked`.
     features = [name_feature(field, value) for values in redacted.node_views() for field, value in values.items()]
@@ -238,7 +255,13 @@ def redact_deployment(
     return Redacted(redacted, dict(sorted(left_out.items())))
 
 
-def _doubt(record: Unsettled, redaction: Redaction, included: frozenset[str]) -> Unsettled:
+def _has_included_field(listing: str, included: frozenset[str]) -> bool:
+    """Whether a field of the items of a listing, such as `nodes`, is included."""
+    return any(FIELDS[field].listing == listing for field in included if field in FIELDS)
+
+
+def _redact_doubt(record: Unsettled, redaction: Redaction, included: frozenset[str]) -> Unsettled:
+    """Redact the record of something that the evidence leaves unsettled. `might` has the values that it could mean."""
     might = []
     for field, value in record.might:
         if field in included:
@@ -253,12 +276,12 @@ def _doubt(record: Unsettled, redaction: Redaction, included: frozenset[str]) ->
     )
 
 
-def _item(listing: str, item: Item, redaction: Redaction, included: frozenset[str]) -> Item:
+def _redact_item(listing: str, item: Item, redaction: Redaction, included: frozenset[str]) -> Item:
     facts = {name: redaction.fact(name, fact) for name, fact in item.facts.items() if name in included}
     return item_of(redaction.item(listing, item.name), facts)
 
 
-def _listing(listing: Listing, items: tuple[Item, ...], redaction: Redaction) -> Listing:
+def _redact_listing(listing: Listing, items: tuple[Item, ...], redaction: Redaction) -> Listing:
     sources = tuple(dict.fromkeys(map(redaction.source, listing.sources)))
     if len(items) < len(listing.items):
         return Listing(items=items, complete=False, reason="entries about other parties were omitted for this recipient", sources=sources)
@@ -277,11 +300,12 @@ _GENERATED_FIELDS = frozenset(
 
 def redact_event(event: Event, redaction: Redaction, acts: frozenset[str]) -> Event:
     """Redact the typed text of an event. Its digest remains that of the original."""
-    body = {name: _plain(name, value, redaction, acts) for name, value in event.body.items() if name != "vouched_by"}
+    body = {name: _redact_event_field(name, value, redaction, acts) for name, value in event.body.items() if name != "vouched_by"}
     return event._replace(case=redaction.text(event.case), body=body)
 
 
-def _plain(name: str, value: Any, redaction: Redaction, acts: frozenset[str]) -> Any:
+def _redact_event_field(name: str, value: Any, redaction: Redaction, acts: frozenset[str]) -> Any:
+    """Redact one field of an event's body, at any depth. `acts` are the known actions; any other was typed, and is redacted."""
     if name == "components":
         components = []
         for part, other in value:
@@ -299,9 +323,9 @@ def _plain(name: str, value: Any, redaction: Redaction, acts: frozenset[str]) ->
     if name in _GENERATED_FIELDS and not is_typed_act:
         return value
     if isinstance(value, Mapping):
-        return {key: _plain(key, inner, redaction, acts) for key, inner in value.items()}
+        return {key: _redact_event_field(key, inner, redaction, acts) for key, inner in value.items()}
     if isinstance(value, list | tuple):
-        return [_plain(name, inner, redaction, acts) for inner in value]
+        return [_redact_event_field(name, inner, redaction, acts) for inner in value]
     return redaction.text(value) if isinstance(value, str) else value
 
 

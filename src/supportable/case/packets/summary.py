@@ -1,4 +1,8 @@
-"""Chooses what the first page of a packet shows. It has about the same length for any case."""
+"""Chooses what the first page of a packet shows to the vendor that takes over a support case.
+
+That is the system, the latest finding on the cause (the attribution), the troubleshooting steps (efforts), and the rules on the hand-over.
+The page has about the same length for any case: of eight efforts, it shows the last six and counts the other two.
+"""
 
 from __future__ import annotations
 
@@ -63,18 +67,20 @@ class Summary(NamedTuple):
 def summarise(packet: Packet, events: Sequence[Event]) -> Summary:
     """Return the summary of the redacted case. `events` are those that the recipient may see."""
     case = packet.case
-    own = [event for event in events if is_about(event.kind, event.body, case.component)]
-    attribution, basis = _find_basis(own, case.component)
+    component_events = [event for event in events if is_about(event.kind, event.body, case.component)]
+    attribution, basis = _find_basis(component_events, case.component)
     efforts = list_efforts(events)
     rules = tuple(dict.fromkeys(_select_rules(packet)))[:ITEMS_MAX]
+    system = tuple((label, text) for label, text in _describe_system(case) if text)
+    files = [name for event in events for name, _ in event.body.get("files", ())]
     return Summary(
-        system=tuple((label, text) for label, text in _describe_system(case) if text),
+        system=system,
         attribution=attribution,
         basis=first_words(basis, BASIS_WORDS_MAX),
-        ticket=_find_ticket(packet, own),
+        ticket=_find_ticket(packet, component_events),
         efforts=tuple(map(_shorten, efforts[-ITEMS_MAX:])),
         earlier_efforts=len(efforts[:-ITEMS_MAX]),
-        files=tuple(dict.fromkeys(name for event in events for name, _ in event.body.get("files", ()))),
+        files=tuple(dict.fromkeys(files)),
         environments={name: _describe_lab(lab.deployment) for name, lab in packet.environments.items()},
         rules=rules,
         documents=list_documents(case, rules),
@@ -145,6 +151,7 @@ def _describe_lab(lab: Deployment) -> str:
 def _describe_nodes(deployment: Deployment) -> str:
     systems = Counter(filter(None, (_describe(node.values, _NODE) for node in deployment.nodes)))
     kinds = list(systems)
+    # A count would mislead if some nodes are not known.
     if deployment.node_list.complete:
         kinds = [f"{system} ({counted(count, 'node')})" for system, count in systems.items()]
     return "; ".join(shortened(kinds, ITEMS_MAX))
@@ -160,10 +167,11 @@ def _select_rules(packet: Packet) -> Iterator[Clause]:
     case = packet.case
     for referral in packet.referrals[-1:]:
         yield from (duty.clause for duty in referral.clauses if duty.truth is TRUE)
-    handed_over = case.ledger.state._replace(is_open=True, vendor=True)
-    for duty in duty_statuses(case.duties, handed_over):
+    state_after_handover = case.ledger.state._replace(is_open=True, vendor=True)
+    for duty in duty_statuses(case.duties, state_after_handover):
         clause = duty.clause
         is_help = (clause.party, clause.act) == (PROVIDER, HELP) and not packet.referrals
         is_relevant = is_help or "vendor-involved" in clause.when
-        if is_relevant and duty.truth is TRUE and duty.is_quoted and clause.party in packet.sides:
+        is_citable = duty.truth is TRUE and duty.is_quoted
+        if is_relevant and is_citable and clause.party in packet.sides:
             yield clause

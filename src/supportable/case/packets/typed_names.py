@@ -1,7 +1,7 @@
-"""Finds the hosts and domains that only typed text names, by their shape.
+"""Finds hosts and domains in typed text by their shape, so that a packet for another vendor can hide those that no evidence names.
 
-The recipient needs update numbers, error codes, builds, devices and file names, so these are no
-names. In doubt a word counts as a host: the sender sees the list, and can map it back.
+The recipient needs update numbers, error codes, builds, devices and file names, so these do not count.
+In doubt a word counts as a host: the sender sees the list, and can map it back.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ _HOST = re.compile(r"[a-z][a-z0-9-]{2,29}")
 """A longer word is more often a digest, or a part of a web address."""
 _HEXADECIMAL = re.compile(r"[0-9a-f-]{8,}")
 _NUMBERED = re.compile(r"([a-z]+)-?(\d+)")
+# The end of `exmb01` or `sql002a`.
 _PADDED_NUMBER = re.compile(r"\D0\d{1,2}[a-z]?$")
 _BEFORE_HOST = ("on", "host", "node", "server", "machine", "vm")
 _BEFORE_CODE = ("ticket", "incident", "error", "code", "id", "event", "build", "model", "driver", "firmware")
@@ -35,19 +36,20 @@ def find_names(text: str) -> Iterator[Named]:
     >>> list(find_names("EXMB01 lost fs.fabrikam.local after KB5001779, see E00.log"))
     [('node', 'EXMB01'), ('node', 'fs.fabrikam.local')]
     """
-    before = ""
+    previous_word = ""
     for found in _WORD.finditer(text):
         word = found[0][:_DNS_NAME_MAX]
         if "." in word:
-            yield from _read_dotted(word, before)
-        elif hosts := [part for part in word.split("_") if _is_host(part, before)]:
+            yield from _read_dotted(word, previous_word)
+        elif hosts := [part for part in word.split("_") if _is_host(part, previous_word)]:
             yield from (("node", host) for host in hosts)
         elif text.startswith(f"\\{SECRET}", found.end()):
+            # The domain of a Windows account whose user is hidden: `CONTOSO\[secret]`.
             yield "domain", word
-        before = word.casefold()
+        previous_word = word.casefold()
 
 
-def _read_dotted(word: str, before: str) -> Iterator[Named]:
+def _read_dotted(word: str, previous_word: str) -> Iterator[Named]:
     """Yield a word with dots if it is a DNS name, and no file, version or class."""
     labels = word.casefold().split(".")
     ending = labels[-1]
@@ -55,7 +57,7 @@ def _read_dotted(word: str, before: str) -> Iterator[Named]:
         return
     if ending in word_list("domain_endings") and not _is_public(labels):
         yield "node" if len(labels) > 2 else "domain", word
-    elif len(labels) > 2 and _is_host(labels[0], before):
+    elif len(labels) > 2 and _is_host(labels[0], previous_word):
         yield "node", word
 
 
@@ -68,10 +70,10 @@ def _is_public(labels: list[str]) -> bool:
     return owner in makers or issuer_called(owner) in table()["issuer"]
 
 
-def _is_host(word: str, before: str) -> bool:
+def _is_host(word: str, previous_word: str) -> bool:
     """Whether a word has letters and a number, and is no code, term or product."""
     word = word.casefold()
-    if not _HOST.fullmatch(word) or _HEXADECIMAL.fullmatch(word) or before in _BEFORE_CODE:
+    if not _HOST.fullmatch(word) or _HEXADECIMAL.fullmatch(word) or previous_word in _BEFORE_CODE:
         return False
     numbered = _NUMBERED.findall(word)
     letters = sum(map(str.isalpha, word))
@@ -82,8 +84,10 @@ def _is_host(word: str, before: str) -> bool:
         return re.split(r"-?\d", word)[0] not in terms
     if any(stem in terms for stem, _ in numbered):
         return False
+    # Few letters with a long number are a code, as in `KB5001779`, unless a word such as "host" comes before.
     has_long_number = any(len(number) >= _CODE_DIGITS_MIN for _, number in numbered)
-    if has_long_number and letters <= _CODE_LETTERS_MAX and before not in _BEFORE_HOST:
+    if has_long_number and letters <= _CODE_LETTERS_MAX and previous_word not in _BEFORE_HOST:
         return False
+    # What is not understood as the name of a product is a host.
     parsed = understand(word)
     return bool(parsed.left or parsed.corrections)
