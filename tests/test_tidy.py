@@ -119,7 +119,7 @@ OUTER = {
     "evidence/readers/naming": "names",
     "facts": "catalogue_extension vocabulary",
     "files": "archive arguments cache data_folder installation moved postgresql postgresql_pool processes save settings text_lines",
-    "fleet": "judging left_out level_changes mask_patterns on_spark over_time plan rollout sheet_columns",
+    "fleet": "answer_tables judging left_out level_changes mask_patterns on_spark over_time plan rollout sheet_columns",
     "language": "words",
     "pages": "html",
     "plan": "apply make",

@@ -1,8 +1,10 @@
-"""Rank the actions that a fleet needs: first those with a purchase or an end within a month, then by group, machines and date.
+"""Turns the answers of a fleet into a ranked to-do list. Each action says what to do, on how many systems, and by when.
 
-A system's action is the first task of its plan, or else its fix. The upgrade of hosts is one action for all their guests. Plans are
-expensive, so each group gets them only for its most common configurations, and not at all if these cover too little of it.
-Systems that the inventory calls retired have actions of their own, which come last.
+Systems with the same facts form a *configuration*, and share one *answer*: what `check` says of them, with the problems (`findings`) and
+a `Group` of urgency, such as "Act now". A configuration's task is the first of its upgrade plan, or else the fix of its worst problem.
+Equal tasks make one action: "upgrade the hosts" is listed once, however many virtual machines (guests) run on them.
+
+Plans are expensive, so only the most common configurations get one. `_urgency` defines the order of the actions.
 """
 
 from __future__ import annotations
@@ -50,7 +52,7 @@ class FirstTask(NamedTuple):
 
 
 class _Work(NamedTuple):
-    """A task, and the systems with one answer that have it."""
+    """A task, with the answer and the systems of one configuration that needs it."""
 
     task: FirstTask
     answer: Answer
@@ -60,72 +62,107 @@ class _Work(NamedTuple):
 Planner = Callable[[int, Answer], Sequence[FirstTask]]
 """Returns the first task for a configuration and that for its hosts, given its index among the answers and its answer."""
 
-_Kinds = Sequence[tuple[Answer, DeploymentGroup]]
+_Configurations = Sequence[tuple[Answer, DeploymentGroup]]
+"""The answer and the systems of each configuration. Other code refers to a configuration by its index here."""
 
 
 def actions_of(
-    kinds: _Kinds, until: str, planner: Planner, plans_max: int, split_by_use: Callable[[int], Sequence[Usage]] | None = None
+    kinds: _Configurations, until: str, planner: Planner, plans_max: int, split_by_use: Callable[[int], Sequence[Usage]] | None = None
 ) -> Actions:
     """Return the actions for current problems and for support that ends by `until`, calling `planner` at most `plans_max` times.
 
-    Without `split_by_use`, each system counts as one machine in use.
+    `split_by_use` separates a configuration's retired systems from those in use. Without it, each system counts as one machine in use.
     """
-    needing = {
-        at: group.labels.total() for at, (answer, group) in enumerate(kinds) if answer.findings or (answer.until and answer.until <= until)
-    }
-    planned = _choose_to_plan(needing, kinds, plans_max)
-    plain = _shorten_fixes([kinds[at][0] for at in needing])
-    together: dict[object, list[_Work]] = {}
+    system_counts = _count_systems_needing_work(kinds, until)
+    with_plan = _choose_to_plan(system_counts, kinds, plans_max)
+    short_fixes = _shorten_fixes([kinds[index][0] for index in system_counts])
+
+    work_by_action: dict[object, list[_Work]] = {}
     without_action = 0
-    for at, count in needing.items():
-        answer, group = kinds[at]
-        tasks = [task for task in (planner(at, answer) if at in planned else ()) if (task.by or "") <= until]
-        tasks = tasks or list(_take_fix(answer, plain))
-        without_action += 0 if tasks else count
-        usages = split_by_use(at) if split_by_use else [Usage(group, machines=count)]
+    for index, count in system_counts.items():
+        answer, systems = kinds[index]
+        planned_tasks = planner(index, answer) if index in with_plan else ()
+        tasks = [task for task in planned_tasks if task.by is None or task.by <= until]
+        if not tasks:
+            tasks = list(_make_task_without_plan(answer, short_fixes))
+        if not tasks:
+            without_action += count
+        usages = split_by_use(index) if split_by_use else [Usage(systems, machines=count)]
         for task in tasks:
-            # A general fix such as "upgrade to a supported release" is a separate action for each vendor.
-            vendor = worst.issuer if task.hours is None and (worst := worst_finding(answer)) else ""
-            scope = task.hosts.release if task.hosts else (task.group, vendor)
+            action_key = _identify_action(task, answer)
             for usage in usages:
-                together.setdefault((task.steps, scope, usage.is_retired), []).append(_Work(task, answer, usage))
-    actions = sorted(map(_action, together.values()), key=_urgency)
-    whole = sum(needing.values())
-    return Actions(tuple(actions), whole, whole - sum(needing[at] for at in planned), until, without_action)
+                work_by_action.setdefault((action_key, usage.is_retired), []).append(_Work(task, answer, usage))
+
+    actions = sorted(map(_merge_into_action, work_by_action.values()), key=_urgency)
+    needing = sum(system_counts.values())
+    unplanned = needing - sum(system_counts[index] for index in with_plan)
+    return Actions(tuple(actions), needing, unplanned, until, without_action)
 
 
-def _choose_to_plan(needing: Mapping[int, int], kinds: _Kinds, plans_max: int) -> set[int]:
-    """Return the configurations that get a plan. The most urgent group chooses first."""
-    planned: set[int] = set()
+def _count_systems_needing_work(configurations: _Configurations, until: str) -> dict[int, int]:
+    """Return the number of systems of each configuration that has a problem, or whose support ends by `until`."""
+    counts = {}
+    for index, (answer, systems) in enumerate(configurations):
+        if answer.findings or (answer.until and answer.until <= until):
+            counts[index] = systems.labels.total()
+    return counts
+
+
+def _identify_action(task: FirstTask, answer: Answer) -> object:
+    """Return a key that is equal for the tasks that are listed as one action."""
+    if task.hosts:
+        return task.steps, task.hosts.release
+    # A general fix such as "upgrade to a supported release" is a separate action for each vendor.
+    is_plain_fix = task.hours is None
+    worst = worst_finding(answer) if is_plain_fix else None
+    vendor = worst.issuer if worst else ""
+    return task.steps, task.group, vendor
+
+
+def _choose_to_plan(system_counts: Mapping[int, int], configurations: _Configurations, plans_max: int) -> set[int]:
+    """Return the configurations that get a plan: the most common ones of each group, beginning with the most urgent group."""
+    chosen: set[int] = set()
     for group in Group:
-        of_group = sorted((at for at in needing if kinds[at][0].group is group), key=lambda at: -needing[at])
-        frequent = of_group[: plans_max - len(planned)]
-        if sum(needing[at] for at in frequent) < COVERED_MIN * sum(needing[at] for at in of_group):
-            # A less urgent group would count only its own guests for the hosts that they share.
+        of_group = [index for index in system_counts if configurations[index][0].group is group]
+        of_group.sort(key=lambda index: -system_counts[index])
+        most_common = of_group[: plans_max - len(chosen)]
+        covered_systems = sum(system_counts[index] for index in most_common)
+        all_systems = sum(system_counts[index] for index in of_group)
+        if covered_systems < COVERED_MIN * all_systems:
+            # Less urgent groups get no plans either: their upgrades of hosts would miss the guests of this group.
             break
-        planned.update(frequent)
-    return planned
+        chosen.update(most_common)
+    return chosen
 
 
 def _shorten_fixes(answers: Sequence[Answer]) -> dict[tuple[str, str], str]:
-    """Return the action for each vendor's fix. A fix that extends another with a remark counts as the same."""
-    worst = (finding for finding in map(worst_finding, answers) if finding is not None)
-    fixes = {(finding.issuer, fix) for finding in worst if (fix := finding.with_second_route("").fix)}
-    return {(issuer, fix): min(other for by, other in fixes if by == issuer and fix.startswith(other)) for issuer, fix in fixes}
+    """Map each vendor and fix to the shortest fix of that vendor with which it begins, so that an added remark makes no second action."""
+    fixes_by_vendor: dict[str, set[str]] = {}
+    for worst in map(worst_finding, answers):
+        if worst is not None and (fix := worst.with_second_route("").fix):
+            fixes_by_vendor.setdefault(worst.issuer, set()).add(fix)
+    short_fixes = {}
+    for vendor, fixes in fixes_by_vendor.items():
+        for text in fixes:
+            short_fixes[vendor, text] = min(other for other in fixes if text.startswith(other))
+    return short_fixes
 
 
-def _take_fix(answer: Answer, plain: Mapping[tuple[str, str], str]) -> Iterator[FirstTask]:
-    """Yield the task for a system without a plan: the fix of its worst problem, or the move before a near end."""
-    extension = tuple(filter(None, [describe_urgent_extensions(answer)]))
+def _make_task_without_plan(answer: Answer, short_fixes: Mapping[tuple[str, str], str]) -> Iterator[FirstTask]:
+    """Yield at most one task: the fix of the worst problem, or else the upgrade that is due before support ends."""
+    purchase = describe_urgent_extensions(answer)
+    first_steps = (purchase,) if purchase else ()
     if worst := worst_finding(answer):
         if fix := worst.with_second_route("").fix:
-            yield FirstTask((*extension, plain[worst.issuer, fix]), None, worst.text, None, begins_with_extension=bool(extension))
+            steps = (*first_steps, short_fixes[worst.issuer, fix])
+            yield FirstTask(steps, by=None, why=worst.text, hours=None, begins_with_extension=bool(purchase))
     elif due := describe_due(answer):
-        yield FirstTask((*extension, due[0]), answer.until, f"{make_row(answer).cause}.", None, group=answer.group)
+        yield FirstTask((*first_steps, due[0]), by=answer.until, why=f"{make_row(answer).cause}.", hours=None, group=answer.group)
 
 
 def _urgency(action: Action) -> tuple[object, ...]:
     # A problem without a date comes after those that began on a known day.
+    """Return the sort key: systems in use before retired ones, what is due within a month first, then by group, machines and date."""
     date = (not action.now, not action.day, action.day)
     return action.is_retired, not action.near_end, list(Group).index(action.group), -action.machines, date, action.steps
 
@@ -138,41 +175,61 @@ def _find_near_end(work: _Work) -> str:
     if task.by is not None:
         days = [task.by]
     elif task.begins_with_extension or task.group is Group.ENDS_SOON:
-        # A plan that is short of time begins today.
-        days = [end.day for end in find_causes(answer).ends if end.is_of_hosts == (task.hosts is not None and task.hosts.is_guest)]
+        # A plan that is short of time is due today, so the date comes from the end of support behind it.
+        is_for_hosts = _is_on_hosts_of_guest(task)
+        days = [end.day for end in find_causes(answer).ends if end.is_of_hosts == is_for_hosts]
     else:
         days = []
     return min((day for day in days if is_soon(day, answer.as_of, NEAR_DAYS)), default="")
 
 
-def _action(works: Sequence[_Work]) -> Action:
-    having = [(work.task, work.usage.systems) for work in works]
-    days = [work.task.by or make_row(work.answer).day for work in works]
-    why, waiting = Counter[str](), Counter[str]()
-    for work, group in having:
-        why[work.why] += group.labels.total()
-        waiting[work.waits_for] += group.labels.total()
-    del waiting[""]
-    keys, labels = merge_groups([group for _, group in having])
-    first = having[0][0]
-    hosts = share_hosts([(work.hosts, group.labels.total(), group.keys) for work, group in having if work.hosts])
+def _is_on_hosts_of_guest(task: FirstTask) -> bool:
+    return task.hosts is not None and task.hosts.is_guest
+
+
+def _merge_into_action(works: Sequence[_Work]) -> Action:
+    """Add up the configurations that have the same task."""
+    tasks = [work.task for work in works]
+    reasons, awaited_releases = Counter[str](), Counter[str]()
+    due_now = hours = 0
+    checks: list[str] = []
+    on_hosts = []
+    for task, _, usage in works:
+        count = usage.systems.labels.total()
+        reasons[task.why] += count
+        hours += (task.hours or 0) * count
+        checks += task.checks
+        if task.by is None:
+            due_now += count
+        if task.waits_for:
+            awaited_releases[task.waits_for] += count
+        if task.hosts:
+            on_hosts.append((task.hosts, count, usage.systems.keys))
+
+    keys, labels = merge_groups([work.usage.systems for work in works])
+    hosts = share_hosts(on_hosts)
     # The owners of guests do not upgrade the hosts.
-    _, owners = merge_groups([group for work, group in having if not (work.hosts and work.hosts.is_guest)])
+    _, owners = merge_groups([work.usage.systems for work in works if not _is_on_hosts_of_guest(work.task)])
+    named_owners = {name: count for name, count in owners.items() if name is not None}
+    due_days = [task.by for task in tasks if task.by]
+    days_of_reasons = [work.task.by or make_row(work.answer).day for work in works]
+    most_urgent_group = min((task.group for task in tasks), key=list(Group).index)
+    machines = sum(work.usage.machines for work in works)
     return Action(
-        steps=first.steps,
-        checks=tuple(dict.fromkeys(check for work, _ in having for check in work.checks)),
+        steps=tasks[0].steps,
+        checks=tuple(dict.fromkeys(checks)),
         deployments=labels.total(),
-        now=sum(group.labels.total() for work, group in having if work.by is None),
-        by=min((work.by for work, _ in having if work.by), default=None),
-        why=ranked(why)[:1] if hosts else ranked(why),
-        groups=ranked({name: count for name, count in owners.items() if name is not None}),
-        hours=None if first.hours is None else sum((work.hours or 0) * group.labels.total() for work, group in having),
-        group=min((work.group for work, _ in having), key=list(Group).index),
+        now=due_now,
+        by=min(due_days, default=None),
+        why=ranked(reasons)[:1] if hosts else ranked(reasons),
+        groups=ranked(named_owners),
+        hours=None if tasks[0].hours is None else hours,
+        group=most_urgent_group,
         keys=tuple(keys),
         hosts=hosts,
-        waiting=ranked(waiting),
-        machines=sum(work.usage.machines for work in works),
-        day=min(filter(None, days), default=""),
+        waiting=ranked(awaited_releases),
+        machines=machines,
+        day=min(filter(None, days_of_reasons), default=""),
         near_end=min(filter(None, map(_find_near_end, works)), default=""),
         is_retired=works[0].usage.is_retired,
     )
@@ -204,7 +261,8 @@ def _list_first_tasks(planning: Planning, deployment: Deployment, answer: Answer
     listings = {name: in_order(listing, name, list(range(len(listing.items)))) for name, listing in deployment.listings.items()}
     work = plan_configuration(planning, deployment._replace(listings=listings), answer).work
     own = [task for task in work if task.hosts is None]
-    return [_describe_task(task, answer) for task in (*own[:1], *(task for task in work if task.hosts))]
+    on_hosts = [task for task in work if task.hosts]
+    return [_describe_task(task, answer) for task in own[:1] + on_hosts]
 
 
 def _describe_task(task: Task, answer: Answer) -> FirstTask:
@@ -224,7 +282,7 @@ def _describe_task(task: Task, answer: Answer) -> FirstTask:
 
 
 def _choose_group(task: Task, answer: Answer) -> Group:
-    """Return the group that the reason for a task puts its system in. Another reason may put it in a more urgent one."""
+    """Return how urgent a task is. A system may be "Act now" for another reason, and this task still have years to go."""
     if answer.group not in URGENT:
         return Group.FINE if task.hosts else answer.group
     if task.fixes_problem:

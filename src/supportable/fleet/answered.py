@@ -1,4 +1,9 @@
-"""Aggregated answers of a fleet, as reports show them. Problems are counted by their text across all vendors, not by clause."""
+"""The records in which the answers of a fleet are added up for its reports. `answers_counted.py` and `actions.py` fill most of them.
+
+An *answer* is what `check` says of one deployment (a cluster or a machine): a status, problems, and a `Group` of urgency such as
+"Act now". A deployment is named by its *key* in the inventory. A *label* is a column that is only passed on; the first is the owner.
+Note that a field `groups` holds such owners, not groups of urgency. Problems are counted by their text across all vendors, not by rule.
+"""
 
 from __future__ import annotations
 
@@ -90,15 +95,26 @@ def share_hosts(systems: Sequence[tuple[OnHosts, int, Sequence[str]]]) -> HostsS
     """Add up the systems of one upgrade, given with their numbers and keys. Return `None` if there are none."""
     if not systems:
         return None
-    hosts = [(count, keys) for on, count, keys in systems if not on.is_guest]
-    guests = [(count, keys) for on, count, keys in systems if on.is_guest]
+    hosts = guests = waiting = 0
+    host_keys: list[str] = []
+    guest_keys: list[str] = []
+    for role, count, keys in systems:
+        if role.is_guest:
+            guests += count
+            guest_keys += keys[:KEYS_MAX]
+        else:
+            hosts += count
+            host_keys += keys
+        if role.is_awaited:
+            waiting += count
+    first_role, _, _ = systems[0]
     return HostsShare(
-        release=systems[0][0].release,
-        hosts=sum(count for count, _ in hosts),
-        host_keys=tuple(sorted(key for _, keys in hosts for key in keys)),
-        guests=sum(count for count, _ in guests),
-        guest_keys=tuple(sorted(key for _, keys in guests for key in keys[:KEYS_MAX])[:KEYS_MAX]),
-        waiting=sum(count for on, count, _ in systems if on.is_awaited),
+        release=first_role.release,
+        hosts=hosts,
+        host_keys=tuple(sorted(host_keys)),
+        guests=guests,
+        guest_keys=tuple(sorted(guest_keys)[:KEYS_MAX]),
+        waiting=waiting,
     )
 
 

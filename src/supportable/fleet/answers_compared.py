@@ -1,7 +1,11 @@
-"""Compare the answers of a fleet before and after, for `fleet diff` and the console's list of changes.
+"""Says how the systems of a fleet changed between two checks, for `fleet diff` and the console's list of changes.
 
-Even if the status stays the same, a new problem counts as worse and a resolved problem as better. So does a change of group.
-Lost facts resolve nothing. A system that an older doubt keeps Unknown after an upgrade has improved.
+Each side has an *answer* for each system: a status, problems (`findings`), and a `Group` of urgency. A change is one of `KINDS`.
+A system that moves from "Fine" to "Ends soon" is `worse`, and so is one with a new problem, even if its status stays the same.
+One whose problem is resolved is `better`. But if the problem went away because a cell was emptied, it is `open`: less is known.
+
+`change_between` compares the status and the problems, and `weigh_groups` adds the group. The callers of both then look for lost facts.
+A problem's `unless` names the extended support that would lift it. A problem without one is certain.
 """
 
 from __future__ import annotations
@@ -21,7 +25,7 @@ from supportable.report.row_causes import worst_finding
 from supportable.report.system_rows import SystemRow, make_row
 
 KINDS = ("worse", "open", "better", "new", "gone")
-"""The ways in which an answer can change, worst first."""
+"""The ways in which an answer can change, worst first. A `new` or `gone` system is only on one side."""
 _SEVERITY = {SUPPORTED: 0, LIMITED: 1, NOT_SUPPORTED: 2}
 _RANK = {group: rank for rank, group in enumerate(Group)}
 _LISTED_LATER = {"better": 1, "gone": 2}
@@ -49,13 +53,14 @@ class SystemChange(NamedTuple):
 
     @property
     def is_new_or_worse(self) -> bool:
-        """Whether a gate looks at it."""
+        """Whether it can fail `--fail-on`."""
         return self.before is None or self.is_more_urgent or self.has_new_problem
 
 
 def find_failing(changes: Iterable[SystemChange], fail_on: Group) -> list[SystemChange]:
     """Return the systems that are new or worse, and now in the group `fail_on` or a more urgent one."""
-    return [change for change in changes if change.is_new_or_worse and _RANK[change.row.group] <= _RANK[fail_on]]
+    new_or_worse = (change for change in changes if change.is_new_or_worse)
+    return [change for change in new_or_worse if _RANK[change.row.group] <= _RANK[fail_on]]
 
 
 def compare_systems(
@@ -85,7 +90,7 @@ def _compare_system(key: str, before: Answer, after: Answer, row: SystemRow, los
     new_problems = find_new_or_worse(before.findings, after.findings)
     resolved = not_among(before.findings, after.findings)
     # An emptied cell can also make a system less urgent, or turn its problem into a question.
-    loss = _loss(before, after, lost_by(key)) if kind != "worse" else ""
+    loss = _describe_lost_facts(before, after, lost_by(key)) if kind != "worse" else ""
     if loss:
         kind, notes = "open", [loss]
     elif resolved and kind != "open":
@@ -94,13 +99,13 @@ def _compare_system(key: str, before: Answer, after: Answer, row: SystemRow, los
         notes = [why] if before.group is after.group and not new_problems else []
     if new_problems:
         notes.insert(0, _note_problem(new_problems, before, after))
-    # A step towards a supported release brings a milder problem, and fails no gate.
+    # An upgrade towards a supported release may swap a problem for a milder one. That must not fail `--fail-on`.
     has_new_problem = bool(new_problems) and kind != "better"
     return SystemChange(key, kind, before.group, after.group, row, " ".join(filter(None, notes)), has_new_problem)
 
 
 def _note_problem(problems: Sequence[Problem], before: Answer, after: Answer) -> str:
-    """Return what a system's row, which has only its worst problem, does not say about those that are new or worse."""
+    """Return the note on the first new problem, or else on the first that got worse. It leaves out the text that the row already shows."""
     new = [problem for problem in problems if not find_same(problem, after.findings, before.findings)]
     problem = (new or problems)[0]
     is_in_row = problem == worst_finding(after)
@@ -130,20 +135,23 @@ def weigh_groups(kind: str | None, before: Group, after: Group, *, is_doubt_olde
 
 
 def has_only_older_doubts(before: Answer, after: Answer) -> bool:
-    """Return whether what keeps a system Unknown was there before, so that it cannot hide a problem or an end that is gone.
+    """Return whether a system is Unknown only for reasons that it had before. If so, leaving an urgent group is a real improvement.
 
-    An answer that needs action asks nothing, so a later question is not new in itself. Callers check for lost facts.
+    If a new doubt could hide the problem or the end of support that disappeared, it is not. A question is not new merely because
+    the earlier answer lacked it: an answer that needs action asks nothing. Callers check for lost facts.
     """
     if not before.has_doubt or not set(after.blind_spots) <= set(before.blind_spots):
         return False
     gone = not_among(before.findings, after.findings)
-    # Two ended releases in dispute are a problem without a fact, so no fact is lost when both cells are emptied.
-    doubted = {field for question in after.questions for field in question.fields if field in (SYSTEM, RELEASE)}
+    # If two cells name different ended releases, there is a problem but no fact. Emptying both loses no fact; only a question shows it.
+    fields_in_doubt: set[str] = set()
+    for question in after.questions:
+        fields_in_doubt.update(field for field in question.fields if field in (SYSTEM, RELEASE))
     if after.may_lack_fixes and not before.may_lack_fixes:
         if not gone:
             return False  # The end of its updates was near, and has come.
-        doubted.add(MINOR)
-    return all(doubted.isdisjoint(problem.fields) for problem in gone)
+        fields_in_doubt.add(MINOR)
+    return all(fields_in_doubt.isdisjoint(problem.fields) for problem in gone)
 
 
 def compare_answers(
@@ -153,32 +161,30 @@ def compare_answers(
     keys_by_change: dict[tuple[str, str], list[str]] = {}
     for key in (*before, *(key for key in after if key not in before)):
         difference = change_between(before.get(key), after.get(key))
-        if difference is not None and difference[0] == "better" and (loss := _loss(before[key], after[key], lost_by(key))):
-            difference = "open", loss
-        if difference is not None:
-            keys_by_change.setdefault(difference, []).append(key)
+        if difference is None:
+            continue
+        kind, why = difference
+        if kind == "better" and (loss := _describe_lost_facts(before[key], after[key], lost_by(key))):
+            kind, why = "open", loss
+        keys_by_change.setdefault((kind, why), []).append(key)
     changes = [AnswerChange(kind, why, len(keys), tuple(sorted(keys)[:KEYS_MAX])) for (kind, why), keys in keys_by_change.items()]
     return tuple(sorted(changes, key=lambda change: (KINDS.index(change.kind), -change.deployments, change.why)))
 
 
-def _loss(before: Answer, after: Answer, lost: list[str]) -> str:
+def _describe_lost_facts(before: Answer, after: Answer, lost: list[str]) -> str:
     return describe_loss(lost, {problem.text: problem.fields for problem in not_among(before.findings, after.findings)})
 
 
 def change_between(before: Answer | None, after: Answer | None) -> tuple[str, str] | None:
-    """Return how an answer's status or problems changed (one of `KINDS`) and why, or `None` if they did not."""
+    """Return how an answer's status or problems changed (one of `KINDS`) and why, or `None` if they did not. The first case wins."""
     if before is None or after is None:
-        there = after or before
-        assert there is not None
-        return ("new" if before is None else "gone"), _status_reason(there)
+        only_answer = after or before
+        assert only_answer is not None
+        return ("new" if before is None else "gone"), _status_reason(only_answer)
+
     new_problems = find_new_or_worse(before.findings, after.findings)
-    certain_before = [problem for problem in before.findings if not problem.unless]
-    certain_after = [problem for problem in after.findings if not problem.unless]
-    no_longer_certain = not_among(certain_before, certain_after)
-    extendable = [problem for problem in new_problems or after.findings if problem.unless]
-    if no_longer_certain and extendable and all(problem.unless for problem in new_problems):
-        # An upgrade to a release that has also ended, but for which extended support is available.
-        return "better", f"Resolved: {no_longer_certain[0].text} Now: {extendable[0].text}"
+    if upgrade := _describe_move_to_extendable_release(before, after, new_problems):
+        return "better", upgrade
     has_better_status = before.status == NOT_SUPPORTED and after.status == LIMITED
     if new_problems and not has_better_status:
         return "worse", f"{new_problems[0].text} {_describe_worsening(new_problems[0], before, after)}".rstrip()
@@ -187,8 +193,10 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
     # A machine whose releases are in support stays open only because it may be in a cluster.
     is_in_support = after.group in (Group.FINE, Group.ENDS_SOON)
     stays_in_doubt = after.group is Group.UNKNOWN and has_only_older_doubts(before, after)
-    if resolved and (before.status == after.status or is_in_support or stays_in_doubt):
+    is_resolution_credible = before.status == after.status or is_in_support or stays_in_doubt
+    if resolved and is_resolution_credible:
         return "better", f"Resolved: {resolved[0].text}"
+
     if before.status == after.status:
         return None
     if after.status in (OPEN, NOT_COVERED):
@@ -198,9 +206,23 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
     return "better", f"Resolved: {resolved[0].text}" if resolved else _status_reason(after)
 
 
+def _describe_move_to_extendable_release(before: Answer, after: Answer, new_problems: Sequence[Problem]) -> str:
+    """Describe an upgrade to a release that has also ended, but for which extended support is available. Return "" if there was none."""
+    certain_before = [problem for problem in before.findings if not problem.unless]
+    certain_after = [problem for problem in after.findings if not problem.unless]
+    no_longer_certain = not_among(certain_before, certain_after)
+    candidates = new_problems or after.findings
+    extendable = [problem for problem in candidates if problem.unless]
+    are_new_ones_extendable = all(problem.unless for problem in new_problems)
+    if no_longer_certain and extendable and are_new_ones_extendable:
+        return f"Resolved: {no_longer_certain[0].text} Now: {extendable[0].text}"
+    return ""
+
+
 def _describe_worsening(problem: Problem, before: Answer, after: Answer) -> str:
     earlier = find_same(problem, after.findings, before.findings)
-    if earlier and not problem.unless and all(old.unless and old.last_day in ("", problem.last_day) for old in earlier):
+    was_extendable = all(old.unless and old.last_day in ("", problem.last_day) for old in earlier)
+    if earlier and was_extendable and not problem.unless:
         return "Extended support no longer covers it."
     if has_spread(problem, before.findings, after.findings):
         return "More nodes have this problem now."
@@ -208,8 +230,6 @@ def _describe_worsening(problem: Problem, before: Answer, after: Answer) -> str:
 
 
 def _status_reason(answer: Answer) -> str:
-    return (
-        answer.findings[0].text
-        if answer.findings
-        else {SUPPORTED: "Supported.", OPEN: "More information needed."}.get(answer.status, "Not covered.")
-    )
+    if answer.findings:
+        return answer.findings[0].text
+    return {SUPPORTED: "Supported.", OPEN: "More information needed."}.get(answer.status, "Not covered.")

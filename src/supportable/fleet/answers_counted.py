@@ -1,6 +1,10 @@
-"""Aggregate the distinct answers of a fleet into `FleetAnswers`.
+"""Adds up the answers of a fleet into the totals that its reports show (`FleetAnswers`).
 
-An end of support that a purchase may have postponed does not make a cluster unsupported, so it ranks below all definite problems.
+An *answer* is what `check` says of a system: a status, problems (`findings`), questions, and a `Group` of urgency such as "Act now".
+Systems with the same facts share one, so the input is pairs of an answer and a `DeploymentGroup`. If two answers, for 30 and for 12
+systems, have a problem with the same text, it is listed once, for 42.
+
+An end of support that a purchase may have postponed (`unless`) does not make a cluster unsupported, so it ranks below all other problems.
 """
 
 from __future__ import annotations
@@ -29,7 +33,7 @@ from supportable.report.system_rows import ROWS_MAX, SystemRow
 
 
 class DeploymentGroup(NamedTuple):
-    """Deployments with the same relevant facts: example keys, and counts by label."""
+    """Deployments with the same relevant facts: example keys, and their number for each owner (`None`: no owner)."""
 
     keys: list[str]
     labels: Counter[str | None]
@@ -47,24 +51,27 @@ def merge_causes(rows: Iterable[tuple[SystemRow, DeploymentGroup]], *, names_urg
     """Return a row for each cause, the most urgent first. Fine systems are only counted. With `names_urgent`, urgent rows keep all keys."""
     by_cause: dict[tuple[Group, str], list[tuple[SystemRow, DeploymentGroup]]] = {}
     fine = 0
-    for row, alike in rows:
+    for row, systems in rows:
         if row.group is Group.FINE:
-            fine += alike.labels.total()
+            fine += systems.labels.total()
         else:
-            by_cause.setdefault((row.group, row.cause), []).append((row, alike))
+            by_cause.setdefault((row.group, row.cause), []).append((row, systems))
     merged = [SystemRow(Group.FINE, "", systems=fine)] if fine else []
-    for (group, cause), having in by_cause.items():
+    for (group, cause), occurrences in by_cause.items():
         keys_max = ROWS_MAX if names_urgent and group in URGENT else KEYS_MAX
-        keys, labels = merge_groups([alike for _, alike in having], keys_max)
-        day = min((row.day for row, _ in having if row.day), default="")
-        remarks = _find_known([row for row, _ in having]) if group is Group.UNKNOWN else ()
+        keys, labels = merge_groups([systems for _, systems in occurrences], keys_max)
+        day = min((row.day for row, _ in occurrences if row.day), default="")
+        remarks = _find_common_remarks([row for row, _ in occurrences]) if group is Group.UNKNOWN else ()
         merged.append(SystemRow(group, cause, day, remarks, names=tuple(keys), systems=labels.total(), owner=_describe_owners(labels)))
     return tuple(sorted(merged, key=lambda row: (row.urgency, -row.systems, row.cause)))
 
 
-def _find_known(rows: Sequence[SystemRow]) -> tuple[str, ...]:
-    """Return what is known of all these systems beside their doubt, such as the end of their operating system."""
-    return tuple(remark for remark in rows[0].remarks if all(remark in row.remarks for row in rows))
+def _find_common_remarks(rows: Sequence[SystemRow]) -> tuple[str, ...]:
+    """Return what is known of all these Unknown systems, such as the end of their operating system."""
+    common = list(rows[0].remarks)
+    for row in rows[1:]:
+        common = [remark for remark in common if remark in row.remarks]
+    return tuple(common)
 
 
 def merge_groups(groups: Sequence[DeploymentGroup], keys_max: int = KEYS_MAX) -> DeploymentGroup:
@@ -82,15 +89,20 @@ def _describe_owners(labels: Counter[str | None]) -> str:
     return ", ".join([*owners, "no owner"] if owners and None in labels else owners)
 
 
-def _current(findings: Sequence[Problem], life_cycles: Container[str]) -> list[Problem]:
-    """Return the distinct findings, omitting earlier phases of a life cycle that has ended completely."""
-    over = {
-        finding.address
-        for finding in findings
-        if finding.clause in life_cycles and finding.status == NOT_SUPPORTED and finding.unless is None
-    }
-    once = {finding.text: finding for finding in reversed(findings)}.values()
-    return [finding for finding in once if not (finding.status == LIMITED and finding.clause in life_cycles and finding.address in over)]
+def _list_current_problems(findings: Sequence[Problem], life_cycles: Container[str]) -> list[Problem]:
+    """Return one problem for each text. Once a release has no support at all, the earlier end of its full support is left out."""
+    # The address of the vendor's page tells which ends belong to one life cycle.
+    ended_addresses = set()
+    for finding in findings:
+        if finding.clause in life_cycles and finding.status == NOT_SUPPORTED and finding.unless is None:
+            ended_addresses.add(finding.address)
+    first_by_text = {finding.text: finding for finding in reversed(findings)}
+    current = []
+    for finding in first_by_text.values():
+        is_superseded = finding.status == LIMITED and finding.clause in life_cycles and finding.address in ended_addresses
+        if not is_superseded:
+            current.append(finding)
+    return current
 
 
 def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles: Container[str] = ()) -> FleetAnswers:
@@ -99,12 +111,12 @@ def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles
     problems: dict[tuple[str, str | None], list[tuple[Problem, DeploymentGroup]]] = {}
     for answer, group in answers:
         statuses.add(answer, group)
-        for finding in _current(answer.findings, life_cycles):
+        for finding in _list_current_problems(answer.findings, life_cycles):
             problems.setdefault((finding.text, finding.unless), []).append((finding, group))
         reservations.add(answer, group)
     return FleetAnswers(
         statuses=_fill_statuses(statuses.total),
-        problems=_in_order(map(_problem_count, problems.values())),
+        problems=tuple(sorted(map(_count_problem, problems.values()), key=_rank_problem)),
         questions=ranked(reservations.questions),
         groups=statuses.rank_owners(),
         not_covered=ranked(reservations.not_covered),
@@ -182,18 +194,14 @@ def _fill_statuses(counts: Counter[str]) -> dict[str, int]:
     return {status: counts[status] for status in STATUSES}
 
 
-def _in_order(problems: Iterable[ProblemCount]) -> tuple[ProblemCount, ...]:
-    return tuple(
-        sorted(
-            problems, key=lambda problem: (problem.unless is not None, STATUSES.index(problem.status), -problem.deployments, problem.text)
-        )
-    )
+def _rank_problem(problem: ProblemCount) -> tuple[bool, int, int, str]:
+    return problem.unless is not None, STATUSES.index(problem.status), -problem.deployments, problem.text
 
 
-def _problem_count(having: Sequence[tuple[Problem, DeploymentGroup]]) -> ProblemCount:
-    general = (finding._replace(fix=finding.general_fix or finding.fix) for finding, _ in having)
+def _count_problem(occurrences: Sequence[tuple[Problem, DeploymentGroup]]) -> ProblemCount:
+    general = (finding._replace(fix=finding.general_fix or finding.fix) for finding, _ in occurrences)
     worst = min(general, key=lambda finding: (STATUSES.index(finding.status), finding.fix is None, finding.fix))
-    keys, labels = merge_groups([group for _, group in having])
+    keys, labels = merge_groups([group for _, group in occurrences])
     return ProblemCount(
         status=worst.status,
         text=worst.text,
@@ -202,14 +210,14 @@ def _problem_count(having: Sequence[tuple[Problem, DeploymentGroup]]) -> Problem
         keys=tuple(keys),
         groups=ranked({name: count for name, count in labels.items() if name is not None}),
         unless=worst.unless,
-        fixes=_count_fixes(having),
+        fixes=_count_fixes(occurrences),
     )
 
 
-def _count_fixes(having: Sequence[tuple[Problem, DeploymentGroup]]) -> tuple[FixCount, ...]:
-    """Count the recommended routes. A second route is left to each system's own answer."""
+def _count_fixes(occurrences: Sequence[tuple[Problem, DeploymentGroup]]) -> tuple[FixCount, ...]:
+    """Count the recommended fixes. An alternative to a fix (its second route) is left to each system's own answer."""
     by_fix: dict[str, list[DeploymentGroup]] = {}
-    for finding, group in having:
+    for finding, group in occurrences:
         if fix := finding.with_second_route("").fix:
             by_fix.setdefault(fix, []).append(group)
     merged = {fix: merge_groups(groups) for fix, groups in by_fix.items()}

@@ -18,9 +18,7 @@ State = TypeVar("State", bound=Hashable)
 Combination = tuple[int, int, int]
 """A combination of inventory, policy and date: 0 for before, 1 for after."""
 
-COMBINATIONS: tuple[Combination, ...] = tuple(
-    (evidence, policy, calendar) for evidence in (0, 1) for policy in (0, 1) for calendar in (0, 1)
-)
+COMBINATIONS: tuple[Combination, ...] = ((0, 0, 0), (0, 0, 1), (0, 1, 0), (0, 1, 1), (1, 0, 0), (1, 0, 1), (1, 1, 0), (1, 1, 1))
 _WEIGHTS = (Fraction(1, 3), Fraction(1, 6), Fraction(1, 3))
 """The probability that a factor changes after a given set of 0, 1 or 2 others."""
 
@@ -47,8 +45,8 @@ def shares(states: Mapping[Combination, State]) -> Shares:
 def kind_of(before: tuple[str, str], after: tuple[str, str]) -> str | None:
     """Return how a deployment changed (one of `KINDS`), or `None` if it did not.
 
-    A state is the worst and best level, equal if decided, or else `"silent"` or `NOT_THERE` twice. The best possible level decides: if it
-    drops, support is lost regardless of what else is unknown.
+    A state is the worst and best level, equal if decided, or else `"silent"` (no rule applies) or `NOT_THERE` twice. The best possible
+    level decides: if it drops, support is lost regardless of what else is unknown.
 
     >>> kind_of(("full", "full"), ("limited", "limited")), kind_of(("limited", "full"), ("limited", "limited"))
     ('falls', 'falls')
@@ -61,13 +59,13 @@ def kind_of(before: tuple[str, str], after: tuple[str, str]) -> str | None:
         return "is new" if NOT_THERE in before else "is gone"
     if "silent" in before or "silent" in after:
         return "is spoken of" if "silent" in before else "becomes silent"
-    best = LEVELS.index(after[1]) - LEVELS.index(before[1])
-    if best:
-        return "falls" if best > 0 else "rises"
-    decided = before[0] == before[1], after[0] == after[1]
-    if decided == (False, False):
-        return "moves within undecided"
-    return "becomes undecided" if decided[0] else "becomes decided"
+    (worst_before, best_before), (worst_after, best_after) = before, after
+    drop = LEVELS.index(best_after) - LEVELS.index(best_before)
+    if drop:
+        return "falls" if drop > 0 else "rises"
+    if worst_before == best_before:
+        return "becomes undecided"
+    return "becomes decided" if worst_after == best_after else "moves within undecided"
 
 
 ORDER = {kind: number for number, kind in enumerate(KINDS)}

@@ -1,6 +1,10 @@
-"""Reduce the plan for one configuration to the parts that fleet reports count.
+"""Plans the upgrades for one configuration, and reduces the plan to the parts that fleet reports count.
 
-"Nothing to change" does not mean supported: the deployment may still depend on an open question.
+A *configuration* is the facts that some systems of a fleet share, so one plan serves them all. The result is a `ConfigurationPlan`: an
+outcome, and tasks with due dates. For a cluster whose operating system ends before the plan's target date, that is typically the outcome
+"proven" and a task to upgrade it by that day.
+
+The *answer* is what `check` says of these systems today, and its `findings` are their problems.
 """
 
 from __future__ import annotations
@@ -20,8 +24,9 @@ from supportable.pages.html import sentence
 from supportable.pages.words import day_in_words, printable
 from supportable.plan.make import Planning
 from supportable.plan.output.offer_words import offer_words
-from supportable.plan.output.summary import summary_of
+from supportable.plan.output.summary import PlanSummary, summary_of
 from supportable.plan.output.words import inside
+from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.due_dates import Deadline, earliest
 from supportable.plan.schedule.phases import slots_of
 from supportable.plan.schedule.planned import Planned
@@ -29,43 +34,58 @@ from supportable.plan.search.search import Choice
 from supportable.plan.search.steps import Alternative, StepKind
 from supportable.verdict.deciding import FactRef
 
-NOTHING_TO_DO, ENDS_EARLY, NOT_COVERED_OUTCOME = "nothing to do", "ends early", "nobody speaks"
-"""Outcomes of configurations that are not counted as planned. With `ENDS_EARLY`, there is no task, yet support ends before the target."""
-TOO_OLD = "too old"
-"""The outcome of a release from which no upgrade path is known. Its task is the fix that `check` gives."""
-NOT_SEARCHED = "not searched"
-_UNDECIDED = ("not known", "not found", NOT_SEARCHED, NOT_COVERED_OUTCOME)
+# The outcomes. Reports match these words.
+_PROVEN = "proven"  # There is a plan, and none is cheaper.
+_NOT_PROVEN = "not proven"  # There is a plan, but a cheaper one may exist.
+_NO_WAY = "no way"  # No plan exists, or the one that was found falls short of the target.
+_NOT_FOUND = "not found"  # The search found no plan, but one may exist.
+_NOT_KNOWN = "not known"  # The plan depends on a question.
+NOT_SEARCHED = "not searched"  # The fleet has too many configurations to plan them all.
+TOO_OLD = "too old"  # No upgrade path is known from the release. The task is the fix that `check` gives.
+NOTHING_TO_DO = "nothing to do"  # This does not mean supported: a question may still be open.
+ENDS_EARLY = "ends early"  # There is no task, yet support ends before the target.
+NOT_COVERED_OUTCOME = "nobody speaks"  # No vendor's document applies.
+
+_UNDECIDED = (_NOT_KNOWN, _NOT_FOUND, NOT_SEARCHED, NOT_COVERED_OUTCOME)
+_SOFTWARE_FIELDS = frozenset({"nodes", PRODUCT, RELEASE, SYSTEM})
 _CHECK_APPLICATION = "First check that an application that was not recognised is supported on the new release."
 
 
 class PlannedChanges(NamedTuple):
-    """The changes of a plan, each with its slots and the clauses that require it. `comes` holds slots set as a side effect."""
+    """The changes of a plan. A slot is one field of the deployment, or of one node."""
 
     changes: Mapping[Change, tuple[FactRef, ...]]
+    """The slots that each change sets."""
     clauses: Mapping[Change, tuple[str, ...]]
+    """The ids of the vendors' rules that require each change."""
     choice: Choice
+    """The value of each slot after the plan."""
     comes: tuple[FactRef, ...]
+    """The slots that are set as a side effect."""
 
 
 class ConfigurationPlan(NamedTuple):
-    """The plan for one configuration, and its `status` beforehand.
-
-    If no plan exists, `core` holds the clauses that cannot be met and `obstacles` describes them. `first` holds the unknown fields that
-    identify the software. `asks` holds the questions for the user or a vendor, and `short` the support that still ends too early.
-    """
+    """The plan for one configuration."""
 
     outcome: str
     status: str | None = None
+    """The status before the plan."""
     way: PlannedChanges | None = None
     cost: int = 0
     proven: bool = False
     tasks: tuple[Task, ...] = ()
     core: tuple[str, ...] = ()
+    """If no plan exists: the ids of the rules that cannot be met."""
     obstacles: tuple[str, ...] = ()
+    """The `core` in words."""
     first: tuple[str, ...] = ()
+    """The unknown fields that identify the software, which must be found out first."""
     asks: tuple[str, ...] = ()
+    """The questions for the user or a vendor."""
     offers: tuple[str, ...] = ()
+    """The extended support that can be bought."""
     short: tuple[str, ...] = ()
+    """The support that still ends before the target."""
     waiting: tuple[str, ...] = ()
     """The known problems, if no change can be planned until a question is answered."""
     for_people: tuple[Task, ...] = ()
@@ -81,7 +101,7 @@ class ConfigurationPlan(NamedTuple):
     @property
     def own_work(self) -> list[Task]:
         """The `work` without that on the hosts below a guest."""
-        return [task for task in self.work if not (task.hosts and task.hosts.is_guest)]
+        return [task for task in self.work if not task.is_on_hosts_of_guest]
 
     @property
     def checks(self) -> tuple[str, ...]:
@@ -98,7 +118,8 @@ def plan_configuration(planning: Planning, deployment: Deployment, before: Answe
         planned = planning.plan(derive(without), among_many=True, before=before)
         plan = summarise_plan(planned)
         if plan.tasks:
-            tasks, for_people = (tuple(map(_check_application, work)) for work in (plan.tasks, plan.for_people))
+            tasks = tuple(map(_add_application_check, plan.tasks))
+            for_people = tuple(map(_add_application_check, plan.for_people))
             return _with_further_tasks(plan._replace(tasks=tasks, for_people=for_people), planned)
     planned = planning.plan(derive(deployment), among_many=True, before=before)
     assert planned.advice is not None
@@ -122,20 +143,20 @@ def _with_further_tasks(plan: ConfigurationPlan, planned: Planned) -> Configurat
     # These tasks are a plan too, but no search has shown that it is the cheapest.
     has_no_other_work = plan.outcome in (NOTHING_TO_DO, ENDS_EARLY)
     return plan._replace(
-        outcome="not proven" if has_no_other_work else plan.outcome,
+        outcome=_NOT_PROVEN if has_no_other_work else plan.outcome,
         status=planned.answer_before.status,
         tasks=with_added(plan.tasks),
         for_people=with_added(plan.for_people) if plan.for_people else (),
     )
 
 
-def _check_application(task: Task) -> Task:
+def _add_application_check(task: Task) -> Task:
     return task if task.hosts else task._replace(checks=(*task.checks, _CHECK_APPLICATION))
 
 
 def _has_unknown_application(deployment: Deployment) -> bool:
     if any(words.source.place == INSTANCE for words in deployment.words):
-        return False  # The rows name several, and each is known.
+        return False  # The inventory names several instances, and each was recognised.
     is_mentioned = PRODUCT in deployment.facts or any(words.field == PRODUCT for words in deployment.words)
     return is_mentioned and PRODUCT not in deployment.values
 
@@ -155,103 +176,127 @@ def with_urgent_work(plan: ConfigurationPlan, answer: Answer | None, until: str)
 
 def summarise_plan(planned: Planned) -> ConfigurationPlan:
     """Extract the parts of a plan that fleet reports count."""
-    plan, advice, described = planned.plan, planned.advice, summary_of(planned)
+    plan, advice = planned.plan, planned.advice
+    described = summary_of(planned)
     assert advice is not None
-    outcome = _outcome(planned)
-    if outcome == "no way" and (task := _leave_old_release(planned)) is not None:
+    outcome = _decide_outcome(planned)
+    if outcome == _NO_WAY and (task := _make_task_for_old_release(planned, advice)) is not None:
         return ConfigurationPlan(TOO_OLD, advice.before.status, tasks=(task,))
-    short = _early_end(planned, outcome)
-    if short and outcome == NOTHING_TO_DO:
+    early_end = _find_early_end(planned, outcome)
+    if outcome == NOTHING_TO_DO and early_end:
         outcome = ENDS_EARLY
-    if plan.first and outcome == NOTHING_TO_DO:
+    if outcome == NOTHING_TO_DO and plan.first:
         return ConfigurationPlan(outcome, advice.before.status)
-    way = plan.ways[0] if plan.ways and not planned.falls_short else None
-    for_people = list_work(advice, described) if way else ()
-    is_guest = any(task.hosts and task.hosts.is_guest for task in for_people)
+
+    has_steps = bool(plan.ways) and not planned.falls_short
     # The steps for a single machine do not depend on cluster software.
-    questions = [question for question in described.questions if not (way and advice.machine and question.fields == (SERVICE,))]
-    asks = [
-        *(f"Ask the vendor: {question}" for question in described.ask),
-        *(printable(question.text) for question in questions[:1]),
-    ]
-    return ConfigurationPlan(
+    questions = _list_questions(described, skip_cluster_software=has_steps and bool(advice.machine))
+    asks = () if outcome == NOT_COVERED_OUTCOME else questions
+    short = (printable(f"{day_in_words(early_end.day)}: {early_end.because}."),) if early_end else ()
+    core = tuple(blocker.requirement.clause.id for blocker in plan.core)
+    summary = ConfigurationPlan(
         outcome=outcome,
         status=advice.before.status,
-        way=_alternative(way) if way else None,
-        cost=way.cost if way else 0,
-        proven=outcome in ("proven", "no way"),
-        tasks=list_tasks(advice, described) if way else (),
-        for_people=for_people,
-        hosts_end_early=is_guest and short is not None and is_end_of_hosts(short.day, advice.last),
-        core=tuple(blocker.requirement.clause.id for blocker in plan.core),
+        proven=outcome in (_PROVEN, _NO_WAY),
+        core=core,
         obstacles=tuple(" ".join(obstacle).strip() for obstacle in described.obstacles),
         first=tuple(fact.field for fact in plan.first),
-        asks=tuple(asks) if outcome != NOT_COVERED_OUTCOME else (),
+        asks=asks,
         offers=tuple(map(offer_words, advice.offers)),
-        short=(printable(f"{day_in_words(short.day)}: {short.because}."),) if short else (),
+        short=short,
+    )
+    if not has_steps:
+        return summary
+
+    way = plan.ways[0]
+    for_people = list_work(advice, described)
+    is_guest = any(task.is_on_hosts_of_guest for task in for_people)
+    return summary._replace(
+        way=_collect_changes(way),
+        cost=way.cost,
+        tasks=list_tasks(advice, described),
+        for_people=for_people,
+        hosts_end_early=is_guest and early_end is not None and is_end_of_hosts(early_end.day, advice.last),
     )
 
 
-def _leave_old_release(planned: Planned) -> Task | None:
-    """Return the task for a system whose only blocker is a release older than all that the packs list."""
-    assert planned.advice is not None
-    blockers = [blocker.requirement.clause for blocker in planned.plan.core]
-    findings = planned.advice.before.findings
-    failed = {finding.clause for finding in findings if {"nodes", PRODUCT, RELEASE, SYSTEM}.issuperset(finding.fields)}
-    nodes = planned.advice.start.node_views()
-    is_too_old = any(_is_unlisted(field, node[field]) for node in nodes for field in (SYSTEM, RELEASE) if field in node)
-    if not is_too_old or not blockers or not all(clause.id in failed for clause in blockers):
+def _list_questions(described: PlanSummary, *, skip_cluster_software: bool) -> tuple[str, ...]:
+    """Return all questions for a vendor, and the first one for the user."""
+    for_vendor = [f"Ask the vendor: {question}" for question in described.ask]
+    for_user = list(described.questions)
+    if skip_cluster_software:
+        for_user = [question for question in for_user if question.fields != (SERVICE,)]
+    return (*for_vendor, *(printable(question.text) for question in for_user[:1]))
+
+
+def _make_task_for_old_release(planned: Planned, advice: Advice) -> Task | None:
+    """Return the task for a system that has no plan only because its release is older than all that the vendors' rules list."""
+    if not _runs_unlisted_release(advice.start):
+        return None
+    findings = advice.before.findings
+    failed_for_software = {finding.clause for finding in findings if _SOFTWARE_FIELDS.issuperset(finding.fields)}
+    blockers = {blocker.requirement.clause.id for blocker in planned.plan.core}
+    if not blockers or not blockers.issubset(failed_for_software):
         return None
     fixes = dict.fromkeys(printable(finding.fix).rstrip(".") for finding in findings if finding.fix)
+    if not fixes:
+        return None
     steps = tuple(make_plain_step(fix, "No upgrade path is known for so old a release.", impact="not known") for fix in fixes)
-    return (
-        Task(by=None, why=tuple(printable(finding.text) for finding in findings), steps=steps, hours=0, fixes_problem=True)
-        if steps
-        else None
-    )
+    why = tuple(printable(finding.text) for finding in findings)
+    return Task(by=None, why=why, steps=steps, hours=0, fixes_problem=True)
 
 
-def _is_unlisted(field: str, release: object) -> bool:
-    """Whether a value stands for all releases before the listed ones. It is alone in its family, so no plan leads away from it."""
-    return (release,) in FIELDS[field].families
+def _runs_unlisted_release(deployment: Deployment) -> bool:
+    """Whether a node has a value for all early releases, such as `rhel-4-or-earlier`. Alone in its family, it has no upgrade path."""
+    for node in deployment.node_views():
+        for field in (SYSTEM, RELEASE):
+            if field in node and (node[field],) in FIELDS[field].families:
+                return True
+    return False
 
 
-def _early_end(planned: Planned, outcome: str) -> Deadline | None:
+def _find_early_end(planned: Planned, outcome: str) -> Deadline | None:
     """Return the first end before the target that remains after the plan."""
     advice = planned.advice
     assert advice is not None
-    ends = [advice.expires] if planned.plan.ways or planned.plan.met or outcome == NOTHING_TO_DO else []
+    ends: list[Deadline | None] = []
+    if planned.plan.ways or planned.plan.met or outcome == NOTHING_TO_DO:
+        ends.append(advice.expires)
     if outcome == NOTHING_TO_DO and advice.before.until:
         ends.append(Deadline(advice.before.until, advice.before.ends or ""))
     first = earliest(ends)
     return first if first is not None and first.day < planned.until else None
 
 
-def _outcome(planned: Planned) -> str:
+def _decide_outcome(planned: Planned) -> str:
     plan = planned.plan
     assert planned.advice is not None
     if planned.falls_short:
-        return "no way"
+        return _NO_WAY
     if plan.ways:
-        return "proven" if plan.proven else "not proven"
+        return _PROVEN if plan.proven else _NOT_PROVEN
     if plan.first and planned.advice.before.group is Group.FINE:
         # A machine whose releases last, and of which no cluster is known.
         return NOTHING_TO_DO
     if plan.first or (plan.met and planned.open_now):
-        return "not known"
+        return _NOT_KNOWN
     if plan.met:
         return NOTHING_TO_DO
     if not any(verdict.applies for verdict in plan.now):
         return NOT_COVERED_OUTCOME
-    return "no way" if plan.proven else "not found"
+    return _NO_WAY if plan.proven else _NOT_FOUND
 
 
-def _alternative(way: Alternative) -> PlannedChanges:
-    changes: dict[Change, tuple[FactRef, ...]] = {}
+def _collect_changes(way: Alternative) -> PlannedChanges:
+    slots: dict[Change, tuple[FactRef, ...]] = {}
     clauses: dict[Change, tuple[str, ...]] = {}
-    for step in (step for step in way.steps if step.kind is not StepKind.CHOOSE):
-        change = Change(step.kind, step.field, step.values[0] if step.kind is StepKind.CHANGE else None)
-        changes[change] = (*changes.get(change, ()), *slots_of(step))
-        clauses[change] = (*clauses.get(change, ()), *(requirement.clause.id for requirement in step.needed))
-    comes = tuple(slot for step in way.steps if step.kind is StepKind.CHOOSE for slot in slots_of(step))
-    return PlannedChanges(changes=changes, clauses=clauses, choice=way.choice, comes=comes)
+    side_effects: list[FactRef] = []
+    for step in way.steps:
+        if step.kind is StepKind.CHOOSE:
+            side_effects += slots_of(step)
+            continue
+        value = step.values[0] if step.kind is StepKind.CHANGE else None
+        change = Change(step.kind, step.field, value)
+        slots[change] = slots.get(change, ()) + slots_of(step)
+        clauses[change] = clauses.get(change, ()) + tuple(requirement.clause.id for requirement in step.needed)
+    return PlannedChanges(changes=slots, clauses=clauses, choice=way.choice, comes=tuple(side_effects))

@@ -1,7 +1,9 @@
-"""Assign codes to facts so that values which make no difference to a plan share a code.
+"""Tells which deployments of a fleet can share one upgrade plan, by giving each value of a field a number: its *code*.
 
-Only text and version values can share codes. Two releases that every clause treats alike today still differ in end-of-support date, cost
-and name.
+Values that make no difference to a plan get the same code, and deployments with the same codes are one *configuration*. If the only test
+of a version is "at least 3.0", and no plan can change that field, then 3.1 and 3.2 share a code, and 2.9 has another.
+
+Only texts and versions can share codes. Two releases that every rule treats alike today still differ in end of support, cost and name.
 """
 
 from __future__ import annotations
@@ -32,38 +34,48 @@ def _fields_read_outside_clauses() -> set[str]:
     ways: list[Procedure | UpgradePath | Note] = [*procedures(), *upgrade_paths(), *procedure_notes()]
     conditions = [condition for way in ways for condition in (way.before, way.after)]
     conditions += [note.requires for note in procedure_notes() if note.requires is not None]
-    conditions += [when for entry in (*procedures(), *procedure_notes()) for step in entry.steps for when in step.when]
-    return {MINOR, *fields_of_assumptions(), *(atom.field for condition in conditions for atom in atoms_of(condition))} & FIELDS.keys()
+    for entry in (*procedures(), *procedure_notes()):
+        for step in entry.steps:
+            conditions += step.when
+    tested_fields = {atom.field for condition in conditions for atom in atoms_of(condition)}
+    return {MINOR, *fields_of_assumptions(), *tested_fields} & FIELDS.keys()
 
 
 class FactCodes:
-    """Encodes facts for planning; 0 means unknown.
+    """Encodes facts for planning; 0 means unknown. Codes are handed out as values are seen, so they hold for one instance only.
 
-    `fields` and `listings` are those that affect a plan. For the fields in `renamed`, it also matters which items share a value, but not
-    what the value is.
+    `fields` and `listings` (lists, such as the nodes) are those that affect a plan. For the fields in `renamed`, it also matters which
+    items share a value, but not what the value is.
     """
 
     def __init__(self, packs: Iterable[Pack], model: Model, allow: Collection[str] = ()) -> None:
-        self._atoms: dict[str, dict[Atom, None]] = {}
-        compared: set[str] = set()
-        allow = {*allow, *_fields_read_outside_clauses()}
+        """`packs` hold the vendors' rules, and `model` the changes that a plan may make. Each value of a field in `allow` counts."""
+        exact_fields = {*allow, *_fields_read_outside_clauses()}
         # Assumptions and derived facts depend on the name and Boolean fields.
-        read = {*allow, "contracts.until", *(name for name, field in FIELDS.items() if field.kind in ("name", "boolean"))}
+        names_and_flags = [name for name, field in FIELDS.items() if field.kind in ("name", "boolean")]
+        relevant = {*exact_fields, "contracts.until", *names_and_flags}
+        # The tests that rules make of each field, as an ordered set.
+        self._atoms: dict[str, dict[Atom, None]] = {}
+        compared_across_items: set[str] = set()
         for pack in packs:
             for clause in pack.clauses:
-                read.update(fields_read(clause, pack.matrices))
+                relevant.update(fields_read(clause, pack.matrices))
                 for condition in conditions_read(clause, pack.matrices):
                     if isinstance(condition, Is | Order | Present):
                         self._atoms.setdefault(condition.field, {})[condition] = None
                     elif isinstance(condition, Same):
-                        compared.add(condition.field)
-        self.fields = tuple(in_order(read))
-        listed = {FIELDS[name].listing for name in self.fields}
-        self.listings = tuple(name for name in LISTINGS if name in read or name in listed)
-        reset = {field for move in model.moves.values() for field in move.resets}
-        moved = {*allow, *model.moves, *(reset & compared)}
-        self._by_value = {name for name in self.fields if name in moved or FIELDS[name].kind not in ("text", "version")}
-        self.renamed = tuple(name for name in FIELDS if name in compared and name not in self._by_value)
+                        compared_across_items.add(condition.field)
+        self.fields = tuple(in_order(relevant))
+        relevant_listings = {FIELDS[name].listing for name in self.fields} | relevant
+        self.listings = tuple(name for name in LISTINGS if name in relevant_listings)
+
+        reset_by_moves = {field for move in model.moves.values() for field in move.resets}
+        exact_fields.update(model.moves, reset_by_moves & compared_across_items)
+        exact_fields.update(name for name in self.fields if FIELDS[name].kind not in ("text", "version"))
+        # In these fields, no two values share a code.
+        self._by_value = exact_fields.intersection(self.fields)
+        only_compared = compared_across_items - self._by_value
+        self.renamed = tuple(name for name in FIELDS if name in only_compared)
         self._signatures: dict[str, dict[object, int]] = {name: {} for name in self.fields}
         self._codes: dict[str, dict[Value | Absence, int]] = {name: {} for name in self.fields}
 
@@ -83,23 +95,34 @@ class FactCodes:
         not_understood = frozenset((words.field, words.words) for words in deployment.words if not words.fields)
         instances = frozenset(words.fields for words in deployment.words if words.source.place == INSTANCE)
         unattributed = frozenset((observation.field, observation.value) for observation in deployment.unattributed)
-        listings = tuple(self._listing(name, deployment.listing(name)) for name in self.listings)
+        listings = tuple(self._encode_listing(name, deployment.listing(name)) for name in self.listings)
         unchecked = deployment.accepted, deployment.unchecked
-        return self._facts(deployment), listings, not_understood, instances, unattributed, tuple(list_unsettled(deployment)), unchecked
+        return (
+            self._encode_facts(deployment),
+            listings,
+            not_understood,
+            instances,
+            unattributed,
+            tuple(list_unsettled(deployment)),
+            unchecked,
+        )
 
-    def _listing(self, name: str, listing: Listing) -> Hashable:
+    def _encode_listing(self, name: str, listing: Listing) -> Hashable:
         # A plan names third-party software, but no other items.
-        items = sorted((self._facts(item), item.name if name == THIRD_PARTY else "") for item in listing.items)
+        items = sorted((self._encode_facts(item), item.name if name == THIRD_PARTY else "") for item in listing.items)
         different = tuple(len({item.values.get(field) for item in listing.items}) for field in self.renamed)
         return listing.complete, listing.disputed, tuple(items), different
 
-    def _facts(self, holder: Deployment | Item) -> tuple[tuple[str, int], ...]:
+    def _encode_facts(self, holder: Deployment | Item) -> tuple[tuple[str, int], ...]:
         """Return the codes of the known fields, and 0 for those on which sources disagree."""
-        known = [(field, self.code(field, value)) for field, value in holder.values.items() if field in self._codes]
-        disputed = [(field, 0) for field, fact in holder.facts.items() if isinstance(fact, Unknown) and fact.disputed]
-        return tuple(sorted(known + disputed))
+        codes = [(field, self.code(field, value)) for field, value in holder.values.items() if field in self._codes]
+        for field, fact in holder.facts.items():
+            if isinstance(fact, Unknown) and fact.disputed:
+                codes.append((field, 0))
+        return tuple(sorted(codes))
 
     def _signature(self, field: str, value: Value | Absence) -> object:
+        """Return what a plan can tell about a value: the value itself, or only the results of the rules' tests."""
         if field in self._by_value or value is ABSENT:
             return value
         return tuple(int(holds(atom, value)) for atom in self._atoms.get(field, ()))

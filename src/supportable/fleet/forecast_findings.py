@@ -1,7 +1,7 @@
-"""Describe the problems behind each drop in a forecast, as `check` would on that date.
+"""Says in words why support levels fall on a day of a forecast, as `check` would on that day.
 
-The lookup tables know only which clause fails, and a clause's text states the requirement, not the problem. Each example deployment is
-therefore looked up in the inventory.
+A forecast knows only the id of the failing rule (*clause*) and the key of one example system. The rule's own text states what is
+required, not what is wrong. So each example is looked up in the inventory, and its problem is described: that is the `finding`.
 """
 
 from __future__ import annotations
@@ -15,32 +15,37 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.fleet.results import ChangeDate, IssuerForecast, Reason
 from supportable.fleet.rows import KEY, doubted_deployment
 from supportable.plan.schedule.due_dates import nameless
-from supportable.policy.engine.clauses import Pack, PackSelector
+from supportable.policy.engine.clauses import Clause, Pack, PackSelector
 
 
 def with_findings(
-    courses: Sequence[IssuerForecast], packs: Mapping[str, Sequence[Pack]], batches: Iterable[Any], known: str
+    forecasts: Sequence[IssuerForecast], packs: Mapping[str, Sequence[Pack]], batches: Iterable[Any], known: str
 ) -> tuple[IssuerForecast, ...]:
     """Return the forecasts with a finding for each reason of a drop. `packs` are by issuer and not filtered by date."""
-    examples = _find_deployments({reason.key for course in courses for turn in course.turns for reason in turn.falls_because}, batches)
+    example_keys: set[str] = set()
+    for forecast in forecasts:
+        for turn in forecast.turns:
+            example_keys.update(reason.key for reason in turn.falls_because)
+    examples = _find_deployments(example_keys, batches)
 
     @cache
-    def selecting(issuer: str) -> list[PackSelector]:
+    def list_selectors(issuer: str) -> list[PackSelector]:
         return [PackSelector(pack) for pack in packs[issuer]]
 
-    def explained(issuer: str, turn: ChangeDate) -> ChangeDate:
+    def add_findings(issuer: str, turn: ChangeDate) -> ChangeDate:
         failing = {reason.clause for reason in turn.falls_because}
-        having = (
-            dated.on(as_of=turn.day, known=known) for dated in selecting(issuer) if any(rule.id in failing for rule in dated.pack.clauses)
-        )
-        clauses = {clause.id: (clause, pack) for pack in having for clause in pack.clauses}
+        clauses: dict[str, tuple[Clause, Pack]] = {}
+        for selector in list_selectors(issuer):
+            if any(clause.id in failing for clause in selector.pack.clauses):
+                pack = selector.on(as_of=turn.day, known=known)
+                clauses |= {clause.id: (clause, pack) for clause in pack.clauses}
 
         def finding(reason: Reason) -> str | None:
             return describe_failure(*clauses[reason.clause], examples[reason.key]) if reason.clause in clauses else None
 
         return turn._replace(falls_because=tuple(reason._replace(finding=finding(reason)) for reason in turn.falls_because))
 
-    return tuple(course._replace(turns=tuple(explained(course.issuer, turn) for turn in course.turns)) for course in courses)
+    return tuple(forecast._replace(turns=tuple(add_findings(forecast.issuer, turn) for turn in forecast.turns)) for forecast in forecasts)
 
 
 def _find_deployments(keys: set[str], batches: Iterable[Any]) -> dict[str, Deployment]:

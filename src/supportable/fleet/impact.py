@@ -1,7 +1,10 @@
-"""Find the few changes that bring the most deployments to a support level ("lift" them).
+"""Finds the few changes that bring the most deployments to a support level ("lift" them).
 
-A change achieves nothing by itself if a plan needs two. The number of lifted deployments is therefore not submodular, and the greedy order
-has no approximation guarantee. With few enough changes, the best set of each size is also computed exactly.
+Each deployment has one or more *ways*: sets of changes that lift it. If 10 deployments need only change A, and 4 need both A and B,
+the first `Round` makes A and lifts 10, and the second adds B and lifts 4 more.
+
+The rounds are greedy, and since B achieves nothing by itself, such an order can be far from the best. So with few enough changes, the
+best set of each size is also computed exactly. Within this module, a set of changes is an integer with one bit for each.
 """
 
 from __future__ import annotations
@@ -66,11 +69,11 @@ class _Group(NamedTuple):
         return any(way & chosen == way for way in self.ways)
 
 
-def _count(groups: Iterable[_Group]) -> int:
+def _count_deployments(groups: Iterable[_Group]) -> int:
     return sum(group.deployments for group in groups)
 
 
-def _points(groups: Iterable[_Group]) -> int:
+def _total_cost(groups: Iterable[_Group]) -> int:
     return sum(group.deployments * group.cost for group in groups)
 
 
@@ -97,7 +100,7 @@ class ChangeRanker:
 
     def alone(self) -> tuple[tuple[tuple[Change, ...], int], ...]:
         """Return each set of changes that is a complete plan, with the number of deployments that it lifts, largest first."""
-        lifts = {self._named(plan): self.lifted_by(plan) for plan in self._plans}
+        lifts = {self._as_changes(plan): self.lifted_by(plan) for plan in self._plans}
 
         def rank(changes: tuple[Change, ...]) -> tuple[object, ...]:
             return -lifts[changes], len(changes), [order_of(change) for change in changes]
@@ -106,33 +109,33 @@ class ChangeRanker:
 
     def rounds(self) -> tuple[Round, ...]:
         """Return the greedy order: each step adds the set that lifts the most deployments per change, until all are lifted."""
-        best_by_size = self._best()
+        best_by_size = self._find_best_sets()
         left = self._groups
         chosen = in_all = 0
         rounds = []
         while left:
-            added = self._next(left, chosen)
+            added = self._choose_addition(left, chosen)
             chosen |= added
             lifted = [group for group in left if group.is_lifted_by(chosen)]
             left = [group for group in left if not group.is_lifted_by(chosen)]
-            in_all += _count(lifted)
+            in_all += _count_deployments(lifted)
             steps = chosen.bit_count()
             no_larger = [result for size, result in best_by_size.items() if size <= steps]
             most, best = max(no_larger, default=(None, 0))
             rounds.append(
                 Round(
-                    changes=self._named(added),
-                    lifts=_count(lifted),
+                    changes=self._as_changes(added),
+                    lifts=_count_deployments(lifted),
                     in_all=in_all,
-                    points=_points(lifted),
+                    points=_total_cost(lifted),
                     steps=steps,
                     most=most,
-                    best=self._named(best),
+                    best=self._as_changes(best),
                 )
             )
         return tuple(rounds)
 
-    def _next(self, left: Sequence[_Group], chosen: int) -> int:
+    def _choose_addition(self, left: Sequence[_Group], chosen: int) -> int:
         """Return the changes to add: those that lift the most deployments per change, and of those the cheapest."""
         lacking: Counter[int] = Counter()
         for group in left:
@@ -142,14 +145,14 @@ class ChangeRanker:
         best, best_addition = (0.0, 0.0, 0), 0
         for added in candidates[:CANDIDATES_MAX]:
             lifted = [group for group in left if group.is_lifted_by(chosen | added)]
-            gain = _count(lifted)
+            gain = _count_deployments(lifted)
             gain_per_change = gain / max(1, added.bit_count())
-            rank = (-gain_per_change, _points(lifted) / gain, added)
+            rank = (-gain_per_change, _total_cost(lifted) / gain, added)
             if not best_addition or rank < best:
                 best, best_addition = rank, added
         return best_addition
 
-    def _best(self) -> dict[int, tuple[int, int]]:
+    def _find_best_sets(self) -> dict[int, tuple[int, int]]:
         """Return the best set of each size and the number that it lifts, by exhaustive search; empty if there are too many sets.
 
         Changes that always occur together are treated as one, because a part of them achieves nothing.
@@ -174,5 +177,5 @@ class ChangeRanker:
     def _as_bits(self, changes: Iterable[Change]) -> int:
         return sum(self._bits[change] for change in changes)
 
-    def _named(self, chosen: int) -> tuple[Change, ...]:
+    def _as_changes(self, chosen: int) -> tuple[Change, ...]:
         return tuple(change for change, bit in self._bits.items() if chosen & bit)

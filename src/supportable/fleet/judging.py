@@ -1,12 +1,17 @@
-"""Check an inventory: produce a summary and, optionally, a table with one row per deployment and issuer.
+"""Runs `fleet check` and `fleet explain` on an inventory, such as `examples/fleet/inventory.csv`.
 
-The table is written atomically; `docs/fleets/reports.md` describes its columns.
+A *mapping* translates the inventory's columns into normalised rows, which are read once, in batches (Arrow tables). They give two results:
+
+- Each *issuer* (a vendor) gives each deployment a *level*, such as "full" or "undecided", by the rules (*clauses*) in its *packs*.
+  This is strict: it assumes nothing. For undecided levels, the check can search for the missing facts that would decide them.
+- The *answer* is what `check` tells a person about a deployment. It is computed once for all deployments with the same facts.
+
+`check_fleet` returns a summary of both, and can write each as a table, atomically. `docs/fleets/reports.md` describes the columns.
 """
 
 from __future__ import annotations
 
 import tempfile
-from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
@@ -22,9 +27,10 @@ from supportable.facts.deployment import derive
 from supportable.facts.fact import Source
 from supportable.files.arguments import as_day_or_period, as_path, as_paths, as_texts
 from supportable.fleet.actions import fleet_actions
-from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STRICT_VERDICTS, Actions
+from supportable.fleet.answer_tables import answers_output
+from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STRICT_VERDICTS, Actions, ranked
 from supportable.fleet.engines.answer_processes import on_all_cores
-from supportable.fleet.engines.answers import AnswerCollector, answer_schema
+from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.doubts import rows_in_effect, schema_with_doubts, with_doubts
 from supportable.fleet.inventory.formats.opening import open_mapped
@@ -37,7 +43,7 @@ from supportable.fleet.inventory.report import InventoryReport
 from supportable.fleet.inventory.rows.normal_form import NormalFleet, is_normalised
 from supportable.fleet.left_out import write_left_out
 from supportable.fleet.output.judged_rows import JudgedRows
-from supportable.fleet.output.outputs import Output, is_workbook, open_output
+from supportable.fleet.output.outputs import Output, open_output
 from supportable.fleet.results import FleetCheck, IssuerSummary
 from supportable.fleet.row_answers import Distribute
 from supportable.fleet.rows import KEY, doubted_deployment
@@ -56,7 +62,9 @@ if TYPE_CHECKING:
     from supportable.fleet.engines.issuers import EngineMaker, IssuerCounts, IssuerJudge
 
 GROUPS = ("workload.product", "workload.release")
+"""The fields by which the summary breaks its counts down, in addition to the labels."""
 LABEL = "|label"
+"""Ends the name of a column that is only passed on, such as the customer."""
 SEARCHES = 50
 NORMAL = NO_MAPPING
 """Used in place of a mapping file. Normalised Parquet needs none, and for any other inventory a mapping is proposed."""
@@ -140,25 +148,28 @@ def check_fleet(
 
         refuse_to_overwrite_inventory(fleet, output)
         groups = (*GROUPS, *(name for name in fleet.schema.names if name.endswith(LABEL)))
-        maker, batches = _engine(engine, rows_in_effect(fleet, asked.as_of))
+        maker, batches = _choose_engine(engine, rows_in_effect(fleet, asked.as_of))
         searching = asked.alone or bool(asked.searches and writer)
         strict = compiled_with_topics(compiled, possible_topics(fleet.schema))
         judges = [IssuerJudge(issuer, packs, groups, maker, searching=searching) for issuer, packs in with_levels(strict).items()]
+        # The table names the deciding facts, which are known only after the last row. Until then, its rows wait on disk.
         buffer = JudgedRows(folder / "judged") if writer is not None and asked.searches else None
         refuse_to_overwrite_inventory(fleet, answers)
         answering = answering_for(asked, compiled, answers is not None, names_releases=asked.names_releases or answers is not None)
         endings = EndOfSupportCounter(compiled, asked.as_of, asked.known)
         # This set grows as the rows are read. A normalised file has no statuses.
         retired = fleet.retired_rows.keys if isinstance(fleet, Fleet) else set()
+
         done = 0
-        for read in answer_writer.passing(batches):
-            batch = with_derived(read)
+        for stated_batch in answer_writer.passing(batches):
+            batch = with_derived(stated_batch)
             endings.take(batch)
             if answering is not None:
-                answering.take(read, retired=retired)
+                answering.take(stated_batch, retired=retired)
             _judge_batch(batch, judges, buffer, writer)
             done += batch.num_rows
             on_progress(done)
+
         if buffer is not None and writer is not None:
             _write_rows(buffer, writer, judges, asked.searches, on_progress)
         if asked.alone:
@@ -220,7 +231,7 @@ def opened_fleet(question: FleetQuestion) -> Iterator[tuple[Fleet | NormalFleet,
 
 
 def topics_of_fleet(question: FleetQuestion) -> list[str]:
-    """Return the topics that the deployments of an inventory may state, or that may follow from their fields."""
+    """Return the topics (things that a system uses, such as BitLocker) that an inventory may state, or that may follow from its fields."""
     if not question.is_normalised:
         return question.load_mapping().possible_topics
     from supportable.fleet.engines.derived import possible_topics
@@ -229,13 +240,13 @@ def topics_of_fleet(question: FleetQuestion) -> list[str]:
 
 
 def list_topics(fleet: Fleet | NormalFleet) -> list[str]:
-    """Return the same for an inventory that is open, without proposing its mapping again."""
+    """Return what `topics_of_fleet` does, for an inventory that is open, without proposing its mapping again."""
     from supportable.fleet.engines.derived import possible_topics
 
     return fleet.mapping.possible_topics if isinstance(fleet, Fleet) else possible_topics(fleet.schema)
 
 
-def _engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Iterable[Any]]:
+def _choose_engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Iterable[Any]]:
     """Return an engine, and the batches in the size that suits it."""
     if name == "duckdb":
         from supportable.fleet.engines.duckdb_masks import by_duckdb, regrouped
@@ -258,19 +269,19 @@ def normalise(question: FleetQuestion, output: Path) -> InventoryReport:
 
 def summary_of(issuer: str, found: IssuerCounts) -> IssuerSummary:
     """Convert an engine's counts for one issuer into a summary."""
-    groups = {name.removesuffix(LABEL): _groups(values) for name, values in found.groups.items()}
+    groups = {name.removesuffix(LABEL): _rank_groups(values) for name, values in found.groups.items()}
     return IssuerSummary(
         issuer=issuer,
-        levels=_by_level(found.states),
-        failed=_ranked(found.failed),
-        unknown=_ranked(found.unknown),
-        deciding=_ranked(found.alone),
+        levels=_count_by_level(found.states),
+        failed=ranked(found.failed),
+        unknown=ranked(found.unknown),
+        deciding=ranked(found.alone),
         searched=found.searched,
         groups=groups,
     )
 
 
-def _by_level(states: Mapping[int, int]) -> dict[str, int]:
+def _count_by_level(states: Mapping[int, int]) -> dict[str, int]:
     from supportable.fleet.engines.issuers import level_word
 
     levels = dict.fromkeys(LEVELS, 0)
@@ -279,15 +290,18 @@ def _by_level(states: Mapping[int, int]) -> dict[str, int]:
     return levels
 
 
-def _groups(values: Mapping[str | None, Mapping[int, int]]) -> tuple[Group, ...]:
-    groups = (Group(value, _by_level(states)) for value, states in values.items())
+def _rank_groups(values: Mapping[str | None, Mapping[int, int]]) -> tuple[Group, ...]:
+    groups = (Group(value, _count_by_level(states)) for value, states in values.items())
     return tuple(sorted(groups, key=lambda group: (-group.deployments, group.value is None, group.value or "")))
 
 
 def clause_texts(issuers: Sequence[IssuerSummary], compiled: Iterable[Compiled]) -> dict[str, str]:
     """Return the text of each clause that fails or is unknown."""
     named = {clause for issuer in issuers for clause, _ in (*issuer.failed, *issuer.unknown)}
-    return {clause.id: clause.says for prepared in compiled for clause in prepared.pack.clauses if clause.id in named}
+    texts: dict[str, str] = {}
+    for prepared in compiled:
+        texts |= {clause.id: clause.says for clause in prepared.pack.clauses if clause.id in named}
+    return texts
 
 
 def explain_key(question: FleetQuestion, key: str, cache: Path | None) -> Judgement:
@@ -352,14 +366,12 @@ def with_levels(compiled: Sequence[Compiled]) -> dict[str, list[Compiled]]:
 def issuers_of_fleets(packs: Sequence[Pack]) -> set[str]:
     """Return the issuers that assign support levels, omitting built-in ones that only answer questions and have no requirements."""
     involved = involved_issuers()
-    issuers = {
-        pack.issuer for pack in packs if involved.get(pack.issuer) != () or any(clause.kind == "requirement" for clause in pack.clauses)
-    }
+    issuers = set()
+    for pack in packs:
+        only_answers_questions = involved.get(pack.issuer) == ()
+        if not only_answers_questions or any(clause.kind == "requirement" for clause in pack.clauses):
+            issuers.add(pack.issuer)
     return issuers or {pack.issuer for pack in packs}
-
-
-def _ranked(counted: Counter[str]) -> tuple[tuple[str, int], ...]:
-    return tuple(sorted(counted.items(), key=lambda entry: (-entry[1], entry[0])))
 
 
 def answering_for(
@@ -373,7 +385,7 @@ def answering_for(
     """Return the collector of answers, or `None` with `--document`. With `list_each`, it answers every deployment without a limit."""
     if question.documents:
         if list_each:
-            raise UsageError("`--answers` cannot be used with `--document`", None, "use only one of them")
+            raise UsageError("`--answers` cannot be used with `--document`", hint="use only one of them")
         return None
     make_collector = partial(AnswerCollector, compiled, question.as_of, distribute=distribute, names_releases=names_releases)
     return make_collector(keys_max=NO_LIMIT) if list_each else make_collector(different_max=question.different_max)
@@ -393,46 +405,6 @@ def why_unanswered(question: FleetQuestion, answering: AnswerCollector | None) -
         return None
     why = f"More than {number(question.different_max)} systems differ. " if question.different_max else ""
     return f"{why}{STRICT_VERDICTS} Leave out `--different` to get an answer for each system."
-
-
-class AnswerWriter(NamedTuple):
-    """Fills a destination with the answers, once the batches of the fleet have gone through `passing`."""
-
-    write: Callable[[AnswerCollector, bool], None] = lambda _answers, _is_partial: None
-    """Also takes whether a part of the inventory was left out."""
-    passing: Callable[[Iterable[Any]], Iterable[Any]] = iter
-    add_environments: Callable[[Fleet | NormalFleet], None] = lambda _fleet: None
-
-
-@contextmanager
-def answers_output(output: str | Path | None, as_of: str) -> Iterator[AnswerWriter]:
-    """Open the table or workbook of answers, if one is requested."""
-    if output is None:
-        yield AnswerWriter()
-        return
-    require_libraries()
-    if is_workbook(output):
-        from supportable.fleet.output.workbook import open_workbook
-        from supportable.fleet.sheet_columns import NameCollector
-        from supportable.fleet.sheet_rows import fill_with_answers
-
-        names = NameCollector()
-        with open_workbook(Path(output), as_of) as sheets:
-
-            def fill(answering: AnswerCollector, is_partial: bool) -> None:
-                sheets.is_partial = is_partial
-                fill_with_answers(sheets, answering, names=names)
-
-            yield AnswerWriter(fill, names.passing, names.add_environments)
-        return
-    # A table that was made for an earlier version has no `group`.
-    with open_output(str(output), answer_schema(), optional="group") as opened:
-        yield AnswerWriter(partial(_write_answers, opened))
-
-
-def _write_answers(output: Output, answering: AnswerCollector, _is_partial: bool) -> None:
-    for rows in answering.rows():
-        output.write(rows)
 
 
 @contextmanager
@@ -456,7 +428,7 @@ def refuse_to_overwrite_inventory(fleet: Fleet | NormalFleet, output: str | Path
     for file in files:
         if Path(file).exists() and Path(file).samefile(output):
             raise UsageError(
-                f"`{output}` is part of the inventory and would be overwritten", None, "specify another file; nothing was written"
+                f"`{output}` is part of the inventory and would be overwritten", hint="specify another file; nothing was written"
             )
 
 

@@ -1,4 +1,8 @@
-"""Which facts an answer had, so that a later answer can tell a problem that was fixed from one whose facts went missing."""
+"""Tells a problem that was fixed from one whose facts went missing between two checks of a system.
+
+If last month's inventory had an ended operating system, and now that cell is empty, the problem is gone but nothing was fixed.
+`lost_between` finds such fields, and `describe_loss` then says "Not known to be fixed: ...".
+"""
 
 from __future__ import annotations
 
@@ -31,9 +35,10 @@ def known_fields(deployment: Deployment) -> KnownFields:
     for listing in deployment.listings.values():
         for item in listing.items:
             counts.update(item.values.keys())
-    for field, own in ON_NODE.items():
-        if deployment.nodes and counts[own] == len(deployment.nodes):
-            counts[field] = 1  # Nodes that differ in it have not lost it.
+    # If the nodes differ in a field such as `workload.version`, each has it as its own (`nodes.workload_build`). It is still known.
+    for field, node_field in ON_NODE.items():
+        if deployment.nodes and counts[node_field] == len(deployment.nodes):
+            counts[field] = 1
     sizes = [(name, len(listing.items)) for name, listing in deployment.listings.items() if listing.complete]
     return KnownFields(tuple(sorted(counts.items())), tuple(sorted(sizes)))
 
@@ -50,6 +55,7 @@ def lost_fields(before: KnownFields, after: KnownFields) -> list[str]:
         if listing is not None and listing in sizes:
             removed_items = earlier_sizes.get(listing, expected) - sizes[listing]
             expected -= max(removed_items, 0)
+        # Once the nodes agree again, their own field is replaced by that of the cluster.
         is_shared_again = field not in counts and OF_CLUSTER.get(field) in counts
         if counts.get(field, 0) < expected and not is_shared_again:
             lost.append(field)
@@ -70,7 +76,8 @@ def _values(deployment: Deployment, field: str) -> set[object]:
 def describe_loss(lost: list[str], gone: Mapping[str, Sequence[str]]) -> str:
     """Return which facts went missing, if that can explain a better answer. `gone` has the fields of each problem that disappeared."""
     for problem, fields in gone.items():
-        if missing := [field for field in lost if field in fields]:
+        missing = [field for field in lost if field in fields]
+        if missing:
             return f"Not known to be fixed: {problem} {_no_longer_known(missing)}"
     return _no_longer_known(lost) if lost and not gone else ""
 

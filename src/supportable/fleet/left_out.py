@@ -1,6 +1,7 @@
-"""The one record of what was left out of an inventory. It feeds the headline, the gate, JSON, the reports and the console.
+"""Records the parts of an inventory that were not checked, so that no report claims to cover the whole fleet.
 
-`inventory/rows/unread_parts.py` finds the sheets and lists. Missing pages follow from what the pages at hand say of the others.
+Such a part is a further sheet of a workbook, a further list in a JSON document, or the missing pages of an export from an API:
+"Not checked: the export has 250 rows, of which 100 are here." `inventory/rows/unread_parts.py` finds the sheets and lists.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""Counts the support levels of a fleet, their changes between two sides, and the clauses and causes behind these."""
+"""Counts how the support levels of a fleet change between two sides (dates, policies or inventories), and finds the rules responsible.
+
+The arguments are NumPy arrays with an entry for each *pattern*: a group of deployments for which every rule (*clause*) has the same
+outcome. `counts` has the number of deployments in each, and `states` a code for their level. One result might be that 12 deployments
+fall from "full" to "unsupported", with one clause as the `Reason`.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +43,7 @@ class LevelChanges(NamedTuple):
 
 
 def find_level_changes(
-    behind: changes.ResponsibleClauses, before: changes.SideRows, after: changes.SideRows, counts: Any, keys: Any
+    responsible: changes.ResponsibleClauses, before: changes.SideRows, after: changes.SideRows, counts: Any, keys: Any
 ) -> LevelChanges:
     """Compare two sides. Each pattern represents `counts` rows, and `keys` holds the key of its first row."""
     import numpy as np
@@ -51,20 +56,24 @@ def find_level_changes(
     for row in rows.tolist():
         name = (KINDS[kinds[row]], state_word(int(before.states[row])), state_word(int(after.states[row])))
         grouped.setdefault(name, []).append(row)
-    moves = [(LevelChange(*name, int(counts[some].sum()), str(keys[some[0]])), some) for name, some in grouped.items()]
+    moves = []
+    for name, alike in grouped.items():
+        moves.append((LevelChange(*name, deployments=int(counts[alike].sum()), key=str(keys[alike[0]])), alike))
     moves.sort(key=lambda move: (ORDER[move[0].kind], -move[0].deployments, move[0].before, move[0].after))
+
+    # For each kind of change, count the deployments for which each clause is a cause, and take the first as its example.
     because: dict[str, tuple[Reason, ...]] = {}
     # A matrix with a line for each changed pattern and a column for each clause.
-    causes = behind.find(select_rows(before, rows), select_rows(after, rows))
+    causes = responsible.find(select_rows(before, rows), select_rows(after, rows))
     for kind in sorted(set(kinds[rows].tolist())):
         is_of_kind = kinds[rows] == kind
-        its_rows, its_causes = rows[is_of_kind], causes[is_of_kind]
-        deployments = counts[its_rows] @ its_causes.astype(np.int64)
-        first_rows = its_rows[its_causes.argmax(axis=0)].tolist()
+        rows_of_kind, causes_of_kind = rows[is_of_kind], causes[is_of_kind]
+        deployments = counts[rows_of_kind] @ causes_of_kind.astype(np.int64)
+        first_rows = rows_of_kind[causes_of_kind.argmax(axis=0)].tolist()
         reasons = []
         for clause in np.flatnonzero(deployments).tolist():
             example = str(keys[first_rows[clause]])
-            reasons.append(Reason(behind.names[clause], int(deployments[clause]), example))
+            reasons.append(Reason(responsible.names[clause], int(deployments[clause]), example))
         because[KINDS[kind]] = rank_reasons(reasons)
     return LevelChanges(moves, because)
 

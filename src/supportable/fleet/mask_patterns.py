@@ -1,4 +1,9 @@
-"""Evaluates an inventory in batches, and groups its rows by their outcomes. Two inventories are paired by key."""
+"""Evaluates an inventory for `fleet forecast` and `fleet diff`, and counts together the rows for which every rule has the same outcome.
+
+A *mask* has one bit for each rule of an issuer (a vendor), such as "this rule failed", and is stored in 64-bit columns: `failed|0`,
+`failed|1`, ... A *pattern* is a distinct combination of masks, with its number of rows and an example key. The rest of a comparison
+works on patterns instead of rows. Two inventories are paired by key, so that a pattern has the masks of both: `b` before, `a` after.
+"""
 
 from __future__ import annotations
 
@@ -33,14 +38,15 @@ def collect_patterns(
     from supportable.fleet.engines.snapshots import Patterns, mask_columns
 
     patterns = {issuer: Patterns(_mask_column_names(tables)) for issuer, tables in issuer_tables.items()}
-    for batch, issuer, masks in _judged(issuer_tables, batches, on_progress, observers):
+    for batch, issuer, masks in _evaluate_batches(issuer_tables, batches, on_progress, observers):
         patterns[issuer].add(mask_columns(masks, _STORED_MASKS), batch.column(KEY))
     return {issuer: collected.table() for issuer, collected in patterns.items()}
 
 
-def _judged(
+def _evaluate_batches(
     issuer_tables: Mapping[str, MomentTables], batches: Iterable[Any], on_progress: Progress, observers: Sequence[BatchObserver] = ()
 ) -> Iterator[tuple[Any, str, Any]]:
+    """Yield each batch with each issuer and its masks. On the way, the `observers` get each batch once."""
     from supportable.fleet.engines.derived import with_derived
     from supportable.fleet.engines.tables import TableRunner
 
@@ -48,10 +54,10 @@ def _judged(
     done = 0
     # When two inventories are compared, one may lack a topic column of the other.
     read_by_clauses = columns_read(tables.joined.pack for tables in issuer_tables.values())[0]
-    for read in batches:
-        batch = with_derived(read, read_by_clauses)
-        for watcher in observers:
-            watcher.take(read if isinstance(watcher, AnswerCollector) else batch)
+    for stated_batch in batches:
+        batch = with_derived(stated_batch, read_by_clauses)
+        for observer in observers:
+            observer.take(stated_batch if isinstance(observer, AnswerCollector) else batch)
         for issuer, judge in judges.items():
             yield batch, issuer, judge.masks(batch)
         done += batch.num_rows
@@ -78,7 +84,7 @@ def save_masks(
         schemas[issuer] = pa.schema([(KEY, pa.string()), *mask_types])
     paths = {issuer: str(folder / f"side{number}.{at}.parquet") for at, issuer in enumerate(issuer_tables)}
     writers = {issuer: pq.ParquetWriter(paths[issuer], schemas[issuer]) for issuer in issuer_tables}
-    for batch, issuer, masks in _judged(issuer_tables, batches, on_progress, [observers]):
+    for batch, issuer, masks in _evaluate_batches(issuer_tables, batches, on_progress, [observers]):
         columns = {KEY: batch.column(KEY).cast(pa.string()), **mask_columns(masks, _STORED_MASKS)}
         writers[issuer].write_table(pa.table(columns, schema=schemas[issuer]))
     for writer in writers.values():
@@ -111,10 +117,10 @@ def masks_of_side(table: Any, side: str, moment_tables: MomentTables) -> tuple[A
     names = _mask_column_names(moment_tables)
     columns = table.select([f"{side}.{name}" for name in names]).rename_columns(names)
     is_listed = np.asarray(table.column(f"here_{side}").to_numpy())
-    return masks_from(_filled(columns), words), is_listed
+    return masks_from(_fill_null_masks(columns), words), is_listed
 
 
-def _filled(table: Any) -> Any:
+def _fill_null_masks(table: Any) -> Any:
     """Replace the NULL masks of missing rows with empty masks."""
     import pyarrow as pa
     import pyarrow.compute as pc

@@ -1,7 +1,11 @@
-"""Compile a matrix into a state machine with one small lookup table per column.
+"""Compiles a *matrix*, a vendor's table of allowed and excluded combinations, into one small lookup table for each column.
 
-Start in state 0 and look up `state * classes + class` in each column's table in turn; the last table gives the truth (0, 1 or 2).
-Equivalent states are merged, so the tables grow with the distinctions that the matrix makes, not with the number of combinations.
+The tables form a state machine that SQL can run. Its input is the *class* of each column's value: a number for the values that no rule
+tells apart. Start in state 0, and look up `state * number of classes + class` in each table in turn, which gives the next state. The last
+table gives the truth: 0 (false), 1 (unknown) or 2 (true).
+
+A state stands for the rows of the matrix that still fit. States with the same future are merged, so the tables grow with the distinctions
+that the matrix makes, not with the number of combinations.
 """
 
 from __future__ import annotations
@@ -16,6 +20,7 @@ ENTRIES_MAX = 50_000
 """Above this number of entries, a matrix is better written as a formula."""
 
 _Masks = tuple[int, int]
+"""Two sets of rows of the matrix, with a bit for each row: those that surely fit, and those that may fit."""
 
 
 class Walk(NamedTuple):
@@ -27,54 +32,59 @@ class Walk(NamedTuple):
 
 def walk_of(matrix: Matrix, classes: tuple[Classes, ...]) -> Walk | None:
     """Return the tables of a matrix, or `None` if they would be too large."""
-    start: _Masks = ((1 << len(matrix.rows)) - 1,) * 2
+    all_rows = (1 << len(matrix.rows)) - 1
+    start: _Masks = (all_rows, all_rows)
     if not classes:
         return Walk((), _truth(matrix, start))
-    states: list[list[_Masks]] = [[start]]
-    steps: list[list[int]] = []
+    states = [start]
+    transitions: list[list[int]] = []
     entries = 0
     for place, column in enumerate(classes):
-        cells = _cells(matrix, place, column)
-        numbers: dict[_Masks, int] = {}
-        step = []
-        for true, open_ in states[-1]:
+        cells = _list_fitting_rows(matrix, place, column)
+        next_states: dict[_Masks, int] = {}
+        table = []
+        for surely_fit, may_fit in states:
             entries += len(cells)
             if entries > ENTRIES_MAX:
                 return None
-            step += [numbers.setdefault((true & cell_true, open_ & cell_open), len(numbers)) for cell_true, cell_open in cells]
-        states.append(list(numbers))
-        steps.append(step)
-    return Walk(_merged(steps, [_truth(matrix, state) for state in states[-1]], [column.size for column in classes]), 0)
+            for cell_surely_fits, cell_may_fit in cells:
+                table.append(next_states.setdefault((surely_fit & cell_surely_fits, may_fit & cell_may_fit), len(next_states)))
+        states = list(next_states)
+        transitions.append(table)
+    truths = [_truth(matrix, state) for state in states]
+    return Walk(_merge_states(transitions, truths, [column.size for column in classes]), truth=0)
 
 
-def _cells(matrix: Matrix, place: int, column: Classes) -> list[_Masks]:
+def _list_fitting_rows(matrix: Matrix, place: int, column: Classes) -> list[_Masks]:
     """The rows whose cell is TRUE, and those whose cell is not FALSE, for each class of the column."""
     masks = []
     for number in range(column.size):
-        true = open_ = 0
+        surely_fit = may_fit = 0
         for row, matrix_row in enumerate(matrix.rows):
             cell = matrix_row.cells[place]
             truth = TRUE if cell is None else column.truths[cell][number]
-            true |= (truth == TRUE) << row
-            open_ |= (truth != FALSE) << row
-        masks.append((true, open_))
+            surely_fit |= (truth == TRUE) << row
+            may_fit |= (truth != FALSE) << row
+        masks.append((surely_fit, may_fit))
     return masks
 
 
 def _truth(matrix: Matrix, state: _Masks) -> int:
+    """Return the truth of a final state. It is true if no row rules it out, and a row lists it or the matrix allows unlisted ones."""
     listed = sum(row.listed << number for number, row in enumerate(matrix.rows))
     ruled_out = sum((not row.listed) << number for number, row in enumerate(matrix.rows))
 
     def any_of(rows: int) -> int:
-        if state[0] & rows:
+        surely_fit, may_fit = state
+        if surely_fit & rows:
             return TRUE
-        return UNKNOWN if state[1] & rows else FALSE
+        return UNKNOWN if may_fit & rows else FALSE
 
     return int(min(max(matrix.unlisted, any_of(listed)), TRUE - any_of(ruled_out)))
 
 
-def _merged(steps: list[list[int]], ends: list[int], widths: list[int]) -> tuple[tuple[int, ...], ...]:
-    """Merge equivalent states, working from the last column to the first."""
+def _merge_states(steps: list[list[int]], ends: list[int], widths: list[int]) -> tuple[tuple[int, ...], ...]:
+    """Merge the states whose entries are equal, from the last column to the first. `ends` has the truth of each final state."""
     tables: list[tuple[int, ...]] = []
     for step, width in zip(reversed(steps), reversed(widths), strict=True):
         rows = [tuple(ends[state] for state in step[first : first + width]) for first in range(0, len(step), width)]

@@ -1,6 +1,7 @@
-"""Merge normalised rows that describe the same deployment.
+"""Merges rows of the normal form (see `rows.py`) that have the same key, and so describe the same deployment.
 
-A fact on which rows disagree is unknown. A listing on which they disagree, including on whether it is complete, is unknown as a whole.
+A fact that only some rows state is kept. A fact on which rows disagree is unknown. A listing, such as the nodes, on which they disagree
+is unknown as a whole, also if they disagree only on whether it is complete.
 """
 
 from __future__ import annotations
@@ -25,35 +26,50 @@ def merge_rows(rows: Sequence[Mapping[str, Any]]) -> tuple[dict[str, Any], tuple
     merged: dict[str, Any] = {KEY: rows[0][KEY]}
     disagreements = []
     # An absent field may have only its `|absent` column.
-    names = dict.fromkeys(name.removesuffix(_ABSENT).removesuffix(_COMPLETE) for row in rows for name in row if name != KEY)
+    columns = (column for row in rows for column in row)
+    names = dict.fromkeys(column.removesuffix(_ABSENT).removesuffix(_COMPLETE) for column in columns if column != KEY)
     for name in names:
-        stating = [row for row in rows if row.get(name) is not None or row.get(absent_column(name)) is True]
-        if name in LISTINGS:
-            known = [row for row in rows if row.get(name) is not None or row.get(complete_column(name)) is True]
-            if not known:
-                continue
-            if all(_same_items(row, known[0], name) for row in known):
-                merged[name] = known[0].get(name)
-                merged[complete_column(name)] = known[0].get(complete_column(name)) is True
-            else:
-                disagreements.append(name)
-                merged[complete_column(name)] = False
-        elif stating and len({_comparable(name, row.get(name)) for row in stating}) == 1:
-            if stating[0].get(name) is None:
-                merged[absent_column(name)] = True
-            else:
-                merged[name] = stating[0][name]
-        elif stating:
+        merge = _merge_listing if name in LISTINGS else _merge_field
+        cells, do_rows_agree = merge(rows, name)
+        merged.update(cells)
+        if not do_rows_agree:
             disagreements.append(name.partition("|")[0])
     return merged, tuple(disagreements)
 
 
-def _same_items(first_row: Mapping[str, Any], other: Mapping[str, Any], name: str) -> bool:
+def _merge_field(rows: Sequence[Mapping[str, Any]], name: str) -> tuple[dict[str, Any], bool]:
+    """Return the merged cells of a field, and whether the rows agree on it."""
+    absent = absent_column(name)
+    values = []  # `None` stands for "absent".
+    for row in rows:
+        if row.get(name) is not None or row.get(absent) is True:
+            values.append(row.get(name))
+    if not values:
+        return {}, True
+    if len({_comparable(name, value) for value in values}) > 1:
+        return {}, False
+    if values[0] is None:
+        return {absent: True}, True
+    return {name: values[0]}, True
+
+
+def _merge_listing(rows: Sequence[Mapping[str, Any]], name: str) -> tuple[dict[str, Any], bool]:
+    """Return the merged cells of a listing, and whether the rows agree on it."""
     complete = complete_column(name)
-    return first_row.get(name) == other.get(name) and (first_row.get(complete) is True) == (other.get(complete) is True)
+    lists = []
+    for row in rows:
+        items, is_complete = row.get(name), row.get(complete) is True
+        if items is not None or is_complete:
+            lists.append({name: items, complete: is_complete})
+    if not lists:
+        return {}, True
+    if any(other != lists[0] for other in lists):
+        return {complete: False}, False
+    return lists[0], True
 
 
 def _comparable(name: str, value: Any) -> object:
+    """Return a value in the form in which rows must agree. For a version, that is its order key rather than its spelling."""
     if name in FIELDS and FIELDS[name].kind == "version" and isinstance(value, str):
         return version_key(value) or value
     return value

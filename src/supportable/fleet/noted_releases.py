@@ -1,4 +1,7 @@
-"""Counts the releases in an inventory's notes, such as `Description`. They are only quoted, because a note may be out of date."""
+"""Counts the releases that an inventory names in free text, such as a column `Description`, and warns of those that have ended.
+
+A note such as "migrated from Windows Server 2008" may be out of date, so it never becomes a fact. The report only quotes it.
+"""
 
 from __future__ import annotations
 

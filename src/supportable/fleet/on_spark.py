@@ -1,7 +1,8 @@
-"""Check a fleet on Spark, with the same results as `fleet.judging.check_fleet`.
+"""Runs `fleet check` on Spark, with the same results as `fleet.judging.check_fleet`, which explains them.
 
-Spark reads a normalised inventory directly; any other is first read through its mapping on this machine. The table is written as a folder
-of files.
+Spark reads a normalised inventory (Parquet, as `fleet normalise` writes it) directly. Any other, such as a CSV export, is first
+normalised on this machine. Spark counts each vendor's support levels and writes their table, as a folder of files. For the answers, this
+process finds the distinct sets of facts, and Spark's executors answer each of them.
 """
 
 from __future__ import annotations
@@ -16,6 +17,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from supportable.errors import EngineError, Place
 from supportable.files.arguments import as_path, require_type
 from supportable.fleet import judging
+from supportable.fleet.answer_tables import answers_output
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.doubts import rows_in_effect
@@ -77,11 +79,11 @@ def check_fleet(
     output = None if output is None else as_path("output", output)
     answers = None if answers is None else as_path("answers", answers)
     cache = None if cache is None else Path(as_path("cache", cache))
-    out = None if output is None else _address(output, cluster)
+    out = None if output is None else _locate_output(output, cluster)
     if out is not None:
         format_of(out)
     compiled = compiled_packs(asked.question(cache))
-    with _session(cluster) as session, _frame(session, asked, cluster) as (read, report, here):
+    with _open_session(cluster) as session, _open_frame(session, asked, cluster) as (read, report, local_file):
         if out is not None:
             refuse_existing(session, out)
         frame = frame_in_effect(read, asked.as_of, asked.inventory)
@@ -99,7 +101,7 @@ def check_fleet(
             write_rows(session, rows_frame(session, frame, judges, decided_by, asked.inventory), out)
         on_progress(deployments)
         says = judging.clause_texts(issuers, strict)
-        batches = _batches(asked, frame, here, each_answer=answers is not None)
+        batches = _read_batches(asked, frame, local_file, each_answer=answers is not None)
         report = report or report_of_normal(deployments, asked.inventory)
         answering, endings = _compute_answers(asked, compiled, batches, answers, session, on_progress, is_partial=bool(report.left_out))
         return FleetCheck(
@@ -117,12 +119,12 @@ def check_fleet(
         )
 
 
-def _batches(question: judging.FleetQuestion, frame: DataFrame, here: Path | None, *, each_answer: bool) -> Iterable[Any]:
+def _read_batches(question: judging.FleetQuestion, frame: DataFrame, local_file: Path | None, *, each_answer: bool) -> Iterable[Any]:
     """Return the rows on this machine: from their local file, or else from Spark if answers are wanted."""
     from supportable.fleet.engines.spark_fleet import batches_of
 
-    if here is not None:
-        return rows_in_effect(NormalFleet(str(here)), question.as_of)
+    if local_file is not None:
+        return rows_in_effect(NormalFleet(str(local_file)), question.as_of)
     if each_answer or (question.different_max and not question.documents):
         return batches_of(frame, question.inventory)
     return ()
@@ -145,7 +147,7 @@ def _compute_answers(
     list_each, distribute = answers is not None, partial(in_executors, session, question.inventory)
     answering = judging.answering_for(question, compiled, list_each, distribute, names_releases=question.names_releases or list_each)
     endings = EndOfSupportCounter(compiled, question.as_of, question.known)
-    with judging.answers_output(answers, question.as_of) as answer_writer:
+    with answers_output(answers, question.as_of) as answer_writer:
         for batch in answer_writer.passing(batches):
             endings.take(with_derived(batch))
             if answering is not None:
@@ -156,7 +158,7 @@ def _compute_answers(
     return answering, endings
 
 
-def _address(output: str, cluster: Cluster) -> str:
+def _locate_output(output: str, cluster: Cluster) -> str:
     """Return an output location as Spark expects it; raise `EngineError` if a local one already exists."""
     if "://" in output or not cluster.here:
         return output
@@ -169,7 +171,7 @@ def _address(output: str, cluster: Cluster) -> str:
 
 
 @contextmanager
-def _session(cluster: Cluster) -> Iterator[SparkSession]:
+def _open_session(cluster: Cluster) -> Iterator[SparkSession]:
     """Yield the caller's session, or a new one that is stopped afterwards."""
     if cluster.session is not None:
         yield cluster.session
@@ -184,15 +186,17 @@ def _session(cluster: Cluster) -> Iterator[SparkSession]:
 
 
 @contextmanager
-def _frame(session: SparkSession, question: judging.FleetQuestion, cluster: Cluster) -> Iterator[tuple[DataFrame, Any, Path | None]]:
+def _open_frame(session: SparkSession, question: judging.FleetQuestion, cluster: Cluster) -> Iterator[tuple[DataFrame, Any, Path | None]]:
     """Yield the normalised inventory as a data frame, the report on its rows, and its local file if it has one."""
     from supportable.fleet.engines.spark_fleet import frame_of, read_frame
 
     # Without a mapping, what this machine cannot find is normalised Parquet that only the cluster can reach.
     if question.is_normalised or (question.mapping == judging.NORMAL and not is_within_reach(question.inventory)):
-        local = Path(question.inventory)
-        here = local if cluster.here and local.exists() else None
-        yield read_frame(session, question.inventory if here is None else here.absolute().as_uri()), None, here
+        local_file = Path(question.inventory)
+        if cluster.here and local_file.exists():
+            yield read_frame(session, local_file.absolute().as_uri()), None, local_file
+        else:
+            yield read_frame(session, question.inventory), None, None
         return
     with tempfile.TemporaryDirectory(prefix="supportable-") as folder:
         normal = Path(folder) / "normal.parquet"

@@ -1,6 +1,11 @@
-"""Forecast a fleet's support levels, and compare them across policies, dates or inventories.
+"""Runs `fleet forecast` and `fleet diff`, which both compare a fleet's support *levels* ("full", "limited", ...) between moments.
 
-The packs of all dates are merged (`fleet/snapshots.py`), so an inventory is evaluated once, however many dates there are.
+A *moment* is the rules (*packs*) of one *issuer* (vendor) as they stand on a date. A forecast has one for each day on which a rule starts
+or ends, and reports the days on which levels change. A diff has two sides, which may differ in inventory, packs and date. It evaluates
+all eight combinations of these, to tell how much of each change is due to which.
+
+An inventory is evaluated only once, however many moments there are: the packs of all moments are merged (`snapshots.py`), and rows with
+the same outcome for every rule are counted together as a *pattern* (`mask_patterns.py`). The level at any moment follows from a pattern.
 """
 
 from __future__ import annotations
@@ -62,7 +67,7 @@ PacksByIssuer = dict[str, list[Pack]]
 
 
 def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, cache: Path | None = None) -> FleetForecast:
-    """Evaluate an inventory for each date from `asked.as_of` to `until` on which a document, clause or table row starts or ends."""
+    """Evaluate an inventory for each date from `question.as_of` to `until` on which a document, clause or table row starts or ends."""
     mapping = question.load_mapping()
     every_pack = [with_topics(pack, mapping.possible_topics) for pack in whole_packs(question.packs, question.documents, cache)]
     issuers = _by_issuer(every_pack)
@@ -76,15 +81,15 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
         fleet = Fleet(inventory, mapping)
         observers: list[BatchObserver] = [endings] if answering is None else [endings, answering]
         patterns = collect_patterns(tables, rows_in_effect(fleet, question.as_of), on_progress, observers)
-        courses = tuple(_issuer_forecast(issuer, tables[issuer], days[issuer], patterns[issuer]) for issuer in issuers)
+        forecasts = tuple(_issuer_forecast(issuer, tables[issuer], days[issuer], patterns[issuer]) for issuer in issuers)
         reasons: list[Reason] = []
-        for course in courses:
-            for turn in course.turns:
+        for forecast in forecasts:
+            for turn in forecast.turns:
                 reasons += (*turn.falls_because, *turn.others_because)
         return FleetForecast(
             where=question.inventory,
             report=fleet.report(),
-            issuers=with_findings(courses, issuers, rows_in_effect(Fleet(inventory, mapping), question.as_of), question.known),
+            issuers=with_findings(forecasts, issuers, rows_in_effect(Fleet(inventory, mapping), question.as_of), question.known),
             says=_clause_texts(issuers.values(), reasons),
             first=question.as_of,
             until=until,
@@ -114,18 +119,21 @@ def _clause_texts(packs: Iterable[Iterable[Pack]], reasons: Iterable[Reason]) ->
 def _forecast_tables(issuer: str, packs: Sequence[Pack], question: FleetQuestion, until: str) -> tuple[MomentTables, tuple[str, ...]]:
     from supportable.fleet.engines.snapshots import compile_moments
 
-    dated = [PackSelector(pack) for pack in packs]
-    turns = {day for pack in dated for day in pack.calendar.as_of if question.as_of < day <= until}
-    days = (question.as_of, *sorted(turns))
-    moments = [_packs_on(dated, day, question.known) for day in days]
+    selectors = [PackSelector(pack) for pack in packs]
+    change_days: set[str] = set()
+    for pack in selectors:
+        change_days.update(day for day in pack.calendar.as_of if question.as_of < day <= until)
+    days = (question.as_of, *sorted(change_days))
+    moments = [_packs_on(selectors, day, question.known) for day in days]
     return compile_moments(join(issuer, moments)), days
 
 
-def _packs_on(dated: Sequence[PackSelector], day: str, known: str) -> list[Pack]:
-    return [pack.on(as_of=day, known=known) for pack in dated]
+def _packs_on(selectors: Sequence[PackSelector], day: str, known: str) -> list[Pack]:
+    return [pack.on(as_of=day, known=known) for pack in selectors]
 
 
 def _issuer_forecast(issuer: str, moment_tables: MomentTables, days: Sequence[str], table: Any) -> IssuerForecast:
+    """Return the counts by level on the first day, and on each later one that changes a level. `table` has the patterns, or is `None`."""
     from supportable.fleet.engines.changes import ResponsibleClauses, side_of
     from supportable.fleet.engines.snapshots import masks_from
 
@@ -133,16 +141,16 @@ def _issuer_forecast(issuer: str, moment_tables: MomentTables, days: Sequence[st
         return IssuerForecast(issuer, ((days[0], dict.fromkeys(LEVELS, 0)),), ())
     masks = masks_from(table, moment_tables.tables.words)
     counts, keys = table.column("count").to_numpy(), table.column("key")
-    behind = ResponsibleClauses(moment_tables)
+    responsible = ResponsibleClauses(moment_tables)
     sides = [side_of(moment_tables, number, masks) for number in range(len(days))]
     steps = [(days[0], count_levels(sides[0].states, counts))]
     turns = []
     for day, before, after in zip(days[1:], sides[:-1], sides[1:], strict=True):
-        moved = find_level_changes(behind, before, after, counts, keys)
-        if not moved.moves:
+        level_changes = find_level_changes(responsible, before, after, counts, keys)
+        if not level_changes.moves:
             continue
-        moves = tuple(move for move, _ in moved.moves)
-        because = dict(moved.because)
+        moves = tuple(move for move, _ in level_changes.moves)
+        because = dict(level_changes.because)
         falls = because.pop("falls", ())
         others = rank_reasons(chain.from_iterable(because.values()))
         turns.append(ChangeDate(day=day, moves=moves, falls_because=falls, others_because=others))
@@ -213,11 +221,11 @@ def diff_fleet(before: ComparisonSide, after: ComparisonSide, on_progress: Progr
     observers = (_answer_collector(before), _answer_collector(after))
     contracts_may_expire = before.as_of != after.as_of and CONTRACTS in mapping_before.listings
     if (before.inventory, before.mapping) == (after.inventory, after.mapping) and not contracts_may_expire:
-        pairs, reports = _one_inventory(issuer_tables, before, on_progress, observers)
+        pairs, reports = _collect_patterns_of_one(issuer_tables, before, on_progress, observers)
     else:
-        pairs, reports = _two_inventories(issuer_tables, before, after, on_progress, observers)
+        pairs, reports = _pair_patterns_of_two(issuer_tables, before, after, on_progress, observers)
 
-    differences = tuple(_difference(issuer, issuer_tables[issuer], pairs.get(issuer)) for issuer in issuers)
+    differences = tuple(_compare_levels(issuer, issuer_tables[issuer], pairs.get(issuer)) for issuer in issuers)
     reasons: list[Reason] = []
     for difference in differences:
         reasons += chain.from_iterable(difference.because.values())
@@ -268,27 +276,27 @@ def _diff_tables(issuer: str, policies: Sequence[tuple[Sequence[Pack], str]], da
 
     moments = []
     for packs, known in policies:
-        dated = [PackSelector(pack) for pack in packs if pack.issuer == issuer]
-        moments += [_packs_on(dated, day, known) for day in days]
+        selectors = [PackSelector(pack) for pack in packs if pack.issuer == issuer]
+        moments += [_packs_on(selectors, day, known) for day in days]
     return compile_moments(join(issuer, moments))
 
 
-def _one_inventory(
+def _collect_patterns_of_one(
     issuer_tables: Mapping[str, MomentTables], chosen: ComparisonSide, on_progress: Progress, observers: Sequence[BatchObserver]
 ) -> tuple[dict[str, Any], tuple[Any, ...]]:
     """Return each issuer's row patterns when both sides have the same inventory."""
-    with _opened(chosen) as fleet:
+    with _open_side(chosen) as fleet:
         return collect_patterns(issuer_tables, rows_in_effect(fleet, chosen.as_of), on_progress, observers), (fleet.report(),)
 
 
 @contextmanager
-def _opened(side: ComparisonSide) -> Iterator[Fleet]:
+def _open_side(side: ComparisonSide) -> Iterator[Fleet]:
     mapping = mapping_for(side.inventory, side.mapping)
     with open_mapped(side.inventory, mapping) as inventory:
         yield Fleet(inventory, mapping)
 
 
-def _two_inventories(
+def _pair_patterns_of_two(
     issuer_tables: Mapping[str, MomentTables],
     before: ComparisonSide,
     after: ComparisonSide,
@@ -298,7 +306,7 @@ def _two_inventories(
     """Return each issuer's patterns of row pairs matched by key; a side that lacks the row has NULLs."""
     reports = []
     tables: dict[str, list[str]] = {issuer: [] for issuer in issuer_tables}
-    with _opened(before) as first, _opened(after) as second:
+    with _open_side(before) as first, _open_side(after) as second:
         folder, connection = first.inventory.workspace.folder, first.inventory.workspace.connection
         for number, (fleet, side) in enumerate(((first, before), (second, after))):
             batches = rows_in_effect(fleet, side.as_of)
@@ -308,7 +316,8 @@ def _two_inventories(
         return {issuer: pair_patterns(connection, issuer_tables[issuer], paths) for issuer, paths in tables.items()}, tuple(reports)
 
 
-def _difference(issuer: str, moment_tables: MomentTables, table: Any) -> IssuerDiff:
+def _compare_levels(issuer: str, moment_tables: MomentTables, table: Any) -> IssuerDiff:
+    """Return how one issuer's levels changed, and why. `table` has the patterns, whose columns begin with `b` (before) or `a` (after)."""
     import numpy as np
 
     from supportable.fleet.engines.changes import ResponsibleClauses, side_of
@@ -323,15 +332,16 @@ def _difference(issuer: str, moment_tables: MomentTables, table: Any) -> IssuerD
         masks, is_listed = inventories[inventory]
         sides[inventory, policy, day] = side_of(moment_tables, 2 * policy + day, masks, is_listed)
     first, last = sides[0, 0, 0], sides[1, 1, 1]
-    moved = find_level_changes(ResponsibleClauses(moment_tables), first, last, counts, keys)
-    cube = np.stack([sides[mix].states for mix in COMBINATIONS], axis=1)
-    changes = [AttributedChange(move, add_shares(cube[rows], counts[rows])) for move, rows in moved.moves]
+    level_changes = find_level_changes(ResponsibleClauses(moment_tables), first, last, counts, keys)
+    # A line for each pattern, and a column for each combination.
+    states = np.stack([sides[mix].states for mix in COMBINATIONS], axis=1)
+    changes = [AttributedChange(move, add_shares(states[rows], counts[rows])) for move, rows in level_changes.moves]
     return IssuerDiff(
         issuer=issuer,
         before=count_levels(first.states, counts),
         after=count_levels(last.states, counts),
         changes=tuple(changes),
-        because=moved.because,
+        because=level_changes.because,
     )
 
 

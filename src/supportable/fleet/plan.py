@@ -1,7 +1,9 @@
-"""Plan the changes for every deployment of an inventory, with due dates.
+"""Runs `fleet plan`: plans the upgrades for every system of an inventory, and adds them up into a schedule (`FleetPlan`).
 
-The result is a `FleetPlan` and, optionally, an atomically written table with one row per deployment. `docs/fleets/reports.md` describes its
-columns.
+Planning is slow, so systems whose facts lead to the same plan are grouped into a *configuration*, which is planned once. Separately,
+systems are grouped by their *answer*: what `check` says of them today. A row refers to both by index.
+
+Optionally, a table or a workbook with a row for each system is written, atomically. `docs/fleets/reports.md` describes its columns.
 """
 
 from __future__ import annotations
@@ -55,7 +57,8 @@ from supportable.plan.search.search_space import Requirements
 from supportable.policy.load import compiled_packs
 
 FORMATS = ("text", "json", "html", "csv")
-_KIND = "|kind"
+_ANSWER_INDEX = "|kind"
+"""The temporary column with the index of a row's answer."""
 
 CONFIGURATIONS_MAX = 2_000
 """The number of configurations that get a plan, most common first."""
@@ -97,21 +100,26 @@ def _plan_rows(
 
         refuse_to_overwrite_inventory(fleet, output)
         planning = Planning(request._replace(reasons=False), question.question(cache), topics=list_topics(fleet))
-        model, issuers = planning.model, by_issuer(planning.selected_packs)
-        requirements = Requirements(planning.selected_packs, request.level, request.issuers, model.rules)
-        judging = TargetLevelJudge({name: issuers[name] for name in requirements.issuers}, request.level, requirements.named)
-        known = Configurations(FactCodes([*planning.whole, requirements.rules.pack], model, (*request.allow, *planning.topics)))
+        packs_by_issuer = by_issuer(planning.selected_packs)
+        requirements = Requirements(planning.selected_packs, request.level, request.issuers, planning.model.rules)
+        judge = TargetLevelJudge({name: packs_by_issuer[name] for name in requirements.issuers}, request.level, requirements.named)
+        codes = FactCodes([*planning.whole, requirements.rules.pack], planning.model, (*request.allow, *planning.topics))
+
+        # Reading the rows fills these four. The buffer keeps the rows until their plans are known.
+        grouping = Configurations(codes)
         buffer = JudgedRows(folder / "planned")
         answering = _start_answers(question, request, cache, list_each=is_workbook(output))
         names = NameCollector()
         batches = rows_in_effect(fleet, question.as_of)
         batches = names.passing(batches) if isinstance(writer, Sheets) else batches
-        counted, kind_of = _group_rows(batches, judging, known, answering, buffer if writer is not None else None, on_progress)
-        plans = _plans(planning, known, answering, kind_of, on_progress)
+        standings, answer_indices = _group_rows(batches, judge, grouping, answering, buffer if writer is not None else None, on_progress)
+
+        plans = _make_plans(planning, grouping, answering, answer_indices, on_progress)
         answers = answering.answers(on_progress) if answering is not None else []
-        configurations = [Configuration(*parts) for parts in zip(plans, known.counts, known.keys, known.groups, strict=True)]
-        lifts, alone = rank_changes(configurations, model)
+        configurations = [Configuration(*parts) for parts in zip(plans, grouping.counts, grouping.keys, grouping.groups, strict=True)]
+        lifts, alone = rank_changes(configurations, planning.model)
         work = list_work(configurations)
+
         if isinstance(writer, Sheets):
             assert answering is not None
             writer.is_partial = bool(fleet.tally.left_out)
@@ -122,9 +130,10 @@ def _plan_rows(
         elif writer is not None:
             on_progress("writing the rows")
             for _, rows in buffer.read():
-                writer.write(_finished(rows, plans, answers, question.as_of))
+                writer.write(_add_answers_and_plans(rows, plans, answers, question.as_of))
+
         says = {requirement.clause.id: requirement.clause.says for requirement in requirements.requirements}
-        status_counts = {status: counted[status] for status in TARGET_STATUSES}
+        status_counts = {status: standings[status] for status in TARGET_STATUSES}
         outcomes, deployments = count_outcomes(configurations)
         by_outcome = Counter(dict(_count_deployments(configurations, lambda plan: [plan.outcome])))
         return FleetPlan(
@@ -139,7 +148,7 @@ def _plan_rows(
             blocked=list_blockers(configurations),
             says=says,
             report=fleet.report(),
-            model=model.name,
+            model=planning.model.name,
             as_of=question.as_of,
             known=question.known,
             until=planning.until,
@@ -165,7 +174,9 @@ def _plan_rows(
 def _start_answers(question: FleetQuestion, request: Request, cache: Path | None, *, list_each: bool) -> AnswerCollector | None:
     """Return a collector of today's answers from the requested vendors."""
     packs = compiled_packs(question.question(cache))
-    requested = [pack for pack in packs if not request.issuers or pack.pack.issuer in request.issuers]
+    if not request.issuers:
+        return answering_for(question, list(packs), list_each)
+    requested = [compiled for compiled in packs if compiled.pack.issuer in request.issuers]
     return answering_for(question, requested, list_each)
 
 
@@ -177,49 +188,49 @@ def _count_deployments(
 
 
 def _group_rows(
-    batches: Iterable[Any], judging: Any, known: Any, answering: AnswerCollector | None, buffer: JudgedRows | None, on_progress: Progress
+    batches: Iterable[Any], judge: Any, grouping: Any, answering: AnswerCollector | None, buffer: JudgedRows | None, on_progress: Progress
 ) -> tuple[Counter[str], dict[int | None, int]]:
     """Group the rows into configurations. Return the counts by status, and the index of each configuration's answer."""
     from supportable.fleet.engines.derived import with_derived
 
     counted: Counter[str] = Counter()
-    kind_of: dict[int | None, int] = {}
+    answer_indices: dict[int | None, int] = {}
     for batch in batches:
-        rows = judging.rows(with_derived(batch), known, observed=batch)
+        rows = judge.rows(with_derived(batch), grouping, observed=batch)
         counted.update(rows.column("standing").to_pylist())
         kinds = answering.take(batch) if answering is not None else None
         if kinds is not None:
-            kind_of.update(zip(rows.column("configuration").to_pylist(), kinds.tolist(), strict=True))
+            answer_indices.update(zip(rows.column("configuration").to_pylist(), kinds.tolist(), strict=True))
         if buffer is not None:
-            buffer.write(0, _with_kinds(rows, kinds))
+            buffer.write(0, _with_answer_indices(rows, kinds))
         on_progress(counted.total())
-    return counted, kind_of
+    return counted, answer_indices
 
 
-def _plans(
-    planning: Planning, known: Any, answering: AnswerCollector | None, kind_of: Mapping[int | None, int], on_progress: Progress
+def _make_plans(
+    planning: Planning, grouping: Any, answering: AnswerCollector | None, answer_indices: Mapping[int | None, int], on_progress: Progress
 ) -> list[ConfigurationPlan]:
     """Return the plan for each configuration. The limit leaves out the rarest, so it affects few deployments."""
 
     def find_answer(number: int) -> Answer | None:
         answers = answering.answers(on_progress) if answering is not None else []
-        return answers[kind_of[number]] if answers else None
+        return answers[answer_indices[number]] if answers else None
 
-    numbers = range(len(known.counts))
-    chosen = sorted(numbers, key=lambda number: (-known.counts[number], known.keys[number]))[:CONFIGURATIONS_MAX]
-    plans = plan_on_all_cores(planning, {number: known.deployments[number] for number in chosen}, find_answer, on_progress)
+    numbers = range(len(grouping.counts))
+    chosen = sorted(numbers, key=lambda number: (-grouping.counts[number], grouping.keys[number]))[:CONFIGURATIONS_MAX]
+    plans = plan_on_all_cores(planning, {number: grouping.deployments[number] for number in chosen}, find_answer, on_progress)
     unplanned = ConfigurationPlan(NOT_SEARCHED)
     return [plans.get(number) or with_urgent_work(unplanned, find_answer(number), planning.until) for number in numbers]
 
 
-def _with_kinds(rows: Any, kinds: Any) -> Any:
+def _with_answer_indices(rows: Any, kinds: Any) -> Any:
     """Append the index of each row's answer."""
     import pyarrow as pa
 
-    return rows.append_column(_KIND, pa.nulls(rows.num_rows, pa.int64()) if kinds is None else pa.array(kinds))
+    return rows.append_column(_ANSWER_INDEX, pa.nulls(rows.num_rows, pa.int64()) if kinds is None else pa.array(kinds))
 
 
-def _finished(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answer], today: str) -> Any:
+def _add_answers_and_plans(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answer], today: str) -> Any:
     """Add answers and plans to the rows. Without `answers`, the status is the one from which the plan started."""
     import pyarrow as pa
 
@@ -230,19 +241,25 @@ def _finished(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answe
         plan = plans[row["configuration"]] if row["configuration"] is not None else ConfigurationPlan(NOT_COVERED_OUTCOME)
         row["status"] = plan.status
         if answers:
-            answer = answers[row[_KIND]]
+            answer = answers[row[_ANSWER_INDEX]]
             row.update(status=answer.status, headline=answer.headline, conditions=list(answer.conditions))
             if plan.outcome != NOTHING_TO_DO:
                 row["due"] = {Group.ACT_NOW: today, Group.ENDS_SOON: answer.until}.get(answer.group)
-        row.update({"proven": plan.proven} if plan.outcome in OUTCOMES else {"configuration": None})
-        called = {name.removeprefix("names|"): names or [] for name, names in row.items() if name.startswith("names|")}
+        if plan.outcome in OUTCOMES:
+            row["proven"] = plan.proven
+        else:
+            row["configuration"] = None
+
+        # A shared plan knows nodes only by position. Columns such as `names|nodes` have their names in this system.
+        item_names = {}
+        for column, names in row.items():
+            if column.startswith("names|"):
+                item_names[column.removeprefix("names|")] = names or []
         if plan.way is not None:
-            row.update(cost=plan.cost, changes=row_words(plan.way, called))
+            row.update(cost=plan.cost, changes=row_words(plan.way, item_names))
         if plan.way is not None or plan.tasks:
-            row.update(
-                due=next((task.by or today for task in plan.tasks), None),
-                steps=list(_describe_steps(plan, called.get(NODES, ()))),
-            )
+            row["due"] = (plan.tasks[0].by or today) if plan.tasks else None
+            row["steps"] = list(_describe_steps(plan, item_names.get(NODES, ())))
     return pa.Table.from_pylist(records, ROWS)
 
 

@@ -1,4 +1,8 @@
-"""Plan many configurations with the workers that compute answers. A plan does not depend on those that were made before it."""
+"""Spreads the planning for a fleet over worker processes. A *configuration* is the facts that some systems share, and gets one plan.
+
+The workers are those that compute answers (`engines/answer_processes.py`), so `Planner` has the methods that they call: `answers`,
+`portable` and `opened`. A plan does not depend on those that were made before it, so the result is the same with any number of workers.
+"""
 
 from __future__ import annotations
 
@@ -54,7 +58,8 @@ def plan_on_all_cores(
     # A cost model that came through a pipe cannot be read again.
     can_share = planning.request.cost is None or planning.request.cost.is_file()
     plans: dict[int, ConfigurationPlan] = {}
-    with closing(in_workers(Planner(planning), list_chunks(), workers_max=total // PLANS_PER_WORKER_MIN if can_share else 1)) as results:
+    workers_max = total // PLANS_PER_WORKER_MIN if can_share else 1
+    with closing(in_workers(Planner(planning), list_chunks(), workers_max=workers_max)) as results:
         for place, plan in zip(order, chain.from_iterable(results), strict=True):
             # Repeating a plan that failed raises its error in this process.
             plans[place] = plan or plan_configuration(planning, deployments[place], find_answer(place))
@@ -63,6 +68,7 @@ def plan_on_all_cores(
 
 
 def _name_stack(deployment: Deployment) -> list[str]:
+    """Return the application, its release and the operating system of the first node."""
     return [str(node.get(field)) for node in deployment.node_views()[:1] for field in (PRODUCT, RELEASE, SYSTEM)]
 
 

@@ -1,7 +1,8 @@
-"""Aggregate the plans of all configurations: the changes in order of benefit, and the blockers.
+"""The result of `fleet plan` (`FleetPlan`), and the parts of it that rank the changes and list what blocks a plan.
 
-To *lift* a deployment is to bring it to the target level. A *round* is a set of changes that lifts some.
-`standings` reflect today's levels without assumptions, whereas plans are based on the answer and on the years ahead.
+A *configuration* is a group of deployments that share one plan. To *lift* a deployment is to bring it to the target level of support.
+A *round* is a set of changes that lifts some: if one upgrade is all that most deployments need, it is the first round (see `impact.py`).
+A *clause* is a rule of an *issuer* (a vendor).
 """
 
 from __future__ import annotations
@@ -70,33 +71,35 @@ class Blocker(NamedTuple):
 
 
 class FleetPlan(NamedTuple):
-    """The result of planning for an inventory.
-
-    `standings` counts deployments. `outcomes` and `deployments` count the planned configurations and deployments by `OUTCOMES`. `lifts` is
-    the greedy order of changes, `alone` lists each complete set, and `blocked` the blockers. `first` counts the deployments that have no
-    plan because a field that identifies their software is unknown. `jobs` is the work by due date; `lasting` deployments need none before
-    `until`. `named` holds the issuers that the user selected.
-    """
+    """The result of planning for an inventory."""
 
     where: str
     level: str
     issuers: tuple[str, ...]
     standings: Mapping[str, int]
+    """The deployments by `TARGET_STATUSES`: today, and without assumptions. Plans use assumptions, and look at the years ahead."""
     outcomes: Mapping[str, int]
+    """The planned configurations by `OUTCOMES`."""
     deployments: Mapping[str, int]
+    """The planned deployments by `OUTCOMES`."""
     lifts: tuple[Lift, ...]
     alone: tuple[ChangeSet, ...]
     blocked: tuple[Blocker, ...]
     says: Mapping[str, str]
+    """The text of each clause."""
     report: Any
     model: str
     as_of: str
     known: str
     until: str
     named: tuple[str, ...]
+    """The issuers that the user selected."""
     first: Ranked
+    """The unknown fields that identify software, with the number of deployments that have no plan for lack of each."""
     jobs: tuple[Job, ...]
+    """The work by due date."""
     lasting: int
+    """The number of deployments that need no work before `until`."""
     asks: Ranked
     offers: Ranked
     short: Ranked
@@ -189,12 +192,15 @@ def _report_change(change: Change, completed: Sequence[_CountedPlan], model: Mod
     plans = [plan for plan in completed if change in plan.way.changes]
     move = model.moves.get(change.field)
     is_check = change.kind == "look" and change.field not in LISTINGS
+    turns_out = _count_expected_values(change, plans) if is_check else ()
+    comes_with = _count_side_effects(move.resets, plans) if move and not is_check else ()
+    deployments = sum(plan.deployments for plan in plans)
     return ChangeReport(
         change=change,
         does=move.does if move else "",
-        deployments=sum(plan.deployments for plan in plans),
-        turns_out=_count_expected_values(change, plans) if is_check else (),
-        comes_with=_count_side_effects(move.resets, plans) if move and not is_check else (),
+        deployments=deployments,
+        turns_out=turns_out,
+        comes_with=comes_with,
         clauses=tallied((way.clauses[change], deployments) for way, deployments in plans),
     )
 

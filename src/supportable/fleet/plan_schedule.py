@@ -1,6 +1,8 @@
-"""Group the tasks of all configurations by due date.
+"""Merges the upgrade plans of a fleet into a schedule of jobs.
 
-Among tasks due now, unsupported deployments come first. A cluster that needs work both now and later appears in two jobs.
+A *configuration* is a group of systems with the same facts. Its plan has *tasks*: steps with a due date. Tasks with the same steps and
+date make one *job*, so if three configurations need the same upgrade by the same day, the schedule lists it once, with all their systems.
+A cluster that needs work both now and later appears in two jobs. An upgrade of hosts is one job for all their guests (virtual machines).
 """
 
 from __future__ import annotations
@@ -53,110 +55,135 @@ class Job(NamedTuple):
 
 
 _Pairs = Sequence[tuple[Task, Configuration]]
+"""Tasks, each with the configuration whose plan has it."""
 
 
-def jobs_of(found: Iterable[Configuration]) -> tuple[Job, ...]:
+def jobs_of(configurations: Iterable[Configuration]) -> tuple[Job, ...]:
     """Return the work in the order in which it is due, with all steps of each system."""
-    return _group_tasks([(task, configuration) for configuration in found for task in configuration.plan.tasks])
+    return _group_tasks([(task, configuration) for configuration in configurations for task in configuration.plan.tasks])
 
 
-def list_work(found: Iterable[Configuration]) -> tuple[Job, ...]:
-    """Return the same for people: the hosts get one job for each release and target, which is due as early as any guest needs it."""
-    return _group_tasks([(task, configuration) for configuration in found for task in configuration.plan.work])
+def list_work(configurations: Iterable[Configuration]) -> tuple[Job, ...]:
+    """Return the schedule for people: hosts get one job for each release and target, which is due as early as any guest needs it."""
+    return _group_tasks([(task, configuration) for configuration in configurations for task in configuration.plan.work])
 
 
-def _group_tasks(tasks: _Pairs) -> tuple[Job, ...]:
-    grouped: dict[object, list[tuple[Task, Configuration]]] = {}
-    for task, configuration in sorted(tasks, key=lambda pair: (pair[0].by or "", bool(pair[0].hosts and pair[0].hosts.is_guest))):
-        alike = (task.hosts.release if task.hosts else task.by, tuple(step.title for step in task.steps))
-        grouped.setdefault(alike, []).append((task, configuration))
-    return tuple(map(_job, sorted(grouped.values(), key=_urgency)))
+def _group_tasks(pairs: _Pairs) -> tuple[Job, ...]:
+    pairs_by_job: dict[object, list[tuple[Task, Configuration]]] = {}
+    # A job takes its date from its first task, so the earliest must come first.
+    for task, configuration in sorted(pairs, key=lambda pair: (pair[0].by or "", pair[0].is_on_hosts_of_guest)):
+        titles = tuple(step.title for step in task.steps)
+        release_or_date = task.hosts.release if task.hosts else task.by
+        pairs_by_job.setdefault((release_or_date, titles), []).append((task, configuration))
+    return tuple(map(_make_job, sorted(pairs_by_job.values(), key=_urgency)))
 
 
 def _urgency(pairs: _Pairs) -> tuple[object, ...]:
-    first = pairs[0][0]
-    # Guests wait for their hosts, and a later release of those for an earlier one.
-    hosts = (first.hosts is None, first.hosts.release if first.hosts else "")
-    worst = 0 if first.by else min(STATUSES.index(configuration.plan.status) for _, configuration in pairs)
+    """Return the sort key of a job: by date, then hosts first, fixes before routine work, the worst status, the most systems."""
+    first_task, _ = pairs[0]
+    # Guests wait for their hosts, and hosts get their upgrades in the order of the releases.
+    hosts_first = (first_task.hosts is None, first_task.hosts.release if first_task.hosts else "")
     is_routine = not any(task.fixes_problem for task, _ in pairs)
-    return first.by or "", hosts, is_routine, worst, -sum(configuration.deployments for _, configuration in pairs), first.hours
+    worst_status = 0 if first_task.by else min(STATUSES.index(configuration.plan.status) for _, configuration in pairs)
+    deployments = sum(configuration.deployments for _, configuration in pairs)
+    return first_task.by or "", hosts_first, is_routine, worst_status, -deployments, first_task.hours
 
 
-def _job(pairs: _Pairs) -> Job:
-    first = pairs[0][0]
-    checks = tuple(dict.fromkeys(check for task, _ in pairs for check in task.checks))
-    how = [f"{step.instructions} Impact: {step.impact}.".lstrip() for task, _ in pairs for step in task.steps]
-    # The owners of guests do not upgrade the hosts.
-    owned = [configuration for task, configuration in pairs if not (task.hosts and task.hosts.is_guest)]
+def _make_job(pairs: _Pairs) -> Job:
+    checks: list[str] = []
+    instructions: list[str] = []
+    all_keys: list[str] = []
+    owners, awaited_releases = Counter[str](), Counter[str]()
+    deployments = hours = 0
+    for task, configuration in pairs:
+        checks += task.checks
+        instructions += [f"{step.instructions} Impact: {step.impact}.".lstrip() for step in task.steps]
+        all_keys += configuration.keys
+        deployments += configuration.deployments
+        hours += task.hours * configuration.deployments
+        if not task.is_on_hosts_of_guest:  # The owners of guests do not upgrade the hosts.
+            owners.update(configuration.groups)
+        if task.waits_for:
+            awaited_releases[task.waits_for] += configuration.deployments
+
+    first_task, _ = pairs[0]
+    example_keys = _list_example_keys(configuration for _, configuration in pairs)
     job = Job(
-        by=first.by,
-        steps=tuple(dict.fromkeys(step.title for step in first.steps)),
-        how=tuple(dict.fromkeys((*checks, *how))),
-        checks=checks,
+        by=first_task.by,
+        steps=tuple(dict.fromkeys(step.title for step in first_task.steps)),
+        how=tuple(dict.fromkeys(checks + instructions)),
+        checks=tuple(dict.fromkeys(checks)),
         checklists=tuple(_list_variants(pairs)),
         why=tallied((task.why, configuration.deployments) for task, configuration in pairs),
-        deployments=sum(configuration.deployments for _, configuration in pairs),
-        keys=tuple(sorted(key for _, configuration in pairs for key in configuration.keys[:KEYS_MAX])[:KEYS_MAX]),
-        groups=tallied(((name,), count) for configuration in owned for name, count in configuration.groups.items()),
-        hours=sum(task.hours * configuration.deployments for task, configuration in pairs),
-        all_keys=tuple(sorted(key for _, configuration in pairs for key in configuration.keys)),
-        waiting=tallied(((task.waits_for,), configuration.deployments) for task, configuration in pairs if task.waits_for),
+        deployments=deployments,
+        keys=tuple(example_keys),
+        groups=ranked(owners),
+        hours=hours,
+        all_keys=tuple(sorted(all_keys)),
+        waiting=ranked(awaited_releases),
     )
-    return _add_hosts(job, pairs) if first.hosts else job
+    return _add_hosts(job, pairs) if first_task.hosts else job
 
 
 def _add_hosts(job: Job, pairs: _Pairs) -> Job:
     """Return the job for hosts with its guests, and with the one reason that most systems give for its date."""
-    earliest = tallied((task.why[:1], configuration.deployments) for task, configuration in pairs if task.by == job.by)
-    last = [configuration.plan for task, configuration in pairs if not any(later.hosts for later in _after(task, configuration.plan))]
-    return job._replace(
-        why=tuple((text, job.deployments) for text, _ in earliest[:1]),
-        hosts=share_hosts([(task.hosts, found.deployments, found.keys) for task, found in pairs if task.hosts]),
-        short=tuple(dict.fromkeys(text for plan in last if plan.hosts_end_early for text in plan.short)),
-    )
+    reasons = tallied((task.why[:1], configuration.deployments) for task, configuration in pairs if task.by == job.by)
+    systems = [(task.hosts, configuration.deployments, configuration.keys) for task, configuration in pairs if task.hosts]
+    early_ends: list[str] = []
+    for task, configuration in pairs:
+        if _is_last_on_hosts(task, configuration.plan) and configuration.plan.hosts_end_early:
+            early_ends += configuration.plan.short
+    why = tuple((text, job.deployments) for text, _ in reasons[:1])
+    return job._replace(why=why, hosts=share_hosts(systems), short=tuple(dict.fromkeys(early_ends)))
 
 
-def _after(task: Task, plan: ConfigurationPlan) -> Sequence[Task]:
-    return plan.work[plan.work.index(task) + 1 :]
+def _is_last_on_hosts(task: Task, plan: ConfigurationPlan) -> bool:
+    later_tasks = plan.work[plan.work.index(task) + 1 :]
+    return not any(later.hosts for later in later_tasks)
 
 
 def _list_variants(pairs: _Pairs) -> Iterator[StepSummary]:
     """Yield the steps of a job. Where the instructions differ, each heading says for which systems it is."""
-    for alike in zip(*(task.steps for task, _ in pairs), strict=True):
+    for same_step_of_each_task in zip(*(task.steps for task, _ in pairs), strict=True):
         variants: dict[object, tuple[StepSummary, list[Configuration]]] = {}
-        for step, (_, configuration) in zip(alike, pairs, strict=True):
+        for step, (_, configuration) in zip(same_step_of_each_task, pairs, strict=True):
             _, configurations = variants.setdefault((step.heading, step.checklist, step.guide), (step._replace(after=""), []))
             configurations.append(configuration)
         for step, configurations in variants.values():
             yield step._replace(heading=f"For {_name_systems(configurations)}: {step.heading}") if len(variants) > 1 else step
 
 
+def _list_example_keys(configurations: Iterable[Configuration]) -> list[str]:
+    return sorted(key for configuration in configurations for key in configuration.keys[:KEYS_MAX])[:KEYS_MAX]
+
+
 def _name_systems(configurations: Sequence[Configuration]) -> str:
-    keys = sorted(key for configuration in configurations for key in configuration.keys[:KEYS_MAX])[:KEYS_MAX]
+    keys = _list_example_keys(configurations)
     others = sum(configuration.deployments for configuration in configurations) - len(keys)
     return printable(joined([*keys, f"{others} more"] if others else keys))
 
 
-def count_scheduled(found: Iterable[Configuration]) -> int:
+def count_scheduled(configurations: Iterable[Configuration]) -> int:
     """Return the number of deployments that have a task."""
-    return sum(configuration.deployments for configuration in found if configuration.plan.tasks)
+    return sum(configuration.deployments for configuration in configurations if configuration.plan.tasks)
 
 
-def waiting_of(found: Sequence[Configuration]) -> tuple[tuple[str, int, str], ...]:
+def waiting_of(configurations: Sequence[Configuration]) -> tuple[tuple[str, int, str], ...]:
     """Return the problems whose plan depends on an open question, with a count and an example key, largest first."""
-    waiting = [
-        (" ".join(dict.fromkeys(configuration.plan.waiting)), configuration) for configuration in found if configuration.plan.waiting
-    ]
-    keys = {text: configuration.keys[0] for text, configuration in reversed(waiting)}
-    return tuple(
-        (text, count, keys[text]) for text, count in tallied(((text,), configuration.deployments) for text, configuration in waiting)
-    )
+    counts = Counter[str]()
+    example_keys: dict[str, str] = {}
+    for configuration in configurations:
+        if configuration.plan.waiting:
+            problems = " ".join(dict.fromkeys(configuration.plan.waiting))
+            counts[problems] += configuration.deployments
+            example_keys.setdefault(problems, configuration.keys[0])
+    return tuple((text, count, example_keys[text]) for text, count in ranked(counts))
 
 
-def without_plan(found: Iterable[Configuration]) -> dict[str, list[str]]:
+def without_plan(configurations: Iterable[Configuration]) -> dict[str, list[str]]:
     """Return the keys of the deployments that need a change and have no steps, by what stands in the way."""
     keys: dict[str, list[str]] = {}
-    for configuration in found:
+    for configuration in configurations:
         plan = configuration.plan
         reasons = plan.obstacles if plan.outcome == "no way" else plan.waiting
         if reasons:

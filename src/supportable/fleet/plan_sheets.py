@@ -1,4 +1,8 @@
-"""Adds the plans to a workbook: each system's own steps, and a sheet for the hosts below guests."""
+"""Adds the upgrade plans to the workbook that `fleet plan` writes.
+
+Each system's row gets a deadline, a checklist, and steps such as "Now: ..." or "Only its hosts must change: ...".
+The hosts below guests (virtual machines) are shared, so their upgrades go on a sheet of their own.
+"""
 
 from __future__ import annotations
 
@@ -24,33 +28,47 @@ _SEE_HOSTS = f"see the sheet {HOSTS_SHEET}"
 
 
 def add_plans(sheets: Sheets, answering: AnswerCollector, tables: Iterable[Any], plans: Sequence[ConfigurationPlan], today: str) -> None:
-    """Give each system its steps, and the day on which the first is due. `tables` have the same systems in the same order."""
-    records = [(record["configuration"], record.get(f"names|{NODES}") or ()) for table in tables for record in table.to_pylist()]
-    kinds = [kind for _, _, kind in answering.list_systems()]
-    without_steps = {kind for kind, (number, _) in zip(kinds, records, strict=True) if number is None or _lacks_steps(plans[number])}
-    urgent = [kind for kind in sorted(without_steps) if answering.answers()[kind].group in URGENT]
-    fixes = {kind: list_fixes(answer) for kind, answer in answering.name_releases(urgent).items()}
-    checklists = [list(_list_instructions(step for task in plan.own_work for step in task.steps if step.is_spelled_out)) for plan in plans]
-    for place, (kind, (number, nodes)) in enumerate(zip(kinds, records, strict=True)):
+    """Give each row of `sheets.systems` its steps, and the day on which the first is due.
+
+    `answering` and the Arrow `tables` have the same systems in the same order. For each, the one has the index of its answer, and
+    the other the index of its plan in `plans` (`None` if no rule covers it) and the names of its nodes.
+    """
+    answer_numbers = [number for _, _, number in answering.list_systems()]
+    plan_numbers: list[int | None] = []
+    node_names: list[Sequence[str]] = []
+    for table in tables:
+        for record in table.to_pylist():
+            plan_numbers.append(record["configuration"])
+            node_names.append(record.get(f"names|{NODES}") or ())
+
+    # An urgent system without steps gets fixes that name the releases to move to.
+    without_steps = set()
+    for answer_number, plan_number in zip(answer_numbers, plan_numbers, strict=True):
+        if plan_number is None or _lacks_steps(plans[plan_number]):
+            without_steps.add(answer_number)
+    urgent = [number for number in sorted(without_steps) if answering.answers()[number].group in URGENT]
+    fixes = {number: list_fixes(answer) for number, answer in answering.name_releases(urgent).items()}
+
+    checklists = [list(_list_instructions(plan)) for plan in plans]
+    for place, (answer_number, plan_number) in enumerate(zip(answer_numbers, plan_numbers, strict=True)):
         system = sheets.systems[place]
-        system = system._replace(
-            fixes=fixes.get(kind, system.fixes), deadline=today if system.row.group is Group.ACT_NOW else system.deadline
-        )
-        sheets.systems[place] = system if number is None else _add_plan(system, plans[number], nodes, today, checklists[number])
+        deadline = today if system.row.group is Group.ACT_NOW else system.deadline
+        system = system._replace(fixes=fixes.get(answer_number, system.fixes), deadline=deadline)
+        if plan_number is not None:
+            system = _add_plan(system, plans[plan_number], node_names[place], today, checklists[plan_number])
+        sheets.systems[place] = system
 
 
 def _lacks_steps(plan: ConfigurationPlan) -> bool:
-    """Systems that were left out to save time get no releases either."""
+    """Whether planning gave no steps. Plans that were skipped to save time do not count, because naming releases is slow too."""
     return not plan.tasks and plan.outcome != NOT_SEARCHED
 
 
 def _add_plan(system: SheetRow, plan: ConfigurationPlan, nodes: Sequence[str], today: str, checklist: Sequence[str]) -> SheetRow:
     early_ends = [] if plan.hosts_end_early else _describe_early_ends(plan.short)
     if plan.tasks:
-        # The hosts' date is in a guest's row only if that has nothing else, or cannot wait.
-        own = plan.own_work
-        first = own[0] if own and (system.row.group not in URGENT or own[0].by == plan.tasks[0].by) else plan.tasks[0]
-        fixes = [*_point_to_hosts(plan, is_first=first not in own), *_describe_tasks(own, nodes), *early_ends]
+        first = _choose_task_for_deadline(system, plan)
+        fixes = [*_point_to_hosts(plan, are_hosts_first=first not in plan.own_work), *_describe_tasks(plan.own_work, nodes), *early_ends]
         return system._replace(deadline=first.by or today, fixes=fixes, checklist=checklist)
     if plan.outcome == NOTHING_TO_DO:
         return system._replace(deadline="", fixes=system.fixes or ["No change is needed."])
@@ -59,16 +77,29 @@ def _add_plan(system: SheetRow, plan: ConfigurationPlan, nodes: Sequence[str], t
     return system._replace(fixes=["No steps were planned.", *plan.obstacles, *system.fixes, *questions, *early_ends])
 
 
+def _choose_task_for_deadline(system: SheetRow, plan: ConfigurationPlan) -> Task:
+    """Return the system's own first task. That of its hosts counts only if it has none, or if it is urgent and the dates differ."""
+    earliest = plan.tasks[0]
+    if not plan.own_work:
+        return earliest
+    own = plan.own_work[0]
+    if system.row.group in URGENT and own.by != earliest.by:
+        return earliest
+    return own
+
+
 def _describe_early_ends(ends: Iterable[str]) -> list[str]:
     return [f"Support still ends early. {text}" for text in ends]
 
 
-def _point_to_hosts(plan: ConfigurationPlan, *, is_first: bool) -> list[str]:
+def _point_to_hosts(plan: ConfigurationPlan, *, are_hosts_first: bool) -> list[str]:
     """Return a guest's line on its hosts, if their upgrade is all that is due first, and no step of its own waits for it."""
     if not plan.own_work:
         return [f"Only its hosts must change: {_SEE_HOSTS}."]
-    is_due_now = plan.work[0].by is None and plan.work[0] not in plan.own_work
-    if (is_first or is_due_now) and not any(task.waits_for for task in plan.own_work):
+    if any(task.waits_for for task in plan.own_work):
+        return []  # That task names the hosts itself.
+    are_hosts_due_now = plan.work[0].by is None and plan.work[0] not in plan.own_work
+    if are_hosts_first or are_hosts_due_now:
         return [f"{_say_when(plan.work[0].by)} Its hosts must change: {_SEE_HOSTS}."]
     return []
 
@@ -91,8 +122,11 @@ def _describe_tasks(tasks: Iterable[Task], nodes: Sequence[str]) -> Iterator[str
         yield from (f"{when} {title}" for title in others)
 
 
-def _list_instructions(steps: Iterable[StepSummary]) -> Iterator[str]:
-    """Yield the steps with one instruction on a line."""
+def _list_instructions(plan: ConfigurationPlan) -> Iterator[str]:
+    """Yield the checklist for a system's own steps, with one instruction on a line."""
+    steps: list[StepSummary] = []
+    for task in plan.own_work:
+        steps += [step for step in task.steps if step.is_spelled_out]
     numbered = (step._replace(label=str(number)) for number, step in enumerate(steps, 1))
     for step in shorten_steps(numbered):
         yield f"{step.label}. {step.introduction}"

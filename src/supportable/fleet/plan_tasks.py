@@ -1,6 +1,8 @@
-"""Turns the phases of one plan into the tasks that a fleet counts.
+"""Turns the upgrade plan for one system into the tasks that a fleet report counts.
 
-Hosts are shared, so people get their upgrade as one task for all guests. Programs get each system's whole plan.
+A plan (`Advice`) consists of phases: steps that share a due date. `list_tasks` makes one task of each phase, for JSON and tables.
+`list_work` makes the version for people, which differs for a guest (a virtual machine). If one phase upgrades first its hosts and then
+its operating system, these become two tasks, so that a report can list the upgrade of the hosts once for all their guests.
 """
 
 from __future__ import annotations
@@ -43,15 +45,22 @@ class Task(NamedTuple):
     fixes_problem: bool = False
     """Whether it is due now because of a problem, and is no routine update."""
     hosts: OnHosts | None = None
+    """Set if the task is an upgrade of hosts."""
     begins_with_extension: bool = False
+    """Whether its first step is to buy extended support."""
     waits_for: str = ""
     """The release that a guest's hosts must have first."""
+
+    @property
+    def is_on_hosts_of_guest(self) -> bool:
+        """Whether it changes the hosts below a virtual machine, rather than the system itself."""
+        return self.hosts is not None and self.hosts.is_guest
 
 
 class _Step(NamedTuple):
     """A step of a plan, and its words."""
 
-    done: ScheduledStep
+    scheduled: ScheduledStep
     words: StepSummary
 
 
@@ -68,52 +77,81 @@ def make_plain_step(title: str, how: str, *, impact: str) -> StepSummary:
 
 
 def list_work(advice: Advice, described: PlanSummary) -> tuple[Task, ...]:
-    """Return the tasks for people. If time is short, the system's own work begins with the extension."""
-    tasks = list(_part_tasks(advice, described) or list_tasks(advice, described))
-    offers = [offer for offer in advice.offers if advice.short_time and advice.short_time.needs(offer)]
-    own = [place for place, task in enumerate(tasks) if task.hosts is None]
-    if offers and own:
-        arrange = make_plain_step(printable(f"Arrange {name_offers(offers)}"), " ".join(described.urgent), impact="none")
-        tasks[own[0]] = tasks[own[0]]._replace(steps=(arrange, *tasks[own[0]].steps), begins_with_extension=True)
+    """Return the tasks for people. If support ends before the work can be finished, the first step is to buy extended support."""
+    if _has_separate_work_on_hosts(advice):
+        tasks = list(_split_off_hosts(advice, described))
+    else:
+        tasks = list(list_tasks(advice, described))
+    if not advice.short_time:
+        return tuple(tasks)
+    offers = [offer for offer in advice.offers if advice.short_time.needs(offer)]
+    own_places = [place for place, task in enumerate(tasks) if task.hosts is None]
+    if offers and own_places:
+        purchase = make_plain_step(printable(f"Arrange {name_offers(offers)}"), " ".join(described.urgent), impact="none")
+        first = tasks[own_places[0]]
+        tasks[own_places[0]] = first._replace(steps=(purchase, *first.steps), begins_with_extension=True)
     return tuple(tasks)
 
 
-def _part_tasks(advice: Advice, described: PlanSummary) -> tuple[Task, ...]:
-    """Return a task for each upgrade of the hosts, and one for the rest of each phase. Return none if the hosts stay as they are."""
-    on_hosts = [done for phase in advice.phases for done in phase.steps if done.hosts]
-    is_guest = any(node.values.get(VIRTUAL) for node in advice.start.nodes)
-    # Other work on a cluster of hosts, such as on its storage, is for the same people, and may have to come first.
-    if not on_hosts or not (is_guest or all(done.hosts for phase in advice.phases for done in phase.steps)):
-        return ()
+def _list_scheduled_steps(advice: Advice) -> list[ScheduledStep]:
+    return [scheduled for phase in advice.phases for scheduled in phase.steps]
 
-    cured = {rule.clause.id for done in on_hosts for rule in done.step.needed}
-    of_hosts = [finding.text for finding in _list_problems_of_hosts(advice.before) if finding.clause in cured]
-    others = [finding.text for finding in advice.before.findings if finding.text not in of_hosts]
-    release = _name_present_release(on_hosts[0], advice.start)
-    latest = OnHosts(release, is_guest)
+
+def _is_guest(deployment: Deployment) -> bool:
+    return any(node.values.get(VIRTUAL) for node in deployment.nodes)
+
+
+def _has_separate_work_on_hosts(advice: Advice) -> bool:
+    steps = _list_scheduled_steps(advice)
+    if not any(scheduled.hosts for scheduled in steps):
+        return False
+    # Other work on a cluster of hosts, such as on its storage, is for the same people, and may have to come first.
+    return _is_guest(advice.start) or all(scheduled.hosts for scheduled in steps)
+
+
+def _split_off_hosts(advice: Advice, described: PlanSummary) -> tuple[Task, ...]:
+    """Return a task for each upgrade of the hosts, and one for the rest of each phase."""
+    host_steps = [scheduled for scheduled in _list_scheduled_steps(advice) if scheduled.hosts]
+    is_guest = _is_guest(advice.start)
+    fixed_clauses = {rule.clause.id for scheduled in host_steps for rule in scheduled.step.needed}
+    # These two describe the hosts at the current step of the plan. Each upgrade of the hosts updates them.
+    host_release = _name_present_release(host_steps[0], advice.start)
+    host_problems = [finding.text for finding in _list_problems_of_hosts(advice.before) if finding.clause in fixed_clauses]
+    own_problems = [finding.text for finding in advice.before.findings if finding.text not in host_problems]
+
     host_tasks: list[Task] = []
     own_tasks: list[Task] = []
     for phase, steps in _list_phases(advice, described):
-        own, waits_for = [], ""
+        own_steps, waits_for = [], ""
         for step in steps:
-            if step.done.hosts:
-                task = _make_task(phase, [step], advice, of_hosts or [_NEEDED_BY_GUEST])
-                latest, release = OnHosts(release, is_guest), _name_reached_release(step.done)
-                of_hosts = [finding.text for finding in _list_problems_of_hosts(step.done.after)] or of_hosts
-                host_tasks.append(task._replace(hosts=latest, hours=0 if is_guest else task.hours))
-                continue
-            own.append(step)
-            if host_tasks and step.done.step.field in (SYSTEM, VALIDATION) and host_tasks[-1].by in (None, phase.by):
-                host_tasks[-1] = host_tasks[-1]._replace(hosts=latest._replace(is_awaited=True))
-                waits_for = release
-        if own:
-            own_phase = _with_own_date(phase, advice) if len(own) == len(steps) else phase
-            own_tasks.append(_make_task(own_phase, own, advice, others)._replace(waits_for=waits_for))
+            if step.scheduled.hosts:
+                task = _make_task(phase, [step], advice, host_problems or [_NEEDED_BY_GUEST])
+                host_tasks.append(task._replace(hosts=OnHosts(host_release, is_guest), hours=0 if is_guest else task.hours))
+                host_release = _name_reached_release(step.scheduled)
+                host_problems = [finding.text for finding in _list_problems_of_hosts(step.scheduled.after)] or host_problems
+            else:
+                own_steps.append(step)
+                if host_tasks and _must_wait_for(host_tasks[-1], step, phase):
+                    host_tasks[-1] = _mark_as_awaited(host_tasks[-1])
+                    waits_for = host_release
+        if own_steps:
+            own_phase = _with_own_date(phase, advice) if len(own_steps) == len(steps) else phase
+            own_tasks.append(_make_task(own_phase, own_steps, advice, own_problems)._replace(waits_for=waits_for))
     return tuple(sorted((*host_tasks, *_join_urgent(own_tasks)), key=lambda task: task.by or ""))
 
 
+def _must_wait_for(host_task: Task, step: _Step, phase: Phase) -> bool:
+    """Whether a guest's step waits for its hosts: it is a new operating system or a validation, and the hosts are due now or with it."""
+    return step.scheduled.step.field in (SYSTEM, VALIDATION) and host_task.by in (None, phase.by)
+
+
+def _mark_as_awaited(host_task: Task) -> Task:
+    assert host_task.hosts is not None
+    return host_task._replace(hosts=host_task.hosts._replace(is_awaited=True))
+
+
 def _with_own_date(phase: Phase, advice: Advice) -> Phase:
-    """A plan stops when the last known release of the hosts ends. That is no reason for a guest's work to be due earlier."""
+    """Return a guest's phase with its own end of support as due date, if it was due earlier only because the hosts' last release ends."""
     if phase.by and phase.ends and is_end_of_hosts(phase.by, advice.last):
         return phase._replace(by=phase.ends, ends=None)
     return phase
@@ -126,11 +164,13 @@ def is_end_of_hosts(day: str, answer: Answer) -> bool:
 
 
 def _list_problems_of_hosts(answer: Answer | None) -> list[Problem]:
-    return [finding for finding in answer.findings if not host_fields().isdisjoint(finding.fields)] if answer else []
+    if answer is None:
+        return []
+    return [finding for finding in answer.findings if not host_fields().isdisjoint(finding.fields)]
 
 
-def _name_reached_release(done: ScheduledStep) -> str:
-    return name_major_release(done.step.field, done.facts) if done.step.field in done.facts else done.name
+def _name_reached_release(scheduled: ScheduledStep) -> str:
+    return name_major_release(scheduled.step.field, scheduled.facts) if scheduled.step.field in scheduled.facts else scheduled.name
 
 
 def _name_present_release(first: ScheduledStep, start: Deployment) -> str:
@@ -152,23 +192,27 @@ def _make_task(phase: Phase, steps: Sequence[_Step], advice: Advice, problems: S
     """Return some steps of a phase as a task. The `problems` are its reasons if it is due now."""
     when = f" on {day_in_words(phase.ends)}" if phase.ends else ""
     reasons = problems if phase.by is None else [f"{sentence(phase.because)}{when}."]
-    reasons = reasons or [step.words.reason for step in steps if step.words.reason]
+    if not reasons:
+        reasons = [step.words.reason for step in steps if step.words.reason]
+    behind = phase.finishes.behind if phase.finishes else ()
+    checks = (_CHECK_HOST,) if _needs_host_check(steps, advice.start) else ()
+    hours = sum(_count_hours(step.scheduled, advice) for step in steps)
     return Task(
         by=phase.by,
         why=tuple(dict.fromkeys(map(printable, reasons))),
         steps=tuple(step.words for step in steps),
         fixes_problem=phase.by is None and bool(problems),
-        behind=phase.finishes.behind if phase.finishes else (),
-        checks=(_CHECK_HOST,) if _needs_host_check(steps, advice.start) else (),
-        hours=sum(_count_hours(step.done, advice) for step in steps),
+        behind=behind,
+        checks=checks,
+        hours=hours,
     )
 
 
-def _count_hours(done: ScheduledStep, advice: Advice) -> int:
+def _count_hours(scheduled: ScheduledStep, advice: Advice) -> int:
     # The plan for a single machine includes a hypothetical extra node, which adds no work.
-    if not done.per_node or advice.machine:
-        return done.price.effort
-    return done.price.effort * (len(done.nodes) or len(advice.start.nodes))
+    if not scheduled.per_node or advice.machine:
+        return scheduled.price.effort
+    return scheduled.price.effort * (len(scheduled.nodes) or len(advice.start.nodes))
 
 
 def _join_urgent(tasks: Sequence[Task]) -> tuple[Task, ...]:
@@ -176,19 +220,22 @@ def _join_urgent(tasks: Sequence[Task]) -> tuple[Task, ...]:
     urgent = [task for task in tasks if task.by is None]
     if len(urgent) < 2:
         return tuple(tasks)
-    now = urgent[0]._replace(
-        steps=tuple(step for task in urgent for step in task.steps),
-        hours=sum(task.hours for task in urgent),
-        waits_for=next((task.waits_for for task in reversed(urgent) if task.waits_for), ""),
-        checks=tuple(dict.fromkeys(check for task in urgent for check in task.checks)),
-    )
+    steps: list[StepSummary] = []
+    checks: list[str] = []
+    waits_for = ""
+    for task in urgent:
+        steps += task.steps
+        checks += task.checks
+        waits_for = task.waits_for or waits_for
+    hours = sum(task.hours for task in urgent)
+    now = urgent[0]._replace(steps=tuple(steps), hours=hours, waits_for=waits_for, checks=tuple(dict.fromkeys(checks)))
     return (now, *(task for task in tasks if task.by is not None))
 
 
 def _needs_host_check(steps: Sequence[_Step], start: Deployment) -> bool:
     """Whether a guest gets a new operating system while the release of its host is not known."""
     guests = {node.name for node in start.nodes if _has_unknown_host(node.values)}
-    upgrades = [step.done.step for step in steps if step.done.step.field == SYSTEM]
+    upgrades = [step.scheduled.step for step in steps if step.scheduled.step.field == SYSTEM]
     return any(guests.intersection(step.items or guests) for step in upgrades)
 
 

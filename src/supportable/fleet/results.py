@@ -1,6 +1,10 @@
-"""Result types of `fleet check`, `fleet forecast` and `fleet diff`.
+"""The results of `fleet check`, `fleet forecast` and `fleet diff`, from which the reports are written.
 
-For each issuer, a deployment is counted under exactly one of `LEVELS`, so the counts add up to the size of the fleet.
+They hold two views of the same systems (deployments):
+
+- Each *issuer* (a vendor) gives each deployment one of `LEVELS`, such as "full", "undecided" or "silent" (none of its rules applies).
+  This is strict: it assumes nothing. The counts of one issuer add up to the size of the fleet. A *clause* is one of its rules.
+- The *answer* is what `check` tells a person: one status across all issuers, using the usual assumptions and extended support.
 """
 
 from __future__ import annotations
@@ -77,22 +81,26 @@ class FleetCheck(NamedTuple):
         """The `issuers` that an answer involves, or whose rules fail. Without assumptions, most others are merely undecided."""
         if self.answers is None:
             return self.issuers
-        return tuple(issuer for issuer in self.issuers if issuer.failed or issuer.issuer in self.answers.involved)
+        names = self.answers.involved | {summary.issuer for summary in self.issuers if summary.failed}
+        return tuple(summary for summary in self.issuers if summary.issuer in names)
 
     @property
     def standing(self) -> GateResult:
         """`met` if every covered deployment is fully supported; otherwise `not met`, `undecided` or `nothing`."""
-        counted = {level: sum(issuer.levels.get(level, 0) for issuer in self.issuers) for level in LEVELS}
+        levels = {level: sum(issuer.levels.get(level, 0) for issuer in self.issuers) for level in LEVELS}
         # An answer knows more than the levels: what fails for every application, and which cells were not recognised.
         statuses = self.answers.statuses if self.answers is not None else {}
-        fails_strictly = counted["limited"] or counted["unsupported"]
-        # Strict verdicts ignore extended support, with which an answer has no problem.
-        is_lifted = self.answers is not None and not self.answers.problems
-        if (fails_strictly and not is_lifted) or statuses.get(LIMITED) or statuses.get(NOT_SUPPORTED):
+        if statuses.get(LIMITED) or statuses.get(NOT_SUPPORTED):
             return GateResult.NOT_MET
-        if fails_strictly or counted["undecided"] or (counted["full"] and statuses.get(OPEN)):
+        if levels["limited"] or levels["unsupported"]:
+            # The strict levels ignore extended support. If no answer has a problem, that may be all that they fail for.
+            has_no_problems = self.answers is not None and not self.answers.problems
+            return GateResult.UNDECIDED if has_no_problems else GateResult.NOT_MET
+        if levels["undecided"]:
             return GateResult.UNDECIDED
-        return GateResult.MET if counted["full"] else GateResult.NOTHING
+        if not levels["full"]:
+            return GateResult.NOTHING
+        return GateResult.UNDECIDED if statuses.get(OPEN) else GateResult.MET
 
 
 class Reason(NamedTuple):
@@ -207,7 +215,7 @@ class FleetDiff(NamedTuple):
     systems: tuple[SystemChange, ...] = ()
     """Each system that changed, also if only its group did; the most urgent first."""
     fail_on: groups.Group | None = None
-    """The group of the gate, if there is one."""
+    """The value of `--fail-on` (the gate): a system that is new or worse fails if it is in this group or a more urgent one."""
 
     @property
     def failing(self) -> list[SystemChange]:
@@ -219,5 +227,7 @@ class FleetDiff(NamedTuple):
         """The result of the gate. A later side whose rows were all skipped has no bad news, and yet must not pass."""
         if self.failing or (self.fail_on is groups.Group.UNKNOWN and self.reports[-1].left_out):
             return GateResult.NOT_MET
-        is_covered = any(count for issuer in self.issuers for level, count in issuer.after.items() if level != "silent")
-        return GateResult.MET if is_covered else GateResult.NOTHING
+        for issuer in self.issuers:
+            if any(count for level, count in issuer.after.items() if level != "silent"):
+                return GateResult.MET
+        return GateResult.NOTHING

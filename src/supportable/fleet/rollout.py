@@ -1,4 +1,8 @@
-"""Checks every system of an inventory before and after a planned change. Systems with the same facts are checked once."""
+"""Checks what a planned change, such as an upgrade of the operating system, would do to every system of an inventory.
+
+The changes are the user's own words. Each system is checked before and after them, and the result lists the systems' keys by `Outcome`.
+Systems that differ only in their names are checked once.
+"""
 
 from __future__ import annotations
 
@@ -58,7 +62,7 @@ def check_rollout(question: FleetQuestion, changes: Sequence[str], on_progress: 
     asked = question.question(cache)
     with opened_fleet(question) as (fleet, _):
         packs_on = lru_cache(compiled_packs)
-        for number, row in enumerate(_rows(fleet)):
+        for number, row in enumerate(_list_rows(fleet)):
             facts = _without_names(row)
             if facts not in outcomes:
                 on_progress(number)
@@ -67,7 +71,7 @@ def check_rollout(question: FleetQuestion, changes: Sequence[str], on_progress: 
                 if deployment is not stated:
                     notes = [_SINGLE_SERVERS]
                 try:
-                    outcomes[facts] = _outcome(deployment, changes, asked, lambda query, _: packs_on(query))
+                    outcomes[facts] = _check_system(deployment, changes, asked, lambda query, _: packs_on(query))
                 except UsageError as error:
                     errors.append(error)
                     outcomes[facts] = Outcome(Effect.UNKNOWN, f"Unknown: {error.message}")
@@ -78,17 +82,18 @@ def check_rollout(question: FleetQuestion, changes: Sequence[str], on_progress: 
         return Rollout(tuple(changes), question.as_of, systems, report.rows_set_aside, (*report.omissions, *notes))
 
 
-def _rows(fleet: Any) -> Iterator[dict[str, Any]]:
+def _list_rows(fleet: Any) -> Iterator[dict[str, Any]]:
     for batch in with_doubts(fleet):
         yield from batch.to_pylist()
 
 
 def _without_names(row: Mapping[str, Any]) -> str:
+    """Return a text that is equal for rows that differ only in their key and the names of their nodes."""
     nodes = [{**node, "name": None} for node in row.get("nodes") or ()]
     return repr({**row, KEY: None, "nodes": nodes})
 
 
-def _outcome(deployment: Deployment, changes: Sequence[str], question: PolicyQuery, packs_for: PacksFor) -> Outcome:
+def _check_system(deployment: Deployment, changes: Sequence[str], question: PolicyQuery, packs_for: PacksFor) -> Outcome:
     """Return the outcome of the changes that concern a system: a rollout neither replaces a product nor goes back to an earlier release."""
     applicable: list[str] = []
     current, reading = deployment, Reading(deployment, (), ())
@@ -99,7 +104,8 @@ def _outcome(deployment: Deployment, changes: Sequence[str], question: PolicyQue
             continue
         if any(upgrade.field == upgrade.part.product and upgrade.has_unknown_start for upgrade in upgrades):
             return Outcome(Effect.UNKNOWN, "Unknown: the inventory does not say whether this product runs here")
-        if not upgrades or not all(upgrade.replaces_product or upgrade.goes_back for upgrade in upgrades):
+        has_real_upgrade = any(not upgrade.replaces_product and not upgrade.goes_back for upgrade in upgrades)
+        if has_real_upgrade or not upgrades:
             current = after
             applicable.append(words)
     if not applicable:

@@ -1,4 +1,8 @@
-"""Answer rows of the normal form with the same code as `check`, in this process, a worker process or a Spark executor."""
+"""Gives each normalised row of a fleet the answer that `check` would give, in this process, a worker process or a Spark executor.
+
+A row is a dictionary such as `{"key": "db1", "cluster.name": "moss"}` (see `rows.py`). A *pack* is a set of one vendor's rules. Most packs
+cannot apply to a given row, and a few quick tests (the packs' *heads*) show which. These are replaced by placeholders, to save time.
+"""
 
 from __future__ import annotations
 
@@ -28,9 +32,9 @@ class RowAnswerer:
         self._packs, self._as_of = packs, as_of
         self.names_releases = names_releases
         self._heads = heads_of([pack.pack for pack in packs])
-        self._closed = [self._heads.skipped(at, partial(packs.__getitem__, at)) for at in range(len(packs))]
+        self._placeholders = [self._heads.skipped(at, partial(packs.__getitem__, at)) for at in range(len(packs))]
         self._memory = SharedCache()
-        self._opened: dict[bytes, list[Compiled]] = {}
+        self._packs_by_outcomes: dict[bytes, list[Compiled]] = {}
 
     def answers(self, rows: Rows) -> list[Answer]:
         """Return the answer of each row."""
@@ -43,7 +47,7 @@ class RowAnswerer:
 
     def _answer(self, deployment: Deployment) -> Answer:
         if self._memory.full:
-            self._memory, self._opened = SharedCache(), {}
+            self._memory, self._packs_by_outcomes = SharedCache(), {}
         deployment = derive(deployment)
         context_for = partial(context_among_many, packs=self._packs_for(deployment), memory=self._memory)
         answer = answer_in_context(deployment, context_for, as_of=self._as_of, names_releases=self.names_releases)
@@ -54,10 +58,10 @@ class RowAnswerer:
         """Return the packs, with a placeholder for each in which no clause can apply, as in `check`."""
         values, listings = facts_for_selection(deployment)
         outcomes = bytes(self._heads.questions.run(values, listings).outcomes)
-        if outcomes not in self._opened:
-            silent = zip(self._packs, self._closed, self._heads.silent(values, listings), strict=True)
-            self._opened[outcomes] = [closed if quiet else pack for pack, closed, quiet in silent]
-        return self._opened[outcomes]
+        if outcomes not in self._packs_by_outcomes:
+            choices = zip(self._packs, self._placeholders, self._heads.silent(values, listings), strict=True)
+            self._packs_by_outcomes[outcomes] = [placeholder if cannot_apply else pack for pack, placeholder, cannot_apply in choices]
+        return self._packs_by_outcomes[outcomes]
 
 
 class PortableAnswerer(NamedTuple):

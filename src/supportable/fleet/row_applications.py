@@ -1,6 +1,8 @@
-"""Finds the applications of a row that its columns have no room for, and makes the right one its main application.
+"""Handles a row of an inventory that names more than one application, such as SQL Server in one column and MySQL in another.
 
-The normal form has one application. A second one, from another column, row or piece of a cell, is kept in `|doubts` like an unread cell.
+A normalised row has columns for only one application. Any other arrives among `deployment.words`, the cells that gave no fact.
+This module marks such cells as *further applications*, which run beside the main one. If the cluster is more likely about one of them
+(`order_application` decides), that one becomes the main application instead.
 """
 
 from __future__ import annotations
@@ -36,19 +38,19 @@ def with_further_applications(deployment: Deployment, source: Source) -> Deploym
 
 def _with_main_application(deployment: Deployment, source: Source) -> Deployment:
     """Exchange the application of the columns for that of another cell, if the cluster is more likely about that one."""
-    own = {field: deployment.values[field] for field in OF_A_RELEASE if field in deployment.values}
+    current_main = {field: deployment.values[field] for field in OF_A_RELEASE if field in deployment.values}
     # Where the nodes differ in their release, the cluster is evidently about that application.
-    if PRODUCT not in own or RELEASE not in own or deployment.nodes_by_release():
+    if PRODUCT not in current_main or RELEASE not in current_main or deployment.nodes_by_release():
         return deployment
     design = _read_design(deployment)
     cells = _read_other_cells(deployment)
-    better = [words for words, facts in cells.items() if order_application(facts, design) < order_application(own, design)]
+    better = [words for words, facts in cells.items() if order_application(facts, design) < order_application(current_main, design)]
     if not better:
         return deployment
 
     main = min(better, key=lambda words: order_application(cells[words], design))
     facts = {field: fact_for(value, source) for field, value in cells[main].items() if field not in design}
-    former = main._replace(words=name_application(own))
+    former = main._replace(words=name_application(current_main))
     exchanged = deployment.without(OF_A_RELEASE).with_facts(facts)
     return exchanged.with_words(former if words == main else words for words in deployment.words)
 

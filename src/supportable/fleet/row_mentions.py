@@ -1,6 +1,7 @@
-"""Gives a row's deployment the releases that stand in cells which its mapping does not read (`inventory/rows/release_search.py`).
+"""Adds to a deployment the releases that were found in cells which the inventory's mapping does not read, such as a column `Role`.
 
-An operating system or a hypervisor that stands alone becomes a fact if the row has no other. All else stays a mention.
+An operating system or a hypervisor that stands alone in such a cell becomes a fact, if the row has no other. Any other release, such as
+"MySQL 8.0" within a sentence, stays a *mention*: words that the answer can quote. `inventory/rows/release_search.py` finds the releases.
 """
 
 from __future__ import annotations
@@ -30,8 +31,7 @@ def with_mentions(deployment: Deployment, mentions: Sequence[CellMention], sourc
     """Return the deployment with each mention as facts or as words. `source` is the row."""
     for mention in mentions:
         facts = _read_for_machines(mention, deployment)
-        rivals = [other for other in mentions if other.name != mention.name and _read_for_machines(other, deployment).keys() & facts.keys()]
-        if facts and not rivals:
+        if facts and not _has_rival(mention, facts, mentions, deployment):
             known = {field: fact_for(value, source) for field, value in facts.items()}
             nodes = deployment.nodes or [item_of(deployment.name, {})]
             deployment = deployment.with_nodes([node.with_facts({**known, **node.facts}) for node in nodes])
@@ -41,18 +41,27 @@ def with_mentions(deployment: Deployment, mentions: Sequence[CellMention], sourc
     return deployment
 
 
+def _has_rival(mention: CellMention, facts: Facts, mentions: Sequence[CellMention], deployment: Deployment) -> bool:
+    """Whether another release would set one of the same fields, as when two cells name different operating systems."""
+    others = (other for other in mentions if other.name != mention.name)
+    return any(_read_for_machines(other, deployment).keys() & facts.keys() for other in others)
+
+
 def _read_for_machines(mention: CellMention, deployment: Deployment) -> Facts:
-    """Return the facts of a release that the machines lack and that contradicts nothing; otherwise none."""
+    """Return the facts that a mention gives the nodes. There are none if a node has such a release already, or contradicts them."""
     releases = read_release_name(mention.name)
-    if not mention.is_alone or len(releases) != 1 or not all(FIELDS[field].listing for field in releases[0]):
+    if not mention.is_alone or len(releases) != 1:
         return {}
     facts = dict(releases[0])
+    is_about_nodes = all(FIELDS[field].listing for field in facts)
+    if not is_about_nodes:
+        return {}
     if HYPERVISOR in facts and any(SYSTEM in node.facts for node in deployment.nodes):
-        # Beside an operating system, a hypervisor is what that runs on.
+        # A machine with an operating system is not the hypervisor, but a virtual machine on it.
         facts.pop(_IS_HOST, None)
         facts[VIRTUAL] = True
     for node in deployment.nodes:
-        has_its_own = any(field in node.facts for field in (SYSTEM, HYPERVISOR_VERSION) if field in facts)
-        if has_its_own or any(node.values.get(field) != value for field, value in facts.items() if field in node.facts):
-            return {}
+        for field in facts.keys() & node.facts.keys():
+            if field in (SYSTEM, HYPERVISOR_VERSION) or node.values.get(field) != facts[field]:
+                return {}
     return facts

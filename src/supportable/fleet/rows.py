@@ -1,21 +1,32 @@
-"""The normal form of a fleet, which every engine reads: one row per deployment.
+"""The normal form of a fleet, into which every inventory is translated: one row for each deployment (a cluster or a machine).
+
+This module names the columns, writes and reads the marks in the column `|doubts`, and converts a row to a `Deployment`:
+
+>>> deployment = deployment_of_row({"key": "db1", "cluster.name": "moss"})
+>>> deployment.name, deployment.values["cluster.name"]
+('db1', 'moss')
+
+The columns (names, texts, versions and ISO dates are strings; integers have 64 bits):
 
 - `key`: the deployment's key, as text.
-- One column per deployment field, by its full name (`workload.release`). NULL means unknown and nothing else.
+- One for each field of the deployment, by its full name (`workload.release`). NULL means unknown and nothing else.
 - `FIELD|absent` (optional): true if the field is known to be absent; the value is then NULL.
-- One column per listing (`nodes`): a list of structs with `name`, the listing's fields by full name, and their `|absent` columns.
+- One for each listing (`nodes`): a list of structs with `name`, the listing's fields by full name, and their `|absent` columns.
 - `LISTING|complete`: true if the list is known to be complete. A NULL list is entirely unknown.
-- One column per topic in the inventory (`uses.vm-snapshots`). Here NULL means "not used", unless the topic is in `|doubts`.
-- `|doubts` (optional): the space-separated fields whose values conflicted or were not recognised.
-  `nodes.os.release=WORD` marks an operating system that no pack covers, and `nodes.os.release!configured` one that is only a setting of a
-  virtual machine. `FIELD?TEXT?CHOICES` holds, percent-encoded, a cell that was not recognised and what it could mean, or the name of a
-  release beside the row's application.
-  `nodes.os.release!assumed:TEXT` holds likewise what was assumed to read a cell, and `cluster.service!inferred` marks inferred software.
-  `workload.release!instance:FIELD:VALUE,...` is one of several instances on each machine, and `FIELD!disputed:VALUE` one of
-  the releases on which rows disagree. `workload.release!mentioned:TEXT,COLUMN` is a release in a cell that gave no fact; `,alone`
-  follows if a piece of the cell is nothing else.
+- One for each topic, something that a system uses (`uses.vm-snapshots`). Here NULL means "not used", unless the topic is in `|doubts`.
+- `|doubts` (optional): marks, separated by spaces, for what the inventory says but the other columns cannot hold.
 
-Names, texts, versions and ISO dates are strings; integers have 64 bits.
+The marks, in which TEXT, CHOICES, COLUMN and VALUE are percent-encoded:
+
+- `FIELD`: its values conflicted or were not recognised.
+- `FIELD?TEXT?CHOICES`: a cell that was not recognised and what it could mean, or the release of a second application.
+- `FIELD!disputed:VALUE`: one of the releases on which rows of the inventory disagree.
+- `nodes.os.release=WORD`: an operating system that no pack (a set of a vendor's rules) covers.
+- `nodes.os.release!configured`: the operating system is only a setting of a virtual machine.
+- `nodes.os.release!assumed:TEXT`: what was assumed to read a cell.
+- `cluster.service!inferred`: the cluster software was inferred.
+- `workload.release!instance:FIELD:VALUE,...`: one of several instances of an application on each machine.
+- `workload.release!mentioned:TEXT,COLUMN`: a release in a cell that gave no fact. `,alone` follows if a piece of the cell is nothing else.
 """
 
 from __future__ import annotations
@@ -23,6 +34,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
+from itertools import chain
 from typing import Any
 from urllib.parse import quote, unquote
 
@@ -127,12 +139,21 @@ def disputed_mark(field: str, value: Value) -> str:
 
 
 def mark_versions(by_machine: Iterable[Iterable[Mapping[str, Any]]]) -> set[str]:
-    """Return the `|doubts` entries for rows with several releases. They are instances if the machines agree on each product."""
-    stated = [[row for row in rows if row.get(RELEASE)] for rows in by_machine]
-    every_row = [row for rows in stated for row in rows]
+    """Return the `|doubts` entries for a deployment whose rows in the inventory name several releases.
+
+    If every machine that has a product has the same releases of it, these are instances side by side. Otherwise the rows disagree.
+    """
+    machines = []
+    for rows in by_machine:
+        machines.append([row for row in rows if row.get(RELEASE)])
+    every_row = list(chain.from_iterable(machines))
     for product in {row.get(PRODUCT) for row in every_row}:
-        of_machines = {frozenset(row[RELEASE] for row in rows if row.get(PRODUCT) == product) for rows in stated}
-        if len(of_machines - {frozenset()}) > 1:
+        release_sets = set()
+        for machine in machines:
+            releases = frozenset(row[RELEASE] for row in machine if row.get(PRODUCT) == product)
+            if releases:
+                release_sets.add(releases)
+        if len(release_sets) > 1:
             return {disputed_mark(RELEASE, row[RELEASE]) for row in every_row}
     return {instance_mark(row) for row in every_row}
 
@@ -162,9 +183,14 @@ def list_further(doubts: str) -> list[dict[str, Any]]:
 
 def columns_read(packs: Iterable[Pack]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Return the fields, and the listings, that the clauses of these packs read, in the order of the catalogue of fields."""
-    read = {name for pack in packs for clause in pack.clauses for name in fields_read(clause, pack.matrices)}
-    fields = tuple(in_order(read))
-    listings = tuple(name for name in LISTINGS if name in read or any(FIELDS[field].listing == name for field in fields))
+    names: set[str] = set()
+    for pack in packs:
+        for clause in pack.clauses:
+            names.update(fields_read(clause, pack.matrices))
+    fields = tuple(in_order(names))
+    listings_of_fields = {FIELDS[field].listing for field in fields}
+    needed = listings_of_fields | names
+    listings = tuple(name for name in LISTINGS if name in needed)
     return fields, listings
 
 
@@ -174,14 +200,13 @@ def topics_among(columns: Iterable[str]) -> list[str]:
 
 
 def fields_bought(packs: Iterable[Pack]) -> set[str]:
-    """Return the fields that record whether an offer was bought. Answers read them; verdicts do not."""
-    return {
-        name
-        for pack in packs
-        for clause in pack.clauses
-        if clause.offer is not None
-        for name in fields_in(clause.offer.bought, pack.matrices)
-    }
+    """Return the fields that record whether extended support was bought. Answers read them; the vendors' strict verdicts do not."""
+    fields: set[str] = set()
+    for pack in packs:
+        for clause in pack.clauses:
+            if clause.offer is not None:
+                fields.update(fields_in(clause.offer.bought, pack.matrices))
+    return fields
 
 
 def deployment_of_row(row: Mapping[str, Any], source: Source | None = None) -> Deployment:
@@ -193,34 +218,44 @@ def deployment_of_row(row: Mapping[str, Any], source: Source | None = None) -> D
         if items is None and not complete:
             continue
         # Items with the same name stay separate, because the row determines how many there are.
-        row_items = tuple(_item(item, number, sources) for number, item in enumerate(items or ()))
+        row_items = tuple(_read_item(item, number, sources) for number, item in enumerate(items or ()))
         listings[name] = Listing(items=row_items, complete=True, reason="", sources=sources) if complete else Listing(row_items)
-    facts = _facts(row, sources, of_item=False)
+    facts = _read_facts(row, sources, of_item=False)
     return mark_namesakes(deployment_of(str(row[KEY]), facts, listings))
 
 
 def doubted_deployment(row: Mapping[str, Any], source: Source | None = None) -> Deployment:
-    """Convert a row to a deployment for an answer, in which no default stands in for a field in `|doubts`."""
+    """Convert a row to a deployment, including its `|doubts`. A field in doubt becomes `Unknown`, so that no default stands in for it."""
     deployment = deployment_of_row(row, source)
-    doubts: dict[str | None, dict[str, Fact]] = {}
-    marks = (row.get(DOUBTS) or "").split()
+    doubts = row.get(DOUBTS) or ""
     origin = source or Source("inventory")
-    for name in sorted(mark for mark in marks if mark in FIELDS):
-        doubts.setdefault(FIELDS[name].listing, {})[name] = Unknown(_reason_for_doubt(name, marks, origin), (origin,))
-    if "workload.release" in deployment.values and f"{PRODUCT}?" in (row.get(DOUBTS) or ""):
-        # The release shows the product, whatever name stands beside it.
-        doubts.get(None, {}).pop(PRODUCT, None)
-    if systems := [mark.partition("=")[2].replace("_", " ") for mark in marks if "=" in mark]:
-        doubts.setdefault("nodes", {})[SYSTEM] = Unknown(f"the inventory names {', '.join(systems)}", (origin,))
-    listings = {
-        name: listing._replace(items=tuple(item._replace(facts={**doubts.get(name, {}), **item.facts}) for item in listing.items))
-        for name, listing in deployment.listings.items()
-    }
-    if doubts:
-        deployment = deployment.with_own_facts({**doubts.get(None, {}), **deployment.facts})._replace(listings=listings)
-    deployment = deployment.with_words(_words(row.get(DOUBTS) or "", deployment, origin))
-    deployment = with_mentions(deployment, list_mentions(row.get(DOUBTS) or ""), origin)
+    deployment = _with_unknown_facts(deployment, doubts, origin)
+    deployment = deployment.with_words(_list_interpretations(doubts, deployment, origin))
+    deployment = with_mentions(deployment, list_mentions(doubts), origin)
     return with_further_applications(deployment, origin)
+
+
+def _with_unknown_facts(deployment: Deployment, doubts: str, origin: Source) -> Deployment:
+    """Add an `Unknown` with its reason for each field in doubt, wherever the deployment or an item has no fact for it."""
+    marks = doubts.split()
+    # By listing. `None` stands for the deployment itself.
+    unknowns: dict[str | None, dict[str, Fact]] = {}
+    for field in sorted(mark for mark in marks if mark in FIELDS):
+        unknowns.setdefault(FIELDS[field].listing, {})[field] = Unknown(_reason_for_doubt(field, marks, origin), (origin,))
+    if RELEASE in deployment.values and f"{PRODUCT}?" in doubts:
+        # The release shows the product, whatever name stands beside it.
+        unknowns.get(None, {}).pop(PRODUCT, None)
+    uncovered_systems = [mark.partition("=")[2].replace("_", " ") for mark in marks if "=" in mark]
+    if uncovered_systems:
+        unknowns.setdefault("nodes", {})[SYSTEM] = Unknown(f"the inventory names {', '.join(uncovered_systems)}", (origin,))
+    if not unknowns:
+        return deployment
+
+    listings = {}
+    for name, listing in deployment.listings.items():
+        items = tuple(item._replace(facts={**unknowns.get(name, {}), **item.facts}) for item in listing.items)
+        listings[name] = listing._replace(items=items)
+    return deployment.with_own_facts({**unknowns.get(None, {}), **deployment.facts})._replace(listings=listings)
 
 
 def _reason_for_doubt(field: str, marks: Sequence[str], origin: Source) -> str:
@@ -229,18 +264,24 @@ def _reason_for_doubt(field: str, marks: Sequence[str], origin: Source) -> str:
     if field in unread or (field in _OF_PLATFORM and not unread.isdisjoint(_OF_PLATFORM)):
         return "its value in the inventory was not recognised"
     prefix = disputed_mark(field, "")
-    if releases := [unquote(mark.removeprefix(prefix)) for mark in marks if mark.startswith(prefix)]:
+    releases = [unquote(mark.removeprefix(prefix)) for mark in marks if mark.startswith(prefix)]
+    if releases:
         return describe_dispute((release, origin) for release in releases)
     return f"{DISAGREE}: rows of the inventory differ or were not recognised"
 
 
 def marks_of_release_sets(doubts: str) -> list[str]:
-    """Return the marks of the cells that can mean several operating systems."""
-    return [mark for mark in doubts.split() if mark.startswith(f"{SYSTEM}?") and mark.count("?") == 2 and not mark.endswith("?")]
+    """Return the marks of the cells that can mean several operating systems: `nodes.os.release?TEXT?CHOICES`, with some CHOICES."""
+    marks = []
+    for mark in doubts.split():
+        is_unread_system = mark.startswith(f"{SYSTEM}?") and mark.count("?") == 2
+        if is_unread_system and not mark.endswith("?"):
+            marks.append(mark)
+    return marks
 
 
-def _words(doubts: str, deployment: Deployment, source: Source) -> Iterator[Interpretation]:
-    """Yield the cells that were not understood, and the facts that need a warning."""
+def _list_interpretations(doubts: str, deployment: Deployment, source: Source) -> Iterator[Interpretation]:
+    """Yield what an answer quotes beside the facts: the instances, the cells that were not understood, and warnings."""
     for instance in list_instances(doubts):
         name = name_of(RELEASE, instance.get(RELEASE, ""))
         yield Interpretation(name, name, tuple(instance.items()), source._replace(place=INSTANCE))
@@ -268,21 +309,22 @@ def _warn_of_releases(deployment: Deployment, warning: str, source: Source) -> I
         yield Interpretation(name, name, ((SYSTEM, release),), source, field=SYSTEM, warning=warning)
 
 
-def _item(item: Mapping[str, Any], number: int, sources: tuple[Source, ...]) -> Item:
-    facts = _facts(item, sources, of_item=True)
+def _read_item(item: Mapping[str, Any], number: int, sources: tuple[Source, ...]) -> Item:
+    facts = _read_facts(item, sources, of_item=True)
     return item_of(str(item.get("name") or placeholder_name(number + 1)), facts)
 
 
 @lru_cache(maxsize=64)
-def _among(columns: tuple[str, ...], *, of_item: bool) -> list[tuple[str, str]]:
+def _list_fields_in(columns: tuple[str, ...], *, of_item: bool) -> list[tuple[str, str]]:
     """Return the fields that these columns describe, in catalogue order, each with its `|absent` column."""
-    there = {name.partition("|")[0] for name in columns}
-    return [(name, absent_column(name)) for name in in_order(there) if name in FIELDS and (FIELDS[name].listing is not None) == of_item]
+    names = {column.partition("|")[0] for column in columns}
+    fields = [name for name in in_order(names) if name in FIELDS]
+    return [(field, absent_column(field)) for field in fields if (FIELDS[field].listing is not None) == of_item]
 
 
-def _facts(row: Mapping[str, Any], sources: tuple[Source, ...], *, of_item: bool) -> dict[str, Fact]:
+def _read_facts(row: Mapping[str, Any], sources: tuple[Source, ...], *, of_item: bool) -> dict[str, Fact]:
     facts: dict[str, Fact] = {}
-    for name, absent in _among(tuple(row), of_item=of_item):
+    for name, absent in _list_fields_in(tuple(row), of_item=of_item):
         value: Value | None = row.get(name)
         if value is not None:
             facts[name] = Known(value, sources)

@@ -1,4 +1,8 @@
-"""The columns by which a workbook is joined to its inventory: the machines, the products and the labels."""
+"""Collects the columns of a workbook by which a reader finds a system in the inventory again: its machines, products and labels.
+
+A *label* is a column of the inventory that is only passed on, such as the customer or the site. In a batch (an Arrow table of normalised
+rows), its name ends in `|label`. The first label is the system's owner, which the workbook has already.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +45,10 @@ class NameCollector:
             yield batch
 
     def add_environments(self, fleet: Fleet | NormalFleet) -> None:
-        """After the last batch, read the environments if the mapping has no labels. As its only label, they would count as owners."""
+        """Add the inventory's column of environments as a label, if the mapping has no labels. Call this after the last batch.
+
+        It takes a second pass over the inventory: in the first, the only label would have counted as the owner.
+        """
         if isinstance(fleet, NormalFleet):
             return
         mapping = fleet.mapping
@@ -57,10 +64,12 @@ class NameCollector:
 
     def _take(self, batch: Any) -> None:
         self._keys += batch.column(KEY).to_pylist()
-        _, *others = [name.removesuffix(_LABEL) for name in batch.schema.names if name.endswith(_LABEL)] or [""]
-        notes = roles_of(others).get("notes", ())
-        # A workbook is handed on.
-        self.labels = [label for label in others if label not in notes and not is_secret_column(label)]
+        all_labels = [name.removesuffix(_LABEL) for name in batch.schema.names if name.endswith(_LABEL)]
+        without_owner = all_labels[1:]
+        # A workbook is passed on to other people, so it gets neither free-text notes nor secrets.
+        notes = roles_of(without_owner).get("notes", ())
+        without_notes = [label for label in without_owner if label not in notes]
+        self.labels = [label for label in without_notes if not is_secret_column(label)]
         columns = [_list_texts(batch.column(label + _LABEL)) for label in self.labels]
         self.systems += [Names(machines, labels) for machines, *labels in zip(list_machines(batch), *columns, strict=True)]
 
@@ -95,7 +104,8 @@ def name_products(deployment: Deployment) -> list[str]:
 
 
 def _list_unread_products(deployment: Deployment) -> Iterator[str]:
-    fields = {field for layer in layer_fields() for field in layer.fields}
-    return (
-        written.words for written in deployment.words if written.is_further_application or (written.field in fields and not written.fields)
-    )
+    product_fields = {field for layer in layer_fields() for field in layer.fields}
+    for cell in deployment.words:
+        is_unrecognised_product = cell.field in product_fields and not cell.fields
+        if cell.is_further_application or is_unrecognised_product:
+            yield cell.words

@@ -1,4 +1,7 @@
-"""Fills a workbook with the answers: why each system is in its group, and what to do about it."""
+"""Fills a workbook with a row for each system: why it is in its group of urgency (such as "Act now"), and what to do about it.
+
+An *answer* is what `check` says of a system. Many systems share one, so each system has the index of its answer (`kind`).
+"""
 
 from __future__ import annotations
 
@@ -38,7 +41,9 @@ def list_fixes(answer: Answer) -> list[str]:
     if is_any_due_pressing(answer):
         fixes += describe_due(answer)
     else:
-        answer = answer._replace(next_steps=tuple(step for step in answer.next_steps if step.ended or step.is_time_short))
+        # Extended support is then mentioned only for what has ended, or cannot be upgraded in time.
+        pressing_steps = [step for step in answer.next_steps if step.ended or step.is_time_short]
+        answer = answer._replace(next_steps=tuple(pressing_steps))
     if extensions := describe_extensions(answer):
         fixes.append(f"Or extend: {extensions}")
     if answer.group is Group.UNKNOWN:
@@ -52,9 +57,15 @@ def _list_fixes_of_problems(answer: Answer) -> Iterator[str]:
     worst = worst_finding(answer)
     assert worst is not None
     yield worst.fix or ""
-    # The cause only counts the other problems, and the reader has nothing but this sheet.
+    # The row's cause names only the worst problem, and the reader has nothing but this sheet. So the others are listed here.
     moves = [worst.move]
-    for first, *_ in (alike for alike in answer.problems if worst not in alike):
-        is_said = first.general_fix and first.move and first.move in moves
-        yield f"Also: {first.text} {'The same move fixes that.' if is_said else first.fix or ''}".rstrip()
-        moves.append(first.move)
+    for similar_problems in answer.problems:
+        if worst in similar_problems:
+            continue
+        problem = similar_problems[0]
+        if problem.general_fix and problem.move and problem.move in moves:
+            fix = "The same move fixes that."
+        else:
+            fix = problem.fix or ""
+        yield f"Also: {problem.text} {fix}".rstrip()
+        moves.append(problem.move)

@@ -1,7 +1,10 @@
-"""Merge one issuer's packs at several moments (dates or revisions) into a single pack.
+"""Merges one vendor's rules at several *moments* (dates or revisions) into a single pack, so that a fleet is evaluated only once.
 
-An unchanged clause appears once, and a changed clause once per version. A fleet can then be evaluated once, and the level at each moment
-derived from the clauses in effect. Only requirements are kept, because nothing else affects a level.
+A *pack* is a set of rules (*clauses*). If one clause is the same on two dates and another changes between them, the merged pack has three
+clauses, and `moments` says which two are in effect on each date. Only requirements are kept, because nothing else affects a support level.
+
+A clause `caps` a failing system at one of its vendor's own grades of support (*tiers*), each of which maps to a common `Level`.
+It may refer to *matrices*, the vendor's tables of combinations, which have versions too.
 """
 
 from __future__ import annotations
@@ -26,7 +29,7 @@ class MergedPack(NamedTuple):
     """The clauses that lower the vendor's tier, but not the level."""
 
 
-class _Settled(NamedTuple):
+class _SeenClause(NamedTuple):
     """The latest version of a clause, the tiers of its pack, and its place in the merged pack."""
 
     clause: Clause
@@ -43,22 +46,23 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
     notes = set()
     places: list[tuple[int, ...]] = []
     # Most moments share the same clause objects. Those that use no matrix need no second comparison.
-    settled: dict[tuple[str, str], _Settled] = {}
+    seen_clauses: dict[tuple[str, str], _SeenClause] = {}
     for packs in moments:
-        here = []
+        places_of_moment = []
         for pack in packs:
             tables = {matrix.id: matrix for matrix in pack.matrices}
             for clause in pack.clauses:
                 if clause.kind != "requirement" or clause.caps is None:
                     continue
-                before = settled.get((pack.id, clause.id))
+                before = seen_clauses.get((pack.id, clause.id))
                 if before is not None and before.clause is clause and before.tiers is pack.tiers:
-                    here.append(before.place)
+                    places_of_moment.append(before.place)
                     continue
-                names = {name: _named(tables[name], matrices) for name in matrices_read(clause)}
+                new_matrix_names = {name: _register_matrix(tables[name], matrices) for name in matrices_read(clause)}
                 applies, requires = clause.applies, clause.requires
-                if names:
-                    applies, requires = with_renamed_matrices(applies, names), requires and with_renamed_matrices(requires, names)
+                if new_matrix_names:
+                    applies = with_renamed_matrices(applies, new_matrix_names)
+                    requires = requires and with_renamed_matrices(requires, new_matrix_names)
                 level = pack.tier(clause.caps).level
                 place = place_by_key.setdefault((pack.id, clause.id, level, applies, requires), len(place_by_key))
                 if place == len(clauses):
@@ -66,18 +70,25 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
                     clause_ids.append(clause.id)
                 if level is Level.FULL and pack.tier_rank(clause.caps) > 0:
                     notes.add(place)
-                if not names:
-                    settled[pack.id, clause.id] = _Settled(clause, pack.tiers, place)
-                here.append(place)
-        places.append(tuple(here))
-    tables_asked = tuple(matrix._replace(id=name) for matrix, name in matrices.items())
+                if not new_matrix_names:
+                    seen_clauses[pack.id, clause.id] = _SeenClause(clause, pack.tiers, place)
+                places_of_moment.append(place)
+        places.append(tuple(places_of_moment))
+    merged_matrices = tuple(matrix._replace(id=name) for matrix, name in matrices.items())
     pack = Pack(
-        id=issuer, issuer=issuer, subject="joined", revision="", tiers=LEVELS, documents=(), clauses=tuple(clauses), matrices=tables_asked
+        id=issuer,
+        issuer=issuer,
+        subject="joined",
+        revision="",
+        tiers=LEVELS,
+        documents=(),
+        clauses=tuple(clauses),
+        matrices=merged_matrices,
     )
     return MergedPack(pack, tuple(clause_ids), tuple(places), frozenset(notes))
 
 
-def _named(matrix: Matrix, matrices: dict[Matrix, str]) -> str:
-    """Return a unique name for a matrix; different versions of one matrix get different names."""
+def _register_matrix(matrix: Matrix, matrices: dict[Matrix, str]) -> str:
+    """Return the name of a matrix in the merged pack, and add it to `matrices` if it is new. Each version gets a name of its own."""
     # Expired rows of a closed list are only for display, so matrices that differ only in them are equivalent.
     return matrices.setdefault(matrix._replace(ended=()), f"{len(matrices)}:{matrix.id}")

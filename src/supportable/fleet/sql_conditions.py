@@ -1,6 +1,17 @@
-"""Translate conditions into SQL expressions over the columns of a fleet.
+"""Translates the conditions of vendors' rules into SQL expressions over the columns of a fleet. `sql.py` assembles the query.
 
-All conditions of a query are translated together, so that shared parts are computed once. Truth values are 0, 1 and 2, never NULL.
+A truth value is 0 (false), 1 (unknown) or 2 (true), and never NULL. So "and" is `least`, "or" is `greatest`, and "not" is `2 - x`.
+Expressions are strings, and one that is only digits is a constant, which is folded away:
+
+>>> least(["a", "2", "b"]), least(["a", "0"])
+('least(a, b)', '0')
+
+A condition never reads a value, only its *class code* (see `sql_classes.py`). The expressions use these columns, made in three stages:
+
+1. `v0`, `v1`, ...: the sort key of each version.
+2. `f0`, ...: the class code of each field. For each listing (a list of items, such as the nodes): `n0` is its length, `w0` whether it is
+   complete, and `p0` a list with the class codes of each item, packed into the bits of integers.
+3. `c0`, ...: conditions that are computed once and then read. This takes further stages if one reads another.
 """
 
 from __future__ import annotations
@@ -30,25 +41,24 @@ from supportable.facts.conditions import (
     parts_of,
     walk,
 )
-from supportable.facts.fact import Value
 from supportable.facts.fields import FIELDS
-from supportable.facts.versions import VersionKey
 from supportable.fleet import sql_syntax
 from supportable.fleet.matrix_walk import walk_of
 from supportable.fleet.rows import absent_column, complete_column
-from supportable.fleet.sql_syntax import version_text
-from supportable.policy.engine.classes import UNKNOWN_CLASS, Classes, classes_read
+from supportable.fleet.sql_classes import class_code
+from supportable.policy.engine.classes import UNKNOWN_CLASS, classes_read
 
 _DEPTH_MAX = 20
+"""A condition that is nested more deeply gets a column of its own."""
 _BITS_IN_WORD = 30
-_CHAIN_MAX = 8
 _SIGNS = {"at_least": ">=", "at_most": "<=", "above": ">", "below": "<"}
 
 Column = Callable[[], str]
+"""Writes the expression of a column. It is a function, so that `Conditions.traced` can record which columns it reads."""
 
 
 class HasColumns(Protocol):
-    """The columns that a relation has."""
+    """The columns that a fleet has: those of the `whole` deployment, and those of the `items` of each listing."""
 
     @property
     def whole(self) -> frozenset[str]: ...
@@ -68,16 +78,24 @@ class _Place(NamedTuple):
 def least(parts: Iterable[str]) -> str:
     """Return the least of numbers from 0 to 2 that are never NULL (or of other numbers, when none of them is a literal)."""
     kept = [part for part in dict.fromkeys(parts) if part != "2"]
-    return "0" if "0" in kept else _joined("least", kept, "2")
+    return "0" if "0" in kept else _write_call("least", kept, "2")
 
 
 def greatest(parts: Iterable[str]) -> str:
     """Return the greatest of numbers from 0 that are never NULL."""
     kept = [part for part in dict.fromkeys(parts) if part != "0"]
-    return _joined("greatest", kept, "0")
+    return _write_call("greatest", kept, "0")
 
 
-def _joined(function: str, parts: list[str], neutral: str) -> str:
+def _any_true(truths: list[str]) -> str:
+    return "2" if "2" in truths else greatest(truths)
+
+
+def _negate(truth: str) -> str:
+    return str(2 - int(truth)) if truth.isdigit() else f"(2 - {truth})"
+
+
+def _write_call(function: str, parts: list[str], neutral: str) -> str:
     if len(parts) > 1:
         return f"{function}({', '.join(parts)})"
     return parts[0] if parts else neutral
@@ -93,20 +111,26 @@ def table_of_two(table: tuple[tuple[int, ...], ...], row: str, column: str) -> s
 
 
 class Conditions:
-    """The SQL expressions of a set of conditions. `read` records each column that is used, and `traced` returns the record."""
+    """The SQL expressions of a set of conditions (`roots`). `matrices` are the vendors' tables of combinations to which they refer.
+
+    Call `stages` before `truth`. Writing an expression has one side effect: `read` records each column that it uses, for `traced`.
+    """
 
     def __init__(self, roots: list[Condition], matrices: tuple[Matrix, ...], columns: HasColumns) -> None:
         self.columns = columns
         self.matrices = {matrix.id: matrix for matrix in matrices}
         self.classes = classes_read(_distinct(roots), self.matrices)
-        self.places = self._places()
+        self.places = self._pack_item_fields()
+        self.listings = {listing: number for number, listing in enumerate(_find_listings(roots))}
+        # The names of the columns `f0`, `v0` and `c0`, by field or by condition.
+        whole_fields = [field for field in self.classes if FIELDS[field].listing is None]
+        self.codes = {field: f"f{number}" for number, field in enumerate(whole_fields)}
         self.versions: dict[str, str] = {}
-        self.codes = {field: f"f{number}" for number, field in enumerate(name for name in self.classes if FIELDS[name].listing is None)}
-        self.listings = {listing: number for number, listing in enumerate(_listings(roots))}
         self.named: dict[Condition, str] = {}
-        self._reads: dict[str, None] = {}
+        # The `named` conditions, stage by stage.
         self.levels: list[list[Condition]] = []
-        self._plan(roots)
+        self._reads: dict[str, None] = {}
+        self._choose_own_columns(roots)
 
     def read(self, name: str) -> str:
         """Return a column of an earlier stage."""
@@ -130,13 +154,13 @@ class Conditions:
         for field, name in self.codes.items():
             if FIELDS[field].kind == "version" and field in self.columns.whole:
                 self.versions[field] = f"v{name[1:]}"
-                first[self.versions[field]] = partial(self._version, field)
+                first[self.versions[field]] = partial(self._write_sort_key, field)
             second[name] = partial(self._whole_code, field)
         for listing, number in self.listings.items():
-            second[f"n{number}"] = partial(self._size, listing)
-            second[f"w{number}"] = partial(self._complete, listing)
+            second[f"n{number}"] = partial(self._write_size, listing)
+            second[f"w{number}"] = partial(self._write_complete, listing)
             if listing in self.columns.whole and any(FIELDS[field].listing == listing for field in self.places):
-                second[f"p{number}"] = partial(self._packed, listing)
+                second[f"p{number}"] = partial(self._write_item_codes, listing)
         later: list[dict[str, Column]] = [
             {self.named[condition]: partial(self._write, condition, None) for condition in level} for level in self.levels
         ]
@@ -144,49 +168,49 @@ class Conditions:
 
     # Layout and planning
 
-    def _places(self) -> dict[str, _Place]:
+    def _pack_item_fields(self) -> dict[str, _Place]:
+        """Assign bits to the code of each field of an item, filling one word after the other."""
         places: dict[str, _Place] = {}
-        ends: dict[str, tuple[int, int]] = {}
+        next_free: dict[str, tuple[int, int]] = {}
         for field, classes in self.classes.items():
             listing, bits = FIELDS[field].listing, (classes.size - 1).bit_length()
-            members = self.columns.items.get(listing or "", frozenset())
-            if listing is None or not bits or (field not in members and absent_column(field) not in members):
+            if listing is None or not bits:
                 continue
-            word, first = ends.get(listing, (0, 0))
+            members = self.columns.items.get(listing, frozenset())
+            if field not in members and absent_column(field) not in members:
+                continue
+            word, first = next_free.get(listing, (0, 0))
             if first + bits > _BITS_IN_WORD:
                 word, first = word + 1, 0
             places[field] = _Place(word, first, bits)
-            ends[listing] = word, first + bits
+            next_free[listing] = word, first + bits
         return places
 
-    def _plan(self, roots: list[Condition]) -> None:
-        """Choose the conditions that get their own column: those used more than once, captured by a list, or nested too deeply."""
-        times: Counter[Condition] = Counter(roots)
-        captured: set[Condition] = set()
+    def _choose_own_columns(self, roots: list[Condition]) -> None:
+        """Fill `named` and `levels` with the conditions that are used twice, used within a test of each item, or nested too deeply."""
+        uses: Counter[Condition] = Counter(roots)
+        within_item_tests: set[Condition] = set()
         distinct = _distinct(roots)
         for condition in distinct:
-            for part in parts_of(condition):
-                times[part] += 1
+            uses.update(parts_of(condition))
             if isinstance(condition, (Every, Some)):
-                captured.update(self._whole_parts(condition.part))
-        order: dict[Condition, tuple[int, int]] = {}
+                within_item_tests.update(self._whole_parts(condition.part))
+
+        # For each condition: the first level that can use it, and how deeply its expression is nested there.
+        first_level: dict[Condition, int] = {}
+        depths: dict[Condition, int] = {}
         for condition in distinct:
-            below = [order[part] for part in parts_of(condition)]
-            level, depth = (
-                max((position[0] for position in below), default=0),
-                max((position[1] for position in below if position), default=0) + 1,
-            )
-            if (
-                not isinstance(condition, (Is, Order, Present, Always))
-                and self._is_whole(condition)
-                and (times[condition] > 1 or condition in captured or depth > _DEPTH_MAX)
-            ):
+            level = max((first_level[part] for part in parts_of(condition)), default=0)
+            depth = max((depths[part] for part in parts_of(condition)), default=0) + 1
+            can_be_column = not isinstance(condition, (Is, Order, Present, Always)) and self._is_whole(condition)
+            needs_column = uses[condition] > 1 or condition in within_item_tests or depth > _DEPTH_MAX
+            if can_be_column and needs_column:
                 self.named[condition] = f"c{len(self.named)}"
                 while len(self.levels) <= level:
                     self.levels.append([])
                 self.levels[level].append(condition)
                 level, depth = level + 1, 0
-            order[condition] = level, depth
+            first_level[condition], depths[condition] = level, depth
 
     def _is_whole(self, condition: Condition) -> bool:
         """Whether a condition concerns the whole deployment, wherever it appears."""
@@ -203,51 +227,31 @@ class Conditions:
                 return True
 
     def _whole_parts(self, condition: Condition) -> list[Condition]:
+        """Return the largest parts of a condition that do not depend on an item."""
         if self._is_whole(condition):
             return [condition]
         return [inner for part in parts_of(condition) for inner in self._whole_parts(part)]
 
     # Class codes of values
 
-    def _version(self, field: str) -> str:
+    def _write_sort_key(self, field: str) -> str:
         return sql_syntax.version(self.read(field))
 
     def _whole_code(self, field: str) -> str:
         value = self.read(field) if field in self.columns.whole else None
         absent = self.read(absent_column(field)) if absent_column(field) in self.columns.whole else None
         order = self.read(self.versions[field]) if field in self.versions else value
-        return self._class_code(self.classes[field], value, absent, order)
+        return class_code(self.classes[field], value, absent, order)
 
     def _item_code(self, field: str) -> str:
         members = self.columns.items[FIELDS[field].listing or ""]
         value = sql_syntax.member("item", field) if field in members else None
         absent = sql_syntax.member("item", absent_column(field)) if absent_column(field) in members else None
         if value is None or FIELDS[field].kind != "version":
-            return self._class_code(self.classes[field], value, absent, value)
-        return sql_syntax.let("version", sql_syntax.version(value), self._class_code(self.classes[field], value, absent, "version"))
+            return class_code(self.classes[field], value, absent, value)
+        return sql_syntax.let("version", sql_syntax.version(value), class_code(self.classes[field], value, absent, "version"))
 
-    def _class_code(self, classes: Classes, value: str | None, absent: str | None, order: str | None) -> str:
-        tests: list[tuple[str, int]] = []
-        bounds: list[tuple[str, int]] = []
-        if value is not None:
-            # One test per value, because DuckDB turns longer IN lists into joins.
-            tests = [(f"{value} = {self._literal(known)}", number) for known, number in classes.named.items()]
-            bounds = [(f"{order} {'<=' if equal else '<'} {self._literal(bound)}", number) for bound, equal, number in classes.below]
-        rest = [(f"{order} IS NOT NULL", classes.other)] if bounds and value != order else []
-        rest += [(f"{value} IS NOT NULL", classes.unordered)] if value is not None else []
-        rest += [(absent, classes.absent)] if absent is not None else []
-        while rest and rest[-1][1] == UNKNOWN_CLASS:
-            rest.pop()
-        return _cases(tests, _halved(bounds, _cases(rest, str(UNKNOWN_CLASS))))
-
-    def _literal(self, value: Value | VersionKey) -> str:
-        if isinstance(value, tuple):
-            return sql_syntax.literal(version_text(value))
-        if isinstance(value, bool):
-            return "TRUE" if value else "FALSE"
-        return str(value) if isinstance(value, int) else sql_syntax.literal(value)
-
-    def _packed(self, listing: str) -> str:
+    def _write_item_codes(self, listing: str) -> str:
         """Return the list of the items' codes: a number for each item, or a struct of numbers where one is too small."""
         words: dict[int, list[str]] = {}
         for field, place in self.places.items():
@@ -276,6 +280,7 @@ class Conditions:
         return self._write(condition, listing) if name is None else self.read(name)
 
     def _write(self, condition: Condition, listing: str | None) -> str:
+        """Return the expression of a condition. Within a test of each item of a `listing`, the SQL variable `item` has its codes."""
         match condition:
             case Always(truth):
                 return str(int(truth))
@@ -284,22 +289,20 @@ class Conditions:
             case All(parts):
                 return least(self._truth(part, listing) for part in parts)
             case Any(parts):
-                truths = [self._truth(part, listing) for part in parts]
-                return "2" if "2" in truths else greatest(truths)
+                return _any_true([self._truth(part, listing) for part in parts])
             case Not(part):
-                inner = self._truth(part, listing)
-                return str(2 - int(inner)) if inner.isdigit() else f"(2 - {inner})"
+                return _negate(self._truth(part, listing))
             case Every(inner_listing, part, if_empty):
-                number = self.listings[inner_listing]
-                whole = f"CASE WHEN {self.read(f'w{number}')} THEN 2 ELSE 1 END"
-                empty = f"CASE WHEN {self.read(f'w{number}')} THEN {int(if_empty)} ELSE 1 END"
-                body = self._over(inner_listing, part, sql_syntax.smallest)
-                return f"CASE WHEN {self.read(f'n{number}')} = 0 THEN {empty} ELSE {least([body, whole])} END"
+                # An incomplete list may have further items, about which nothing is known.
+                complete = self._read_complete(inner_listing)
+                further_items = f"CASE WHEN {complete} THEN 2 ELSE 1 END"
+                no_items = f"CASE WHEN {complete} THEN {int(if_empty)} ELSE 1 END"
+                items = self._over_items(inner_listing, part, sql_syntax.smallest)
+                return f"CASE WHEN {self._read_size(inner_listing)} = 0 THEN {no_items} ELSE {least([items, further_items])} END"
             case Some(inner_listing, part):
-                number = self.listings[inner_listing]
-                whole = f"CASE WHEN {self.read(f'w{number}')} THEN 0 ELSE 1 END"
-                body = self._over(inner_listing, part, sql_syntax.largest)
-                return f"CASE WHEN {self.read(f'n{number}')} = 0 THEN {whole} ELSE {greatest([body, whole])} END"
+                further_items = f"CASE WHEN {self._read_complete(inner_listing)} THEN 0 ELSE 1 END"
+                items = self._over_items(inner_listing, part, sql_syntax.largest)
+                return f"CASE WHEN {self._read_size(inner_listing)} = 0 THEN {further_items} ELSE {greatest([items, further_items])} END"
             case Same(field):
                 return self._same(field)
             case Count(inner_listing, operator, bound):
@@ -307,36 +310,41 @@ class Conditions:
             case InMatrix(name):
                 return self._in_matrix(self.matrices[name], listing)
 
-    def _over(self, listing: str, part: Condition, join: Callable[[str], str]) -> str:
+    def _over_items(self, listing: str, part: Condition, join: Callable[[str], str]) -> str:
         """Return the truth of `part` over all items of a listing that has some."""
         body = self._truth(part, listing)
         if "item" not in body:
             return body
         return join(sql_syntax.map_items(self.read(f"p{self.listings[listing]}"), "item", body))
 
-    def _size(self, listing: str) -> str:
+    def _write_size(self, listing: str) -> str:
         return f"coalesce({sql_syntax.size(self.read(listing))}, 0)" if listing in self.columns.whole else "0"
 
-    def _complete(self, listing: str) -> str:
+    def _write_complete(self, listing: str) -> str:
         name = complete_column(listing)
         return f"coalesce({self.read(name)}, FALSE)" if name in self.columns.whole else "(1 = 0)"
 
+    def _read_size(self, listing: str) -> str:
+        return self.read(f"n{self.listings[listing]}")
+
+    def _read_complete(self, listing: str) -> str:
+        return self.read(f"w{self.listings[listing]}")
+
     def _count(self, listing: str, operator: str, bound: int) -> str:
-        number = self.listings[listing]
+        size, complete = self._read_size(listing), self._read_complete(listing)
         if operator in PARITIES:
-            holds = f"{self.read(f'n{number}')} % 2 = {PARITIES.index(operator)}"
-            return f"CASE WHEN {self.read(f'w{number}')} THEN CASE WHEN {holds} THEN 2 ELSE 0 END ELSE 1 END"
-        now = f"{self.read(f'n{number}')} {_SIGNS[operator]} {bound}"
+            return f"CASE WHEN {complete} THEN CASE WHEN {size} % 2 = {PARITIES.index(operator)} THEN 2 ELSE 0 END ELSE 1 END"
+        holds_so_far = f"{size} {_SIGNS[operator]} {bound}"
         # An incomplete list can only grow, so a lower bound that is met stays met, and an exceeded upper bound stays exceeded.
         if operator in ("at_least", "above"):
-            return f"CASE WHEN {now} THEN 2 WHEN {self.read(f'w{number}')} THEN 0 ELSE 1 END"
-        return f"CASE WHEN NOT ({now}) THEN 0 WHEN {self.read(f'w{number}')} THEN 2 ELSE 1 END"
+            return f"CASE WHEN {holds_so_far} THEN 2 WHEN {complete} THEN 0 ELSE 1 END"
+        return f"CASE WHEN NOT ({holds_so_far}) THEN 0 WHEN {complete} THEN 2 ELSE 1 END"
 
     def _same(self, field: str) -> str:
         """Return whether all items have the same value, by comparing the least and greatest of their text representations."""
         listing = FIELDS[field].listing or ""
         members = self.columns.items.get(listing, frozenset())
-        size, complete = self.read(f"n{self.listings[listing]}"), self.read(f"w{self.listings[listing]}")
+        size, complete = self._read_size(listing), self._read_complete(listing)
         if listing not in self.columns.whole:
             return f"CASE WHEN {complete} THEN 2 ELSE 1 END"
         value = sql_syntax.member("item", field) if field in members else "NULL"
@@ -358,6 +366,7 @@ class Conditions:
         )
 
     def _in_matrix(self, matrix: Matrix, listing: str | None) -> str:
+        """Return whether a vendor's table allows the combination, by one lookup for each of its columns (see `matrix_walk.py`)."""
         columns = tuple(self.classes[column] for column in matrix.columns)
         tables = walk_of(matrix, columns)
         if tables is None:
@@ -372,28 +381,12 @@ class Conditions:
         return state
 
     def _as_formula(self, matrix: Matrix, listing: str | None) -> str:
+        """Return the same as a formula, for a large table: some row lists the combination, and none rules it out."""
         listed, ruled_out = [str(int(matrix.unlisted))], ["0"]
         for row in matrix.rows:
             cells = least(self._write(cell, listing) for cell in row.cells if cell is not None)
             (listed if row.listed else ruled_out).append(cells)
-        is_listed = "2" if "2" in listed else greatest(listed)
-        out = "2" if "2" in ruled_out else greatest(ruled_out)
-        return least([is_listed, str(2 - int(out)) if out.isdigit() else f"(2 - {out})"])
-
-
-def _cases(tests: list[tuple[str, int]], otherwise: str) -> str:
-    cases = "".join(f" WHEN {test} THEN {number}" for test, number in tests)
-    return f"CASE{cases} ELSE {otherwise} END" if cases else otherwise
-
-
-def _halved(bounds: list[tuple[str, int]], otherwise: str) -> str:
-    """Return the index of the first bound above the value, using binary search if there are many bounds."""
-    if len(bounds) <= _CHAIN_MAX:
-        return _cases(bounds, otherwise)
-    middle = len(bounds) // 2
-    # Values that are not below the middle bound, including NULL, continue with the upper half.
-    below = _halved(bounds[:middle], str(bounds[middle][1]))
-    return f"CASE WHEN {bounds[middle][0]} THEN {below} ELSE {_halved(bounds[middle + 1 :], otherwise)} END"
+        return least([_any_true(listed), _negate(_any_true(ruled_out))])
 
 
 def _distinct(roots: Iterable[Condition]) -> list[Condition]:
@@ -412,7 +405,7 @@ def _distinct(roots: Iterable[Condition]) -> list[Condition]:
     return list(seen)
 
 
-def _listings(roots: Iterable[Condition]) -> list[str]:
+def _find_listings(roots: Iterable[Condition]) -> list[str]:
     listings: dict[str, None] = {}
     for root in roots:
         for condition in walk(root):

@@ -68,7 +68,13 @@ def let(variable: str, value: str, body: str) -> str:
 
 
 def lookup(table: tuple[int, ...], index: str) -> str:
-    """Return an entry of a table of small numbers. `index` counts from 0, and must be in range and not NULL."""
+    """Return an entry of a table of small numbers. `index` counts from 0, and must be in range and not NULL.
+
+    A table that fits is packed into the bits of one integer; a longer one becomes a list.
+
+    >>> lookup((1, 0, 2), "code")
+    '((33 >> ((code) * 2)) & 3)'
+    """
     if len(set(table)) == 1:
         return str(table[0])
     if index.isdigit():
@@ -100,6 +106,7 @@ def shifted(value: str, count: str, mask: int) -> str:
 
 def version(text: str) -> str:
     """Return a text that orders as the version in `text` does (`version_text`); NULL where there is none."""
+    # A part is a run of digits or of letters. In ASCII, `:` comes right after the digits.
     digits = "regexp_replace(part, '^0+', '')"
     part = (
         f"CASE WHEN part < ':' THEN concat('#', lpad(CAST(length({digits}) AS VARCHAR), 3, '0'), {digits}) "
@@ -107,6 +114,7 @@ def version(text: str) -> str:
     )
     parts, has_digit = f"regexp_extract_all({text}, '[0-9]+|[A-Za-z]+')", f"regexp_matches({text}, '[0-9]')"
     joined = f"array_to_string({map_items(parts, 'part', part)}, '')"
+    # `#000` is the number 0. Dropping it at the end makes 2.0 equal to 2.
     return f"CASE WHEN length({text}) <= 200 AND {has_digit} THEN regexp_replace({joined}, '(#000)+$', '') END"
 
 

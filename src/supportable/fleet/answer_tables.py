@@ -1,0 +1,56 @@
+"""Opens the destination of `fleet check --answers`: a table or a workbook with the answer of each system."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from functools import partial
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from supportable.fleet.engines.answers import AnswerCollector, answer_schema
+from supportable.fleet.inventory.formats.workspace import require_libraries
+from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.inventory.rows.normal_form import NormalFleet
+from supportable.fleet.output.outputs import Output, is_workbook, open_output
+
+
+class AnswerWriter(NamedTuple):
+    """Fills a destination with the answers. Call `passing`, `add_environments` and `write`, in this order. By default they do nothing."""
+
+    write: Callable[[AnswerCollector, bool], None] = lambda _answers, _is_partial: None
+    """Takes the answers, and whether a part of the inventory was left out."""
+    passing: Callable[[Iterable[Any]], Iterable[Any]] = iter
+    """Yields the fleet's batches of rows unchanged. On the way, a workbook notes the machines and labels of each system."""
+    add_environments: Callable[[Fleet | NormalFleet], None] = lambda _fleet: None
+
+
+@contextmanager
+def answers_output(output: str | Path | None, as_of: str) -> Iterator[AnswerWriter]:
+    """Open the table or workbook of answers, if one is requested."""
+    if output is None:
+        yield AnswerWriter()
+        return
+    require_libraries()
+    if is_workbook(output):
+        from supportable.fleet.output.workbook import open_workbook
+        from supportable.fleet.sheet_columns import NameCollector
+        from supportable.fleet.sheet_rows import fill_with_answers
+
+        names = NameCollector()
+        with open_workbook(Path(output), as_of) as sheets:
+
+            def fill(answering: AnswerCollector, is_partial: bool) -> None:
+                sheets.is_partial = is_partial
+                fill_with_answers(sheets, answering, names=names)
+
+            yield AnswerWriter(fill, names.passing, names.add_environments)
+        return
+    # A table that was made for an earlier version has no `group`.
+    with open_output(str(output), answer_schema(), optional="group") as opened:
+        yield AnswerWriter(partial(_write_answers, opened))
+
+
+def _write_answers(output: Output, answering: AnswerCollector, _is_partial: bool) -> None:
+    for rows in answering.rows():
+        output.write(rows)
