@@ -1,13 +1,18 @@
-"""Propose a field or a name table for one column, based on its header and most frequent values.
+"""Proposes what one column of an inventory holds, from its header and its most frequent values.
 
-A value can belong to several fields. It is therefore enough by itself only if no other field has it, and only for fields that are common in
-exports.
+The proposal is a field (a property such as `nodes.virtual`), or a name table: a table of everyday names, such as `hypervisors`,
+each of which sets one or more fields. `proposal_of` tries in this order:
+
+1. The header names a machine: "Node 2" is the field `nodes.name` of the second node.
+2. The header names a field, and enough values fit it: "Service Pack" above "SP2".
+3. Most values say "virtual" or "physical".
+4. The name table or field that knows the most values. Unless the header agrees, one of those values must belong to no other field.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.names.cluster_software import name_beside_third_party
@@ -19,9 +24,11 @@ from supportable.fleet.inventory.mapping.cell_values import fields_stated_with, 
 from supportable.fleet.inventory.mapping.column_names import is_untitled
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, Column, NamesTable, listing_of
 
-_KNOWN_SHARE = 0.2
-"""The share of filled rows that must have known values to suggest a field. Free text reaches it only by accident."""
-_HOST_WORDS = (
+# What a header says.
+
+_ITEM_NUMBER = re.compile(r"(?<![0-9])([1-9][0-9]?)(?![0-9])")
+_ABBREVIATIONS = {"sp": {"service", "pack"}, "cu": {"cumulative", "update"}}
+_HOST_HEADERS = (
     {"host"},
     {"hostname"},
     {"host", "name"},
@@ -32,28 +39,57 @@ _HOST_WORDS = (
     {"machine"},
     {"computer"},
 )
-_BY_NAME_ONLY = ("domain-roles", "linux-releases")
-"""Tables that need a matching header, because their words (such as `DC1`) also occur in unrelated columns."""
-_NOT_PROPOSED = ("exchange-editions",)
-_BY_VALUES = ("cluster.service", "nodes.hypervisor", "nodes.cloud", "workload.topology")
-"""The fields that a column may be mapped to on its values alone; any other needs a word of its name in the header."""
-_ANY_FIELD = {"type", "kind", "name", "mode", "cluster", "nodes", "workload", "server"}
-_OF_ROLES = {"system pack": "nodes.os.service_pack", "virtual": "nodes.virtual", "witness": "cluster.witness.kind"}
-_OWNERS = {"node", "host", "server", "machine", "product", "application", "app", "cluster"}
-_SHORT = {"sp": {"service", "pack"}, "cu": {"cumulative", "update"}}
-_NUMBER = re.compile(r"(?<![0-9])([1-9][0-9]?)(?![0-9])")
+_FIELD_OF_ROLE = {"system pack": "nodes.os.service_pack", "virtual": "nodes.virtual", "witness": "cluster.witness.kind"}
+"""A role is what a well-known header stands for; see `header_roles`."""
+_OWNER_WORDS = {"node", "host", "server", "machine", "product", "application", "app", "cluster"}
+"""These only say whose value it is: "Application CU" names the same field as "CU"."""
+_VAGUE_ENDINGS = {"name", "change", "until", "party", "version", "build"}
+"""Last parts of field names that name no field by themselves: "Version" may be that of anything."""
+_VAGUE_WORDS = {"type", "kind", "name", "mode", "cluster", "nodes", "workload", "server"}
+"""A header that shares only these with the name of a field does not hint at that field."""
+_TRANSLATED_FIELDS = (
+    "cluster.validation",
+    "cluster.validated_on",
+    "cluster.fencing_enabled",
+    "cluster.quorum",
+    "nodes.virtual",
+    "nodes.hypervisor",
+    "nodes.domain_role",
+    "nodes.os.service_pack",
+    "nodes.os.edition",
+    "workload.service_pack",
+    "workload.cumulative_update",
+)
+"""Fields whose names in other languages are accepted as headers. Others are too ambiguous."""
+
+# What the values say.
+
+_ENOUGH = 0.2
+"""The share of filled rows that must have known values. Free text reaches it only by accident."""
+_MOST = 0.5
+_WORD = re.compile(r"[^\W\d]{2}|(?i:w2k)")
+_IDENTIFIER = re.compile(r"(?i)[\da-f:-]{17,}")
+"""A MAC address or a UUID, whose letters are no words."""
+_DISTINCTIVE_WORD = re.compile(r"[^\W\d]{3}|(?i:w2k|ws\d|ex\d)")
+"""Three letters, or a short form of a release such as "W2K8"."""
 _HOST_NAME = re.compile(r"[a-z]+[-_]?\d+|[A-Z]+[-_]?[1-4]")
 """Such as `esxi6` or `ESX1`, which read like releases."""
-_WORD, _IDENTIFIER = re.compile(r"[^\W\d]{2}|(?i:w2k)"), re.compile(r"(?i)[\da-f:-]{17,}")
-_TRANSLATED_HEADERS = (
-    "cluster.validation", "cluster.validated_on", "cluster.fencing_enabled", "cluster.quorum", "nodes.virtual", "nodes.hypervisor",
-    "nodes.domain_role", "nodes.os.service_pack", "nodes.os.edition", "workload.service_pack", "workload.cumulative_update",
-)  # fmt: skip
-"""Fields whose names in other languages are accepted as headers. Those of other fields are too ambiguous."""
+_PLAIN_KINDS = ("text", "version", "integer", "date", "boolean")
+_TABLES_THAT_NEED_A_HEADER = ("domain-roles", "linux-releases")
+"""Their words, such as "DC1", also occur in unrelated columns."""
+_TABLES_NOT_PROPOSED = ("exchange-editions",)
+_FIELDS_CERTAIN_BY_VALUES = ("cluster.service", "nodes.hypervisor", "nodes.cloud", "workload.topology")
+"""Any other field is mapped only if the header has a word of its name."""
+_RELEASE_FIELDS = {"nodes.os.release", "workload.release"}
+
+_ValueTest = Callable[[str], bool]
 
 
 class ColumnProfile(NamedTuple):
-    """The profile of one column in the sampled rows, with its non-empty values, most frequent first."""
+    """One column in the sampled rows. `values` has the frequent texts and their numbers of rows.
+
+    The most frequent comes first, and empty cells are left out.
+    """
 
     name: str
     type: str
@@ -64,12 +100,13 @@ class ColumnProfile(NamedTuple):
 
 
 class Proposal(NamedTuple):
-    """The name table or field proposed for a column, the list item that it describes, and its unrecognised values."""
+    """The name table or field proposed for a column, and the values that it does not recognise."""
 
     profile: ColumnProfile
     table: str | None
     field: str | None
     item: int | None
+    """Which item of a listing, such as the nodes, the column describes: 2 for "Node 2"."""
     unrecognised: tuple[tuple[str, int], ...]
     is_certain: bool = True
     """Whether to map the column; otherwise the proposal appears only in a comment."""
@@ -79,137 +116,266 @@ class Proposal(NamedTuple):
         return listing_of(self.field) if self.field is not None else None
 
 
+class _Recognition(NamedTuple):
+    """The share of rows whose value passes a test, and the values that fail it."""
+
+    share: float
+    unrecognised: tuple[tuple[str, int], ...]
+
+
+class _Candidate(NamedTuple):
+    """A proposal with what speaks for it."""
+
+    proposal: Proposal
+    share: float
+    header_matches: bool
+
+
 def proposal_of(profile: ColumnProfile, tables: Mapping[str, NamesTable]) -> Proposal | None:
-    """Return the proposal for a column, or `None` if neither its header nor its values suggest one."""
-    if profile.type not in ("text", "any") and ("list" in profile.type or "struct" in profile.type or profile.type.endswith("[]")):
+    """Return the proposal for a column, or `None` if neither header nor values suggest one."""
+    is_nested = "list" in profile.type or "struct" in profile.type or profile.type.endswith("[]")
+    if is_nested:
         return None
-    number = _NUMBER.search(profile.name.replace("_", " "))
-    item = int(number[1]) if number is not None and not is_untitled(profile.name) else None
-    words = _words(profile.name)
-    if any(words == host or (item is not None and words == host | {"node"}) for host in _HOST_WORDS):
+    item = _find_item_number(profile.name)
+    if _is_host_header(profile.name, is_numbered=item is not None):
         return Proposal(profile, None, f"nodes.{NAME_OF_ITEM}", item, ())
-    field = next((_OF_ROLES[role] for role in roles_of([profile.name]) if role in _OF_ROLES), None)
-    field = field or _named_field(words) or _named_field(words - _OWNERS) or _field_by_translated_header(profile.name.rpartition(" - ")[2])
-    if field is not None and (
-        field in (*_TRANSLATED_HEADERS, *_OF_ROLES.values()) or FIELDS[field].kind in ("text", "version", "integer", "date", "boolean")
-    ):
-        share, unrecognised = _known(profile, _read(field))
-        if share >= _KNOWN_SHARE or not profile.filled:
-            return Proposal(profile, None, field, item if listing_of(field) else None, unrecognised)
-    if field is None and is_about_other_thing(profile.name):
+
+    header_field = _find_header_field(profile.name)
+    if header_field is not None and _is_proposed_directly(header_field):
+        share, unrecognised = _recognise(profile, _make_field_test(header_field))
+        if share >= _ENOUGH or not profile.filled:
+            field_item = item if listing_of(header_field) else None
+            return Proposal(profile, None, header_field, field_item, unrecognised)
+    if header_field is None and (is_about_other_thing(profile.name) or not _has_words(profile)):
         return None
-    if field is None and not any(_WORD.search(text) and not _IDENTIFIER.fullmatch(text) for text, _ in profile.values):
+
+    if indicates_virtual(profile, tables["hypervisors"]):
+        is_only_platforms = _recognise(profile, _is_only_platform).share > _MOST
+        if is_only_platforms:
+            unrecognised = _recognise(profile, _make_field_test(VIRTUAL)).unrecognised
+            return Proposal(profile, None, VIRTUAL, item, unrecognised)
+
+    candidates = [*_list_table_candidates(profile, tables, item), *_list_field_candidates(profile, header_field, item)]
+    if not candidates:
         return None
-    if indicates_virtual(profile, tables["hypervisors"]) and _known(profile, _is_only_platform)[0] > 0.5:
-        return Proposal(profile, None, VIRTUAL, item, _known(profile, _read(VIRTUAL))[1])
-    best: tuple[float, bool, Proposal] | None = None
-    for table in (table for table in tables.values() if table.name not in _NOT_PROPOSED):
-        in_table = _in_table(table)
-        share, unrecognised = _known(profile, in_table)
-        header_matches = bool(words & _words(table.name.removesuffix("s"))) or any(
-            words >= _words(field.rpartition(".")[2]) for field in table.fields
-        )
-        if share >= _KNOWN_SHARE and (
-            header_matches or (table.name not in _BY_NAME_ONLY and _is_distinctive(profile, table.fields, in_table))
-        ):
-            listing = listing_of(table.fields[0])
-            # The rows decide which column holds the system or the application, unless each node has its own column.
-            is_certain = item is not None or not {"nodes.os.release", "workload.release"} & set(table.fields)
-            proposal = Proposal(profile, table.name, table.fields[0], item if listing else None, unrecognised, is_certain)
-            best = max(
-                [best, (share, header_matches, proposal)] if best else [(share, header_matches, proposal)],
-                key=lambda candidate: candidate[:2],
-            )
-    for known in FIELDS.values():
-        if known.kind != "name":
-            continue
-        is_field_value = _own(known)
-        share, unrecognised = _known(profile, is_field_value)
-        header_matches = known.name == field
-        if (
-            share >= _KNOWN_SHARE
-            and (header_matches or _is_distinctive(profile, (known.name,), is_field_value))
-            and (best is None or (share, header_matches) > best[:2])
-        ):
-            is_certain = (
-                header_matches or known.name in _BY_VALUES or not words.isdisjoint(_words(known.name.partition(".")[2]) - _ANY_FIELD)
-            )
-            best = (share, header_matches, Proposal(profile, None, known.name, item if known.listing else None, unrecognised, is_certain))
-    return best[2] if best is not None else None
+    # In a tie the first wins, so a table comes before a single field.
+    best = max(candidates, key=lambda candidate: (candidate.share, candidate.header_matches))
+    return best.proposal
 
 
 def field_proposal(profile: ColumnProfile, field: str) -> Proposal | None:
     """Propose the field that the header names, if enough values are valid for it."""
-    share, unrecognised = _known(profile, _read(field))
-    return Proposal(profile, None, field, None, unrecognised) if share >= _KNOWN_SHARE else None
+    share, unrecognised = _recognise(profile, _make_field_test(field))
+    if share < _ENOUGH:
+        return None
+    return Proposal(profile, None, field, None, unrecognised)
 
 
 def indicates_virtual(profile: ColumnProfile, hypervisors: NamesTable) -> bool:
-    """Whether most values mean virtual or physical, as opposed to yes/no or the names of hypervisors."""
-    virtual, truth = _read(VIRTUAL), _read("cluster.failback")
+    """Whether most values mean virtual or physical, as opposed to yes, no or a hypervisor."""
+    is_value_of_virtual = _make_field_test(VIRTUAL)
+    is_yes_or_no = _make_field_test("cluster.failback")  # It stands for any yes-or-no field.
 
-    def is_word(text: str) -> bool:
-        return virtual(text) and not truth(text) and not isinstance((hypervisors.meaning(text) or {}).get("nodes.hypervisor"), str)
+    def says_virtual_or_physical(text: str) -> bool:
+        if not is_value_of_virtual(text) or is_yes_or_no(text):
+            return False
+        meaning = hypervisors.meaning(text) or {}
+        names_a_hypervisor = isinstance(meaning.get("nodes.hypervisor"), str)
+        return not names_a_hypervisor
 
-    return _known(profile, is_word)[0] > 0.5
-
-
-def _is_only_platform(text: str) -> bool:
-    """Whether all of a text says where a machine runs. The check doubts one that merely contains such a word, as an asset tag may."""
-    return bool(read_cell(text, VIRTUAL, (VIRTUAL, *fields_stated_with(VIRTUAL))).whole)
-
-
-def _in_table(table: NamesTable) -> Callable[[str], bool]:
-    main = set(table.targets[:2]) or set(table.fields)
-    return lambda text: bool(main & (table.meaning(text, whole=True) or {}).keys())
+    return _recognise(profile, says_virtual_or_physical).share > _MOST
 
 
-def _own(field: Field) -> Callable[[str], bool]:
-    values = set(map(fold, field.values))
-    return lambda text: fold(text) in values
+# Reading the header.
 
 
-def _read(field: str) -> Callable[[str], bool]:
-    """Return a test for whether a text is a value of the field, in its canonical or an everyday spelling."""
-    column = Column("", (field,), dates="dmy")
-    return lambda text: own_value(FIELDS[field], text, "mdy") is not None or bool(column.meaning(text))
+def _find_item_number(header: str) -> int | None:
+    number = _ITEM_NUMBER.search(header.replace("_", " "))
+    if number is None or is_untitled(header):
+        # "column 3" is only the position of a column that has no header.
+        return None
+    return int(number[1])
 
 
-def _is_distinctive(profile: ColumnProfile, given: Sequence[str], known: Callable[[str], bool]) -> bool:
-    """Whether a known value belongs to no other field, so that the values suffice without the header."""
-    others = [other for other in FIELDS.values() if other.kind == "name" and other.name not in given]
-    ours = [value for value, _ in profile.values if known(value) and re.search(r"[^\W\d]{3}|(?i:w2k|ws\d|ex\d)", value)]
-    ours = [value for value in ours if HYPERVISOR not in given or not _HOST_NAME.fullmatch(value)]
-    # "Third party" is also said of support, hosting and licences.
-    ours = [value for value in ours if name_beside_third_party(value) is None]
-    return any(not any(own_value(other, value) is not None for other in others) for value in ours)
+def _is_host_header(header: str, *, is_numbered: bool) -> bool:
+    words = _split_words(header)
+    if words in _HOST_HEADERS:
+        return True
+    # "Node 1 Hostname": here `node` belongs to the number.
+    return is_numbered and any(words == host | {"node"} for host in _HOST_HEADERS)
 
 
-def _known(profile: ColumnProfile, test: Callable[[str], bool]) -> tuple[float, tuple[tuple[str, int], ...]]:
-    """Return the share of rows with frequent values that pass the test, and the values that fail it."""
-    stated = [(value, rows) for value, rows in profile.values if not is_placeholder(value) or test(value)]
-    seen = sum(rows for _, rows in stated)
-    unrecognised = tuple((value, rows) for value, rows in stated if not test(value))
-    return (1 - sum(rows for _, rows in unrecognised) / seen if seen else 0.0), unrecognised
+def _split_words(name: str) -> set[str]:
+    """Return the lower-case words of a name: "NodeSP" has `node`, `service` and `pack`."""
+    spaced = re.sub(r"(?<=[a-z0-9])(?=[A-Z])", " ", name)
+    words: set[str] = set()
+    for written in re.findall(r"[A-Za-z]+", spaced):
+        word = written.lower()
+        words |= _ABBREVIATIONS.get(word, {word})
+    return words
 
 
-def _field_by_translated_header(name: str) -> str | None:
-    """Return the field that has this name in some language."""
-    plain = re.sub(r"[0-9._]+", " ", name)
-    return next((field for field in _TRANSLATED_HEADERS if field_called(f"{field.rpartition('.')[0]}.", plain) == field), None)
+def _find_header_field(header: str) -> str | None:
+    """Return the field that a header names: by its role, in English, or in another language."""
+    for role in roles_of([header]):
+        if role in _FIELD_OF_ROLE:
+            return _FIELD_OF_ROLE[role]
+    words = _split_words(header)
+    return _find_field_by_words(words) or _find_field_by_words(words - _OWNER_WORDS) or _find_field_by_translation(header)
 
 
-def _named_field(words: set[str]) -> str | None:
+def _find_field_by_words(words: set[str]) -> str | None:
     """Return the field whose name consists of these words, with or without its leading parts."""
-    for drop in (0, 1, 2):
+    for dropped in (0, 1, 2):
         for name in FIELDS:
-            parts = name.split(".")[drop:]
-            if len(name.split(".")) > drop and words == {word for part in parts for word in part.split("_")}:
-                return None if parts in (["name"], ["change"], ["until"], ["party"], ["version"], ["build"]) and drop else name
+            parts = name.split(".")[dropped:]
+            if parts and words == set("_".join(parts).split("_")):
+                is_vague = dropped > 0 and len(parts) == 1 and parts[0] in _VAGUE_ENDINGS
+                return None if is_vague else name
     return None
 
 
-def _words(name: str) -> set[str]:
-    spaced = re.sub(r"(?<=[a-z0-9])(?=[A-Z])", " ", name)
-    words = {word.lower() for word in re.findall(r"[A-Za-z]+", spaced)}
-    return {part for word in words for part in _SHORT.get(word, {word})}
+def _find_field_by_translation(header: str) -> str | None:
+    """Return the field that the header, after any last " - ", names in some language."""
+    _, _, title = header.rpartition(" - ")
+    plain = re.sub(r"[0-9._]+", " ", title)
+    for field in _TRANSLATED_FIELDS:
+        section, _, _ = field.rpartition(".")
+        if field_called(f"{section}.", plain) == field:
+            return field
+    return None
+
+
+def _is_proposed_directly(field: str) -> bool:
+    """Whether a field that the header names need not compete with the name tables."""
+    has_known_headers = field in _TRANSLATED_FIELDS or field in _FIELD_OF_ROLE.values()
+    return has_known_headers or FIELDS[field].kind in _PLAIN_KINDS
+
+
+# Reading the values.
+
+
+def _recognise(profile: ColumnProfile, is_known: _ValueTest) -> _Recognition:
+    """Test the frequent values of a column, each weighted by its number of rows."""
+    stated_rows = 0
+    unrecognised = []
+    for text, rows in profile.values:
+        if is_known(text):
+            stated_rows += rows
+        elif not is_placeholder(text):  # "n/a" counts neither for a field nor against it.
+            stated_rows += rows
+            unrecognised.append((text, rows))
+    unrecognised_rows = sum(rows for _, rows in unrecognised)
+    share = 1 - unrecognised_rows / stated_rows if stated_rows else 0.0
+    return _Recognition(share, tuple(unrecognised))
+
+
+def _make_field_test(field: str) -> _ValueTest:
+    """Return a test for a value of the field, in its canonical or an everyday spelling."""
+    # A date may be in either order: "12/31/2026" or "31/12/2026".
+    column = Column("", (field,), dates="dmy")
+
+    def is_value(text: str) -> bool:
+        return own_value(FIELDS[field], text, "mdy") is not None or bool(column.meaning(text))
+
+    return is_value
+
+
+def _has_words(profile: ColumnProfile) -> bool:
+    return any(_WORD.search(text) and not _IDENTIFIER.fullmatch(text) for text, _ in profile.values)
+
+
+def _is_only_platform(text: str) -> bool:
+    """Whether all of a text says where a machine runs.
+
+    It is not enough that a text contains such a word, as an asset tag may.
+    """
+    return bool(read_cell(text, VIRTUAL, (VIRTUAL, *fields_stated_with(VIRTUAL))).whole)
+
+
+def _list_table_candidates(profile: ColumnProfile, tables: Mapping[str, NamesTable], item: int | None) -> Iterator[_Candidate]:
+    """Yield each name table that knows enough of the values."""
+    for table in tables.values():
+        if table.name in _TABLES_NOT_PROPOSED:
+            continue
+        is_known = _make_table_test(table)
+        share, unrecognised = _recognise(profile, is_known)
+        if share < _ENOUGH:
+            continue
+        header_matches = _is_header_of_table(profile.name, table)
+        if not header_matches and table.name in _TABLES_THAT_NEED_A_HEADER:
+            continue
+        if not header_matches and not _has_distinctive_value(profile, table.fields, is_known):
+            continue
+        field = table.fields[0]
+        field_item = item if listing_of(field) else None
+        # The rows decide which column holds the system or the application, unless each node has
+        # its own column.
+        is_certain = item is not None or _RELEASE_FIELDS.isdisjoint(table.fields)
+        proposal = Proposal(profile, table.name, field, field_item, unrecognised, is_certain)
+        yield _Candidate(proposal, share, header_matches)
+
+
+def _make_table_test(table: NamesTable) -> _ValueTest:
+    """Return a test for a text that, as a whole, gives one of the table's main fields."""
+    main_fields = set(table.targets[:2]) or set(table.fields)
+
+    def is_in_table(text: str) -> bool:
+        meaning = table.meaning(text, whole=True) or {}
+        return not main_fields.isdisjoint(meaning)
+
+    return is_in_table
+
+
+def _is_header_of_table(header: str, table: NamesTable) -> bool:
+    """Whether a header has a word of the table's name, or the last part of one of its fields."""
+    words = _split_words(header)
+    singular = table.name.removesuffix("s")
+    if words & _split_words(singular):
+        return True
+    endings = [field.rpartition(".")[2] for field in table.fields]
+    return any(words >= _split_words(ending) for ending in endings)
+
+
+def _has_distinctive_value(profile: ColumnProfile, fields: Sequence[str], is_known: _ValueTest) -> bool:
+    """Whether a known value belongs to no other field, so that no header is needed."""
+    name_fields = [field for field in FIELDS.values() if field.kind == "name"]
+    others = [field for field in name_fields if field.name not in fields]
+    for text, _ in profile.values:
+        if not is_known(text) or not _DISTINCTIVE_WORD.search(text):
+            continue
+        if HYPERVISOR in fields and _HOST_NAME.fullmatch(text):
+            continue
+        if name_beside_third_party(text) is not None:
+            # "Third party" is also said of support, hosting and licences.
+            continue
+        if all(own_value(other, text) is None for other in others):
+            return True
+    return False
+
+
+def _list_field_candidates(profile: ColumnProfile, header_field: str | None, item: int | None) -> Iterator[_Candidate]:
+    """Yield each field with a fixed list of names that has enough of the values."""
+    header_words = _split_words(profile.name)
+    for field in FIELDS.values():
+        if field.kind != "name":
+            continue
+        is_known = _make_canonical_test(field)
+        share, unrecognised = _recognise(profile, is_known)
+        if share < _ENOUGH:
+            continue
+        header_matches = field.name == header_field
+        if not header_matches and not _has_distinctive_value(profile, (field.name,), is_known):
+            continue
+        _, _, own_name = field.name.partition(".")
+        header_hints = bool(header_words & (_split_words(own_name) - _VAGUE_WORDS))
+        is_certain = header_matches or header_hints or field.name in _FIELDS_CERTAIN_BY_VALUES
+        field_item = item if field.listing else None
+        proposal = Proposal(profile, None, field.name, field_item, unrecognised, is_certain)
+        yield _Candidate(proposal, share, header_matches)
+
+
+def _make_canonical_test(field: Field) -> _ValueTest:
+    """Return a test for a name in the field's own list; everyday spellings do not pass."""
+    names = {fold(value) for value in field.values}
+    return lambda text: fold(text) in names

@@ -1,7 +1,8 @@
-"""Derive the possible roles of columns (machine, cluster, operating system and so on) from their headers.
+"""Tells from a column's header which role it may have: that it names the machine, the cluster, the operating system and so on.
 
-The packs' `exports` list the known headers. Next to a `VM` column, `Cluster` and `Host` refer to the hypervisor, never to a failover
-cluster or its nodes.
+"Guest Cluster" has the role `cluster`, and "OS" the role `system`, which means the operating system. The known headers of each role
+are listed in the `exports` tables of the packs (the folders of vendors' rules). Other headers are tried against a pattern for each role.
+Next to a `VM` column, `Cluster` and `Host` refer to the hypervisor, never to a failover cluster or its nodes.
 """
 
 from __future__ import annotations
@@ -14,8 +15,9 @@ from supportable.facts.vocabulary import per_catalogue
 from supportable.fleet.inventory.mapping.known_exports import expression, known_exports
 from supportable.policy.tables.exports import ROLES, Export, exports
 
-_NAME_OF = re.compile(r"(?i)(?<=\w)(\.| - | |_)(name|nom|nombre|nome|naam|nazwa)$")
-_OF_HOSTS = ("cluster", "clustername", "clusterid", "host")
+_TRAILING_NAME = re.compile(r"(?i)(?<=\w)(\.| - | |_)(name|nom|nombre|nome|naam|nazwa)$")
+"""The end of "Server name" or "Clusters - Name", in several languages."""
+_HYPERVISOR_HEADERS = ("cluster", "clustername", "clusterid", "host")
 
 
 def roles_of(columns: Sequence[str]) -> dict[str, list[str]]:
@@ -26,24 +28,32 @@ def roles_of(columns: Sequence[str]) -> dict[str, list[str]]:
     >>> roles_of(["VM", "Cluster", "Host", "Guest Cluster", "Cluster rule(s)"])["cluster"], roles_of(["VM", "Cluster", "Host"])["machine"]
     (['Guest Cluster'], ['VM'])
     """
-    words = {name: spellings(name) for name in columns}
+    spellings_by_column = {name: spellings(name) for name in columns}
     if lists_guests(columns):
-        words = {name: forms for name, forms in words.items() if forms[0] not in _OF_HOSTS}
-    candidates: dict[str, list[str]] = {}
-    for role, meant in _headers().items():
-        ranks = {
-            name: [(meant[spelling], number) for number, spelling in enumerate(forms) if spelling in meant] for name, forms in words.items()
-        }
-        candidates[role] = sorted((name for name in words if ranks[name]), key=lambda name: ranks[name][0])
+        spellings_by_column = {name: forms for name, forms in spellings_by_column.items() if forms[0] not in _HYPERVISOR_HEADERS}
+    candidates = {role: _rank_columns(spellings_by_column, ranks) for role, ranks in _header_ranks().items()}
+
     listed = {name for names in candidates.values() for name in names}
+    unlisted = {name: forms[0] for name, forms in spellings_by_column.items() if name not in listed}
     for role in known_exports()["patterns"]:
-        candidates[role] += [name for name, forms in words.items() if name not in listed and _composed(role, forms[0])]
+        candidates[role] += [name for name, full_spelling in unlisted.items() if _matches_pattern(role, full_spelling)]
     return {role: names for role, names in candidates.items() if names}
+
+
+def _rank_columns(spellings_by_column: Mapping[str, Sequence[str]], header_ranks: Mapping[str, int]) -> list[str]:
+    """Return the columns that have one of a role's known headers, in the order of those headers. In a tie, a full spelling wins."""
+    column_ranks: dict[str, tuple[int, int]] = {}
+    for name, forms in spellings_by_column.items():
+        for number, spelling in enumerate(forms):
+            if spelling in header_ranks:
+                column_ranks[name] = (header_ranks[spelling], number)
+                break
+    return sorted(column_ranks, key=lambda name: column_ranks[name])
 
 
 def is_listed(name: str, role: str) -> bool:
     """Whether a header is listed for a role, as opposed to merely matching a pattern."""
-    return any(spelling in _headers()[role] for spelling in spellings(name))
+    return any(spelling in _header_ranks()[role] for spelling in spellings(name))
 
 
 def is_about_other_thing(name: str) -> bool:
@@ -67,13 +77,13 @@ def is_second_column(name: str, role: str, headers: Sequence[str]) -> bool:
 
 def _has_words(name: str, words: str) -> bool:
     """Whether a header has these words, or their plural. `vCenter` counts as two words."""
-    wanted, written = _folded(words), [word.lower() for word in header_words(name)]
+    wanted, written = _fold_header(words), [word.lower() for word in header_words(name)]
     runs = {"".join(written[first : first + length]) for first in range(len(written)) for length in (1, 2, 3)}
     if wanted in runs or f"{wanted}s" in runs:
         return True
     # In `targetos`, only the known header shows where the word ends.
-    folded = _folded(name)
-    return folded.startswith(wanted) and any(folded.removeprefix(wanted) in listed for listed in _headers().values())
+    folded = _fold_header(name)
+    return folded.startswith(wanted) and any(folded.removeprefix(wanted) in listed for listed in _header_ranks().values())
 
 
 def name_subject(name: str) -> str:
@@ -89,27 +99,31 @@ def name_subject(name: str) -> str:
 
 def header_ends_with(name: str, ending: str) -> bool:
     """Whether a header ends with these words, ignoring case, spaces and punctuation."""
-    return spellings(name)[0].endswith(_folded(ending))
+    return spellings(name)[0].endswith(_fold_header(ending))
 
 
-def _composed(role: str, header: str) -> bool:
+def _matches_pattern(role: str, header: str) -> bool:
     excluded = role == "cluster" and re.search(expression("parts", "no failover cluster"), header)
     return not excluded and re.fullmatch(expression("patterns", role), header) is not None
 
 
 def lists_guests(columns: Sequence[str]) -> bool:
     """Whether the rows are a hypervisor's list of virtual machines, in which `Cluster` means a cluster of hosts."""
-    every = {spelling for name in columns for spelling in spellings(name)}
-    beside = {"host", "esxhost", "vmhost", "powerstate", "datacenter", "guestos"}
-    return tool_of(columns).hypervisor is not None or {"host", "guestos"} <= every or bool(every & {"vm", "vmname"} and every & beside)
+    if tool_of(columns).hypervisor is not None:
+        return True
+    headers = {spelling for name in columns for spelling in spellings(name)}
+    if {"host", "guestos"} <= headers:
+        return True
+    has_vm_column = not headers.isdisjoint({"vm", "vmname"})
+    return has_vm_column and not headers.isdisjoint({"host", "esxhost", "vmhost", "powerstate", "datacenter", "guestos"})
 
 
 def tool_of(columns: Sequence[str]) -> Export:
     """Identify the exporting tool by its characteristic columns; the result has no name if none matches."""
-    every = [spelling for name in columns for spelling in spellings(name)]
+    headers = [spelling for name in columns for spelling in spellings(name)]
     for tool in exports():
-        signs = tuple(map(_folded, tool.signs))
-        if any(spelling.startswith(signs) for spelling in every):
+        signs = tuple(map(_fold_header, tool.signs))
+        if any(spelling.startswith(signs) for spelling in headers):
             return tool
     return Export()
 
@@ -140,9 +154,11 @@ def spellings(name: str) -> list[str]:
     (['serveros', 'os'], ['caption'], ['clustersname', 'clusters'], ['servername', 'server'])
     """
     name = _aliases().get(name.strip().casefold(), name)
-    plain = re.sub(r"(?i)(^|(?<=\.))u_|^details_table\d+_|^vinfo", "", name.strip())
-    parts = (plain, _NAME_OF.sub("", plain).rpartition(".")[2])
-    return list(dict.fromkeys(_folded(re.sub(r"[\d._]+$", "", part) or part) for part in parts))
+    # Exporting tools put `u_`, `Details_Table0_` or `vInfo` before a header.
+    full = re.sub(r"(?i)(^|(?<=\.))u_|^details_table\d+_|^vinfo", "", name.strip())
+    short = _TRAILING_NAME.sub("", full).rpartition(".")[2]
+    unnumbered = [re.sub(r"[\d._]+$", "", form) or form for form in (full, short)]
+    return list(dict.fromkeys(map(_fold_header, unnumbered)))
 
 
 @per_catalogue
@@ -150,16 +166,16 @@ def _aliases() -> Mapping[str, str]:
     return {alias.casefold(): header for tool in reversed(exports()) for alias, header in tool.aliases.items()}
 
 
-def _folded(header: str) -> str:
+def _fold_header(header: str) -> str:
     return re.sub(r"\W", "", joined(header))
 
 
 @per_catalogue
-def _headers() -> Mapping[str, Mapping[str, int]]:
+def _header_ranks() -> Mapping[str, Mapping[str, int]]:
     """Return the rank of each known header, by role."""
     ranks: dict[str, dict[str, int]] = {role: {} for role in ROLES}
     for export in exports():
         for role, names in export.headers.items():
             for name in names:
-                ranks[role].setdefault(_folded(name), len(ranks[role]))
+                ranks[role].setdefault(_fold_header(name), len(ranks[role]))
     return ranks

@@ -1,5 +1,6 @@
-"""Propose the columns that identify the deployment and the machine.
+"""Proposes the key of an inventory: the columns whose cells say which rows belong to one deployment (a cluster, or a single machine).
 
+With the columns `Cluster` and `Server`, the key is `Cluster`, and each row is one node. Without a cluster column, the key is `Server`.
 The rows are needed as well as the headers: several columns can name a machine, and different customers can use the same cluster id.
 """
 
@@ -17,17 +18,23 @@ from supportable.pages.numbers import many
 
 Row = Mapping[str, str | None]
 
+_NEARLY_ALL = 0.95
+_ROWS_PER_CLUSTER_AT_LEAST = 1.5
+"""With this many rows for each cluster, the rows are taken for its nodes even though no column names a machine."""
+
 
 class KeyProposal(NamedTuple):
     """The proposed `key` columns and `machine` column; `why` describes the resulting grouping."""
 
     rows: str
+    """What one row describes: "node" or "deployment"."""
     key: tuple[str, ...]
     machine: str | None
     why: str
     without: str | None = None
-    """How to handle machines without a cluster, if there are any."""
+    """What a row without a cluster is: a machine on its own ("alone"), or a node of the cluster in the row above ("above")."""
     no_cluster: tuple[str, ...] = ()
+    """Further cells that mean "no cluster", for the mapping to list."""
 
     @property
     def groups_machines(self) -> bool:
@@ -36,49 +43,60 @@ class KeyProposal(NamedTuple):
 
 
 def proposed_key(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> KeyProposal | None:
-    """Return the key that fits the rows, or `None` if no column identifies a machine or a cluster."""
-    clusters = [name for name in roles.get("cluster", ()) if any(names_cluster(row[name]) for row in rows)]
-    machines = [name for name in roles.get("machine", ()) if name not in clusters and any(row[name] for row in rows)]
+    """Return the key that fits the rows, or `None` if no column identifies a machine or a cluster.
+
+    `roles` has the candidate columns for "cluster", "machine", "customer" and "system" (operating system), most likely first.
+    """
+    clusters = [name for name in roles.get("cluster", ()) if _has_cluster_names(name, rows)]
+    other_columns = [name for name in roles.get("machine", ()) if name not in clusters]
+    machines = [name for name in other_columns if _is_filled(name, rows)]
     if not clusters and not machines:
         return None
     machine = _choose_machine_column(machines, rows)
     customer = next((name for name in roles.get("customer", ()) if name != machine), None)
     if clusters:
         key = _propose_cluster_key(clusters[0], machine, customer, rows, has_os="system" in roles)
-        has_words = any((row[clusters[0]] or "").lower() in NOT_CLUSTERED for row in rows)
-        return key._replace(no_cluster=NOT_CLUSTERED) if key.without and has_words else key
+        says_not_clustered = any((row[clusters[0]] or "").lower() in NOT_CLUSTERED for row in rows)
+        return key._replace(no_cluster=NOT_CLUSTERED) if key.without and says_not_clustered else key
     why = "no cluster column found: each machine is checked on its own"
-    if customer and _share_names(customer, machine, rows):
-        return KeyProposal("node", (customer, machine or ""), machine, why, "alone")
+    if customer and _customers_share_machine_names(customer, machine, rows):
+        return KeyProposal("node", (customer, machine or ""), machine, why, without="alone")
     return KeyProposal("node", (machine or "",), machine, why)
 
 
+def _has_cluster_names(column: str, rows: Sequence[Row]) -> bool:
+    return any(names_cluster(row[column]) for row in rows)
+
+
+def _is_filled(column: str, rows: Sequence[Row]) -> bool:
+    return any(row[column] for row in rows)
+
+
 def _choose_machine_column(columns: Sequence[str], rows: Sequence[Row]) -> str | None:
-    """Return the most likely of the columns that identify nearly all machines; a powered-off machine has no DNS name."""
-    different = {name: len({row[name] for row in rows} - {None}) for name in columns}
-    return next((name for name in columns if different[name] >= 0.95 * max(different.values())), None)
+    """Return the first of the columns that identify nearly all machines. A DNS name may not, because a powered-off machine has none."""
+    name_counts = {column: len({row[column] for row in rows} - {None}) for column in columns}
+    enough = _NEARLY_ALL * max(name_counts.values(), default=0)
+    return next((column for column in columns if name_counts[column] >= enough), None)
 
 
 def _propose_cluster_key(cluster: str, machine: str | None, customer: str | None, rows: Sequence[Row], *, has_os: bool) -> KeyProposal:
     """Return the key of an inventory that has a column for the cluster."""
     rows = [row for row in rows if _is_data_row(row, cluster, machine)]
-    if machine and (blocks := _measure_blocks(cluster, rows)):
+    blocks = _measure_blocks(cluster, rows) if machine else None
+    if blocks:
         why = f"{clusters_in_words(blocks, 0)}, each with its name in the first row only"
-        return KeyProposal("node", (cluster,), machine, why, "above")
+        return KeyProposal("node", (cluster,), machine, why, without="above")
     alone = [row for row in rows if not names_cluster(row[cluster])]
     members = [row for row in rows if row[cluster] and names_cluster(row[cluster])]
     key: tuple[str, ...] = (cluster,)
-    if customer and (_share_clusters(customer, cluster, members) or _share_names(customer, machine, alone)):
+    if customer and (_customers_share_clusters(customer, cluster, members) or _customers_share_machine_names(customer, machine, alone)):
         key = (customer, cluster)
     sizes: Counter[str | None] = Counter("/".join(str(row[name]) for name in key) for row in members)
-    has_row_per_node = machine or (has_os and sizes.total() >= 1.5 * len(sizes) > 0)
-    return KeyProposal(
-        rows="node" if has_row_per_node else "deployment",
-        key=key,
-        machine=machine,
-        why=clusters_in_words(sizes, len(alone)),
-        without="alone" if machine and alone else None,
-    )
+    are_clusters_repeated = bool(sizes) and sizes.total() >= _ROWS_PER_CLUSTER_AT_LEAST * len(sizes)
+    has_row_per_node = machine or (has_os and are_clusters_repeated)
+    row_kind = "node" if has_row_per_node else "deployment"
+    without = "alone" if machine and alone else None
+    return KeyProposal(row_kind, key, machine, why=clusters_in_words(sizes, len(alone)), without=without)
 
 
 def _is_data_row(row: Row, cluster: str, machine: str | None) -> bool:
@@ -101,14 +119,14 @@ def _measure_blocks(cluster: str, rows: Sequence[Row]) -> Counter[str | None] | 
     return sizes if is_each_named_once and with_several_rows >= 0.8 * len(sizes) else None
 
 
-def _share_clusters(customer: str, cluster: str, rows: Sequence[Row]) -> bool:
-    """Whether customers use the same cluster ids: any number, or many names."""
+def _customers_share_clusters(customer: str, cluster: str, rows: Sequence[Row]) -> bool:
+    """Whether different customers use the same cluster ids. Among numbers, one such case is enough; among names, it must be common."""
     ids = {row[cluster] or "" for row in rows}
     pairs = {(row[customer], row[cluster]) for row in rows if row[customer]}
     return len(pairs) > len(ids) and (all(map(str.isdigit, ids)) or len(pairs) > 1.2 * len(ids))
 
 
-def _share_names(customer: str, machine: str | None, rows: Sequence[Row]) -> bool:
+def _customers_share_machine_names(customer: str, machine: str | None, rows: Sequence[Row]) -> bool:
     """Whether two customers have a machine of the same name."""
     first_customer: dict[str, str] = {}
     for row in rows:
@@ -129,9 +147,11 @@ def clusters_in_words(sizes: Counter[str | None], without: int) -> str:
     >>> clusters_in_words(Counter({"a": 2, "b": 2, "c": 3}), 1)
     '3 clusters, 2 or 3 rows each; 1 row without a cluster'
     """
-    wide = sorted(set(sizes.values()))
-    size_text = " or ".join(map(str, wide)) or "0"
-    if len(wide) > 2:
-        size_text = f"{wide[0]} to {wide[-1]}"
+    distinct_sizes = sorted(set(sizes.values()))
+    size_text = " or ".join(map(str, distinct_sizes)) or "0"
+    if len(distinct_sizes) > 2:
+        size_text = f"{distinct_sizes[0]} to {distinct_sizes[-1]}"
+    unit = "row" if distinct_sizes == [1] else "rows"
+    each = " each" if len(sizes) > 1 else ""
     rest = f"; {many(without, 'row')} without a cluster" if without else ""
-    return f"{many(len(sizes), 'cluster')}, {size_text} {'row' if wide == [1] else 'rows'}{' each' if len(sizes) > 1 else ''}{rest}"
+    return f"{many(len(sizes), 'cluster')}, {size_text} {unit}{each}{rest}"

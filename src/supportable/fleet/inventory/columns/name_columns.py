@@ -1,7 +1,14 @@
-"""Choose the column that best identifies the operating system, application, cluster software or hypervisor.
+"""Chooses the columns of an inventory that best identify the operating system, application, cluster software and hypervisor.
 
-Each reading is tried on the rows: a column alone, a column with a version column, or bare versions with a product name from the headers.
+These four are the roles `system`, `product`, `service` and `platform`. Each has a table of names, which gives the meaning of a text:
+the facts that it states, such as a release. A `Reading` is one way to get that text from a row, and each is tried on sample rows:
+
+- a column alone: "RHEL 8.6" under `OS`;
+- a column with a column of versions: "RHEL" under `OS`, and "8.6" under `OS Version`;
+- bare versions with a subject, which is the product that a header names: "2019" under `Exchange`.
+
 Bare versions never identify a product by themselves, because `7.9` is a release of several systems.
+`best_readings` picks the main reading for each role. `extra_readings` then finds releases in the remaining columns.
 """
 
 from __future__ import annotations
@@ -48,11 +55,14 @@ _MAJORITY_SHARE = 0.6
 
 
 class Reading(NamedTuple):
-    """A column, its extra mapping keys (`with`, `or`, `of`, `exact`), and its unrecognised texts with row counts."""
+    """A way to get the name of some software from each row, and how well it works."""
 
     column: str
     more: Mapping[str, str] = {}
+    """Further keys for the mapping. `with`: a column to append; `or`: a column to read where this one is empty;
+    `exact`: a column to prefer where it names a release; `of`: the product whose bare versions this column holds."""
     unrecognised: tuple[tuple[str, int], ...] = ()
+    """The texts that the table of names does not know, with their numbers of rows."""
     releases: int = 0
     """The number of rows for which it yields a release."""
     minor: str | None = None
@@ -85,9 +95,11 @@ def best_readings(
     for role, table in TABLES.items():
         reading = _best_reading(role, roles, tables[table], rows, headers)
         if reading is not None:
-            if role == "system" and roles.get("exact system"):
-                reading = reading._replace(more={**reading.more, "exact": roles["exact system"][0]})
-            readings[role] = _add_further_fields(reading, rows) if role == "system" else reading
+            if role == "system":
+                if roles.get("exact system"):
+                    reading = reading._replace(more={**reading.more, "exact": roles["exact system"][0]})
+                reading = _add_further_fields(reading, rows)
+            readings[role] = reading
             roles = without_columns(roles, reading.columns)
             headers = [header for header in headers if header not in reading.columns]
     return readings
@@ -96,12 +108,19 @@ def best_readings(
 def _add_further_fields(reading: Reading, rows: Sequence[Row]) -> Reading:
     """Extend the reading of operating systems to the kernels and applications among them."""
     texts = Counter(filter(None, map(reading.text, rows))).most_common(_TEXTS_TRIED)
-    if any(KERNEL in (read_cell(text, SYSTEM, (SYSTEM, KERNEL)).facts or ()) for text, _ in texts if "-" in text):
+    if any(_names_kernel(text) for text, _ in texts):
         reading = reading._replace(also=(KERNEL,))
     unrecognised = tuple((text, count) for text, count in reading.unrecognised if not names_only_application(text))
     if unrecognised != reading.unrecognised:
         reading = reading._replace(also=(*reading.also, PRODUCT), unrecognised=unrecognised)
     return reading
+
+
+def _names_kernel(text: str) -> bool:
+    if "-" not in text:
+        return False
+    facts = read_cell(text, SYSTEM, (SYSTEM, KERNEL)).facts or {}
+    return KERNEL in facts
 
 
 def without_columns(roles: Mapping[str, Sequence[str]], columns: Collection[str]) -> dict[str, list[str]]:
@@ -118,14 +137,19 @@ def extra_readings(
     """Yield a role and a reading for each of these unused columns in which a cell names a release."""
     unused = [profile.name for profile in profiles]
     headers = [*unused, *(name for names in roles.values() for name in names)]
-    other_roles = {name for role, names in roles.items() if role not in (*RELEASES, "product version", "notes") for name in names}
+    with_other_role: set[str] = set()
+    for role, names in roles.items():
+        if role not in (*RELEASES, "product version", "notes"):
+            with_other_role.update(names)
     for profile in profiles:
         if is_about_other_thing(profile.name):
             continue
-        for role in (role for role in RELEASES if not is_second_column(profile.name, role, headers)):
+        for role in RELEASES:
+            if is_second_column(profile.name, role, headers):
+                continue  # Such as `Client OS` beside `OS`.
             table = tables[TABLES[role]]
             reading = _read_by_header(role, profile, table)
-            if reading is None and profile.name not in other_roles:
+            if reading is None and profile.name not in with_other_role:
                 if profile.name in roles.get(role, ()):
                     versions = [name for name in roles.get(f"{role} version", ()) if name in unused]
                     reading = _read_with_versions(role, profile, versions, table, rows)
@@ -149,13 +173,16 @@ def _read_by_header(role: str, profile: ColumnProfile, table: NamesTable) -> Rea
         return None
     if role == "product":
         product = (table.meaning(subject, whole=True) or {}).get(PRODUCT)
-        subject = name_of(PRODUCT, str(product)) if has_releases(product) else ""
-        if subject and not all(text.isdigit() for text in versions):
-            # These are no counts, so even a version that no pack knows must be reported.
+        if not has_releases(product):
+            return None
+        subject = name_of(PRODUCT, str(product))
+        may_be_counts = all(text.isdigit() for text in versions)
+        if not may_be_counts:
+            # Even a version that we do not know must be reported.
             return Reading(profile.name, {"of": subject})
     elif subject.lower() in ("server", "servers"):
-        subject = ""  # `Server 2019` is a release, but this header is above names or counts.
-    if subject and any(names_release(role, with_subject(subject, text), table) for text in versions):
+        return None  # `Server 2019` is a release, but this header is above names or counts.
+    if any(names_release(role, with_subject(subject, text), table) for text in versions):
         return Reading(profile.name, {"of": subject})
     return None
 
@@ -165,8 +192,8 @@ def _read_with_versions(
 ) -> Reading | None:
     """Return the reading that gives the most releases: of the column alone, or with a column of versions."""
 
-    def count_releases(way: Reading) -> int:
-        return sum(count for _, count, meaning in _meanings(way, table, rows) if RELEASES[role] in meaning)
+    def count_releases(reading: Reading) -> int:
+        return sum(count for _, count, meaning in _read_texts(reading, table, rows) if RELEASES[role] in meaning)
 
     alone = Reading(profile.name)
     with_versions = [Reading(profile.name, {"with": name}) for name in versions]
@@ -185,37 +212,51 @@ def _is_worth_reporting(application: str, table: NamesTable) -> bool:
 def _best_reading(
     role: str, roles: Mapping[str, Sequence[str]], table: NamesTable, rows: Sequence[Row], headers: Sequence[str]
 ) -> Reading | None:
-    """Return the reading that yields the most releases, then names, then facts. A matching header doubles the score."""
-    called = roles_of(headers)
-    main = set(table.targets if role == "platform" else table.targets[:1])
+    """Return the reading that yields the most releases, then names, then facts. A matching header doubles the first two."""
+    matching_headers = roles_of(headers).get(role, ())
+    # A text counts as recognised if it gives one of these fields.
+    main_fields = set(table.targets if role == "platform" else table.targets[:1])
     best, best_score = None, (-1, 0, 0)
-    for way in _ways(role, roles, headers, rows):
-        texts = _meanings(way, table, rows)
-        known = [(count, meaning) for _, count, meaning in texts if not main.isdisjoint(meaning)]
-        releases = sum(count for count, meaning in known if RELEASES.get(role) in meaning)
-        has_matching_header = way.column in called.get(role, ())
-        weight = 2 if has_matching_header else 1
+    for candidate in _list_candidates(role, roles, headers, rows):
+        texts = _read_texts(candidate, table, rows)
+        recognised = [(count, meaning) for _, count, meaning in texts if not main_fields.isdisjoint(meaning)]
+        has_matching_header = candidate.column in matching_headers
+        if not texts or not (recognised or has_matching_header):
+            continue
+        releases = sum(count for count, meaning in recognised if RELEASES.get(role) in meaning)
+        names = sum(count for count, _ in recognised)
         # The architecture at the end of a kernel's version is no reason to append that version.
-        facts = sum(count * len(meaning.keys() - {"nodes.os.architecture"}) for count, meaning in known)
-        names = sum(count for count, _ in known)
+        facts = sum(count * len(meaning.keys() - {"nodes.os.architecture"}) for count, meaning in recognised)
+        weight = 2 if has_matching_header else 1
         score = (weight * releases, weight * names, facts)
-        if texts and score > best_score and (known or has_matching_header):
-            unrecognised: Counter[str] = Counter()
-            for text, count, _ in texts:
-                unrecognised.update({name: count for name in table.split(text) if main.isdisjoint(table.meaning(name) or {})})
-            best, best_score = way._replace(unrecognised=tuple(unrecognised.most_common()), releases=releases), score
-    if role in WITH_RELEASES and (best is None or not best.releases):
+        if score > best_score:
+            best = candidate._replace(unrecognised=_count_unrecognised(texts, table, main_fields), releases=releases)
+            best_score = score
+    has_release_rows = best is not None and best.releases > 0
+    if role in WITH_RELEASES and not has_release_rows:
         return max(_version_only_readings(role, roles, table, rows, headers), key=lambda reading: reading.releases, default=best)
     return best
 
 
-def _ways(role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str], rows: Sequence[Row]) -> Iterator[Reading]:
+def _count_unrecognised(texts: Sequence[tuple[str, int, Meaning]], table: NamesTable, main_fields: set[str]) -> tuple[tuple[str, int], ...]:
+    """Return the names that give none of these fields, with their numbers of rows. One text may list several applications."""
+    unrecognised: Counter[str] = Counter()
+    for text, count, _ in texts:
+        names = [name for name in table.split(text) if main_fields.isdisjoint(table.meaning(name) or {})]
+        unrecognised.update(dict.fromkeys(names, count))
+    return tuple(unrecognised.most_common())
+
+
+def _list_candidates(role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str], rows: Sequence[Row]) -> Iterator[Reading]:
+    """Yield the readings to try for a role. Of two with the same score, the earlier one wins."""
     columns = list(roles.get(role, ()))
     if role == "platform":
         columns += roles.get("hardware", ())
+    # A hypervisor lists two operating systems for a virtual machine: the one in its settings, and the one that the guest reports.
     configured = roles.get("configured system", ()) if role == "system" else ()
     reported = [name for name in columns if name not in configured]
-    if configured and any(is_numbered_name(row[name] or "") for name in reported for row in rows):
+    reported_texts = (row[name] or "" for name in reported for row in rows)
+    if configured and any(map(is_numbered_name, reported_texts)):
         # Prefer the system that the guest reports; a powered-off machine has only its configured system.
         columns = reported
         yield from (Reading(column, {"or": configured[0]}) for column in columns)
@@ -226,7 +267,7 @@ def _ways(role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str],
             if version != column:
                 yield Reading(column, {"with": version})
     if role in WITH_RELEASES:
-        yield from _ways_with_major_and_minor(role, columns, roles, headers)
+        yield from _list_major_and_minor_candidates(role, columns, roles, headers)
     if role == "platform":
         # `Virtual Machine` means Hyper-V only together with `Microsoft Corporation`.
         makers = roles.get("maker", ())
@@ -235,7 +276,7 @@ def _ways(role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str],
             yield from (Reading(maker, {"with": model}) for model in models)
 
 
-def _ways_with_major_and_minor(
+def _list_major_and_minor_candidates(
     role: str, columns: Sequence[str], roles: Mapping[str, Sequence[str]], headers: Sequence[str]
 ) -> Iterator[Reading]:
     for major, minor in major_and_minor_columns(headers):
@@ -247,14 +288,16 @@ def _ways_with_major_and_minor(
                 yield Reading(column, {"with": major}, minor=minor)
 
 
-def _meanings(way: Reading, table: NamesTable, rows: Sequence[Row]) -> list[tuple[str, int, Meaning]]:
-    texts = Counter(filter(None, map(way.text, rows))).most_common(_TEXTS_TRIED)
+def _read_texts(reading: Reading, table: NamesTable, rows: Sequence[Row]) -> list[tuple[str, int, Meaning]]:
+    """Return the most frequent texts of a reading, each with its number of rows and its meaning."""
+    texts = Counter(filter(None, map(reading.text, rows))).most_common(_TEXTS_TRIED)
     return [(text, count, table.meaning(text) or {}) for text, count in texts]
 
 
 def version_columns(headers: Sequence[str]) -> list[str]:
     """Return the columns whose header suggests the version of something that currently runs."""
-    return [name for name in headers if subject_of(name, "version") is not None and not is_about_other_thing(name)]
+    versions = [name for name in headers if subject_of(name, "version") is not None]
+    return [name for name in versions if not is_about_other_thing(name)]
 
 
 def major_and_minor_columns(headers: Sequence[str]) -> list[tuple[str, str]]:
@@ -263,7 +306,11 @@ def major_and_minor_columns(headers: Sequence[str]) -> list[tuple[str, str]]:
     >>> major_and_minor_columns(["os.major", "os.minor", "Agent Minor Version"])
     [('os.major', 'os.minor')]
     """
-    minors = {subject: name for name in headers if (subject := subject_of(name, "minor")) is not None}
+    minors: dict[str | None, str] = {}
+    for name in headers:
+        subject = subject_of(name, "minor")
+        if subject is not None:
+            minors[subject] = name
     majors = {name: subject_of(name, "major") for name in headers if not is_about_other_thing(name)}
     return [(name, minors[subject]) for name, subject in majors.items() if subject in minors]
 
@@ -275,16 +322,17 @@ def _version_only_readings(
     if not rows:
         return
     tool = tool_of(headers)
-    everywhere = [tool.system] if role == "system" else [tool.product, *_products_of_instances(roles, table, rows)]
+    general_subjects = [tool.system] if role == "system" else [tool.product, *_products_of_instances(roles, table, rows)]
     for column in version_columns(headers):
         if column not in rows[0]:
             continue
         in_header = " ".join(header_words(column)[:-1])
-        subjects = [_product_in(in_header, table) if role == "product" else in_header]
-        if column in roles.get(f"{role} version", ()) or not subject_of(column, "version"):
-            subjects += everywhere
+        subjects = [_find_product_name(in_header, table) if role == "product" else in_header]
+        is_plain_version = not subject_of(column, "version")
+        if is_plain_version or column in roles.get(f"{role} version", ()):
+            subjects += general_subjects
         for subject in filter(None, dict.fromkeys(subjects)):
-            reading = _fitting(role, Reading(column, {"of": subject}), table, rows)
+            reading = _keep_if_most_are_releases(role, Reading(column, {"of": subject}), table, rows)
             if reading is not None:
                 yield reading
 
@@ -295,22 +343,22 @@ def _products_of_instances(roles: Mapping[str, Sequence[str]], table: NamesTable
     for column in roles.get("instance", ()):
         texts.append(column)
         texts += [row[column] for row in rows[:_INSTANCES_TRIED]]
-    return [_product_in(text, table) for text in dict.fromkeys(texts) if text]
+    return [_find_product_name(text, table) for text in dict.fromkeys(texts) if text]
 
 
-def _fitting(role: str, way: Reading, table: NamesTable, rows: Sequence[Row]) -> Reading | None:
+def _keep_if_most_are_releases(role: str, reading: Reading, table: NamesTable, rows: Sequence[Row]) -> Reading | None:
     """Return a reading of bare versions with its release count, if most are fully recognised as releases of its product."""
     total = releases = 0
-    for text, count, meaning in _meanings(way, table, rows):
+    for text, count, meaning in _read_texts(reading, table, rows):
         total += count
         if RELEASES[role] in meaning and table.meaning(text, whole=True):
             releases += count
     if not total or releases < _MAJORITY_SHARE * total:
         return None
-    return way._replace(releases=releases)
+    return reading._replace(releases=releases)
 
 
-def _product_in(header: str, table: NamesTable) -> str | None:
+def _find_product_name(header: str, table: NamesTable) -> str | None:
     if not header:
         return None
     meaning = table.meaning(" ".join(header_words(header))) or {}
@@ -327,7 +375,7 @@ def possible_subjects(role: str, profile: ColumnProfile, table: NamesTable) -> l
     else:
         names = [name_of(PRODUCT, product) for product in field.family_names]
     rows = [{profile.name: text} for text, _ in profile.values if text[:1].isdigit()]
-    return [name for name in dict.fromkeys(names) if _fitting(role, Reading(profile.name, {"of": name}), table, rows)]
+    return [name for name in dict.fromkeys(names) if _keep_if_most_are_releases(role, Reading(profile.name, {"of": name}), table, rows)]
 
 
 def has_release(text: str, *, whole: bool = False) -> bool:

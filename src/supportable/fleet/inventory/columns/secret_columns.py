@@ -1,4 +1,8 @@
-"""Tell by its header whether a column holds secrets, and hide the cells of one that a mapping reads."""
+"""Tells by its header whether a column of an inventory holds secrets, as `iLO PW (old)` does.
+
+Such a column is normally not read at all. If the mapping (the user's file that says what each column means) asks for it,
+`SecretCells` replaces its cells by pseudonyms: `hidden-` and twelve hexadecimal digits, the same for equal cells.
+"""
 
 from __future__ import annotations
 
@@ -20,17 +24,21 @@ from supportable.redaction.text import names_secret, redact
 PSEUDONYM = re.compile(r"hidden-[0-9a-f]{12}")
 
 # These patterns match the words of a header, in lower case and joined by `_`.
-_ONLY_IN_HEADERS = re.compile(
+_SECRET_WORD = re.compile(
     "mots?_de_passe|contrase[ñn]a|wachtwoord|has[łl]o|lösenord|(pass|kenn)w(ö|oe)rter|zugangsdaten"
     "|(lizenz|produkt)_?schlüssel|парол|密码|密碼|パスワード|비밀번호|pass_(word|phrase|code)"
     "|(^|_)(senha|mdp|creds|p_?w|psw|passw)(_|$)"
 )
-_KIND_OF_KEY = re.compile(
+"""Words that mean a secret in a header, beyond those that `names_secret` knows."""
+_SECRET_KEY = re.compile(
     "(api|access|activation|auth|bit_?locker|encryption|licen[cs]e|master|priv(ate)?|product|recovery|secret|shared|ssh|windows)_?keys?$"
 )
-_OF_SNMP = re.compile("^communit|snmp|string|(^|_)(r[ow]|read|write)(_|$)")
-_EVERYDAY_WORD = re.compile("(?i)community|(.*[ _-])?(pass|token|pin|cookie)|(product|master|windows)[ _-]?key")
+_SNMP_COMMUNITY = re.compile("^communit|snmp|string|(^|_)(r[ow]|read|write)(_|$)")
+"""Tells the password of SNMP (`community`, `ro_community`) from an edition (`my_sql_community`)."""
+_AMBIGUOUS_HEADER = re.compile("(?i)community|(.*[ _-])?(pass|token|pin|cookie)|(product|master|windows)[ _-]?key")
+"""Matches a whole header, as written, that may also have a harmless meaning: `Community`, `Pass`."""
 _NO_SECRET = re.compile("(version|release|edition|last_set)$|(corosync|totem)_token")
+"""Such as `password_last_set`, which is a date, or `corosync_token`, which is a timeout."""
 
 
 def is_secret_column(header: str) -> bool:
@@ -54,16 +62,16 @@ def _names_secret(header: str) -> bool:
 def _is_secret_name(name: str) -> bool:
     if _NO_SECRET.search(name):
         return False
-    if _ONLY_IN_HEADERS.search(name) or _KIND_OF_KEY.search(name):
+    if _SECRET_WORD.search(name) or _SECRET_KEY.search(name):
         return True
     if "communit" in name:
-        return _OF_SNMP.search(name) is not None
+        return _SNMP_COMMUNITY.search(name) is not None
     # Any other key of a table identifies its rows.
     return names_secret(name.removesuffix("key"))
 
 
 def make_pseudonym(secret: str, key: str) -> str:
-    """Return the name that stands for a secret. Without the key, it confirms no guess."""
+    """Return the name that stands for a secret. Without the key, nobody can test a guessed password against it."""
     return f"hidden-{hmac.digest(key.encode(), secret.encode(), 'sha256').hex()[:12]}"
 
 
@@ -76,13 +84,13 @@ def _local_key() -> str:
 def is_hidden(header: str, mapping: InventoryMapping) -> bool:
     """Whether a column that a mapping reads gets pseudonyms.
 
-    Whoever maps `Community` or `Pass` knows that it is no secret. But earlier versions proposed any
-    column of unique values as the name of the system.
+    Whoever maps an ambiguous header such as `Pass` knows that it is no secret, so its cells are shown. The exception is a column that
+    alone names the system: a saved mapping may have been proposed by a version that chose any column of unique values for that.
     """
     if not is_secret_column(header):
         return False
     is_only_name = mapping.key == (header,) and mapping.machine in (header, None)
-    return is_only_name or not _EVERYDAY_WORD.fullmatch(header)
+    return is_only_name or not _AMBIGUOUS_HEADER.fullmatch(header)
 
 
 class SecretCells:

@@ -1,7 +1,8 @@
-"""Refine the roles that headers suggest by checking the values in the columns.
+"""Corrects the roles that headers suggest for the columns of an inventory, by looking at their values.
 
-For example, a `Cluster` column may contain the cluster software or yes/no, and `Client` may show whether an agent is installed. A plain
-`Version` column refers to the column before it.
+A role says what a column holds: `machine`, `cluster` (its name), `system` (the operating system), `product` (the application),
+`service` (the cluster software), `platform` (the hypervisor) and so on. A column headed `Cluster` gets the role `service` if it holds
+"Pacemaker", and `clustered` if it holds yes and no. A profile is a column's header with its most frequent values.
 """
 
 from __future__ import annotations
@@ -27,16 +28,20 @@ TABLES = {"system": "operating-systems", "service": "cluster-services", "product
 """The table of names by which a column of each role is read."""
 WITH_RELEASES = ("system", "product")
 
-_NAMES_OF_THINGS = ("machine", "cluster", "customer", "owner", "environment", "instance")
+_NAMING_ROLES = ("machine", "cluster", "customer", "owner", "environment", "instance")
 """Roles whose values are often named after the software that runs there, which is not evidence of that software."""
 _LETTERS_AT_MOST = 120
 _FLAG_SHARE = 0.5
+_SHARES_WITHOUT_HEADER = {"system": 0.3, "product": 0.2}
+"""A column gets one of these roles by its values alone if more than this share of them are known names."""
 
 
 def roles_from_profiles(profiles: Sequence[ColumnProfile], tables: Mapping[str, NamesTable]) -> dict[str, list[str]]:
-    """Return the columns for each role, most likely first."""
+    """Return the columns for each role, most likely first. Each step changes `roles` in place, and builds on those before it."""
     filled = {profile.name: profile for profile in profiles if profile.values}
-    roles = {role: [name for name in names if name in filled] for role, names in roles_of([profile.name for profile in profiles]).items()}
+    roles: dict[str, list[str]] = {}
+    for role, names in roles_of([profile.name for profile in profiles]).items():
+        roles[role] = [name for name in names if name in filled]
     _split_cluster_columns(roles, filled, tables[TABLES["service"]])
     _drop_misleading_headers(roles, filled, tables[TABLES["platform"]])
     if not roles["machine"] and not roles["cluster"]:
@@ -53,11 +58,11 @@ def _split_cluster_columns(roles: dict[str, list[str]], filled: Mapping[str, Col
     flags = [name for name in columns if is_flag(filled[name])]
     roles.setdefault("service", []).extend(software)
     roles.setdefault("clustered", []).extend(flags)
-    roles["cluster"] = [name for name in columns if name not in software and name not in flags]
+    roles["cluster"] = [name for name in columns if name not in (*software, *flags)]
 
 
 def _drop_misleading_headers(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile], hypervisors: NamesTable) -> None:
-    """Take a role from each column whose values do not fit it."""
+    """Take a role from each column whose values do not fit it: `Client` above yes and no names no customer."""
     for role in ("customer", "owner", "machine"):
         roles[role] = [name for name in roles.get(role, ()) if not is_flag(filled[name])]
     roles["hardware"] = [name for name in roles.get("hardware", ()) if not indicates_virtual(filled[name], hypervisors)]
@@ -66,13 +71,14 @@ def _drop_misleading_headers(roles: dict[str, list[str]], filled: Mapping[str, C
 
 def _add_software_columns(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile], tables: Mapping[str, NamesTable]) -> None:
     """Add the columns whose values name operating systems or applications, although their headers do not say so."""
-    taken = {name for role in (*_NAMES_OF_THINGS, *TABLES) for name in roles.get(role, ())}
+    taken = {name for role in (*_NAMING_ROLES, *TABLES) for name in roles.get(role, ())}
     # If another column names the machine, a display name may be the name of software.
     taken -= {name for name in roles["machine"][1:] if not is_listed(name, "machine")}
-    free = [name for name in filled if name not in taken and not is_about_other_thing(name)]
+    taken |= set(filter(is_about_other_thing, filled))  # Such as `Old database`.
+    free = [name for name in filled if name not in taken]
     # A hypervisor can also be a clustered application, but a column of hypervisors describes the platform.
     free = [name for name in free if _share_of_names(filled[name], tables[TABLES["platform"]]) <= 0.5]
-    for role, share in (("system", 0.3), ("product", 0.2)):
+    for role, share in _SHARES_WITHOUT_HEADER.items():
         columns = roles.setdefault(role, [])
         for name in free:
             # Free text counts only if all of it is recognised: "moved from X" does not mean that X is running.
@@ -83,7 +89,7 @@ def _add_software_columns(roles: dict[str, list[str]], filled: Mapping[str, Colu
 
 def _share_of_names(profile: ColumnProfile, table: NamesTable) -> float:
     """Return the share of a column's distinct texts that are names in the table."""
-    return _share(profile, lambda text: _names(text, table))
+    return _share(profile, lambda text: _is_name_in_table(text, table))
 
 
 def _lists_platforms(profile: ColumnProfile, hypervisors: NamesTable) -> bool:
@@ -93,54 +99,90 @@ def _lists_platforms(profile: ColumnProfile, hypervisors: NamesTable) -> bool:
     return _share(profile, lambda text: bool(hypervisors.meaning(text, whole=True))) > 0.5
 
 
-def _add_versions(roles: dict[str, list[str]], order: Sequence[str]) -> None:
+def _add_versions(roles: dict[str, list[str]], headers: Sequence[str]) -> None:
     """Give each column of versions to the operating system or to the product; one of an agent or a firmware belongs to neither."""
-    listed = {name for role in WITH_RELEASES for name in roles.get(f"{role} version", ())}
-    for name in order:
+    assigned = {*roles.get("system version", ()), *roles.get("product version", ())}
+    for name in headers:
+        # The subject of "OS Version" is "os", and that of a plain "Version" is empty.
         subject = "" if name in roles.get("version", ()) else subject_of(name, "version")
-        if subject is not None and name not in listed and (role := owner_of(name, subject, roles, order)) is not None:
+        if subject is None or name in assigned:
+            continue
+        role = owner_of(name, subject, roles, headers)
+        if role is not None:
             roles.setdefault(f"{role} version", []).append(name)
     for name in roles["system"]:
-        # GLPI writes `GROUP - FIELD`, in the user's language.
+        # The inventory tool GLPI writes `GROUP - FIELD` in the user's language, so the group's first other column is tried as the version.
+        versions = roles.setdefault("system version", [])
         group, dash, _ = name.partition(" - ")
-        roles.setdefault("system version", []).extend(
-            [column for column in order if dash and column != name and column.startswith(group + dash)][:1]
-        )
+        if dash:
+            same_group = [column for column in headers if column != name and column.startswith(group + dash)]
+            versions.extend(same_group[:1])
 
 
 def owner_of(name: str, subject: str, roles: Mapping[str, Sequence[str]], order: Sequence[str]) -> str | None:
-    """Decide whether a column describes the operating system or the product, by its header's `subject` or the preceding columns."""
+    """Return whose version a column holds: "system", "product", or `None` for anything else.
+
+    `subject` is what its header has before "version", and `order` has all headers from left to right.
+    """
     fitting = [role for role in WITH_RELEASES if re.fullmatch(f"{expression('parts', role)}*", subject)]
     if not fitting:
-        words = {role: [word.lower() for column in roles.get(role, ()) for word in header_words(column)] for role in WITH_RELEASES}
-        fitting = [role for role, terms in words.items() if re.fullmatch(f"({'|'.join([expression('parts', role), *terms])})+", subject)]
+        fitting = [role for role in WITH_RELEASES if _repeats_header_words(subject, role, roles.get(role, ()))]
     if len(fitting) < 2:
         return next(iter(fitting), None)
-    positions = [(order.index(column), role) for role in WITH_RELEASES for column in roles.get(role, ()) if column in order]
-    preceding = [(index, role) for index, role in positions if index < order.index(name)]
-    _, role = max(preceding, default=min(positions, default=(0, "system")))
-    return role
+
+    # A plain "Version" fits both. It belongs to the nearest column on its left, or else to the first on its right.
+    positions: list[tuple[int, str]] = []
+    for role in WITH_RELEASES:
+        positions += [(order.index(column), role) for column in roles.get(role, ()) if column in order]
+    if not positions:
+        return "system"
+    on_the_left = [(index, role) for index, role in positions if index < order.index(name)]
+    _, owner = max(on_the_left) if on_the_left else min(positions)
+    return owner
 
 
-def _names(text: str, table: NamesTable) -> bool:
+def _repeats_header_words(subject: str, role: str, columns: Sequence[str]) -> bool:
+    """Whether a subject consists of the usual words for a role, and of words from the headers of the columns that have the role."""
+    words = [word.lower() for column in columns for word in header_words(column)]
+    any_word = "|".join([expression("parts", role), *words])
+    return re.fullmatch(f"({any_word})+", subject) is not None
+
+
+def _is_name_in_table(text: str, table: NamesTable) -> bool:
     """Whether a text consists only of a name in the table, or the name of a family of releases."""
     if text[0].isdigit() or len(text) > _LETTERS_AT_MOST or not any(map(str.isalpha, text)):
         return False
-    if (named := (table.meaning(text, whole=True) or {}).get(table.targets[0])) is not None:
+    main_field = table.targets[0]
+    meaning = table.meaning(text, whole=True) or {}
+    value = meaning.get(main_field)
+    if value is not None:
         # Words such as `Application` stand for `other`, and occur in columns of every kind.
-        return named != "other"
-    understood = understand(text, field=table.targets[0]) if table.name == TABLES["system"] else None
-    return understood is not None and bool(understood.questions) and not understood.left and not understood.corrections
+        return value != "other"
+    if table.name != TABLES["system"]:
+        return False
+    # Given a family such as "Windows Server", the parser of names asks which release is meant.
+    parsed = understand(text, field=main_field)
+    is_fully_read = not parsed.left and not parsed.corrections
+    return is_fully_read and bool(parsed.questions)
 
 
 def is_flag(profile: ColumnProfile) -> bool:
-    """Whether nearly all filled cells of a column say yes or no, so that it cannot hold names."""
-    stated = [(text, rows) for text, rows in profile.values if not is_placeholder(text) or truth_of(text) is not None]
-    truths = sum(rows for text, rows in stated if truth_of(text) is not None)
-    others = [text for text, _ in stated if truth_of(text) is None]
+    """Whether a column says yes or no, so that it cannot hold names."""
+    yes_or_no_rows = 0
+    has_other_text = False
+    has_word_for_yes = False
+    for text, rows in profile.values:
+        truth = truth_of(text)
+        if truth is not None:
+            yes_or_no_rows += rows
+            if truth and not text.isdigit():
+                has_word_for_yes = True
+        elif not is_placeholder(text):
+            has_other_text = True
+    if not has_other_text:
+        return yes_or_no_rows > 0
     # A list of names may have `no` for most machines, and numbered clusters begin with 0 or 1.
-    says_yes = any(truth_of(text) and not text.isdigit() for text, _ in stated)
-    return truths > 0 and (not others or (says_yes and truths > _FLAG_SHARE * profile.filled))
+    return has_word_for_yes and yes_or_no_rows > _FLAG_SHARE * profile.filled
 
 
 def _share(profile: ColumnProfile, test: Callable[[str], bool]) -> float:
