@@ -1,6 +1,7 @@
-"""Read files of Ansible facts, one for each host, as a table. Each file gives the facts that `check` finds in it.
+"""Reads the files that `ansible -m setup --tree FOLDER` writes, one for each host, as a table with a row for each file.
 
-The columns are `Host` (the name of the file), `Operating system`, and one for each other field, by its full name.
+Each file is read as the `check` command would read it. The columns are `Host` (the name of the file), `Operating system`, and one for each
+other field (property) that was found, by its full name, such as `nodes.virtual`.
 """
 
 from __future__ import annotations
@@ -26,14 +27,14 @@ _HOST, _SYSTEM = "Host", "Operating system"
 _HEAD_BYTES = 1 << 16
 _BYTES_AT_MOST = 16 << 20
 _FILES_TRIED = 20
-_OF_TABLES = (".json", ".jsonl", ".ndjson", ".csv", ".tsv")
+_TABLE_SUFFIXES = (".json", ".jsonl", ".ndjson", ".csv", ".tsv")
 _NO_FACTS = "a file without Ansible facts, such as that of an unreachable host"
 
 
 def are_ansible_facts(files: Sequence[Path]) -> bool:
     """Whether at least half of the first files hold the facts of a host, other than as a plain row of JSON."""
     tried = files[:_FILES_TRIED]
-    return 2 * sum(map(_holds_facts, tried)) >= len(tried) > 0
+    return bool(tried) and 2 * sum(map(_holds_facts, tried)) >= len(tried)
 
 
 def _holds_facts(path: Path) -> bool:
@@ -42,7 +43,7 @@ def _holds_facts(path: Path) -> bool:
             head = file.read(_HEAD_BYTES)
             if not READER.recognises(Evidence(path.name, head)):
                 return False
-            return path.suffix.lower() not in _OF_TABLES or _is_about_one_host(head + file.read(_BYTES_AT_MOST))
+            return path.suffix.lower() not in _TABLE_SUFFIXES or _is_about_one_host(head + file.read(_BYTES_AT_MOST))
     except OSError:
         return False
 
@@ -105,8 +106,8 @@ def _row_of(path: Path) -> dict[str, str]:
     for node in nodes:
         values |= {field: value for field, value in node.values.items() if not is_derived(field, node.fact(field))}
     release = values.pop(SYSTEM, None)
-    others = [entry.words for entry in reading.unrecognised if entry.field == SYSTEM]
-    system = name_of(SYSTEM, release) if release is not None else "".join(others[:1])
+    unknown_systems = [entry.words for entry in reading.unrecognised if entry.field == SYSTEM]
+    system = name_of(SYSTEM, release) if release is not None else "".join(unknown_systems[:1])
     cells = {field: _text_of(value) for field, value in values.items()}
     host = path.stem if path.suffix.lower() == ".json" else path.name
     return {_HOST: host, _SYSTEM: system, **cells} if system or cells else {}

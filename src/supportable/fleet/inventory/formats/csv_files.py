@@ -1,7 +1,11 @@
-"""Read CSV files and workbook sheets as record batches of strings.
+"""Reads CSV files and workbook sheets as Arrow record batches of strings. Each step runs once, when it is first needed:
 
-DuckDB reads a well-formed UTF-8 file directly. Any other file is first rewritten with one record per line, so that there is only one
-interpretation. Uneven rows that can be read come last. Any other malformed line is reported with its line number in the original file.
+1. `_text_file` saves a sheet as CSV.
+2. `_detect_format` finds the encoding, the delimiter and the header.
+3. `_readable_file` rewrites the file with one record per line, unless it is well-formed UTF-8 without a further table of passwords.
+
+DuckDB then reads the rows. An uneven row (one with too few or too many cells) comes last, if it is unambiguous. Any other malformed
+line is reported to the `Tally`, with its line number in the original file.
 """
 
 from __future__ import annotations
@@ -56,6 +60,7 @@ class _ReadableFile(NamedTuple):
     skip: int
     offset: int
     wrong: tuple[tuple[int, str], ...] = ()
+    """The lines of the original that could not be copied, each with the reason."""
 
 
 class _Rejected(NamedTuple):
@@ -78,23 +83,25 @@ class CsvFile:
         self.path = path
         self.place = Place(str(path))
         self._workspace = workspace
-        self._stated = (delimiter, encoding, sheet)
+        self._stated_delimiter = delimiter
+        self._stated_encoding = encoding
+        self._stated_sheet = sheet
         self.joined_sheet: str | None = None
         """Another sheet of the workbook that is read too."""
-        self._chosen: Sheet | None = None
+        self._saved_sheet: Sheet | None = None
         """The sheet that was read."""
         self._notes: list[str] = []
-        self._rounded: frozenset[int] = frozenset()
-        self._text: Path | None = None
-        self._form: _Format | None = None
-        self._read: _ReadableFile | None = None
+        self._rounded_columns: frozenset[int] = frozenset()
+        self._text_path: Path | None = None
+        self._format: _Format | None = None
+        self._readable: _ReadableFile | None = None
         self._deciding: Collection[str] = ()
 
     def expect_columns(self, mapped: Collection[str], deciding: Collection[str]) -> None:
-        """Take the columns that a mapping reads, and those that an uneven row must have."""
+        """Name the columns as the mapping (the user's description of the file) does. An uneven row must have all `deciding` ones."""
         form = self._detect_format()
         names = form.header.name_columns(mapped)
-        self._form = form._replace(names=names)
+        self._format = form._replace(names=names)
         self._deciding = {column_called(name, names) for name in deciding}
 
     def describe_missing_header(self) -> str | None:
@@ -108,7 +115,7 @@ class CsvFile:
         """Return the columns of the header, without those that have neither a name nor any value in the first rows."""
         form = self._detect_format()
         named = ((place, name) for place, name in enumerate(form.names) if place not in form.header.empty)
-        return {name: ROUNDED if place in self._rounded else "text" for place, name in named}
+        return {name: ROUNDED if place in self._rounded_columns else "text" for place, name in named}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
         """Yield the rows of these columns, skipping malformed lines."""
@@ -117,8 +124,8 @@ class CsvFile:
         form, read = self._detect_format(), self._readable_file()
         for note in (*self._sheet_notes(), *self._notes):
             tally.note(f"{self.path.name}: {note}")
-        if self._chosen is not None:
-            tally.sheets_read[self.path] = (self._chosen.name, self.joined_sheet or "")
+        if self._saved_sheet is not None:
+            tally.sheets_read[self.path] = (self._saved_sheet.name, self.joined_sheet or "")
         # Name the columns by position, because DuckDB column names are case-insensitive.
         columns = ", ".join(f"'c{number}': 'VARCHAR'" for number in range(len(form.header.names)))
         options = (
@@ -137,8 +144,10 @@ class CsvFile:
                     yield pyarrow.RecordBatch.from_arrays(batch.columns, names=list(names))
                 rows = self._recover_rows(_list_rejected(connection, form, read), form, tally)
                 while recovered := list(islice(rows, BATCH_ROWS)):
-                    places = map(form.names.index, names)
-                    arrays = [pyarrow.array([row[place] or None for row in recovered], pyarrow.string()) for place in places]
+                    arrays = []
+                    for place in map(form.names.index, names):
+                        cells = [row[place] or None for row in recovered]
+                        arrays.append(pyarrow.array(cells, pyarrow.string()))
                     yield pyarrow.RecordBatch.from_arrays(arrays, names=list(names))
             finally:
                 connection.close()
@@ -158,12 +167,13 @@ class CsvFile:
 
     def prefer_visible_sheet(self, mapped: Collection[str]) -> CsvFile:
         """If a hidden sheet was chosen only for its width, return the widest visible one that has the mapped columns."""
-        delimiter, encoding, named = self._stated
-        hidden = list_hidden_sheets(self.path) if self._chosen and named is None else []
-        if self._chosen is None or self._chosen.name not in hidden:
+        if self._saved_sheet is None or self._stated_sheet is not None:
+            return self
+        hidden = list_hidden_sheets(self.path)
+        if self._saved_sheet.name not in hidden:
             return self
         for sheet in (title for title in sheets_to_choose_from(self.path) if title not in hidden):
-            visible = CsvFile(self.path, self._workspace, delimiter, encoding, sheet)
+            visible = CsvFile(self.path, self._workspace, self._stated_delimiter, self._stated_encoding, sheet)
             with suppress(InventoryError):  # A cover page is no table.
                 columns = visible.columns()
                 if all(column_called(name, columns) in columns for name in mapped):
@@ -188,40 +198,39 @@ class CsvFile:
             else:
                 tally.lose_line(place, reason)
 
-    def _source(self) -> Path:
+    def _text_file(self) -> Path:
         """Return the text file to read: the file itself, or the workbook sheet saved as CSV."""
-        if self._text is None:
-            self._text = self.path
+        if self._text_path is None:
+            self._text_path = self.path
             if self.path.suffix.lower() in KINDS:
-                sheet = save_sheet(self.path, self._stated[2], self._workspace.folder)
-                self._text, self._rounded = sheet.path, sheet.rounded
-                self._chosen = sheet
-        return self._text
+                sheet = save_sheet(self.path, self._stated_sheet, self._workspace.folder)
+                self._text_path, self._rounded_columns = sheet.path, sheet.rounded
+                self._saved_sheet = sheet
+        return self._text_path
 
     def _sheet_notes(self) -> list[str]:
         """Say which sheet was chosen, if others are not read."""
-        if self._chosen is None or self._stated[2] is not None:
+        if self._saved_sheet is None or self._stated_sheet is not None:
             return []
-        ignored = [f"`{other}`" for other in self._chosen.others if other != self.joined_sheet]
-        return [f"read the sheet `{self._chosen.name}`; ignored {', '.join(ignored[:6])}"] if ignored else []
+        ignored = [f"`{other}`" for other in self._saved_sheet.others if other != self.joined_sheet]
+        return [f"read the sheet `{self._saved_sheet.name}`; ignored {', '.join(ignored[:6])}"] if ignored else []
 
     def _detect_format(self) -> _Format:
         """Detect the encoding, delimiter and header from the start of the file, once."""
-        if self._form is not None:
-            return self._form
-        delimiter, encoding, _ = self._stated
-        path = self._source()
+        if self._format is not None:
+            return self._format
+        path = self._text_file()
         with explain_errors(self.place, "the file cannot be read"), opened(path) as file:
             head = file.read(_HEAD_BYTES)
         if not head.strip():
             raise InventoryError("the file is empty", self.place, "remove it, or export it again with its header")
-        how = decoding_of(head, encoding)
-        if head.count(b"\0") > _STRAY_NULS * len(head) and how.guessed:
+        decoding = decoding_of(head, self._stated_encoding)
+        if head.count(b"\0") > _STRAY_NULS * len(head) and decoding.guessed:
             hint = "save it as CSV or as an Excel workbook, or write `csv: {encoding: utf-16}` in the mapping"
             raise InventoryError("the file is not UTF-8 text: it contains NUL bytes", self.place, hint)
         with explain_errors(self.place, "the file cannot be read"):
-            first = list(islice(records(path, how, None, None), RECORDS_SAMPLED))
-        header = header_of(first, delimiter)
+            first = list(islice(records(path, decoding, None, None), RECORDS_SAMPLED))
+        header = header_of(first, self._stated_delimiter)
         if header is None:
             raise InventoryError("the file has no header", self.place, "export it again with its header")
         if header.is_missing:
@@ -230,23 +239,24 @@ class CsvFile:
         elif header.above:
             self._notes.append(f"the header is on line {header.above + 1}; the lines above it were ignored")
         is_unreadable = any(record.wrong and record.line == header.above + 1 for record in first)
-        self._form = _Format(how, header, unique_names(header.names), is_unreadable)
-        return self._form
+        self._format = _Format(decoding, header, unique_names(header.names), is_unreadable)
+        return self._format
 
     def _readable_file(self) -> _ReadableFile:
         """Return the file for DuckDB to read: the original, or a cleaned copy."""
-        if self._read is not None:
-            return self._read
-        path, form = self._source(), self._detect_format()
+        if self._readable is not None:
+            return self._readable
+        path, form = self._text_file(), self._detect_format()
         through, folder = form.header.through, self._workspace.folder
         with explain_errors(self.place, "the file cannot be read"):
             flaws = flaws_of(path) if form.decoding.guessed else frozenset({"stated"})
             if not flaws and not has_later_secrets(path, form.header):
-                self._read = _ReadableFile(path, through, 0)
-                return self._read
+                self._readable = _ReadableFile(path, through, 0)
+                return self._readable
             if "encoding" in flaws:
                 self._notes.append("read as Windows-1252 because it is not UTF-8; to override, set `csv: {encoding: ...}` in the mapping")
-            wrong, at = [], through
+            wrong = []
+            last_line = through
             later = LaterTables(form.header.names)
             clean_copy = folder / f"{len(list(folder.iterdir()))}.whole.csv"
             with clean_copy.open("w", encoding="utf-8", errors="replace", newline="") as file:
@@ -256,10 +266,11 @@ class CsvFile:
                     if record.wrong is not None:
                         wrong.append((record.line, record.wrong))
                         continue
-                    file.write("\n" * (record.line - at - 1) + later.clean_line(record.text, form.header.delimiter) + "\n")
-                    at = record.line
-        self._read = _ReadableFile(clean_copy, 0, through, tuple(wrong))
-        return self._read
+                    gap = "\n" * (record.line - last_line - 1)  # Empty lines keep the line numbers in step with the original.
+                    file.write(gap + later.clean_line(record.text, form.header.delimiter) + "\n")
+                    last_line = record.line
+        self._readable = _ReadableFile(clean_copy, 0, through, tuple(wrong))
+        return self._readable
 
 
 def _list_rejected(connection: Any, form: _Format, read: _ReadableFile) -> Iterator[_Rejected]:

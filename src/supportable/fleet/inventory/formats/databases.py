@@ -29,7 +29,11 @@ def table_source(where: str, workspace: Workspace) -> DuckdbTable | SqliteTable 
 
 
 def table_named(where: str) -> tuple[str, str, str]:
-    """Split a database URL into kind, database and table; raise `UsageError` if it specifies no table."""
+    """Split a database URL into kind, database and table; raise `UsageError` if it specifies no table.
+
+    >>> table_named("sqlite:cmdb.db#servers")
+    ('sqlite', 'sqlite:cmdb.db', 'servers')
+    """
     head, mark, table = where.rpartition("#")
     kind = where.partition(":")[0]
     if not mark or not table or not head.partition(":")[2]:
@@ -54,7 +58,7 @@ class DuckdbTable:
             ]
         if table.rpartition(".")[2] not in tables:
             self._connection.close()
-            raise _no_table(table, tables, self.place)
+            raise _table_not_found(table, tables, self.place)
 
     def columns(self) -> dict[str, str]:
         """Return the columns with their types."""
@@ -96,7 +100,7 @@ class SqliteTable:
             raise InventoryError(f"the file cannot be read as an SQLite database: {first_line(error)}", self.place) from None
         if table.rpartition(".")[2] not in tables:
             self._connection.close()
-            raise _no_table(table, tables, self.place)
+            raise _table_not_found(table, tables, self.place)
         self._table = table.rpartition(".")[2]
 
     def columns(self) -> dict[str, str]:
@@ -111,7 +115,7 @@ class SqliteTable:
             cursor = self._connection.execute(f"SELECT {select_list} FROM {self._name}")  # noqa: S608 - quoted
             while rows := cursor.fetchmany(BATCH_ROWS):
                 tally.rows += len(rows)
-                yield _texts(rows, names)
+                yield _make_text_batch(rows, names)
         except sqlite3.Error as error:
             raise InventoryError(f"the table cannot be read: {first_line(error)}", self.place) from None
 
@@ -139,7 +143,7 @@ class PostgresqlTable:
             if not self._columns:
                 others = "SELECT table_name FROM information_schema.tables WHERE table_schema NOT IN ('pg_catalog', 'information_schema')"
                 rows = self._connection.execute(f"{others} ORDER BY 1".encode())
-                raise _no_table(table, [name for (name,) in rows.fetchall()], self.place)
+                raise _table_not_found(table, [name for (name,) in rows.fetchall()], self.place)
         except psycopg.Error as error:
             self._connection.close()
             raise self._error_of(error) from None
@@ -166,7 +170,7 @@ class PostgresqlTable:
                 cursor.execute(f"SELECT {select_list} FROM {self._name}".encode())  # noqa: S608 - quoted
                 while rows := cursor.fetchmany(BATCH_ROWS):
                     tally.rows += len(rows)
-                    yield _texts(rows, names)
+                    yield _make_text_batch(rows, names)
         except self._error as error:
             raise self._error_of(error) from None
 
@@ -181,7 +185,10 @@ class PostgresqlTable:
 
 
 def connected(url: str, table: str, what: str, failed: type[SupportableError]) -> tuple[Any, Place]:
-    """Connect to PostgreSQL in autocommit mode, and return the connection and the table's location for messages."""
+    """Connect to PostgreSQL in autocommit mode, and return the connection and the table's location for messages.
+
+    `what` names the data in messages, such as "the inventory", and `failed` is the type of error to raise.
+    """
     try:
         import psycopg
     except ImportError:
@@ -198,13 +205,13 @@ def connected(url: str, table: str, what: str, failed: type[SupportableError]) -
         raise failed(f"cannot be reached{safe_reason(str(error), parameters)}", place, hint) from None
 
 
-def _texts(rows: Sequence[tuple[Any, ...]], names: Sequence[str]) -> Any:
+def _make_text_batch(rows: Sequence[tuple[Any, ...]], names: Sequence[str]) -> Any:
     import pyarrow
 
     columns = [pyarrow.array(column, pyarrow.string()) for column in zip(*rows, strict=True)]
     return pyarrow.RecordBatch.from_arrays(columns, names=list(names))
 
 
-def _no_table(table: str, tables: Sequence[str], place: Place) -> InventoryError:
-    near, there = nearest(table, tables), f"available tables: {', '.join(tables[:20]) or 'none'}"
-    return InventoryError(f"table `{table}` not found", place, f"did you mean `{near}`? {there}" if near else there)
+def _table_not_found(table: str, tables: Sequence[str], place: Place) -> InventoryError:
+    near, available = nearest(table, tables), f"available tables: {', '.join(tables[:20]) or 'none'}"
+    return InventoryError(f"table `{table}` not found", place, f"did you mean `{near}`? {available}" if near else available)

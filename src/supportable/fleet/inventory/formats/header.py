@@ -1,7 +1,8 @@
-"""Detect the delimiter and header of a text table from its first records.
+"""Detects the delimiter and the header of a CSV file from its first records (a record is one row, which may span several lines).
 
-Exports often have a title, a date, empty rows or Excel's `sep=;` above the header. The header is the first record that fills more than half
-as many cells as the fullest record. If that record is data, the table has no header, and its columns are named by position.
+Exports often have a title, a date, empty rows or Excel's `sep=;` above the header. The header is the first record that fills more than
+half as many cells as the fullest record. If that record is data, such as `srv01,RHEL 7` above `srv02,RHEL 8`, the table has no header,
+and its columns are called `column 1`, `column 2`. A mapping is the user's file that says what each column means, by these names.
 """
 
 from __future__ import annotations
@@ -44,7 +45,10 @@ class Header(NamedTuple):
         return self.first_row is not None
 
     def name_columns(self, mapped: Collection[str]) -> list[str]:
-        """Return unique names. A saved mapping may call a column by the first of two rows, or by a cell, and it then keeps that name."""
+        """Return a unique name for each column, preferring the names in `mapped`, by which a saved mapping calls the columns.
+
+        A mapping may use a cell of a first row that is really data, a position, or the upper title of a header of two rows.
+        """
         names = unique_names(self.names)
         if self.first_row is not None:
             cells = self.first_row.name_columns(mapped)
@@ -68,28 +72,46 @@ def _name_by_position(names: Sequence[str], mapped: Collection[str]) -> list[str
 
 def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:
     """Detect the header, choosing the delimiter that yields the best one."""
-    sound = [record for record in first if record.wrong is None]
-    first_line = sound[0].text.lstrip("\ufeff").strip().strip('"') if sound else ""
+    readable = [record for record in first if record.wrong is None]
+    first_line = readable[0].text.lstrip("\ufeff").strip().strip('"') if readable else ""
     if first_line.lower().startswith("sep=") and len(first_line) == 5:
-        sound, delimiter = sound[1:], delimiter or first_line[4]
-    headers = [_header(sound, candidate) for candidate in ([delimiter] if delimiter else DELIMITERS)]
+        readable, delimiter = readable[1:], delimiter or first_line[4]
+    delimiters = [delimiter] if delimiter else DELIMITERS
+    headers = [_find_header(readable, candidate) for candidate in delimiters]
     header = max(filter(None, headers), key=_rate_header, default=None)
-    unreadable = [record for record in first if record.wrong is not None]
     if header is None:
         return None
-    cells, *below = (_split(record, header.delimiter) for record in sound if record.line > header.above)
+    unreadable = [record for record in first if record.wrong is not None]
+    cells, *below = (_split(record, header.delimiter) for record in readable if record.line > header.above)
     first_row = FirstRow(cells, below)
-    if not _is_data(header, first_row, unreadable):
-        return header._replace(has_numbered_titles=not header.upper and bool(first_row.find_numbered_titles()))
+    if _is_data(header, first_row, unreadable):
+        return _make_missing_header(header, readable, unreadable)
+    return header._replace(has_numbered_titles=not header.upper and bool(first_row.find_numbered_titles()))
+
+
+def _make_missing_header(first_row: Header, readable: Sequence[Record], unreadable: Sequence[Record]) -> Header:
+    """Return a header without names or lines, for a table whose supposed header `first_row` turned out to be data."""
+    delimiter = first_row.delimiter
+    rows = []
+    for record in readable:
+        is_title = record.line <= first_row.above and is_caption(_split(record, delimiter))
+        if not is_title:
+            rows.append(record)
     # A line that cannot be read may be a row too, so it is reported like one.
-    rows = [record for record in sound if record.line > header.above or not is_caption(_split(record, header.delimiter))]
     above = min(record.line for record in (*rows, *unreadable)) - 1
-    empty = frozenset(place for place in header.empty if not any(any(_split(row, header.delimiter)[place : place + 1]) for row in rows))
-    return Header(header.delimiter, ("",) * len(header.names), above, above, empty, first_row=header)
+    empty = first_row.empty - _find_filled_places([_split(row, delimiter) for row in rows])
+    return Header(delimiter, ("",) * len(first_row.names), above=above, through=above, empty=empty, first_row=first_row)
+
+
+def _find_filled_places(rows: Sequence[Sequence[str]]) -> set[int]:
+    return {place for row in rows for place, cell in enumerate(row) if cell}
 
 
 def _rate_header(header: Header) -> tuple[bool, int, int]:
-    """Known titles count first, because a cell that lists programs may have more semicolons than the header has commas."""
+    """Rate the header that one delimiter gives: by known titles, then by filled cells, then by how early it stands.
+
+    Known titles count first, because a cell that lists programs may have more semicolons than the header has commas.
+    """
     known = {name for names in roles_of(header.names).values() for name in names}
     return len(known) > 1, sum(map(bool, header.names)), -header.above
 
@@ -108,16 +130,16 @@ def _split(record: Record, delimiter: str) -> list[str]:
     return [cell.strip() for cell in cells_of(record.text, delimiter)]
 
 
-def _header(records: Sequence[Record], delimiter: str) -> Header | None:
+def _find_header(records: Sequence[Record], delimiter: str) -> Header | None:
+    """Return the first record that is full enough with this delimiter, joined with the next one if the header has two rows."""
     rows = [_split(record, delimiter) for record in records]
     start = _table_start(records, rows)
     records, rows = records[start:], rows[start:]
     fullest = max((sum(map(bool, row)) for row in rows), default=0)
     for at, (record, row) in enumerate(zip(records, rows, strict=True)):
         if 2 * sum(map(bool, row)) > fullest:
-            names = _as_wide_as(row, rows[at + 1 :])
-            filled = {place for row in rows[at:] for place, cell in enumerate(row) if cell}
-            empty = frozenset(range(len(names))) - filled
+            names = _fit_to_width_of(row, rows[at + 1 :])
+            empty = frozenset(range(len(names))) - _find_filled_places(rows[at:])
             header = Header(delimiter, tuple(names), record.line - 1, record.line + record.lines - 1, empty)
             if at + 1 < len(rows) and (joined := join_header_rows(names, rows[at + 1])):
                 lower = records[at + 1]
@@ -128,13 +150,18 @@ def _header(records: Sequence[Record], delimiter: str) -> Header | None:
 
 def _table_start(records: Sequence[Record], rows: Sequence[Sequence[str]]) -> int:
     """Return the index at which the table starts. Configuration Manager reports begin with two caption lines and an empty one."""
-    if len(rows) < 4 or records[2].line == records[1].line + records[1].lines:
+    if len(rows) < 4:
         return 0
-    other_table = len(rows[0]) == len(rows[1]) and all(len(row) != len(rows[0]) for row in rows[2:])
-    return 2 if other_table or any(cell.startswith("Details_Table") for cell in rows[2]) else 0
+    has_empty_line_after_second = records[2].line != records[1].line + records[1].lines
+    if not has_empty_line_after_second:
+        return 0
+    caption_width = len(rows[0])
+    differs_in_width = len(rows[1]) == caption_width and all(len(row) != caption_width for row in rows[2:])
+    has_report_header = any(cell.startswith("Details_Table") for cell in rows[2])
+    return 2 if differs_in_width or has_report_header else 0
 
 
-def _as_wide_as(names: list[str], rows: Sequence[Sequence[str]]) -> list[str]:
+def _fit_to_width_of(names: list[str], rows: Sequence[Sequence[str]]) -> list[str]:
     """Match the number of names to the rows; some programs add a trailing delimiter only to the header or only to the rows."""
     widths = Counter(len(row) for row in rows)
     width = max(widths, key=lambda width: (widths[width], width), default=len(names))

@@ -25,8 +25,10 @@ def interruptible(connection: Any) -> Any:
 @contextmanager
 def cancel_queries_on_interrupt() -> Iterator[None]:
     """Cancel all queries on Ctrl-C, unless the calling program handles or ignores the signal itself."""
-    ours = threading.current_thread() is threading.main_thread() and signal.getsignal(signal.SIGINT) is signal.default_int_handler
-    if ours:
+    may_handle_signal = (
+        threading.current_thread() is threading.main_thread() and signal.getsignal(signal.SIGINT) is signal.default_int_handler
+    )
+    if may_handle_signal:
         signal.signal(signal.SIGINT, _interrupt)
     try:
         yield
@@ -35,7 +37,7 @@ def cancel_queries_on_interrupt() -> Iterator[None]:
             raise KeyboardInterrupt from None
         raise
     finally:
-        if ours:
+        if may_handle_signal:
             signal.signal(signal.SIGINT, signal.default_int_handler)
 
 

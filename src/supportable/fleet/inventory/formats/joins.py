@@ -1,6 +1,7 @@
-"""Join a second sheet of an export to the main table.
+"""Joins a second sheet of an export to the main table, such as the sheet of hosts to the sheet of virtual machines.
 
-Its columns are named `SHEET.COLUMN`. If several of its rows match and disagree, the cell is empty.
+Each row gets the cells of the other sheet's row whose column `join.matches` equals its own `join.column`, ignoring case. The new columns
+are named `SHEET.COLUMN`, such as `vHost.ESX Version`. If several rows match and disagree, the cell is empty.
 """
 
 from __future__ import annotations
@@ -31,10 +32,11 @@ def other_sheet(source: Source, sheet: str, workspace: Workspace) -> CsvFile:
         return CsvFile(path, workspace, sheet=sheet)
     start, mark, _ = path.stem.rpartition(_SHEET_MARK)
     wanted = f"{start}{mark}{sheet}{path.suffix}"
-    beside = next((path for path in path.parent.iterdir() if path.name == wanted), None) if mark else None
-    if beside is None:
-        raise InventoryError(f"sheet `{sheet}` not found for `join`", source.place, "use the whole workbook, or remove `join`")
-    return CsvFile(beside, workspace)
+    if mark:
+        for neighbour in path.parent.iterdir():
+            if neighbour.name == wanted:
+                return CsvFile(neighbour, workspace)
+    raise InventoryError(f"sheet `{sheet}` not found for `join`", source.place, "use the whole workbook, or remove `join`")
 
 
 def count_unmatched(join: Join, table: Any, tally: Tally) -> None:
@@ -59,7 +61,7 @@ class Joined:
         prefix = f"{join.sheet}."
         wanted = [join.matches, *(name.removeprefix(prefix) for name in mapped if name.startswith(prefix))]
         self._other.expect_columns(wanted, wanted)
-        self._theirs = {f"{join.sheet}.{name}": name for name in self._other.columns()}
+        self._original_names = {f"{join.sheet}.{name}": name for name in self._other.columns()}
         join = join._replace(
             column=column_called(join.column, source.columns()), matches=column_called(join.matches, self._other.columns())
         )
@@ -72,14 +74,14 @@ class Joined:
 
     def columns(self) -> dict[str, str]:
         """Return the columns of both sheets."""
-        return self.source.columns() | {name: self._other.columns()[original] for name, original in self._theirs.items()}
+        return self.source.columns() | {name: self._other.columns()[original] for name, original in self._original_names.items()}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
         """Yield the rows of these columns."""
         import pyarrow
         import pyarrow.compute as pc
 
-        cells = {name: self._cells(self._theirs[name]) for name in names if name in self._theirs}
+        cells = {name: self._read_cells_by_key(self._original_names[name]) for name in names if name in self._original_names}
         source_names = list(dict.fromkeys([*(name for name in names if name not in cells), self._join.column]))
         for batch in self.source.batches(source_names, lists, tally):
             columns = dict(zip(source_names, batch.columns, strict=True))
@@ -103,7 +105,8 @@ class Joined:
         """Close the source."""
         self.source.close()
 
-    def _cells(self, column: str) -> dict[str, str | None]:
+    def _read_cells_by_key(self, column: str) -> dict[str, str | None]:
+        """Return one column of the other sheet, by the matched cell in lower case. Rows that disagree give `None`."""
         cell_by_key: dict[str, str | None] = {}
         for batch in self._other.batches([self._join.matches, column], {}, Tally()):
             for key, cell in zip(*(text_column(column).to_pylist() for column in batch.columns), strict=True):

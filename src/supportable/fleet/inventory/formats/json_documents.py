@@ -1,7 +1,9 @@
-"""Convert a JSON document that contains a list of rows, as web services return it, to JSON Lines.
+"""Converts a JSON document that contains a list of rows, as web services return it, to JSON Lines.
 
-A JSON Lines file can consist of a single row that contains a list; that must not be mistaken for a wrapper. A reference to another record
-is an object, and its display text becomes the cell.
+`{"result": [{"name": "a", "os": {"name": "RHEL 8"}}]}` becomes the line `{"name": "a", "os.name": "RHEL 8"}`. The document may be one
+page of a longer export, so a `Page` records what it says about the others.
+
+A JSON Lines file can consist of a single row that contains a list; that must not be mistaken for such a document.
 """
 
 from __future__ import annotations
@@ -22,6 +24,7 @@ _BYTES_AT_MOST = 128 << 20
 _HEAD_BYTES = 1 << 20
 _DEPTH = 3
 _CELL_KEYS = ("display_value", "value")
+"""An object with one of these keys refers to another record, and that key's value becomes the cell."""
 
 
 def as_lines(path: Path, folder: Path, key: str | None = None) -> tuple[Path, Page | None]:
@@ -32,20 +35,22 @@ def as_lines(path: Path, folder: Path, key: str | None = None) -> tuple[Path, Pa
     with explain_errors(place, "the file cannot be read"), opened(path) as file:
         head = file.read(_HEAD_BYTES)
         first, _, rest = head.strip().partition(b"\n")
-        if rest and isinstance(_parsed(first), dict):
-            return path, None
+        if rest and isinstance(_parse_or_none(first), dict):
+            return path, None  # It is JSON Lines already.
         data = head + file.read(_BYTES_AT_MOST)
     if len(data) > _BYTES_AT_MOST:
         return path, None
     # A first line with only an opening bracket cannot be JSON Lines.
-    document = _document(data, place) if first.removeprefix(b"\xef\xbb\xbf").strip() in (b"{", b"[") else _parsed(data)
+    is_surely_document = first.removeprefix(b"\xef\xbb\xbf").strip() in (b"{", b"[")
+    document = _parse_or_raise(data, place) if is_surely_document else _parse_or_none(data)
     lists = _find_lists(document, one_line=not rest and key is None)
-    if not lists and document is not None and (rest or not isinstance(document, dict)):
-        raise InventoryError("the JSON document contains no list of rows", place, 'export a list of objects: `[{"column": "value"}, ...]`')
     if not lists:
-        return path, None
+        is_single_row = not rest and isinstance(document, dict)
+        if document is None or is_single_row:
+            return path, None
+        raise InventoryError("the JSON document contains no list of rows", place, 'export a list of objects: `[{"column": "value"}, ...]`')
     chosen = key if key in lists else max(lists, key=lambda name: len(lists[name]))
-    lines = "".join(json.dumps(dict(_cells(row)) if isinstance(row, dict) else row) + "\n" for row in lists[chosen])
+    lines = "".join(json.dumps(dict(_flatten_row(row)) if isinstance(row, dict) else row) + "\n" for row in lists[chosen])
     lines_path = folder / f"{len(list(folder.iterdir()))}.rows.jsonl"
     with explain_errors(place, "the rows cannot be written to a temporary file"):
         lines_path.write_text(lines, encoding="utf-8")
@@ -84,7 +89,7 @@ def is_oversized(path: Path) -> bool:
         return len(file.read(_BYTES_AT_MOST + 1)) > _BYTES_AT_MOST
 
 
-def _document(data: bytes, place: Place) -> Any:
+def _parse_or_raise(data: bytes, place: Place) -> Any:
     try:
         return _loads(data)
     except (ValueError, RecursionError) as error:
@@ -92,7 +97,7 @@ def _document(data: bytes, place: Place) -> Any:
         raise InventoryError(f"the file is not valid JSON: {first_line(error)}", where, "export it again") from None
 
 
-def _parsed(data: bytes) -> Any:
+def _parse_or_none(data: bytes) -> Any:
     try:
         return _loads(data)
     except (ValueError, RecursionError):
@@ -105,31 +110,41 @@ def _loads(data: bytes) -> Any:
 
 
 def _find_lists(document: Any, *, one_line: bool) -> dict[str, list[Any]]:
-    """Return the list that is the document, or the lists of objects in it by their keys."""
+    """Return the list that is the document, under the key "", or else the lists of objects in it by their keys.
+
+    A document on `one_line` may be a row of JSON Lines, so only the usual keys for rows, such as `result`, count there.
+    """
     if not isinstance(document, dict):
         return {"": document} if isinstance(document, list) else {}
-    usual = known_exports()["json_rows"]
+    usual_keys = known_exports()["json_rows"]
     is_page = any(map(leads_to_next_page, document))
     may_be_row = one_line and len(document) > 1 and not is_page
     lists = {}
     for key, value in document.items():
-        if not isinstance(value, list) or (may_be_row and key not in usual):
+        if not isinstance(value, list) or (may_be_row and key not in usual_keys):
             continue
-        if isinstance(value[0], dict) if value else key in usual or is_page or len(document) == 1:
+        if value:
+            holds_rows = isinstance(value[0], dict)
+        else:
+            # An empty list does not show what it is for, so the rest of the document must.
+            holds_rows = key in usual_keys or is_page or len(document) == 1
+        if holds_rows:
             lists[key] = value
     return lists
 
 
-def _cells(row: dict[str, Any], above: str = "", depth: int = 1) -> Iterator[tuple[str, Any]]:
+def _flatten_row(row: dict[str, Any], above: str = "", depth: int = 1) -> Iterator[tuple[str, Any]]:
     """Yield the cells of a row; those of an object inside it are called `OUTER.INNER`.
 
-    >>> dict(_cells({"os": {"name": "A"}, "company": {"display_value": "B", "link": "..."}}))
+    >>> dict(_flatten_row({"os": {"name": "A"}, "company": {"display_value": "B", "link": "..."}}))
     {'os.name': 'A', 'company': 'B'}
     """
     for key, value in row.items():
         if not isinstance(value, dict) or depth == _DEPTH:
             yield above + key, value
-        elif (cell := next((name for name in _CELL_KEYS if name in value), None)) is not None:
-            yield above + key, value[cell]
+            continue
+        cell_key = next((name for name in _CELL_KEYS if name in value), None)
+        if cell_key is not None:
+            yield above + key, value[cell_key]
         else:
-            yield from _cells(value, f"{above}{key}.", depth + 1)
+            yield from _flatten_row(value, f"{above}{key}.", depth + 1)

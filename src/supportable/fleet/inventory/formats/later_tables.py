@@ -1,4 +1,8 @@
-"""Empty the passwords of a further table on the same sheet, whose cells stand under other headers."""
+"""Empties the passwords of a further table on the same sheet.
+
+Below a list of servers, someone may have added a table headed `Login,Password`. Its passwords stand in a column of the main table, such
+as `OS`, and would be reported as unrecognised operating systems. So that header and the passwords below it are emptied.
+"""
 
 from __future__ import annotations
 
@@ -12,18 +16,22 @@ from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.header import Header
 
-_WORDS = (
+_SECRET_WORDS = (
     *("pass", "pw", "psw", "secret", "cred", "token", " key", "communit", "kennw", "zugangsdaten"),
     *("mdp", "contrase", "senha", "wachtwoord", "hasło", "senord", "парол", "密码", "密碼", "パスワード", "비밀번호"),
 )
 """A line without any of these is no header of secrets, and need not be split."""
 _NUMBERED_HEADER = re.compile(r"(?i)(?<=\bip)v[46]\b|(?<=\bip) ?\d$|(?<=passwor[dt]) \d$")
+"""The digits that a header may have: those of `IPv4`, `IP 2` and `Password 2`."""
 _BLOCK_BYTES = 1 << 20
-_OF_ACCOUNTS = {"ip", "ip address", "address", "url", "login", "user", "username", "user name", "account", "benutzer"}
+_ACCOUNT_HEADERS = {"ip", "ip address", "address", "url", "login", "user", "username", "user name", "account", "benutzer"}
 
 
 class LaterTables:
-    """Takes the rows of a sheet in order. `headers` are those of its main table."""
+    """Cleans the rows of a sheet, which it must be given in order. `headers` are those of the main table.
+
+    Each header that it meets sets `secret`, the indices of the cells to empty in the rows that follow.
+    """
 
     def __init__(self, headers: Sequence[str]) -> None:
         self._headers = dict(enumerate(headers))
@@ -47,7 +55,7 @@ class LaterTables:
 
     def clean_line(self, text: str, delimiter: str) -> str:
         """Like `clean_row`, for a line of CSV."""
-        if not self.secret and not _has_word(text):
+        if not self.secret and not _has_secret_word(text):
             return text
         cells = cells_of(text, delimiter)
         cleaned = self.clean_row(cells)
@@ -61,24 +69,26 @@ def has_later_secrets(path: Path, header: Header) -> bool:
         for _ in range(header.through):
             file.readline()
         while block := (file.read(_BLOCK_BYTES) + file.readline()).decode(errors="replace"):
-            for line in block.splitlines() if _has_word(block) else ():
+            for line in block.splitlines() if _has_secret_word(block) else ():
                 later.clean_line(line, header.delimiter)
                 if later.secret:
                     return True
     return False
 
 
-def _has_word(text: str) -> bool:
+def _has_secret_word(text: str) -> bool:
     lower = text.lower()
-    return any(word in lower for word in _WORDS)
+    return any(word in lower for word in _SECRET_WORDS)
 
 
 def _is_header_with_secret(texts: Sequence[str]) -> bool:
-    if not _has_word(" ".join(texts)):
+    if not _has_secret_word(" ".join(texts)):
         return False
     # A row of data may say `Password` too, but has a release, an address or a numbered name.
     texts = [_NUMBERED_HEADER.sub("", text) for text in texts]
     if any(map(str.isdigit, "".join(texts))) or not any(map(is_secret_column, texts)):
         return False
-    others = [text for text in texts if text and not is_secret_column(text)]
-    return any(text.lower() in _OF_ACCOUNTS for text in others) or bool(roles_of(others).keys() & {"machine", "cluster", "system"})
+    others = [text for text in filter(None, texts) if not is_secret_column(text)]
+    if any(text.lower() in _ACCOUNT_HEADERS for text in others):
+        return True
+    return not roles_of(others).keys().isdisjoint({"machine", "cluster", "system"})

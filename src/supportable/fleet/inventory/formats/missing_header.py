@@ -1,4 +1,8 @@
-"""Tell a row of data from a header, by comparing each of its cells with the column below."""
+"""Gathers the signs of whether the first row of a table is its header or already data; `header.py` weighs them.
+
+Each cell of the row is compared with the column below it. `Server,OS` above `srv02,RHEL 8` has known titles (a title is one cell of
+a header). `srv01,RHEL 7` above the same row is data: `RHEL 7` is a release above releases, and `srv01` is shaped like `srv02`.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +19,7 @@ from supportable.fleet.inventory.mapping.cell_values import is_numbered_name
 
 _NUMBER = re.compile(r"\d+")
 _PERIOD = re.compile(r"(?:FY ?)?20\d\d|FY ?\d\d|Q[1-4]|H[12]")
+"""A year, quarter or half year, such as `2026`, `FY26` or `Q3`."""
 
 
 class _Column(NamedTuple):
@@ -24,7 +29,13 @@ class _Column(NamedTuple):
     below: list[str]
 
     def has_releases(self, *, whole: bool) -> bool:
+        """Whether a cell below names a release. With `whole`, that cell says nothing else."""
         return any(has_release(cell, whole=whole) for cell in dict.fromkeys(self.below))
+
+    def may_have_plain_title(self) -> bool:
+        """Whether the first cell has no number, unlike `server01`, and is not the usual value below, unlike `VM` above `VM`."""
+        is_usual_value = 2 * self.below.count(self.top) > len(self.below)
+        return not _NUMBER.search(self.top) and not is_usual_value
 
     def has_top_shaped_like_values(self) -> bool:
         """Whether the first cell differs only in its numbers from one below, as `srv01` does from `srv02`."""
@@ -36,35 +47,46 @@ class FirstRow:
 
     def __init__(self, cells: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
         # Exports that were joined together repeat their header.
-        others = [row for row in rows if [cell.strip('"\ufeff') for cell in row[: len(cells)]] != list(cells)]
+        other_rows = [row for row in rows if not _repeats(row, cells)]
         self._columns = []
         for place, cell in enumerate(cells):
-            self._columns.append(_Column(cell, [row[place] for row in others if place < len(row) and row[place]]))
+            below = [row[place] for row in other_rows if place < len(row)]
+            self._columns.append(_Column(cell, list(filter(None, below))))
 
     def has_release_like_those_below(self) -> bool:
-        """Whether it looks like data. A title may be a release too, but mostly stands above counts or marks."""
+        """Whether a cell is a release above releases. A title may be a release too, but then mostly stands above counts or marks."""
         return any(has_release(column.top, whole=True) and column.has_releases(whole=False) for column in self._columns)
 
     def has_known_title(self) -> bool:
-        """Whether a cell is a known title. `server01` is a machine, and `VM` above `VM` a value."""
-        words = [top for top, below in self._columns if not _NUMBER.search(top) and 2 * below.count(top) <= len(below)]
-        if roles_of(words) or any(word in FIELDS or is_secret_column(word) for word in words):
+        """Whether a cell is a well-known title such as `Server`, the name of a field, or the title of a secret."""
+        words = [column.top for column in self._columns if column.may_have_plain_title()]
+        if roles_of(words):
+            return True
+        if any(word in FIELDS or is_secret_column(word) for word in words):
             return True
         return self.has_title_above_releases()
 
     def has_title_above_releases(self) -> bool:
         """Whether it is certainly a header: a column of releases has a known title for them."""
-        # Databases number their titles, as in `Caption0`. Above releases, that is no machine's name, as `app01` may be elsewhere.
-        columns = [column for column in self._columns if not (_NUMBER.search(column.top) and " " in column.top)]
-        titles = [column.top for column in columns if not has_release(column.top) and column.has_releases(whole=False)]
+        titles = []
+        for column in self._columns:
+            # A number alone does not rule a title out here, because databases number theirs, as in `Caption0`.
+            is_numbered_phrase = " " in column.top and _NUMBER.search(column.top)
+            if is_numbered_phrase or has_release(column.top):
+                continue
+            if column.has_releases(whole=False):
+                titles.append(column.top)
         return not RELEASES.keys().isdisjoint(roles_of(titles))
 
     def resembles_rows_below(self) -> bool:
-        """Whether any cell looks like a value of its column. A year or a quarter does not count beside a plain word above releases."""
-        titles = self.find_numbered_titles()
-        alike = [column for place, column in enumerate(self._columns) if place not in titles and _resembles_values(column)]
-        if any(column.has_releases(whole=True) for column in self._columns if column not in alike):
-            return not all(_PERIOD.fullmatch(column.top) and column.top not in column.below for column in alike)
+        """Whether any cell looks like a value of its column."""
+        numbered_titles = self.find_numbered_titles()
+        columns = [column for place, column in enumerate(self._columns) if place not in numbered_titles]
+        alike = [column for column in columns if _resembles_values(column)]
+        unlike = [column for column in self._columns if column not in alike]
+        if any(column.has_releases(whole=True) for column in unlike):
+            # A plain word above releases suggests a header, in which `2025` or `Q1` is a title too.
+            return not all(map(_has_period_as_title, alike))
         return bool(alike)
 
     def find_numbered_titles(self) -> set[int]:
@@ -79,6 +101,7 @@ class FirstRow:
         return places
 
     def _is_series_of_titles(self, series: dict[int, int]) -> bool:
+        """Whether cells that differ only in their number, such as `V1,V2`, are titles. `series` has each number by its place."""
         columns = [self._columns[place] for place in series]
         others = [column for column in columns if not column.has_releases(whole=True)]
         if len(others) == len(columns):
@@ -89,12 +112,21 @@ class FirstRow:
         return any(column.below and not column.has_top_shaped_like_values() for column in others)
 
 
+def _repeats(row: Sequence[str], first_row: Sequence[str]) -> bool:
+    """Whether a row begins with the cells of the first row, apart from quotes and a byte order mark."""
+    return [cell.strip('"\ufeff') for cell in row[: len(first_row)]] == list(first_row)
+
+
+def _has_period_as_title(column: _Column) -> bool:
+    return _PERIOD.fullmatch(column.top) is not None and column.top not in column.below
+
+
 def _resembles_values(column: _Column) -> bool:
     if not column.below:
         return has_release(column.top)
     if column.has_top_shaped_like_values():
         return True
-    # Among releases, it is one that is missing or that we do not know.
+    # Above releases, an empty cell is a missing release, and a name with a number is a release that we do not know.
     return (not column.top or is_numbered_name(column.top)) and column.has_releases(whole=True)
 
 

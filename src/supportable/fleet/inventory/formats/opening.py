@@ -1,7 +1,10 @@
-"""Open an inventory (a file, folder, glob or database table) and read its columns as Arrow record batches.
+"""Opens an inventory (a table of machines in a file, folder, glob or database) and reads its columns as Arrow record batches.
 
-Batches come in source order and are not cached, so an inventory can be read repeatedly. A malformed line is skipped and counted; a file
-that cannot be read at all is an error.
+`open_inventory("exports/*.csv")` gives an `Inventory` with one source for each file. `open_mapped` also applies a mapping: the user's
+file that says what each column means, and which delimiter, encoding and sheet to use.
+
+Batches come in source order and are not cached, so an inventory can be read repeatedly. A malformed line is skipped and counted in the
+`Tally` that the caller passes; a file that cannot be read at all is an error.
 """
 
 from __future__ import annotations
@@ -24,10 +27,12 @@ from supportable.fleet.left_out import Page
 
 SUFFIXES = {".parquet": "parquet", ".csv": "csv", ".tsv": "csv", ".jsonl": "json", ".ndjson": "json", ".json": "json"}
 SUFFIXES |= dict.fromkeys((".txt", *WORKBOOKS), "csv")
-_PACKED = (".csv.gz", ".tsv.gz", ".jsonl.gz", ".ndjson.gz", ".json.gz")
-_WITH_PARTS = (*WORKBOOKS, ".json", ".json.gz")
+_COMPRESSED = (".csv.gz", ".tsv.gz", ".jsonl.gz", ".ndjson.gz", ".json.gz")
+_WITH_SHEETS_OR_LISTS = (*WORKBOOKS, ".json", ".json.gz")
 _DATABASES = ("duckdb:", "sqlite:", "postgresql://", "postgres://")
-_KINDS = f".parquet, .csv, .tsv, .txt, .jsonl, .ndjson and .json, text also with .gz, workbooks ({', '.join(WORKBOOKS)}) and Ansible facts"
+_SUPPORTED_FORMATS = (
+    f".parquet, .csv, .tsv, .txt, .jsonl, .ndjson and .json, text also with .gz, workbooks ({', '.join(WORKBOOKS)}) and Ansible facts"
+)
 FORMS = "a file, a folder or a glob, `FILE.xlsx#SHEET`, `duckdb:FILE#TABLE`, `sqlite:FILE#TABLE` or `postgresql://USER@HOST/DATABASE#TABLE`"
 
 
@@ -38,7 +43,7 @@ class RawBatch(NamedTuple):
     """A `pyarrow.RecordBatch` with exactly the columns asked for, in that order."""
     place: Place
     chosen: Any = None
-    """The same rows with further columns."""
+    """The same rows, with the columns that `choose` selected in `Inventory.batches`."""
 
 
 ChooseColumns = Callable[[Sequence[str]], list[str]]
@@ -60,7 +65,7 @@ class Inventory:
         self.sheet: str | None = None
         """The sheet that was chosen among several, which a proposed mapping must name."""
         self.secret_cells: SecretCells | None = None
-        """Only a mapping can ask for a column of secrets."""
+        """Replaces passwords by pseudonyms. `open_mapped` sets it, because only a mapping can ask for a column of secrets."""
 
     def columns(self) -> dict[str, str]:
         """Return the columns that may be proposed, sampled and shown: all but those of secrets."""
@@ -83,47 +88,49 @@ class Inventory:
     ) -> Iterator[RawBatch]:
         """Yield the rows of these columns; raises `InventoryError` where a file does not have one of them.
 
-        `choose` selects more among the columns of each file, which become `RawBatch.chosen`.
+        `lists` names the keys to read in the columns that hold lists of objects. `choose` selects more among the columns of each file,
+        which become `RawBatch.chosen`. Every inventory can be asked for `ROW_NUMBER`, whose cells are `row 1`, `row 2` and so on.
         """
         if ROW_NUMBER not in names or ROW_NUMBER in self.columns():
-            yield from self._own_batches(names, lists, tally, choose)
+            yield from self._source_batches(names, lists, tally, choose)
             return
         import pyarrow
 
         others = [name for name in names if name != ROW_NUMBER]
         rows_before = 0
-        for raw in self._own_batches(others or list(self.columns())[:1], lists, tally, choose):
+        for raw in self._source_batches(others or list(self.columns())[:1], lists, tally, choose):
             numbers = pyarrow.array([f"row {rows_before + number + 1}" for number in range(raw.columns.num_rows)], pyarrow.string())
             rows_before += len(numbers)
             yield raw._replace(columns=raw.columns.append_column(ROW_NUMBER, numbers).select(list(names)))
 
-    def _own_batches(
+    def _source_batches(
         self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally, choose: ChooseColumns | None
     ) -> Iterator[RawBatch]:
         for source in self.sources:
             columns = source.columns()
-            there = [column_called(name, columns) for name in names]
-            missing = [name for name in there if name not in columns]
+            spelled_names = [column_called(name, columns) for name in names]  # As this file spells them.
+            missing = [name for name in spelled_names if name not in columns]
             if missing and source.whole:
                 raise missing_column(missing[0], columns, source.place, self.missing_headers.get(source.place))
-            seen = set(columns)
-            parts = {there[names.index(name)]: members for name, members in lists.items()}
+            parts = {spelled_names[names.index(name)]: members for name, members in lists.items()}
             chosen = _choose_columns(source, choose, parts) if choose else []
-            for batch in source.batches([*there, *(name for name in chosen if name not in there)], parts, tally):
-                for name in missing:
-                    if name not in seen and batch.column(name).null_count < batch.num_rows:
-                        seen.add(name)
-                named = batch.select(range(len(there))).rename_columns(list(names))
-                named = self.secret_cells.hide(named) if self.secret_cells else named
-                yield RawBatch(named, source.place, batch.select([batch.schema.names.index(name) for name in chosen]))
-            never = [name for name in missing if name not in seen]
-            if never:
-                raise missing_column(never[0], columns, source.place)
+            further = [name for name in chosen if name not in spelled_names]
+            for batch in source.batches([*spelled_names, *further], parts, tally):
+                # Of JSON Lines, only the first lines were sampled, so a missing column may still turn up.
+                missing = [name for name in missing if batch.column(name).null_count == batch.num_rows]
+                requested = batch.select(range(len(names))).rename_columns(list(names))
+                if self.secret_cells:
+                    requested = self.secret_cells.hide(requested)
+                chosen_places = [batch.schema.names.index(name) for name in chosen]
+                yield RawBatch(requested, source.place, batch.select(chosen_places))
+            if missing:
+                raise missing_column(missing[0], columns, source.place)
 
     def expect_mapping(self, mapping: InventoryMapping) -> None:
-        """Prepare to be read through a mapping."""
+        """Tell the sources which columns a mapping reads, and which of them decide an answer. Call it before `batches`."""
         joining = [mapping.join.column] if mapping.join else []
-        # A release in an extra column may have moved there.
+        # An extra column is only searched for releases. It does not count, because in a row with too few or too many cells,
+        # a release there may have slipped out of its own column.
         main_columns = tuple(column for column in mapping.columns if not column.is_extra)
         deciding = [*mapping._replace(labels=(), columns=main_columns).columns_read(), *joining]
         if mapping.without_key == "above":
@@ -144,8 +151,13 @@ class Inventory:
         from supportable.fleet.inventory.formats.csv_files import CsvFile
         from supportable.fleet.inventory.formats.joins import Joined
 
-        tables = (source.source if isinstance(source, Joined) else source for source in self.sources)
-        return {table.place: words for table in tables if isinstance(table, CsvFile) and (words := table.describe_missing_header())}
+        descriptions = {}
+        for source in self.sources:
+            table = source.source if isinstance(source, Joined) else source
+            description = table.describe_missing_header() if isinstance(table, CsvFile) else None
+            if description:
+                descriptions[table.place] = description
+        return descriptions
 
     def prefer_visible_sheets(self, mapped: Collection[str]) -> None:
         """Read a visible sheet with these columns instead of a hidden one that nobody named."""
@@ -189,55 +201,62 @@ def open_inventory(
 
     The inventory closes its workspace, even one passed in by the caller.
     """
-    room = workspace or Workspace()
+    workspace = workspace or Workspace()
     try:
         if where.startswith(_DATABASES):
             from supportable.fleet.inventory.formats.databases import table_source
 
-            return Inventory(where.partition("://")[0] if "://" in where else where, [table_source(where, room)], (), room)
+            shown, _, _ = where.partition("://")  # The rest of a URL may contain a password.
+            return Inventory(shown, [table_source(where, workspace)], (), workspace)
         from supportable.fleet.inventory.formats.ansible_facts import AnsibleFacts, are_ansible_facts
-        from supportable.fleet.inventory.formats.csv_files import CsvFile
-        from supportable.fleet.inventory.formats.parquet_and_json import JsonLines, ParquetFile
 
         file, mark, named = where.rpartition("#")
-        names_sheet = bool(mark) and file.lower().endswith(_WITH_PARTS) and not Path(where).exists()
+        names_sheet = bool(mark) and file.lower().endswith(_WITH_SHEETS_OR_LISTS) and not Path(where).exists()
         if names_sheet:
             where, sheet = file, named
-        files = _files(where)
+        files = _find_files(where)
         if are_ansible_facts(files):
-            return Inventory(where, [AnsibleFacts(where, files)], (), room)
-        paths, ignored = _tables(where, files)
-        sources: list[Source] = []
-        for path in paths:
-            kind = kind_of(path)
-            if kind == "parquet":
-                sources.append(ParquetFile(path))
-            elif kind == "csv":
-                tab = "\t" if ".tsv" in path.suffixes else None
-                sources.append(CsvFile(path, room, delimiter or tab, encoding, sheet))
-            else:
-                sources.append(JsonLines(path, room, sheet))
-        inventory = Inventory(where, sources, ignored, room, names_sheet=names_sheet)
-        _take_pages(inventory, sheet if names_sheet else None)
+            return Inventory(where, [AnsibleFacts(where, files)], (), workspace)
+        paths, ignored = _split_off_ignored(where, files)
+        sources = [_open_file(path, workspace, delimiter, encoding, sheet) for path in paths]
+        inventory = Inventory(where, sources, ignored, workspace, names_sheet=names_sheet)
+        _record_pages(inventory, sheet if names_sheet else None)
         for source in inventory.sources:
-            source.columns()
+            source.columns()  # This raises now if a file cannot be read.
         return inventory
     except BaseException:
-        room.close()
+        workspace.close()
         raise
 
 
-def _take_pages(inventory: Inventory, named: str | None) -> None:
+def _open_file(path: Path, workspace: Workspace, delimiter: str | None, encoding: str | None, sheet: str | None) -> Source:
+    from supportable.fleet.inventory.formats.csv_files import CsvFile
+    from supportable.fleet.inventory.formats.parquet_and_json import JsonLines, ParquetFile
+
+    kind = kind_of(path)
+    if kind == "parquet":
+        return ParquetFile(path)
+    if kind == "csv":
+        tab = "\t" if ".tsv" in path.suffixes else None
+        return CsvFile(path, workspace, delimiter or tab, encoding, sheet)
+    return JsonLines(path, workspace, sheet)
+
+
+def _record_pages(inventory: Inventory, named: str | None) -> None:
     """Record the JSON documents of an inventory. The last page of an export may be empty, and is then no source of rows."""
     from supportable.fleet.inventory.formats.parquet_and_json import JsonLines
 
-    pages = {source: source.page for source in inventory.sources if isinstance(source, JsonLines) and source.page}
+    json_files = [source for source in inventory.sources if isinstance(source, JsonLines)]
+    pages = {source: source.page for source in json_files if source.page}
     inventory.pages = tuple(pages.values())
     for source, page in pages.items():
         if named is not None and page.key != named:
             raise InventoryError(f"list `{named}` not found", source.place, f"available lists: {', '.join((page.key, *page.other_keys))}")
-    filled = {page.key for page in inventory.pages if page.rows}
-    empty = [source for source, page in pages.items() if not page.rows and page.key in filled]
+    lists_with_rows = {page.key for page in inventory.pages if page.rows}
+    empty: list[Source] = []
+    for source, page in pages.items():
+        if not page.rows and page.key in lists_with_rows:
+            empty.append(source)
     inventory.sources = tuple(source for source in inventory.sources if source not in empty)
 
 
@@ -251,9 +270,9 @@ def list_files(where: str) -> list[Path]:
     from supportable.fleet.inventory.formats.ansible_facts import are_ansible_facts
 
     location = where.partition(":")[2] if where.startswith(_DATABASES) else where
-    if "#" in location and not _files(location):
+    if "#" in location and not _find_files(location):
         location = location.rpartition("#")[0]
-    files = _files(location)
+    files = _find_files(location)
     if Path(location).is_file():
         return files
     if are_ansible_facts(files):
@@ -285,32 +304,35 @@ def missing_column(name: str, columns: dict[str, str], place: Place, missing_hea
         return InventoryError(f"the mapping refers to the column `{name}`, but {missing_header}", place, hint)
     if f"{name} (1)" in columns:
         return InventoryError(f"the column `{name}` appears twice in the header", place, f"write `{name} (1)` for the first of them")
-    near, there = nearest(name, columns), f"available columns: {', '.join(list(columns)[:20])}{', ...' if len(columns) > 20 else ''}"
-    return InventoryError(
-        f"the mapping refers to the column `{name}`, which does not exist", place, f"did you mean `{near}`? {there}" if near else there
-    )
+    more = ", ..." if len(columns) > 20 else ""
+    hint = f"available columns: {', '.join(list(columns)[:20])}{more}"
+    if near := nearest(name, columns):
+        hint = f"did you mean `{near}`? {hint}"
+    return InventoryError(f"the mapping refers to the column `{name}`, which does not exist", place, hint)
 
 
-def _files(where: str) -> list[Path]:
+def _find_files(where: str) -> list[Path]:
     """Return the sorted files at a path, folder or glob."""
     path = Path(where)
     if path.is_dir():
-        return sorted(entry for entry in path.rglob("*") if entry.is_file() and not entry.name.startswith((".", "_", "~$")))
+        files = [entry for entry in path.rglob("*") if entry.is_file()]
+        # Hidden files, markers such as `_SUCCESS`, and the lock files of Office are no part of an inventory.
+        return sorted(file for file in files if not file.name.startswith((".", "_", "~$")))
     if path.exists():
         return [path]
     return sorted(Path(name) for name in glob.glob(where, recursive=True) if Path(name).is_file())  # noqa: PTH207 - may be absolute
 
 
-def _tables(where: str, files: list[Path]) -> tuple[list[Path], list[str]]:
+def _split_off_ignored(where: str, files: list[Path]) -> tuple[list[Path], list[str]]:
     """Return the inventory files among those that were found, and the files that are ignored."""
     path = Path(where)
     if path.exists() and not path.is_dir():
         if not kind_of(path):
-            raise UsageError(f"`{path.name}` is not in a supported format", Place(where), f"supported formats: {_KINDS}")
+            raise UsageError(f"`{path.name}` is not in a supported format", Place(where), f"supported formats: {_SUPPORTED_FORMATS}")
         return files, []
     table_files = _tables_among(files)
     if not table_files and path.is_dir():
-        raise UsageError("this folder contains no inventory files", Place(where), f"supported formats: {_KINDS}")
+        raise UsageError("this folder contains no inventory files", Place(where), f"supported formats: {_SUPPORTED_FORMATS}")
     if not table_files:
         raise UsageError(f"inventory `{where}` not found", None, f"specify {FORMS}")
     return table_files, list(map(str, sorted({*files} - {*table_files})))
@@ -318,13 +340,15 @@ def _tables(where: str, files: list[Path]) -> tuple[list[Path], list[str]]:
 
 def _tables_among(files: Sequence[Path]) -> list[Path]:
     """Select the inventory files: skip `.txt` notes, and keep only the list of machines from an RVTools export."""
-    tables = [file for file in files if kind_of(file) and file.suffix.lower() != ".txt"]
-    return [table for table in tables if table.stem.endswith("_tabvInfo")] or tables
+    supported = filter(kind_of, files)
+    tables = [file for file in supported if file.suffix.lower() != ".txt"]
+    rvtools_machines = [table for table in tables if table.stem.endswith("_tabvInfo")]
+    return rvtools_machines or tables
 
 
 def kind_of(path: Path) -> str | None:
     """Return the format of a file by its name: `parquet`, `json`, or `csv`, which includes workbooks."""
     name = path.name.lower()
-    if name.endswith(_PACKED):
+    if name.endswith(_COMPRESSED):
         name = name.removesuffix(".gz")
     return SUFFIXES.get(Path(name).suffix)

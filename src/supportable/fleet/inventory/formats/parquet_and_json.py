@@ -1,6 +1,8 @@
-"""Read Parquet and JSON Lines files as record batches; for CSV and workbooks, see `csv_files.py`.
+"""Reads Parquet and JSON Lines files as Arrow record batches; for CSV and workbooks, see `csv_files.py`.
 
-JSON values are read as text. A line that is not an object is skipped and reported with its line number.
+Each key of a JSON line is a column, and its value is read as text: `{"host": "db1", "cpus": 4}` gives "db1" and "4". The columns in
+`lists` are the exception: they hold lists of objects, such as a cluster's nodes. A line that is not an object is skipped, and reported
+to the `Tally` with its line number.
 """
 
 from __future__ import annotations
@@ -39,7 +41,7 @@ class ParquetFile:
         """Return the columns with their Arrow types."""
         import pyarrow.parquet
 
-        self._check()
+        self._refuse_empty_file()
         with explain_errors(self.place, "the file cannot be read as Parquet"):
             schema = pyarrow.parquet.read_schema(self.path)
         types = {name: str(kind) for name, kind in zip(schema.names, schema.types, strict=True)}
@@ -76,7 +78,7 @@ class ParquetFile:
                 values.setdefault(name, None if value == _NULL_PARTITION else value)
         return dict(reversed(values.items()))
 
-    def _check(self) -> None:
+    def _refuse_empty_file(self) -> None:
         if self.path.stat().st_size == 0:
             raise InventoryError("the file is empty", self.place, "remove it, or export it again")
 
@@ -100,34 +102,40 @@ class JsonLines:
         if self.page and not self.page.rows:
             raise InventoryError("the list of rows is empty", self.place, "export it again")
         column_types: dict[str, str] = {}
-        looked = 0
-        with explain_errors(self.place, "the file cannot be read"), opened(self._lines) as file:
-            head = file.read(1).strip()
-            if head == b"[" and is_oversized(self.path):
-                raise InventoryError("the file is a single JSON list of over 128 MB", self.place, "write one row per line (`jq -c '.[]'`)")
-            if head == b"[":
-                hint = "rename it to `.json` if it is complete and under 128 MB; otherwise write one row per line (`jq -c '.[]'`)"
-                raise InventoryError("the file is a single JSON list, not one object per line", self.place, hint)
+        sampled_lines = 0
+        self._refuse_single_list()
         for number, lines in self._blocks():
-            for line in lines[: _SAMPLE_LINES - looked]:
-                looked += bool(line.strip())
+            for line in lines[: _SAMPLE_LINES - sampled_lines]:
+                sampled_lines += bool(line.strip())
                 try:
                     row = json.loads(line)
                 except (ValueError, RecursionError):
                     continue
-                for name, value in row.items() if isinstance(row, dict) else ():
+                if not isinstance(row, dict):
+                    continue
+                for name, value in row.items():
                     kind = "list" if isinstance(value, list) else "text"
                     if column_types.get(name) != "list":
                         column_types[name] = kind
             if number + len(lines) > _SAMPLE_LINES:
                 self.whole = False
                 break
-        if not looked:
+        if not sampled_lines:
             raise InventoryError("the file is empty", self.place, "remove it, or export it again")
         if not column_types:
             raise InventoryError("no line is a JSON object", self.place, 'write one row per line: `{"column": "value", ...}`')
         self._columns = column_types
         return column_types
+
+    def _refuse_single_list(self) -> None:
+        """Raise if the file is one JSON list, which `as_lines` did not convert to lines."""
+        with explain_errors(self.place, "the file cannot be read"), opened(self._lines) as file:
+            if file.read(1) != b"[":
+                return
+            if is_oversized(self.path):
+                raise InventoryError("the file is a single JSON list of over 128 MB", self.place, "write one row per line (`jq -c '.[]'`)")
+            hint = "rename it to `.json` if it is complete and under 128 MB; otherwise write one row per line (`jq -c '.[]'`)"
+            raise InventoryError("the file is a single JSON list, not one object per line", self.place, hint)
 
     def list_all_keys(self) -> list[str]:
         """Return the `columns`, and the keys that only later lines have."""
@@ -147,21 +155,22 @@ class JsonLines:
         import pyarrow
 
         query, checks = json_query(names, lists)
+        has_right_shape = " AND ".join(["json_type(line) = 'OBJECT'", *checks])
+        is_usable = f"CASE WHEN json_valid(line) THEN coalesce({has_right_shape}, false) ELSE false END"
+        broken_query = f"SELECT number FROM block WHERE NOT {is_usable} ORDER BY number"  # noqa: S608
         with explain_errors(self.place, "the file cannot be read as JSON lines"):
             connection = self._workspace.connect()
             try:
                 for first, lines in self._blocks():
-                    taken, numbers = self._valid_lines(first, lines, tally)
-                    connection.register("block", pyarrow.table({"line": taken, "number": numbers}))
-                    sound = "json_type(line) = 'OBJECT'" + "".join(f" AND {check}" for check in checks)
-                    good = f"CASE WHEN json_valid(line) THEN coalesce({sound}, false) ELSE false END"
-                    broken = connection.execute(f"SELECT number FROM block WHERE NOT {good} ORDER BY number").fetchall()  # noqa: S608
+                    texts, numbers = self._valid_lines(first, lines, tally)
+                    connection.register("block", pyarrow.table({"line": texts, "number": numbers}))
+                    broken = [number for (number,) in connection.execute(broken_query).fetchall()]
                     tally.rows += len(numbers)
                     if broken:
-                        self._set_aside([number for (number,) in broken], first, lines, list(lists), tally)
-                        left = ~numpy.isin(numbers.to_numpy(), [number for (number,) in broken])
+                        self._report_broken_lines(broken, first, lines, list(lists), tally)
+                        is_kept = ~numpy.isin(numbers.to_numpy(), broken)
                         connection.unregister("block")
-                        connection.register("block", pyarrow.table({"line": taken.filter(left)}))
+                        connection.register("block", pyarrow.table({"line": texts.filter(is_kept)}))
                     for batch in connection.sql(query).to_arrow_reader(BATCH_ROWS):
                         yield pyarrow.RecordBatch.from_arrays(batch.columns, names=list(names))
                     connection.unregister("block")
@@ -175,7 +184,9 @@ class JsonLines:
         """Yield the line of each row that `batches` gave when it filled this tally."""
         skipped = {place.line for place in tally.malformed if place.file == self.place.file}
         for first, lines in self._blocks():
-            yield from (number for number, line in enumerate(lines, first) if line.strip() and number not in skipped)
+            for number, line in enumerate(lines, first):
+                if line.strip() and number not in skipped:
+                    yield number
 
     def _valid_lines(self, first: int, lines: list[bytes], tally: Tally) -> tuple[Any, Any]:
         """Return the non-empty lines that are valid UTF-8, and their line numbers."""
@@ -184,9 +195,8 @@ class JsonLines:
         numbered = [(number, line) for number, line in enumerate(lines, first) if line and not line.isspace()]
         numbers = [number for number, _ in numbered]
         try:
-            return pyarrow.array([line for _, line in numbered], pyarrow.binary()).cast(pyarrow.string()), pyarrow.array(
-                numbers, pyarrow.int64()
-            )
+            encoded_lines = pyarrow.array([line for _, line in numbered], pyarrow.binary())
+            return encoded_lines.cast(pyarrow.string()), pyarrow.array(numbers, pyarrow.int64())
         except pyarrow.ArrowInvalid:
             texts, numbers = [], []
             for number, line in numbered:
@@ -198,17 +208,21 @@ class JsonLines:
                     tally.lose_line(Place(str(self.path), number), "characters that are invalid in the file's encoding")
             return pyarrow.array(texts, pyarrow.string()), pyarrow.array(numbers, pyarrow.int64())
 
-    def _set_aside(self, numbers: list[int], first: int, lines: list[bytes], lists: list[str], tally: Tally) -> None:
+    def _report_broken_lines(self, numbers: list[int], first: int, lines: list[bytes], lists: list[str], tally: Tally) -> None:
+        """Record why each of these lines cannot be used. `first` is the line number of `lines[0]`."""
         for number in numbers:
-            reason, kind = "a line that is not JSON", "a line that is not JSON"
+            place = Place(str(self.path), number)
             try:
                 row = json.loads(lines[number - first])
-                wrong = next((name for name in lists if isinstance(row, dict) and not _list_of_objects(row.get(name))), None)
-                kind = "a line that is not a JSON object" if wrong is None else f"`{wrong}` is not a list of objects"
-                reason = kind
             except (ValueError, RecursionError) as error:
-                reason = f"{reason}: {first_line(error)}"
-            tally.lose_line(Place(str(self.path), number), reason, kind)
+                tally.lose_line(place, f"a line that is not JSON: {first_line(error)}", kind="a line that is not JSON")
+                continue
+            reason = "a line that is not a JSON object"
+            if isinstance(row, dict):
+                wrong = next((name for name in lists if not _is_list_of_objects_or_none(row.get(name))), None)
+                if wrong is not None:
+                    reason = f"`{wrong}` is not a list of objects"
+            tally.lose_line(place, reason)
 
     def _blocks(self) -> Iterator[tuple[int, list[bytes]]]:
         """The lines of the file, some megabytes at a time, each block with the number of its first line."""
@@ -228,8 +242,10 @@ class JsonLines:
             yield number, [rest.removeprefix(b"\xef\xbb\xbf")]
 
 
-def _list_of_objects(value: object) -> bool:
-    return value is None or (isinstance(value, list) and all(isinstance(item, dict) for item in value))
+def _is_list_of_objects_or_none(value: object) -> bool:
+    if isinstance(value, list):
+        return all(isinstance(item, dict) for item in value)
+    return value is None
 
 
 def json_query(names: Sequence[str], lists: dict[str, tuple[str, ...]]) -> tuple[str, list[str]]:

@@ -1,6 +1,7 @@
-"""Shorten the gaps before a workbook's stray cells.
+"""Moves the stray cells of an XLSX workbook closer to its table, so that reading it does not exhaust the memory.
 
-python-calamine allocates the whole rectangle around a sheet's values: 512 GB if one of them is in the last cell, XFD1048576.
+The reader, python-calamine, allocates the whole rectangle around a sheet's values: 512 GB if one of them is in the last cell, XFD1048576.
+So the addresses in the sheet's XML are rewritten, without the long runs of empty rows and columns.
 """
 
 from __future__ import annotations
@@ -21,12 +22,19 @@ _SMALL_SHEET_CELLS = 1_000_000
 _HEAD_BYTES = 4096
 _ADDRESS = re.compile(rb"([A-Z]{1,3})(\d{1,7})")
 _LAST_CELL = re.compile(rb'dimension ref="\w+:%b"' % _ADDRESS.pattern)
+"""The size that a sheet declares: `dimension ref="A1:D20"`."""
 _FILLED_CELL = re.compile(rb'<(?:\w+:)?c [^<>]*?\br="%b"[^<>]*(?<!/)>' % _ADDRESS.pattern)
+"""Matches `<c r="B7">`, but not the empty `<c r="B7"/>`."""
 _REFERENCE = re.compile(rb'<(?:\w+:)?(?:c|mergeCell|dimension) [^<>]*?\b(?:r|ref)="[\w:]+"')
 
 
 class _Axis:
-    """Renumbers rows or columns, so that each long gap between the used ones disappears."""
+    """Renumbers rows or columns, so that each long gap between the used ones disappears.
+
+    >>> axis = _Axis([1, 3, 5000], longest_gap=10)
+    >>> axis.move(3), axis.move(5000)
+    (3, 4)
+    """
 
     def __init__(self, used: Iterable[int], longest_gap: int) -> None:
         self._used = [0, *sorted(set(used))]
@@ -44,7 +52,8 @@ def close_gaps(file: IO[bytes]) -> IO[bytes]:
     """Return a workbook, or a copy in memory without long gaps if one of its XLSX sheets is large and nearly empty."""
     # python-calamine reads the other formats, and explains a damaged file.
     with suppress(zipfile.BadZipFile, zlib.error, EOFError, RuntimeError), zipfile.ZipFile(file) as book:
-        if sparse := [part for part in book.infolist() if _is_sparse_sheet(book, part)]:
+        sparse = [part for part in book.infolist() if _is_sparse_sheet(book, part)]
+        if sparse:
             file = _copy_without_gaps(book, sparse)
     file.seek(0)
     return file

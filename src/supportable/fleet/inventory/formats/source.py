@@ -1,4 +1,4 @@
-"""The interface of a file or table in an inventory."""
+"""What every file or database table of an inventory offers, whatever its format: its columns, and its rows as Arrow record batches."""
 
 from __future__ import annotations
 
@@ -21,7 +21,10 @@ class Source(Protocol):
         ...
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
-        """Yield record batches of these columns; `lists` names the parts to read of those that hold lists."""
+        """Yield record batches of the columns `names`, and count the rows, also those that are skipped, in `tally`.
+
+        For each column that holds lists of objects, `lists` names the keys to read in those objects.
+        """
         ...
 
     def close(self) -> None:

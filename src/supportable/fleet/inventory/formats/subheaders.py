@@ -1,4 +1,10 @@
-"""Name the columns of a header of two rows, in which a group such as `Software` spans `OS` and `Application`."""
+"""Names the columns of a header of two rows, in which a group such as `OS` spans several columns.
+
+    Server | OS   |
+    Server | Name | Version
+
+This gives the columns `Server`, `OS Name` and `OS Version`.
+"""
 
 from __future__ import annotations
 
@@ -17,18 +23,30 @@ def join_header_rows(upper: Sequence[str], lower: Sequence[str]) -> list[str] | 
     if len(upper) != len(lower):
         return None
     groups = _find_groups(upper, lower)
-    others = [place for place, name in enumerate(upper) if name and place not in groups]
-    is_merged = all(lower[place] == upper[place] for place in others)
-    # CSV and OpenDocument give a merged cell only in its first row.
-    is_blank = not any(lower[place] for place in others) and not any(map(str.isdigit, "".join(lower)))
-    if not groups or not others or not (is_merged or is_blank):
+    titled = [place for place, name in enumerate(upper) if name]
+    ungrouped = [place for place in titled if place not in groups]
+    if not groups or not ungrouped:
         return None
-    if not is_merged and (not roles_of(lower) or any(map(is_secret_column, groups.values()))):
-        return None  # It may be a row of data that has no name.
+    # A title outside the groups is one cell merged over both rows. Excel gives it in both, CSV and OpenDocument only in the first.
+    are_titles_repeated = all(lower[place] == upper[place] for place in ungrouped)
+    if not are_titles_repeated and not _is_surely_lower_header(lower, ungrouped, groups):
+        return None
     names = list(upper)
     for place, group in groups.items():
-        names[place] = _name_column(group, lower[place], is_unique=[*upper, *lower].count(lower[place]) == 1)
+        is_unique = [*upper, *lower].count(lower[place]) == 1
+        names[place] = _name_column(group, lower[place], is_unique=is_unique)
     return names
+
+
+def _is_surely_lower_header(lower: Sequence[str], ungrouped: Sequence[int], groups: dict[int, str]) -> bool:
+    """Whether a row that does not repeat the titles above it is part of the header, and no row of data whose name is missing."""
+    if any(lower[place] for place in ungrouped):
+        return False
+    has_digits = any(map(str.isdigit, "".join(lower)))
+    if has_digits or not roles_of(lower):
+        return False
+    # Below `Password`, the cell might be a password, and would be shown as a column's name.
+    return not any(map(is_secret_column, groups.values()))
 
 
 def _find_groups(upper: Sequence[str], lower: Sequence[str]) -> dict[int, str]:
@@ -37,17 +55,24 @@ def _find_groups(upper: Sequence[str], lower: Sequence[str]) -> dict[int, str]:
     for place in range(1, len(upper)):
         left = place - 1
         group = groups.get(left, upper[left])
-        if group and not upper[place] and lower[place] and lower[left]:
+        continues_group = group and not upper[place]
+        if continues_group and lower[left] and lower[place]:
             groups[left] = groups[place] = group
     return groups
 
 
 def _name_column(group: str, name: str, *, is_unique: bool) -> str:
+    """Return the lower title alone if it is clear without its group, or else both."""
     if is_secret_column(group) or is_secret_column(name):
         return f"{group} ({name})"  # Either part then marks the column as secret.
     both = f"{group} {name}"
+    if not is_unique:
+        return both
+    # A role is what a well-known title stands for. `Name` and `Version` say too little without their group.
     roles = roles_of([name]).keys()
-    # `Name` and `Version` say nothing without their group.
-    is_clear = is_unique and bool(roles - {"machine", "version"}) and not is_about_other_thing(group)
-    is_clear |= is_unique and "machine" in roles and not roles_of([group]) and not roles_of([both])
-    return name if is_clear else both
+    if roles - {"machine", "version"} and not is_about_other_thing(group):
+        return name
+    if "machine" not in roles:
+        return both
+    group_has_meaning = roles_of([group]) or roles_of([both])
+    return both if group_has_meaning else name

@@ -1,4 +1,7 @@
-"""Read a line of CSV that has too few or too many cells, if only unused cells at its end differ."""
+"""Reads a line of CSV that has too few or too many cells, if only unused cells at its end differ.
+
+Under the header `Server,OS,Notes`, the lines `db1,RHEL 8` and `db1,RHEL 8,old, slow` can be read, provided that `Notes` affects no answer.
+"""
 
 from __future__ import annotations
 
@@ -28,6 +31,7 @@ class UnevenRows:
         surplus = len(cells) - self._width
         fitted = [*cells, *[""] * -surplus][: self._width]
         if not self._deciding:
+            # Without a mapping (the user's description of the columns), nothing says that the surplus cells are unused.
             return None if surplus > 0 else fitted
         first_differing = min(len(cells), self._width - 1)
         if any(place >= first_differing for place in self._deciding) or self._has_moved_release(cells, surplus):
@@ -39,8 +43,11 @@ class UnevenRows:
         shifts = range(min(surplus, 0), max(surplus, 0) + 1)
         beside = {place + shift for place in self._deciding for shift in shifts}
         for place, cell in enumerate(cells):
-            # Further away, single words are mostly identifiers, and too many to look up.
-            if place not in self._deciding and (place in beside or " " in cell) and self._names_release(cell.strip()):
+            if place in self._deciding:
+                continue
+            # Further from a deciding column, single words are mostly identifiers, and too many to look up.
+            is_worth_looking_up = place in beside or " " in cell
+            if is_worth_looking_up and self._names_release(cell.strip()):
                 return True
         return False
 

@@ -1,6 +1,8 @@
-"""Save a sheet of an Excel or OpenDocument workbook as a CSV file.
+"""Reads Excel and OpenDocument workbooks, and saves a sheet as a CSV file, so that it can be read like any other.
 
-A cell merged across rows applies to each of them; a cell merged across columns is a title.
+`save_sheet(Path("cmdb.xlsx"), None, folder)` saves the widest sheet. A cell merged across rows, such as a cluster's name beside its
+nodes, is copied to each of them. A cell merged across columns is a title, and is not copied.
+RVTools exports VMware's inventory as many sheets, of which `vInfo` lists the virtual machines.
 """
 
 from __future__ import annotations
@@ -46,6 +48,11 @@ class _LoadedSheet(NamedTuple):
     cells: Any
     merged: Sequence[tuple[tuple[int, int], tuple[int, int]]]
 
+    @property
+    def has_rows(self) -> bool:
+        """Whether there is more than a header."""
+        return bool(self.cells.height > 1)
+
 
 def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
     """Save one sheet as CSV in `folder`: the named sheet, or else the first of `sheets_to_choose_from`."""
@@ -59,12 +66,23 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
         raise InventoryError("no sheet of the workbook has a header and rows", Place(str(path)), "export it again with its header")
     chosen = name or filled[0]
     csv_path = folder / f"{len(list(folder.iterdir()))}.sheet.csv"
-    rows = _rows(sheets[chosen])
+    rows = _read_rows(sheets[chosen])
     with csv_path.open("w", encoding="utf-8", newline="") as text:
-        csv.writer(text, lineterminator="\n").writerows([cell_text(cell) for cell in row] for row in _padded(rows))
-    rounded = frozenset(place for row in rows for place, cell in enumerate(row) if isinstance(cell, float) and str(cell).endswith(".1"))
-    others = [title for title in titles if title != chosen and (title not in sheets or sheets[title].cells.height > 1)]
-    return Sheet(csv_path, chosen, tuple(others), rounded)
+        csv.writer(text, lineterminator="\n").writerows([cell_text(cell) for cell in row] for row in _pad_short_rows(rows))
+    # If a sheet was named, the others were not loaded, and so are not known to be empty.
+    empty_sheets = {title for title, sheet in sheets.items() if not sheet.has_rows}
+    others = [title for title in titles if title not in (chosen, *empty_sheets)]
+    return Sheet(csv_path, chosen, tuple(others), _find_rounded_columns(rows))
+
+
+def _find_rounded_columns(rows: Sequence[list[Any]]) -> frozenset[int]:
+    """Return the columns with a number such as 8.1, which is also what a spreadsheet makes of the release 8.10."""
+    places = set()
+    for row in rows:
+        for place, cell in enumerate(row):
+            if isinstance(cell, float) and str(cell).endswith(".1"):
+                places.add(place)
+    return frozenset(places)
 
 
 def sheets_to_choose_from(path: Path) -> list[str]:
@@ -74,13 +92,13 @@ def sheets_to_choose_from(path: Path) -> list[str]:
 
 def list_hidden_sheets(path: Path) -> list[str]:
     """Return the sheets that the user does not see."""
-    with _opened(path) as book:
+    with _open_workbook(path) as book:
         return [title for title, is_visible in _list_worksheets(book).items() if not is_visible]
 
 
 def other_tables(path: Path, read: Sequence[str]) -> list[str]:
     """Return the sheets besides those that were read, hidden ones included. The other sheets of RVTools only repeat its machines."""
-    with _opened(path) as book:
+    with _open_workbook(path) as book:
         others = [title for title in _list_worksheets(book) if title not in read]
     if read[0].endswith("vInfo"):
         return [title for title in others if not re.match("(tab)?d?v[A-Z]", title)]
@@ -89,26 +107,30 @@ def other_tables(path: Path, read: Sequence[str]) -> list[str]:
 
 def read_all_sheets(path: Path) -> list[SheetCells]:
     """Return the cells of every sheet, hidden ones included."""
-    with _opened(path) as book:
+    with _open_workbook(path) as book:
         titles = _list_worksheets(book)
-        return [SheetCells(title, _rows(_load_sheet(book, title)), is_visible) for title, is_visible in titles.items()]
+        return [SheetCells(title, _read_rows(_load_sheet(book, title)), is_visible) for title, is_visible in titles.items()]
 
 
 def _widest_first(sheets: Mapping[str, _LoadedSheet]) -> list[str]:
-    filled = sorted((title for title, sheet in sheets.items() if sheet.cells.height > 1), key=lambda title: -sheets[title].cells.width)
-    return [title for title in filled if title.endswith("vInfo")] or filled
+    titles = [title for title, sheet in sheets.items() if sheet.has_rows]
+    titles.sort(key=lambda title: -sheets[title].cells.width)
+    rvtools_machines = [title for title in titles if title.endswith("vInfo")]
+    return rvtools_machines or titles
 
 
 def _load(path: Path, name: str | None) -> tuple[dict[str, _LoadedSheet], list[str]]:
     """Return the named sheet, or else all of them, hidden or not, by title. Also return the titles of all sheets."""
-    with _opened(path) as book:
+    with _open_workbook(path) as book:
         titles = list(_list_worksheets(book))
-        wanted = titles if name is None else [title for title in book.sheet_names if title == name]
+        wanted = titles
+        if name is not None:
+            wanted = [name] if name in book.sheet_names else []
         return {title: _load_sheet(book, title) for title in wanted}, titles
 
 
 @contextmanager
-def _opened(path: Path) -> Iterator[Any]:
+def _open_workbook(path: Path) -> Iterator[Any]:
     try:
         import python_calamine as calamine
     except ImportError:
@@ -157,10 +179,11 @@ def _load_sheet(book: Any, title: str) -> _LoadedSheet:
     return _LoadedSheet(sheet, sheet.merged_cell_ranges)
 
 
-def _rows(sheet: _LoadedSheet) -> list[list[Any]]:
+def _read_rows(sheet: _LoadedSheet) -> list[list[Any]]:
+    """Return the rows of a sheet, with each cell that is merged across rows copied down."""
     rows = _read_numbered_rows(sheet.cells)
     for (first, column), (last, _) in sheet.merged:
-        # An empty box may lie outside the cells that have values.
+        # An empty merged range may lie outside the cells that have values.
         if column >= len(rows.get(first, ())):
             continue
         for number in range(first + 1, last + 1):
@@ -188,7 +211,7 @@ def _read_numbered_rows(cells: Any) -> dict[int, list[Any]]:
     return rows
 
 
-def _padded(rows: Sequence[list[Any]]) -> Sequence[list[Any]]:
+def _pad_short_rows(rows: Sequence[list[Any]]) -> Sequence[list[Any]]:
     """Pad short rows, because readers do not count empty lines."""
     return [row if len(row) > 1 else [*row, ""] for row in rows]
 
