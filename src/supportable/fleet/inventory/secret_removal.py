@@ -1,7 +1,12 @@
-"""Remove the secrets from an inventory file, so that it can be stored.
+"""Removes the secrets from an inventory file (CSV, workbook, JSON or Parquet), so that the server can store it.
 
-Columns of secrets are emptied, and other text is redacted. Headers and line numbers stay, so the
-file gives the same report as before. A file that is known to have no secrets keeps its bytes.
+Under the header `Server,OS,Password`, the row `db1,RHEL 8,hunter2` becomes `db1,RHEL 8,`. There are three kinds of column:
+
+- needed: the mapping (the user's file that says what each column means) reads it, so it stays;
+- secret: its header names a secret, so it is emptied;
+- any other: its cells go through `redact`, which hides what looks like a secret, such as `password=...`.
+
+Headers and line numbers stay, so the file gives the same report as before. A file that is known to have no secrets keeps its bytes.
 """
 
 from __future__ import annotations
@@ -33,8 +38,10 @@ from supportable.redaction.settings import PASSWORD
 from supportable.redaction.text import SECRET, redact
 
 _HEAD_BYTES = 2000
-_LABEL = re.compile(rf"(?i)(^| ){PASSWORD} ?:?$")
+_PASSWORD_LABEL = re.compile(rf"(?i)(^| ){PASSWORD} ?:?$")
+"""The end of a cell such as `Root password:`."""
 _JSON_STRING = re.compile(r'("[^"\\\n]*(?:\\.[^"\\\n]*)*")(\s*:\s*)?')
+"""A string with its quotes, and the colon after it if it is a key."""
 
 
 def remove_secrets(path: Path, mapping: InventoryMapping | None) -> None:
@@ -53,8 +60,9 @@ def remove_secrets(path: Path, mapping: InventoryMapping | None) -> None:
 
 def _list_needed_columns(mapping: InventoryMapping) -> set[str]:
     needed = set(mapping.columns_read())
-    # Free text is only searched for releases, which redaction leaves alone.
-    needed -= {column.name for column in mapping.columns if column.is_extra and not is_secret_column(column.name)}
+    # An extra column is free text that is only searched for releases, which redaction leaves alone.
+    extra = [column.name for column in mapping.columns if column.is_extra]
+    needed -= {name for name in extra if not is_secret_column(name)}
     needed.update(column.name for listing in mapping.lists for column in listing.columns)
     if mapping.members:
         needed.update((mapping.members.node, mapping.members.cluster))
@@ -64,8 +72,11 @@ def _list_needed_columns(mapping: InventoryMapping) -> set[str]:
     return needed
 
 
-class _Table:
-    """Cleans the rows below a header. `names` are the unique names of its columns."""
+class _RowCleaner:
+    """Cleans the rows below a header. `headers` are its cells as written, and `names` the unique names of its columns.
+
+    `unneeded` has the indices of the columns that no mapping reads, and `secret` those of them that are emptied.
+    """
 
     def __init__(self, headers: Sequence[str], names: Sequence[str], needed: Collection[str]) -> None:
         self._headers = headers
@@ -83,12 +94,12 @@ class _Table:
         return cells
 
 
-def _make_table(header: Header, needed: Collection[str]) -> _Table:
-    table = _Table(header.names, header.name_columns(needed), needed)
+def _make_row_cleaner(header: Header, needed: Collection[str]) -> _RowCleaner:
+    cleaner = _RowCleaner(header.names, header.name_columns(needed), needed)
     if header.is_missing and needed:
         # No title says which column holds passwords, so only those that the mapping reads are kept.
-        table.secret = set(table.unneeded)
-    return table
+        cleaner.secret = set(cleaner.unneeded)
+    return cleaner
 
 
 def _redact_cell(cell: Any) -> Any:
@@ -100,12 +111,13 @@ def _hide_labelled(row: Sequence[Any]) -> list[Any]:
     cells = list(row)
     filled = [place for place, cell in enumerate(row) if cell != ""]
     for label, value in pairwise(filled):
-        if _LABEL.search(str(row[label]).strip()):
+        if _PASSWORD_LABEL.search(str(row[label]).strip()):
             cells[value] = SECRET
     return cells
 
 
-def _clean_title(row: Sequence[Any]) -> list[Any]:
+def _clean_free_row(row: Sequence[Any]) -> list[Any]:
+    """Clean a row whose cells belong to no column, such as a title, a note or a footer."""
     return [_redact_cell(cell) for cell in _hide_labelled(row)]
 
 
@@ -118,15 +130,16 @@ def _clean_workbook(path: Path, needed: Collection[str]) -> None:
 
 
 def _may_have_secret_comment(path: Path) -> bool:
-    """The binary comments of `.xls` and `.xlsb` files cannot be searched."""
-    # An `.xls` file may contain a zip file, such as its theme.
+    """Whether a comment on a cell has a secret, or cannot be searched, like the binary ones of `.xls` and `.xlsb` files."""
+    # The first bytes tell an `.xls` file from a zip file. `zipfile` cannot, because an `.xls` file may contain one, such as its theme.
     with path.open("rb") as file:
         if file.read(2) != b"PK":
             return True
     with zipfile.ZipFile(path) as archive:
-        if any("comment" in name.lower() and name.endswith(".bin") for name in archive.namelist()):
+        comment_files = [name for name in archive.namelist() if "comment" in name.lower()]
+        if any(name.endswith(".bin") for name in comment_files):
             return True
-        parts = [archive.read(name) for name in archive.namelist() if "comment" in name.lower() and name.endswith(".xml")]
+        parts = [archive.read(name) for name in comment_files if name.endswith(".xml")]
         if "content.xml" in archive.namelist():
             # OpenDocument keeps a comment inside its cell.
             comments = archive.read("content.xml").split(b"<office:annotation")[1:]
@@ -168,13 +181,14 @@ def _clean_sheet(rows: list[list[Any]], needed: Collection[str]) -> list[list[An
         first.append(Record(line, join_cells([cell_text(cell) for cell in row], ",")))
     header = header_of(first, ",")
     if header is None:
-        return [_clean_title(row) for row in rows]
-    table = _make_table(header, needed)
+        return [_clean_free_row(row) for row in rows]
+    cleaner = _make_row_cleaner(header, needed)
+    # A sheet may hold further tables, above or below the main one, with passwords under headers of their own.
     above = map(LaterTables(header.names).clean_row, rows[: header.above])
     below = map(LaterTables(header.names).clean_row, rows[header.through :])
     # The first line of a sheet of notes looks like a header.
     headers = [list(map(_redact_cell, row)) for row in rows[header.above : header.through]]
-    return [*map(_clean_title, above), *headers, *map(table.clean, below)]
+    return [*map(_clean_free_row, above), *headers, *map(cleaner.clean, below)]
 
 
 def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | None) -> None:
@@ -183,28 +197,31 @@ def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | 
     first = list(islice(records(path, decoding, None, None), RECORDS_SAMPLED))
     header = header_of(first, None)
     if header and len(header.names) == 1 and mapping:
+        # None of the usual delimiters splits the header, but the mapping may state another.
         header = header_of(first, mapping.delimiter)
     if header is None:
         return
     lossless = _choose_lossless_decoding(path, decoding)
-    table = _make_table(header, needed)
+    cleaner = _make_row_cleaner(header, needed)
     later = LaterTables(header.names)
     lines: list[str] = []
     is_changed = False
     for record in records(path, lossless, header.delimiter, len(header.names)):
-        lines += [""] * (record.line - len(lines) - 1)
+        lines += [""] * (record.line - len(lines) - 1)  # Each record stays on its line.
         text = record.text
         if header.above < record.line <= header.through:
+            # The main table begins, so forget the secret columns of any table above it.
             later = LaterTables(header.names)
         else:
             text = later.clean_line(text, header.delimiter)
-        lines.append(_clean_record(record._replace(text=text), header, table))
+        lines.append(_clean_record(record._replace(text=text), header, cleaner))
         is_changed |= lines[-1] != record.text
     if is_changed:
         _write(path, "\n".join([*lines, ""]).encode(lossless.encoding))
 
 
 def _choose_lossless_decoding(path: Path, decoding: Decoding) -> Decoding:
+    """Return a decoding with which the lines that have no secret can be written back unchanged."""
     if decoding.encoding.startswith("utf-16"):
         return decoding
     if "encoding" in flaws_of(path):
@@ -214,21 +231,25 @@ def _choose_lossless_decoding(path: Path, decoding: Decoding) -> Decoding:
     return Decoding("utf-8", guessed=True)
 
 
-def _clean_record(record: Record, header: Header, table: _Table) -> str:
+def _clean_record(record: Record, header: Header, cleaner: _RowCleaner) -> str:
+    """Return a record of a CSV file without its secrets. The header stays as it is."""
     if header.above < record.line <= header.through:
         return record.text
     cells = cells_of(record.text, header.delimiter)
-    if record.line <= header.above or (len(cells) == 1 and is_footer(cells)) or set(cells) == {""}:
-        cleaned = _clean_title(cells)
+    is_above_header = record.line <= header.above
+    is_lone_footer = len(cells) == 1 and is_footer(cells)
+    if is_above_header or is_lone_footer or set(cells) == {""}:
+        cleaned = _clean_free_row(cells)
     elif row := _split_row(record, header):
-        cells, cleaned = row, table.clean(row)
-    elif table.secret and is_footer(cells):
-        cleaned = _clean_title(cells[:1])
-    elif table.secret:
+        cells, cleaned = row, cleaner.clean(row)
+    # From here on, the line is malformed: its cells cannot be matched to the columns.
+    elif cleaner.secret and is_footer(cells):
+        cleaned = _clean_free_row(cells[:1])
+    elif cleaner.secret:
         # Any cell of a malformed line may be the secret. The line stays malformed, and so is reported.
         cleaned = [SECRET] * len(cells) if len(cells) > len(header.names) else [SECRET]
     elif _hide_labelled(cells) != cells:
-        cleaned = _clean_title(cells)
+        cleaned = _clean_free_row(cells)
     else:
         return redact(record.text)
     return record.text if cleaned == cells else join_cells(cleaned, header.delimiter)
@@ -238,7 +259,8 @@ def _split_row(record: Record, header: Header) -> list[str] | None:
     """Return the cells of a line that DuckDB accepts: it allows spaces around quotes, and empty cells at the end."""
     width = len(header.names)
     delimiter = re.escape(header.delimiter)
-    for text in (record.text, re.sub(rf'(?<=") +(?={delimiter}|$)|(?<={delimiter}) (?=")', "", record.text)):
+    without_spaces_around_quotes = re.sub(rf'(?<=") +(?={delimiter}|$)|(?<={delimiter}) (?=")', "", record.text)
+    for text in (record.text, without_spaces_around_quotes):
         with suppress(csv.Error):
             cells = next(csv.reader([text], delimiter=header.delimiter, strict=True))
             if len(cells) >= width and not any(cells[width:]):
@@ -254,7 +276,7 @@ def _clean_json(path: Path, needed: Collection[str]) -> None:
     text = data.decode(encoding, "surrogateescape")
     needed_keys = _list_needed_keys(needed)
     pieces = []
-    done = 0
+    done = 0  # The text before this index is in `pieces`.
     while match := _JSON_STRING.search(text, done):
         string, colon = match.groups("")
         content = _unquote(string)
@@ -263,7 +285,7 @@ def _clean_json(path: Path, needed: Collection[str]) -> None:
         pieces.append(text[done : match.start()] + string + colon)
         done = match.end()
         if colon and _is_unneeded_secret(content, needed_keys):
-            # That a token was there shows that pages are missing.
+            # A key such as `NextToken` keeps a placeholder, because a token there shows that pages of the export are missing.
             has_next_page = leads_to_next_page(content) and re.match('"[^"]', text[done : done + 2])
             pieces.append(json.dumps(SECRET) if has_next_page else "null")
             done = _find_end_of_value(text, done)
@@ -289,6 +311,7 @@ def _unquote(string: str) -> str:
 
 
 def _find_end_of_value(text: str, start: int) -> int:
+    """Return the index after the JSON value that begins at `start`, or the end of the line if that value is malformed."""
     try:
         return json.JSONDecoder().raw_decode(text, start)[1]
     except (ValueError, RecursionError):
@@ -301,7 +324,7 @@ def _clean_parquet(path: Path, needed: Collection[str]) -> None:
     import pyarrow.parquet
 
     table = pyarrow.parquet.read_table(path)
-    columns = _Table(table.schema.names, unique_names(table.schema.names), needed)
+    columns = _RowCleaner(table.schema.names, unique_names(table.schema.names), needed)
     cleaned = table
     for place in columns.unneeded:
         name, column = table.schema.names[place], table.column(place)
@@ -329,7 +352,7 @@ def _clean_nested(value: Any, needed_keys: Collection[str], *, is_secret: bool =
         key, member = value
         return key, _clean_nested(member, needed_keys, is_secret=is_secret or _is_unneeded_secret(str(key), needed_keys))
     if is_secret and isinstance(value, str | bytes | int | float):
-        return type(value)()
+        return type(value)()  # The empty value of its type: "", b"" or 0.
     return _redact_cell(value)
 
 
