@@ -1,6 +1,10 @@
-"""Encode, compare and merge the cells of one batch, a column at a time.
+"""Encodes, compares and merges the cells of one batch of inventory rows, a whole column at a time.
 
-A field's `Cells` are either codes (0 unknown, 1 absent, values from 2) or strings with a mask. Nothing loops over rows.
+A cell gives one field (a property such as `nodes.virtual`) a value, or leaves it unknown, or says that the thing is absent, as "none"
+does. Fields with few values are stored as codes: 0 is unknown, 1 absent, and values begin at 2. The others are strings with a mask.
+
+Several columns or rows may state the same field. They agree if their lowest and highest codes, ignoring unknown ones, are equal:
+the codes 3, 0, 3 merge to 3, and 3, 4 to unknown. A run is a stretch of adjacent rows that are merged, such as those of one cluster.
 """
 
 from __future__ import annotations
@@ -46,7 +50,7 @@ class FieldCoder:
     def __init__(self, field: str) -> None:
         self.kind = FIELDS[field].kind
         self.values: list[Value] = list(FIELDS[field].values) or ([False, True] if self.kind == "boolean" else [])
-        self._numbers = {value: number for number, value in enumerate(self.values, VALUES_FROM)}
+        self._codes = {value: number for number, value in enumerate(self.values, VALUES_FROM)}
 
     def code(self, value: Value | Absence) -> int:
         """Return the code of a value."""
@@ -54,9 +58,9 @@ class FieldCoder:
             return IS_ABSENT
         if self.kind == "integer":
             return int(value) + VALUES_FROM
-        number = self._numbers.get(value)
+        number = self._codes.get(value)
         if number is None:
-            number = self._numbers[value] = len(self.values) + VALUES_FROM
+            number = self._codes[value] = len(self.values) + VALUES_FROM
             self.values.append(value)
         return number
 
@@ -116,8 +120,8 @@ def non_empty(array: Any) -> Any:
     if pyarrow.types.is_dictionary(array.type):
         distinct = non_empty(array.dictionary)
         positions = array.indices.fill_null(0).to_numpy(zero_copy_only=False)
-        there = array.is_valid().to_numpy(zero_copy_only=False)
-        return distinct[positions] & there if len(distinct) else there
+        is_valid = array.is_valid().to_numpy(zero_copy_only=False)
+        return distinct[positions] & is_valid if len(distinct) else is_valid
     if pyarrow.types.is_string(array.type) or pyarrow.types.is_large_string(array.type):
         return pc.not_equal(pc.utf8_trim_whitespace(array), "").fill_null(False).to_numpy(zero_copy_only=False)
     return array.is_valid().to_numpy(zero_copy_only=False)
@@ -127,10 +131,10 @@ def merged(field: str, cells: Sequence[Cells], tally: Tally) -> tuple[Cells, Any
     """Merge several columns for one field. Also return the rows in which they disagree, where the field is unknown."""
     import numpy
 
-    numbers, texts = _numbers(field, cells)
+    numbers, texts = _comparable_codes(field, cells)
     lowest = numpy.minimum.reduce([numpy.where(codes == UNKNOWN, numpy.iinfo(numpy.int64).max, codes) for codes in numbers])
     highest = numpy.maximum.reduce(numbers)
-    return _agreed(field, lowest, highest, texts, tally), (highest != UNKNOWN) & (lowest != highest)
+    return _keep_agreeing(field, lowest, highest, texts, tally), (highest != UNKNOWN) & (lowest != highest)
 
 
 def filled_from(cells: Cells, other: Cells) -> Cells:
@@ -160,19 +164,19 @@ def merged_runs(field: str, cells: Cells, starts: Any, tally: Tally, keys: Any =
     """
     import numpy
 
-    numbers, texts = _numbers(field, [cells])
+    numbers, texts = _comparable_codes(field, [cells])
     lowest = numpy.minimum.reduceat(numpy.where(numbers[0] == UNKNOWN, numpy.iinfo(numpy.int64).max, numbers[0]), starts)
     highest = numpy.maximum.reduceat(numbers[0], starts)
     if keys is not None and field in FIELDS and FIELDS[field].kind != "text":
         tally.dispute(field, keys.filter((highest != UNKNOWN) & (lowest != highest)).to_pylist())
-    return _agreed(field, lowest, highest, texts, tally)
+    return _keep_agreeing(field, lowest, highest, texts, tally)
 
 
 def differing_runs(field: str, cells: Cells, starts: Any) -> Any:
     """Return a mask of the runs whose rows state different values."""
     import numpy
 
-    (numbers,), _ = _numbers(field, [cells])
+    (numbers,), _ = _comparable_codes(field, [cells])
     lowest = numpy.minimum.reduceat(numpy.where(numbers == UNKNOWN, numpy.iinfo(numpy.int64).max, numbers), starts)
     return lowest < numpy.maximum.reduceat(numbers, starts)
 
@@ -192,7 +196,11 @@ def only_where(cells: Cells, mask: Any) -> Cells:
     return Cells(None, pc.if_else(mask, cells.texts, None), None if cells.absent is None else cells.absent & mask)
 
 
-def _agreed(field: str, lowest: Any, highest: Any, texts: Any, tally: Tally) -> Cells:
+def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tally) -> Cells:
+    """Return the cells whose lowest and highest codes agree; the others are unknown, and are counted in the tally.
+
+    If `texts` is given, the codes stand for its strings.
+    """
     import numpy
     import pyarrow
 
@@ -208,7 +216,7 @@ def _agreed(field: str, lowest: Any, highest: Any, texts: Any, tally: Tally) -> 
     return Cells(None, texts.take(positions), absent if absent.any() else None)
 
 
-def _numbers(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:
+def _comparable_codes(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:
     """Return mutually comparable codes for these cells, and the texts that they represent (`None` for the field's own codes)."""
     import numpy
     import pyarrow
@@ -216,12 +224,14 @@ def _numbers(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:
     if cells[0].texts is None:
         return [cell.codes for cell in cells], None
     texts = pyarrow.chunked_array([cell.texts for cell in cells], pyarrow.string()).combine_chunks().dictionary_encode()
+    # NULL becomes 0, which is `UNKNOWN`.
     numbers = texts.indices.fill_null(-VALUES_FROM).to_numpy(zero_copy_only=False).astype(numpy.int64) + VALUES_FROM
     if field in FIELDS and FIELDS[field].kind == "version":
         # `15.01.2375.007` equals `15.1.2375.7`; the first spelling is kept.
-        first: dict[object, int] = {}
-        same = [first.setdefault(version_key(text), number) for number, text in enumerate(texts.dictionary.to_pylist())]
-        lookup = numpy.asarray([UNKNOWN, IS_ABSENT, *(number + VALUES_FROM for number in same)], numpy.int64)
+        first_by_version: dict[object, int] = {}
+        spellings = texts.dictionary.to_pylist()
+        first_codes = [first_by_version.setdefault(version_key(text), code) for code, text in enumerate(spellings, VALUES_FROM)]
+        lookup = numpy.asarray([UNKNOWN, IS_ABSENT, *first_codes], numpy.int64)
         numbers = lookup[numbers]
     parts, at = [], 0
     for cell in cells:

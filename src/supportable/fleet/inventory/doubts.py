@@ -1,6 +1,7 @@
-"""Add the `|doubts` column, which lists the fields with conflicting or unrecognised values, to the batches of a fleet.
+"""Adds the `|doubts` column to the batches of a fleet, which have one row for each cluster or single machine.
 
-Such a field is NULL like a missing one, but the inventory did state something, so no default may be assumed for it.
+If two rows of a cluster disagree on a field such as `cluster.service`, or its cell is not recognised, the field is NULL like a missing
+one. But the inventory did state something, so no usual value may be assumed for it. `|doubts` lists such fields, separated by spaces.
 """
 
 from __future__ import annotations

@@ -1,7 +1,10 @@
-"""Convert an inventory to the normal form (`fleet/rows.py`, plus `LABEL|label` columns), as Arrow record batches.
+"""Converts an inventory to the normal form: Arrow record batches with one row for each deployment (a cluster, or a single machine).
 
-Node rows come out sorted by key. Deployment rows keep their order, with merged duplicates last. The report is complete only after all
-batches have been consumed.
+The rows `c1,db1,RHEL 8` and `c1,db2,RHEL 8` become one row with the key `c1` and a list of two nodes. The mapping says what each column
+of the inventory means. `fleet/rows.py` defines the columns of the result; the mapping's labels add `LABEL|label` columns.
+
+If the inventory has a row for each node, the result is sorted by key. Otherwise it keeps its order, with merged duplicates last.
+Whatever could not be read is counted in `tally`, which is complete only after all batches have been consumed.
 """
 
 from __future__ import annotations
@@ -41,7 +44,7 @@ class Fleet(MappedRows):
         for batch in batches:
             if batch.num_rows:
                 self.tally.deployments += batch.num_rows
-                self.tally.without_release += _without_release(batch, self.tally)
+                self.tally.without_release += _count_without_release(batch, self.tally)
                 doubt_foreign_roles(batch, self.tally)
                 yield batch
         self._record_left_out()
@@ -54,13 +57,16 @@ class Fleet(MappedRows):
             yield from self._count_lost_rows()
 
     def _record_left_out(self) -> None:
-        """Whoever names the sheet or list to read accepts that the others are left out. They are still named."""
+        """Record the missing pages of an export, and its unread sheets and lists.
+
+        A user who named the sheet to read knows that there are others, so those are only mentioned, and do not count as left out.
+        """
         tally, pages = self.tally, self.inventory.pages
         missing = list(list_missing_pages(pages))
         others = [*list_unread_sheets(tally.sheets_read), *list_unread_lists(pages)]
-        is_chosen = self.inventory.names_sheet or (self.mapping.sheet and not self.mapping.is_proposed)
-        tally.left_out = missing if is_chosen else [*missing, *others]
-        tally.unread_parts = [*describe_hidden_sheets(tally.sheets_read), *(part.text for part in others if is_chosen)]
+        user_chose_sheet = self.inventory.names_sheet or (self.mapping.sheet and not self.mapping.is_proposed)
+        tally.left_out = missing if user_chose_sheet else [*missing, *others]
+        tally.unread_parts = [*describe_hidden_sheets(tally.sheets_read), *(part.text for part in others if user_chose_sheet)]
 
     def _count_lost_rows(self) -> Iterator[Any]:
         """Yield a system without facts for each row that could not be used, so that no total looks better for it."""
@@ -87,30 +93,35 @@ class Fleet(MappedRows):
         return pyarrow.RecordBatchReader.from_batches(self.schema, iter(self))
 
 
-def _without_release(batch: Any, tally: Tally) -> int:
-    """Count the deployments with neither an application nor an operating system release. An absent system (a host) counts as known."""
+def _count_without_release(batch: Any, tally: Tally) -> int:
+    """Count the deployments with no release of an application or operating system. A hypervisor's host needs neither."""
     import numpy
     import pyarrow.compute as pc
 
-    read = numpy.zeros(batch.num_rows, bool)
+    has_release = numpy.zeros(batch.num_rows, bool)
     if "workload.release" in batch.schema.names:
-        read |= batch.column("workload.release").is_valid().to_numpy(zero_copy_only=False)
+        has_release |= batch.column("workload.release").is_valid().to_numpy(zero_copy_only=False)
     if "nodes" in batch.schema.names:
         nodes = batch.column("nodes")
         items, parents = nodes.flatten(), pc.list_parent_indices(nodes)
-        for name in (
-            column for column in (SYSTEM, NODE_RELEASE, absent_column(SYSTEM), IS_HOST) if items.type.get_field_index(column) >= 0
-        ):
-            read[parents.filter(items.field(name).is_valid() if name in (SYSTEM, NODE_RELEASE) else items.field(name)).to_numpy()] = True
+        for name in (SYSTEM, NODE_RELEASE, absent_column(SYSTEM), IS_HOST):
+            if items.type.get_field_index(name) < 0:
+                continue
+            # The first two hold releases, and the others are true or false.
+            is_known = items.field(name).is_valid() if name in (SYSTEM, NODE_RELEASE) else items.field(name)
+            has_release[parents.filter(is_known).to_numpy()] = True
     if not tally.disputed:
-        return int((~read).sum())
-    keys = batch.column(KEY).filter(~read).to_pylist()
+        return int((~has_release).sum())
+    keys = batch.column(KEY).filter(~has_release).to_pylist()
     systems_by_marks = Counter(tally.disputed.get(key, ()) for key in keys)
     return sum(systems for marks, systems in systems_by_marks.items() if not _has_release_in_doubts(marks, tally))
 
 
 def _has_release_in_doubts(marks: Collection[str], tally: Tally) -> bool:
-    """Return whether a system's doubts hold a release that is judged: one of several operating systems, or a further application."""
+    """Whether a deployment has releases to judge although its fields are empty.
+
+    `marks` are its entries in the `|doubts` column, which may hold several operating systems or a further application.
+    """
     disputed = disputed_mark(SYSTEM, "")
     has_several_systems = any(mark in tally.release_sets or mark.startswith(disputed) for mark in marks)
     return has_several_systems or bool(list_further(" ".join(marks)))

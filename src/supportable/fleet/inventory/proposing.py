@@ -1,4 +1,7 @@
-"""Open an inventory that has no mapping yet, at the sheet that has releases, and propose a mapping for it."""
+"""Opens an inventory for which the user gave no mapping (the file that says what each column means), and proposes one.
+
+Of a workbook with a cover page and a list of servers, it opens the list, because that is where the releases are.
+"""
 
 from __future__ import annotations
 
@@ -35,13 +38,14 @@ def open_unmapped(where: str, sheet: str | None = None) -> Inventory:
         sheets = sheets_to_choose_from(Path(where))
         if len(sheets) > 1:
             hidden = list_hidden_sheets(Path(where))
-            sheet = max(sheets, key=lambda name: _rank(where, name, is_visible=name not in hidden))
+            sheet = max(sheets, key=lambda name: _rate_sheet(where, name, is_visible=name not in hidden))
     inventory = open_inventory(where, sheet=sheet)
     inventory.sheet = sheet
     return inventory
 
 
-def _rank(workbook: str, sheet: str, *, is_visible: bool) -> tuple[bool, bool, int, int]:
+def _rate_sheet(workbook: str, sheet: str, *, is_visible: bool) -> tuple[bool, bool, int, int]:
+    """Rate a sheet: having releases counts first, then being visible, then more machines with a release, then fewer repeats."""
     try:
         with open_inventory(workbook, sheet=sheet) as inventory:
             machines, repeats = machines_with_releases(inventory)

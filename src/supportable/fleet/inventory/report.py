@@ -1,7 +1,11 @@
-"""The data-quality report of an inventory: row counts, skipped rows, unrecognised values and conflicts.
+"""Collects what went wrong or was left out while an inventory was read: skipped rows, unrecognised values and conflicts.
 
-The report is complete only after all batches have been read. Its size is bounded, and it states where it stops listing examples. Only
-`Tally.disputed` and the positions of faulty rows grow with the inventory.
+The readers call the methods of one `Tally`: `tally.unknown("OS", "Zorbix 4", 3)` records an unrecognised text in three rows. After the
+last batch, `Tally.report` gives the `InventoryReport`. Its size is bounded; only `Tally.disputed` and the positions of faulty rows grow
+with the inventory.
+
+A deployment, or system, is one cluster or single machine, and its key is its name. The mapping is the user's file that says what each
+column means. `|doubts` is a column of the converted inventory, whose entries (marks) say what is disputed or assumed about a system.
 """
 
 from __future__ import annotations
@@ -139,7 +143,7 @@ class Tally:
         self.proposal: tuple[str, ...] = ()
         self.secrets: tuple[str, ...] = ()
         """Sentences about the columns of secrets."""
-        self._aside: list[SkippedRow] = []
+        self._skipped_rows: list[SkippedRow] = []
         self.malformed: list[Place] = []
         """The skipped lines, and files of one host, that may describe a system."""
         self.unusable: dict[Place, list[int]] = {}
@@ -160,14 +164,15 @@ class Tally:
         self._called_other: Counter[str] = Counter()
         self._unmatched: Counter[tuple[str, str, str]] = Counter()
         self._duplicates = 0
-        self._in_doubt = 0
+        self._incomplete_lists = 0
         self._duplicate_keys: list[DuplicateKey] = []
         self._disagreements: Counter[str] = Counter()
         self.disputed: dict[str, frozenset[str]] = {}
         """For each key, its entries of `|doubts`, such as the fields with conflicting or unrecognised values."""
-        self._disputes: dict[frozenset[str], frozenset[str]] = {}
+        self._shared_mark_sets: dict[frozenset[str], frozenset[str]] = {}
+        """One copy of each set in `disputed`, to save memory."""
         self.not_mapped = tuple(columns_not_mapped)
-        self._ignored = tuple(files_ignored)
+        self._files_ignored = tuple(files_ignored)
 
     def note(self, text: str) -> None:
         """Record a remark on how a file was read."""
@@ -182,8 +187,8 @@ class Tally:
         """Record a skipped row; rows with the same `kind` are counted together. Titles, totals and empty rows are not `lost`."""
         self._reasons[kind or reason] += rows
         self.lost |= lost
-        if len(self._aside) < EXAMPLES_AT_MOST:
-            self._aside.append(SkippedRow(place, reason))
+        if len(self._skipped_rows) < EXAMPLES_AT_MOST:
+            self._skipped_rows.append(SkippedRow(place, reason))
 
     def lose_line(self, place: Place, reason: str, kind: str | None = None) -> None:
         """Record a line that cannot be read. It counts as an unknown system."""
@@ -198,7 +203,7 @@ class Tally:
 
     def mark_incomplete(self, deployments: int) -> None:
         """Record deployments whose node list may be missing a skipped row."""
-        self._in_doubt += deployments
+        self._incomplete_lists += deployments
 
     def unknown(self, column: str, text: str, rows: int) -> None:
         """Record an unrecognised text."""
@@ -225,7 +230,8 @@ class Tally:
         """Record a text for which a joined sheet has no value."""
         self._unmatched[sheet, column, text[:SHOWN_AT_MOST]] += rows
 
-    def _omissions(self) -> Iterator[str]:
+    def _describe_omissions(self) -> Iterator[str]:
+        """Yield a sentence for each kind of thing that the inventory states but no answer uses, mostly with its commonest example."""
         for column, name in list(self.found_in.items())[:_OTHERS_SHOWN]:
             yield Advised(
                 f"The releases in `{column}` count too, such as `{name}`.",
@@ -250,7 +256,7 @@ class Tally:
                 "because no pack has its dates."
             )
         if self._called_other:
-            names = [redact_with_accounts(text)[:SHOWN_AT_MOST] for text, _ in _ranked(self._called_other)[:_OTHERS_SHOWN]]
+            names = [redact_with_accounts(text)[:SHOWN_AT_MOST] for text, _ in _most_frequent_first(self._called_other)[:_OTHERS_SHOWN]]
             more = f" and {number(len(self._called_other) - len(names))} more" if len(self._called_other) > len(names) else ""
             yield f"Not checked, because the mapping says `other`: {', '.join(names)}{more}."
         for (sheet, column, text), _ in self._unmatched.most_common(1):
@@ -275,7 +281,7 @@ class Tally:
         """Record the deployments that have conflicting or unrecognised values for a field."""
         for key in keys:
             fields = frozenset((field, *self.disputed.get(key, ())))
-            self.disputed[key] = self._disputes.setdefault(fields, fields)
+            self.disputed[key] = self._shared_mark_sets.setdefault(fields, fields)
 
     def _count_instance_fields(self) -> Counter[str]:
         """Count the fields in which the instances of a system differ. That is no disagreement, because each is judged."""
@@ -289,23 +295,25 @@ class Tally:
         """Return the counts, most frequent first."""
         names = sorted(self._unknown.items(), key=lambda entry: (-entry[1], entry[0]))
         marks = Counter(chain.from_iterable(self.disputed.values()))
+        unknown_names = [UnknownName(column, redact_with_accounts(text), rows) for (column, text), rows in names[:EXAMPLES_AT_MOST]]
+        duplicate_keys = sorted(self._duplicate_keys, key=lambda duplicate: (-duplicate.rows, duplicate.key, duplicate.item or ""))
+        unchosen_sheets = [part.text for part in self.left_out if part.kind == "sheet"]
+        left_out_texts = [part.text for part in self.left_out]
         return InventoryReport(
             rows=self.rows,
             deployments=self.deployments,
             rows_set_aside=sum(self._reasons.values()),
-            set_aside=tuple(self._aside),
-            reasons=_ranked(self._reasons),
-            unknown_names=tuple(UnknownName(column, redact_with_accounts(text), rows) for (column, text), rows in names[:EXAMPLES_AT_MOST]),
+            set_aside=tuple(self._skipped_rows),
+            reasons=_most_frequent_first(self._reasons),
+            unknown_names=tuple(unknown_names),
             unknown_cells=sum(self._unknown.values()) + self._not_listed,
             names_not_listed=self._not_listed,
             duplicates=self._duplicates,
-            duplicate_keys=tuple(
-                sorted(self._duplicate_keys, key=lambda duplicate: (-duplicate.rows, duplicate.key, duplicate.item or ""))
-            ),
-            disagreements=_ranked(self._disagreements - self._count_instance_fields()),
-            lists_in_doubt=self._in_doubt,
+            duplicate_keys=tuple(duplicate_keys),
+            disagreements=_most_frequent_first(self._disagreements - self._count_instance_fields()),
+            lists_in_doubt=self._incomplete_lists,
             columns_not_mapped=self.not_mapped,
-            files_ignored=self._ignored,
+            files_ignored=self._files_ignored,
             notes=tuple(self._notes),
             without_release=self.without_release,
             likely_column=self.likely_column,
@@ -313,11 +321,11 @@ class Tally:
             proposal=self.proposal,
             configured_only=marks[CONFIGURED_MARK],
             assumptions=tuple(filter(None, [self.empty_cluster_note, *_describe_assumptions(marks)])),
-            unchosen_sheets=tuple(part.text for part in self.left_out if part.kind == "sheet"),
+            unchosen_sheets=tuple(unchosen_sheets),
             left_out=tuple(self.left_out),
             free_text=self.noted.list_mentions(),
             noted_systems=self.noted.systems,
-            omissions=(*(part.text for part in self.left_out), *self.unread_parts, *self._omissions(), *self.secrets),
+            omissions=(*left_out_texts, *self.unread_parts, *self._describe_omissions(), *self.secrets),
         )
 
 
@@ -325,10 +333,13 @@ def _describe_assumptions(marks: Counter[str]) -> Iterator[str]:
     """Yield what was inferred and assumed, given the number of systems with each entry of `|doubts`."""
     if inferred := marks[INFERRED_MARK]:
         yield f"For {many(inferred, 'cluster')}, the cluster software was inferred from the operating system and the application."
-    assumed = [f"{assumption} ({many(systems)})" for mark, systems in _ranked(marks) if (assumption := assumption_in(mark))]
+    assumed = []
+    for mark, systems in _most_frequent_first(marks):
+        if assumption := assumption_in(mark):
+            assumed.append(f"{assumption} ({many(systems)})")
     if assumed:
         yield f"Assumed: {'; '.join(shortened(assumed, _ASSUMPTIONS_SHOWN))}."
 
 
-def _ranked(counted: Counter[str]) -> tuple[tuple[str, int], ...]:
+def _most_frequent_first(counted: Counter[str]) -> tuple[tuple[str, int], ...]:
     return tuple(sorted(counted.items(), key=lambda entry: (-entry[1], entry[0])))

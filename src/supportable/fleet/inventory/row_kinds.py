@@ -1,7 +1,10 @@
-"""Filter out rows without data (empty rows, totals, footers, separators) and rows that the mapping excludes.
+"""Removes the rows of an inventory that describe no machine: repeated headers, totals, footers, empty rows, and what the mapping excludes.
 
-These rows are not lost nodes, so lists stay complete. A cluster can be called "Total", so a row counts as a total only if its other cells
-are empty or numeric.
+`Total,42` and `Page 1 of 3` are removed. A cluster can be called "Total", so a row counts as a total only if its other cells are empty or
+numeric. Tables are Arrow record batches, and the mapping is the user's file that says what each column means.
+
+Each removed row is recorded in the `Tally`. It counts as `lost` if it may have been a node, so that a cluster's list of nodes may be
+incomplete. That is only so for a row without a key (the cells that say which cluster or machine it belongs to).
 """
 
 from __future__ import annotations
@@ -29,7 +32,7 @@ _TOTALS = (
     "summa|antal"
 )
 _FOOTERS = "exported|generated|created|printed|as of|confidential|exportiert|erstellt|vertraulich|completion time"
-_COUNTED = (
+_COUNTED_THINGS = (
     "rows?|records?|entries|items|servers?|systems?|hosts?|machines?|nodes?|clusters?|vms?|computers?|devices?|zeilen|einträge|systeme|"
     "rechner|lignes|serveurs?|filas|servidores|righe"
 )
@@ -38,22 +41,24 @@ _SPACE = " \t\u00a0\u202f"
 _END = rf"([{_SPACE}:：=(),]|[-.*#]*$|[-.*#]+[{_SPACE}])"
 """What follows a word of a label. A host name goes on with a letter, a digit, or one of these after `-`, `.` or `_`."""
 _LABELS = (
-    rf"({_TOTALS}|{_FOOTERS}){_END}",
+    rf"({_TOTALS}|{_FOOTERS}){_END}",  # "Total:", "Exported by Ann"
     # These words also start the names of machines, such as "Report Server".
     rf"(report|source|page|bericht|quelle|stand|seite)([{_SPACE}]*:| ({_FOOTERS}|date|run|of|for|from|vom){_END})",
-    r"(page|seite|stand|report|bericht) \d+( ?[-./]| of | von )|(page|seite) \d+$",
-    rf"\d[\d.,]* ({_COUNTED}){_END}",
-    rf".+ ({_SUMS})[{_SPACE}:=\d]*$",
+    r"(page|seite|stand|report|bericht) \d+( ?[-./]| of | von )|(page|seite) \d+$",  # "Page 1 of 3"
+    rf"\d[\d.,]* ({_COUNTED_THINGS}){_END}",  # "42 servers"
+    rf".+ ({_SUMS})[{_SPACE}:=\d]*$",  # "Berlin subtotal"
 )
 _LABEL = rf"[-=*#(\s]*({'|'.join(_LABELS)})"
-_RULE = r"[-=_*#~.\s]+$"
-NO_ROW = rf"(?i)^({_LABEL}|{_RULE})"
+_SEPARATOR_LINE = r"[-=_*#~.\s]+$"
+NO_ROW = rf"(?i)^({_LABEL}|{_SEPARATOR_LINE})"
 """Matches the start of a total, footer or separator line. DuckDB, Arrow and Python interpret the expression identically."""
-_NO_NAME = rf"{NO_ROW}|^\d+([-./,]\d+){{0,2}}$"
+_FILLER_IN_NAME_COLUMN = rf"{NO_ROW}|^\d+([-./,]\d+){{0,2}}$"
 """Matches a label, a count or a date, but no IP address."""
-_NO_FACT = rf"{_NO_NAME}|^[-+(]?[\d.,'\s]+[%€$£)]?(\s?[a-z]{{1,3}})?$|^\d{{1,3}} [a-z]"
+_FILLER = rf"{_FILLER_IN_NAME_COLUMN}|^[-+(]?[\d.,'\s]+[%€$£)]?(\s?[a-z]{{1,3}})?$|^\d{{1,3}} [a-z]"
+"""Also matches an amount, such as `12.5%` or `64 GB`."""
 _BARE_TOTAL = rf"(?i)^({_TOTALS})[{_SPACE}:]*$"
-_ADDED = frozenset({ROW_INDEX, ROW_NUMBER})
+_ADDED_COLUMNS = frozenset({ROW_INDEX, ROW_NUMBER})
+"""The columns that this program adds to those of the file."""
 
 
 def without_headers(table: Any, place: Place, tally: Tally) -> Any:
@@ -61,17 +66,18 @@ def without_headers(table: Any, place: Place, tally: Tally) -> Any:
     import pyarrow
     import pyarrow.compute as pc
 
-    again = pyarrow.repeat(len(set(table.schema.names) - _ADDED) > 1, table.num_rows)
+    has_several_columns = len(set(table.schema.names) - _ADDED_COLUMNS) > 1
+    is_header = pyarrow.repeat(has_several_columns, table.num_rows)
     for name, column in zip(table.schema.names, table.columns, strict=True):
-        if name in _ADDED:
+        if name in _ADDED_COLUMNS:
             continue
         if not pyarrow.types.is_string(column.type):
             return table
-        again = pc.and_(again, pc.equal(pc.utf8_trim(column, ' "\ufeff'), name).fill_null(False))
-        if not again.true_count:
+        is_header = pc.and_(is_header, pc.equal(pc.utf8_trim(column, ' "\ufeff'), name).fill_null(False))
+        if not is_header.true_count:
             return table
-    tally.set_aside(place, "a repeated header", rows=again.true_count, lost=False)
-    return table.filter(pc.invert(again))
+    tally.set_aside(place, "a repeated header", rows=is_header.true_count, lost=False)
+    return table.filter(pc.invert(is_header))
 
 
 def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[str]]], place: Place, tally: Tally) -> Any:
@@ -82,13 +88,13 @@ def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[s
     for name, words in leave_out:
         texts = text_column(table.column(table.schema.get_field_index(name)))
         distinct = texts.dictionary_encode()
-        gone = [fold(text) in words for text in distinct.dictionary.to_pylist()]
-        out = pyarrow.array(gone, pyarrow.bool_()).take(distinct.indices).fill_null(False)
-        if out.true_count:
-            for text, count in ((entry["values"], entry["counts"]) for entry in pc.value_counts(texts.filter(out)).to_pylist()):
-                reason = f"excluded by the mapping: `{name}` is `{text}`"
-                tally.set_aside(place, reason, reason, count, lost=False)
-            table = table.filter(pc.invert(out))
+        is_text_excluded = [fold(text) in words for text in distinct.dictionary.to_pylist()]
+        is_row_excluded = pyarrow.array(is_text_excluded, pyarrow.bool_()).take(distinct.indices).fill_null(False)
+        if is_row_excluded.true_count:
+            for entry in pc.value_counts(texts.filter(is_row_excluded)).to_pylist():
+                reason = f"excluded by the mapping: `{name}` is `{entry['values']}`"
+                tally.set_aside(place, reason, rows=entry["counts"], lost=False)
+            table = table.filter(pc.invert(is_row_excluded))
     return table
 
 
@@ -97,7 +103,7 @@ def without_totals(table: Any, naming: Sequence[str], place: Place, tally: Tally
     import numpy
     import pyarrow
 
-    naming = [name for name in naming if name not in _ADDED]
+    naming = [name for name in naming if name not in _ADDED_COLUMNS]
     kept = numpy.ones(table.num_rows, bool)
     rows = rows_without_text(table, naming)
     if not len(rows):
@@ -119,7 +125,7 @@ def rows_without_text(table: Any, naming: Sequence[str]) -> Any:
 
     rows = numpy.arange(table.num_rows)
     for name in dict.fromkeys([*naming, *table.schema.names]):
-        if name in _ADDED or not len(rows):
+        if name in _ADDED_COLUMNS or not len(rows):
             continue
         column = table.column(table.schema.get_field_index(name))
         column = column if len(rows) == table.num_rows else column.take(rows)
@@ -128,7 +134,7 @@ def rows_without_text(table: Any, naming: Sequence[str]) -> Any:
         except pyarrow.ArrowException:
             rows = rows[~non_empty(column)]
             continue
-        is_filler = pc.match_substring_regex(texts, _NO_NAME if name in naming else _NO_FACT).fill_null(True)
+        is_filler = pc.match_substring_regex(texts, _FILLER_IN_NAME_COLUMN if name in naming else _FILLER).fill_null(True)
         rows = rows[is_filler.to_numpy(zero_copy_only=False)]
     return rows
 
@@ -148,16 +154,22 @@ def _has_label(table: Any) -> Any:
 
 def has_no_text(cells: Iterable[str | None]) -> bool:
     """Whether the cells of one row have only labels and numbers."""
-    return all(re.match(_NO_FACT, cell) for cell in cells if cell)
+    return all(re.match(_FILLER, cell) for cell in cells if cell)
 
 
 def _label_of(cells: Mapping[str, object], naming: Sequence[str]) -> str | None:
-    """Return the cell that makes a row without text a total. Without one, a number is the name of a system."""
-    texts = {name: str(cell).strip() for name, cell in cells.items() if name not in _ADDED and cell is not None and str(cell).strip()}
-    names = [texts[name] for name in naming if name in texts]
-    if all(re.match(_RULE, text) for text in texts.values()):
+    """Return the cell, such as `Total`, that makes a row of labels and numbers a total. Without one, the row is a numbered machine."""
+    texts = {}
+    for name, cell in cells.items():
+        text = "" if cell is None else str(cell).strip()
+        if text and name not in _ADDED_COLUMNS:
+            texts[name] = text
+    if all(re.match(_SEPARATOR_LINE, text) for text in texts.values()):
         return next(iter(texts.values()), None)
-    labels = [text for text in names or texts.values() if re.match(_LABEL, text, re.IGNORECASE)]
+    # If the row has a name, only that can be a label, apart from a bare word such as `Total` in any cell.
+    names = [texts[name] for name in naming if name in texts]
+    candidates = names or texts.values()
+    labels = [text for text in candidates if re.match(_LABEL, text, re.IGNORECASE)]
     labels += [text for text in texts.values() if re.match(_BARE_TOTAL, text)]
     return next(iter(labels), None)
 
@@ -166,41 +178,45 @@ def data_rows(table: Any, keys: Any, mapping: InventoryMapping, place: Place, ta
     """Return a mask of the rows that have a key, and record the others."""
     import pyarrow
 
-    sound = keys.is_valid().to_numpy(zero_copy_only=False)
+    has_key = keys.is_valid().to_numpy(zero_copy_only=False)
     if keys.null_count:
-        _record_keyless_rows(table.filter(pyarrow.array(~sound)), mapping, place, tally)
-    return pyarrow.array(sound)
+        _record_keyless_rows(table.filter(pyarrow.array(~has_key)), mapping, place, tally)
+    return pyarrow.array(has_key)
 
 
 def _record_keyless_rows(table: Any, mapping: InventoryMapping, place: Place, tally: Tally) -> None:
     import numpy
 
-    empty = ~_any_filled(table, [name for name in table.schema.names if name != ROW_INDEX])
+    is_empty = ~_any_filled(table, [name for name in table.schema.names if name != ROW_INDEX])
     node_columns = _list_node_columns(mapping)
-    node = _any_filled(table, node_columns) if node_columns else ~empty
+    is_node = _any_filled(table, node_columns) if node_columns else ~is_empty
     # A number in place of the machine, in a row without any text, is a count whose label is not mapped.
-    count = numpy.zeros(table.num_rows, bool)
+    is_count = numpy.zeros(table.num_rows, bool)
     if mapping.machine is not None:
-        count[rows_without_text(table, [mapping.machine])] = True
-        count &= _any_filled(table, [mapping.machine])
-    no_key = f"no key in {' and '.join(f'`{name}`' for name in mapping.key)}"
+        is_count[rows_without_text(table, [mapping.machine])] = True
+        is_count &= _any_filled(table, [mapping.machine])
+    key_columns = " and ".join(f"`{name}`" for name in mapping.key)
+    no_key = f"no key in {key_columns}"
     for reason, rows, lost in (
-        ("an empty row", empty, False),
-        (no_key, count, True),
-        ("a row with neither a key nor a node, such as a title or a total", ~empty & ~node, False),
+        ("an empty row", is_empty, False),
+        (no_key, is_count, True),
+        ("a row with neither a key nor a node, such as a title or a total", ~is_empty & ~is_node, False),
     ):
         if rows.any():
-            tally.set_aside(place, reason, reason, int(rows.sum()), lost=lost)
-    tally.lose_rows(place, no_key, table.column(ROW_INDEX).filter(node & ~count).to_pylist())
+            tally.set_aside(place, reason, rows=int(rows.sum()), lost=lost)
+    tally.lose_rows(place, no_key, table.column(ROW_INDEX).filter(is_node & ~is_count).to_pylist())
 
 
 def _list_node_columns(mapping: InventoryMapping) -> list[str]:
     """Return the columns that describe the machine of a row. If each machine is a system, its application does too."""
     if mapping.rows != "node":
         return []
-    is_alone = mapping.machine in mapping.key
-    applications = [column.name for column in mapping.columns if is_alone and column.main_field == PRODUCT and not column.is_extra]
-    return [column.name for column in mapping.columns if column.listing is not None] + applications
+    names = [column.name for column in mapping.columns if column.listing is not None]
+    is_each_machine_a_system = mapping.machine in mapping.key
+    if is_each_machine_a_system:
+        applications = [column for column in mapping.columns if column.main_field == PRODUCT]
+        names += [column.name for column in applications if not column.is_extra]
+    return names
 
 
 def _any_filled(table: Any, names: Sequence[str]) -> Any:
