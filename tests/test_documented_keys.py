@@ -9,6 +9,7 @@ import pytest
 
 from supportable.evidence.readers.written import waiver_file
 from supportable.fleet.inventory.mapping import parse as parse_mapping
+from supportable.fleet.inventory.mapping.parse_columns import COLUMN_KEYS
 from supportable.plan.model import parse_cost_model
 from supportable.policy.parsing.parse import CLAUSE, CLAUSE_FILE, HEAD
 from supportable.policy.parsing.parse_asked import ASKED_FILE
@@ -64,7 +65,7 @@ FORMATS = {
     "vocabulary": (["packs/vocabulary.md"], all_keys(OF_VOCABULARY, ROWS_FROM)),
     "topics and phrases": (["packs/phrases.md", "packs/vocabulary.md"], all_keys(OF_WORDS)),
     "cost model": (["reference/cost-model.md"], {*parse_cost_model._TOP, *parse_cost_model._RULE, *parse_cost_model._WORK, *CHANGE}),
-    "inventory mapping": (["fleets/mappings.md"], {*parse_mapping._TOP, *parse_mapping._COLUMN}),
+    "inventory mapping": (["fleets/mappings.md"], {*parse_mapping._TOP, *COLUMN_KEYS}),
     "lab file": (["cases/reproduction.md"], {*lab_file._TOP, *lab_file._GOAL, *lab_file._ENVIRONMENT}),
     "waivers": (["reference/waivers.md"], set(waiver_file._KEYS)),
 }

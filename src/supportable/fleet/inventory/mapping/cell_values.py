@@ -1,7 +1,10 @@
-"""Read the text of one cell. It means what the same text means in a deployment file, with two exceptions for exports.
+"""Read the text of one cell of an inventory (a table of servers) as facts: values of fields such as `cluster.service`.
 
-Spelling is not corrected, and words such as `None` or `n/a` mean "not filled in", except that `None` is no in a yes/no column
-and in a column of extended support.
+In a column for `cluster.service`, the text `WSFC` gives `{"cluster.service": "mscs"}`. A text means the same as in a deployment file,
+with two exceptions for exports:
+
+- Spelling is not corrected.
+- Words such as `None` or `n/a` mean "not filled in". But `None` means no in a yes/no column and in a column of extended support.
 """
 
 from __future__ import annotations
@@ -32,10 +35,11 @@ NO_VALUE = frozenset(
 )
 """Words that mean "not filled in". For a Boolean field, `no` and `none` are real values."""
 WHOLE_WITH_POINT = re.compile(r"^([0-9]+)[.,](?:0|00|0000+)$")
+"""An integer that was exported as a decimal, such as `2.0` or `2,00`."""
 _NOT_KNOWN = frozenset({"unknown", "unbekannt", "inconnu", "desconocido", "not available", "tbd", "#n/a"})
 _NOTHING_BOUGHT = NO_VALUE - {"null", "nil", "n/a", "na", "-", "?"}
-_DECIMAL_COMMA = re.compile(r"(?<!\S)(\d\d?),(\d\d?)$")
-_BUILD_AFTER_VERSION = re.compile(r"(?i)(?<=\d\.\d),? build[- ]\d+$")
+_DECIMAL_COMMA = re.compile(r"(?<!\S)(\d\d?),(\d\d?)$")  # `7,9`
+_BUILD_AFTER_VERSION = re.compile(r"(?i)(?<=\d\.\d),? build[- ]\d+$")  # The end of `VMware ESXi 7.0.3 build-21930508`
 _NAME_AND_NUMBER = re.compile(r"[^\W\d].*\d")
 _LETTERS_AT_MOST = 200
 _BUILD = "nodes.os.build"
@@ -43,7 +47,7 @@ _IDENTIFYING = ("nodes.os.release", "workload.product")
 IS_HOST = "nodes.hypervisor_host"
 _HOST_FIELDS = (HYPERVISOR, "nodes.hypervisor_version", IS_HOST)
 _SHARES_COLUMN_WITH = {SERVICE: "workload.topology", HYPERVISOR: VIRTUAL}
-"""People write `AG` below `WSFC`, and `VM` below `VMware`."""
+"""For a field, another one whose values people put in the same column: `AG` below `WSFC`, and `VM` below `VMware`."""
 
 
 class CellValue(NamedTuple):
@@ -66,57 +70,86 @@ class CellValue(NamedTuple):
 
 
 def read_cell(text: str, field: str, settable: Collection[str], dates: str | None = None) -> CellValue:
-    """Read a cell that was written for `field`. Only the `settable` fields are set; another subject counts as unread.
+    """Read a cell of a column for `field`. Only the `settable` fields are set; a statement about any other counts as unread.
 
-    >>> read_cell("WSFC", "cluster.service", ["cluster.service"]).facts, read_cell("n/a", "cluster.service", ["cluster.service"])
-    ({'cluster.service': 'mscs'}, CellValue(facts=None, has_unread=False, choices='', is_release_set=False, assumption=''))
+    `dates` is the order of day, month and year, such as `dmy`, if the mapping states it.
+
+    >>> read_cell("WSFC", "cluster.service", ["cluster.service"]).facts
+    {'cluster.service': 'mscs'}
+    >>> read_cell("n/a", "cluster.service", ["cluster.service"])
+    CellValue(facts=None, has_unread=False, choices='', is_release_set=False, assumption='')
     """
     return _read_cell(text, field, tuple(settable), dates)
 
 
 @partial(per_catalogue, maxsize=1 << 16)  # The same programs stand in many different lists.
 def _read_cell(text: str, field: str, settable: tuple[str, ...], dates: str | None) -> CellValue:
+    """Apply the first rule that fits. The special cases come first, and any other text is parsed as an everyday name."""
     definition = FIELDS[field]
+    # `None` in a column of extended support says that nothing was bought.
     if field in EXTENDED_RELEASES and (fold(text) in _NOTHING_BOUGHT or truth_of(text) is False):
         return CellValue({field: ABSENT})
-    if is_placeholder(text) and definition.kind != "text" and not (definition.kind == "boolean" and fold(text) in ("no", "none")):
-        return CellValue(None)
+    if is_placeholder(text) and definition.kind != "text":
+        means_false = definition.kind == "boolean" and fold(text) in ("no", "none")
+        if not means_false:
+            return CellValue(None)
     if len(text) > _LETTERS_AT_MOST and definition.kind != "text":
         return CellValue(None, has_unread=True)
     if definition.kind in ("text", "date"):
         literal = own_value(definition, text, dates)
         return CellValue(None, has_unread=True) if literal is None else CellValue({field: literal})
-    if field == "nodes.os.release" and (server := _server_by_build(text)):
+    if field == SYSTEM and (server := _server_by_build(text)):
         return CellValue({field: server})
     if field in (PRODUCT, RELEASE):
         text = name_engine(text)
         if not text:
-            return CellValue(NOTHING)
+            return CellValue(NOTHING)  # A driver or a tool, such as `SQL Server 2012 Native Client`.
     if field in (HYPERVISOR, VIRTUAL):
         # No field holds the build of a hypervisor.
         text = _BUILD_AFTER_VERSION.sub("", text)
-    value = read_value(without_point(text.strip()) if definition.kind == "integer" else text, field)
-    if value.unread and (neighbour := _SHARES_COLUMN_WITH.get(field, "")) in settable and truth_of(text) is None:
-        other_value = read_value(text, neighbour)
-        value = value if other_value.unread else other_value
-    facts = {name: fact for name, fact in value.facts.items() if name in settable and (fact is not ABSENT or may_be_absent(name))}
-    # A detail such as the full version is left to the column that is mapped to it.
-    details = {other for name in settable if name in FIELDS for other in _details_of(name)}
-    # A trial changes no status, so it is no reason to doubt the row.
-    details.add(WINDOWS_EVALUATION)
-    if _is_build_of(str(value.stated.get(_BUILD, "")), facts.get(SYSTEM)):
-        details.add(_BUILD)
-    has_unread = bool(value.unread) or bool(value.stated.keys() - facts.keys() - details)
+    return _read_everyday_name(text, field, settable)
+
+
+def _read_everyday_name(text: str, field: str, settable: tuple[str, ...]) -> CellValue:
+    """Parse a text such as `RHEL 8.6`, and keep the facts that the column may set."""
+    value = read_value(without_point(text.strip()) if FIELDS[field].kind == "integer" else text, field)
+    neighbour = _SHARES_COLUMN_WITH.get(field, "")
+    if value.unread and neighbour in settable and truth_of(text) is None:
+        as_neighbour = read_value(text, neighbour)
+        if not as_neighbour.unread:
+            value = as_neighbour
+    facts = {}
+    for name, fact in value.facts.items():
+        if name in settable and (fact is not ABSENT or may_be_absent(name)):
+            facts[name] = fact
+
+    dropped_fields = value.stated.keys() - facts.keys() - _list_droppable_fields(value, facts, settable)
+    has_unread = bool(value.unread) or bool(dropped_fields)
     choices = next((describe_choices(unread.meanings) for unread in value.unread if unread.meanings), "")
     # Recognising only the "64-bit" in `Photon OS (64-bit)` does not identify the system.
-    is_unidentified = has_unread and (not value.stated or (field in _IDENTIFYING and field not in facts))
-    is_unidentified |= field == "workload.product" and _is_version_of_another(text, value)
+    lacks_identity = field in _IDENTIFYING and field not in facts
+    is_unidentified = has_unread and (not value.stated or lacks_identity)
+    is_unidentified |= field == PRODUCT and _is_version_of_another(text, value)
     if _names_two_applications(facts):
         return CellValue(None, has_unread=True)
     if value.has_typo or is_unidentified or not facts:
         is_numbered = bool(choices) and len(value.unread) == 1 and any(map(str.isdigit, value.unread[0].words))
-        return CellValue(None, has_unread=True, choices=choices, is_release_set=is_numbered and field == "nodes.os.release")
+        return CellValue(None, has_unread=True, choices=choices, is_release_set=is_numbered and field == SYSTEM)
     return CellValue(facts, has_unread, choices, assumption=value.assumption)
+
+
+def _list_droppable_fields(value: WrittenValue, facts: Meaning, settable: Collection[str]) -> set[str]:
+    """Return the fields that a cell may state without setting them, and still count as fully read."""
+    # A detail such as the full version is left to the column that is mapped to it.
+    fields: set[str] = set()
+    for name in settable:
+        if name in FIELDS:
+            fields |= _details_of(name)
+    # A trial edition of Windows changes no status, so it is no reason to doubt the row.
+    fields.add(WINDOWS_EVALUATION)
+    if _is_build_of(str(value.stated.get(_BUILD, "")), facts.get(SYSTEM)):
+        fields.add(_BUILD)
+    return fields
 
 
 def read_host(text: str) -> Meaning | None:
@@ -134,15 +167,17 @@ def names_only_application(text: str) -> bool:
     if not is_numbered_name(text) or len(text) > _LETTERS_AT_MOST:
         return False
     value = read_value(text, PRODUCT)
-    if value.unread or value.has_typo or RELEASE not in value.facts or SYSTEM in value.facts:
+    if value.unread or value.has_typo:
         return False
-    # In this column, a vendor's name with a number may be its distribution.
+    if RELEASE not in value.facts or SYSTEM in value.facts:
+        return False
+    # In this column, a vendor's name with a number may be its distribution: `Oracle 8` may mean Oracle Linux 8.
     as_linux = read_value(re.sub(r"(?=\d)", " Linux ", text, count=1), SYSTEM)
     return SYSTEM not in as_linux.facts or bool(as_linux.unread)
 
 
 def _names_two_applications(facts: Meaning) -> bool:
-    """Whether the release in a cell is not one of the product in it."""
+    """Whether the release in a cell belongs to another product than the one that the cell names."""
     product, release = facts.get(PRODUCT), facts.get(RELEASE)
     own_releases = FIELDS[RELEASE].family(str(product))
     if not own_releases or release is None or release in own_releases:
@@ -162,13 +197,20 @@ def is_numbered_name(text: str) -> bool:
 
 def _server_by_build(text: str) -> str | None:
     """Return the release of a server that a cell identifies only by its build number."""
-    matches = (export.build_cells.search(text) for export in exports() if export.build_cells)
-    builds = (int(match[1]) for match in matches if match and (match[1] or "").isdecimal())
-    return next((server_builds()[build].release for build in builds if build in server_builds()), None)
+    for export in exports():
+        match = export.build_cells.search(text) if export.build_cells else None
+        if match and (match[1] or "").isdecimal():
+            build = int(match[1])
+            if build in server_builds():
+                return server_builds()[build].release
+    return None
 
 
 def _is_build_of(build: str, release: object) -> bool:
-    """Whether a build only confirms a release of Windows Server. If one release has the version, the build shows its service pack."""
+    """Whether a build such as `10.0.17763` only confirms this release of Windows Server.
+
+    Several releases have the version 10.0, so there the third number must match too. Elsewhere, it only shows the service pack.
+    """
     numbers = build.split(".")
     servers = [server for server in server_builds().values() if server.version.split(".")[:2] == numbers[:2]]
     if len({server.release for server in servers}) > 1:
@@ -191,20 +233,27 @@ def may_be_absent(field: str) -> bool:
 @per_catalogue
 def _named_absences() -> frozenset[str]:
     names = all_names()
-    implied = {field for name in names for field, value in name.implies if value == "none"}
+    implications = (pair for name in names for pair in name.implies)
+    implied = {field for field, value in implications if value == "none"}
     return frozenset(implied | {name.field for name in names if name.value == "none"})
 
 
 @per_catalogue
 def implied_fields(field: str) -> frozenset[str]:
-    """Return the fields that the names of a field's values imply."""
-    return frozenset(other for name in all_names() if name.field == field for other, value in name.implies if not value.startswith(SERIES))
+    """Return the other fields, apart from versions, that a name for a value of this field can set too."""
+    return frozenset(other for other, value in _list_implications(field) if not value.startswith(SERIES))
+
+
+def _list_implications(field: str) -> list[tuple[str, str]]:
+    """Return all that the names for a field's values imply, as pairs of another field and its value."""
+    names = [name for name in all_names() if name.field == field]
+    return [pair for name in names for pair in name.implies]
 
 
 @per_catalogue
 def fields_stated_with(field: str) -> frozenset[str]:
     """Return the other fields that a value of this field can state: its version, and those that people mean by the same key."""
-    versions = {other for name in all_names() if name.field == field for other, value in name.implies if value.startswith(SERIES)}
+    versions = {other for other, value in _list_implications(field) if value.startswith(SERIES)}
     others = {*versions, *FIELDS[field].or_else, f"{field}_version"}
     if field == VIRTUAL:
         others |= {HYPERVISOR, "nodes.cloud", *fields_stated_with(HYPERVISOR)}
@@ -212,8 +261,9 @@ def fields_stated_with(field: str) -> frozenset[str]:
 
 
 def _details_of(field: str) -> set[str]:
-    """Return those of `fields_stated_with` that are about the same thing as the field. To lose any other is to lose a statement."""
-    return {other for other in fields_stated_with(field) if other not in TOPICS and FIELDS[other].listing == FIELDS[field].listing}
+    """Return those of `fields_stated_with` that describe the same thing as the field: both a node, say, or both the cluster."""
+    others = fields_stated_with(field).difference(TOPICS)
+    return {other for other in others if FIELDS[other].listing == FIELDS[field].listing}
 
 
 def own_value(field: Field, text: str, dates: str | None = None) -> Value | None:

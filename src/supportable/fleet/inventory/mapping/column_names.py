@@ -1,4 +1,4 @@
-"""Find the column that a name in a mapping means."""
+"""Find the column of an inventory that a name in a mapping means: `os_version` also finds the header `OS Version`."""
 
 from __future__ import annotations
 
@@ -25,9 +25,9 @@ def column_called(name: str, columns: Iterable[str]) -> str:
     known = list(columns)
     if name in known:
         return name
-    similar = [column for column in known if _plain(column) == _plain(name)]
+    similar = [column for column in known if _simplify(column) == _simplify(name)]
     return similar[0] if len(similar) == 1 else name
 
 
-def _plain(name: str) -> str:
+def _simplify(name: str) -> str:
     return name.casefold().replace("_", "").replace(" ", "")

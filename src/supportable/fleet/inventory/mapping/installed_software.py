@@ -8,7 +8,7 @@ from supportable.evidence.readers.databases.sql_server_objects import reported_v
 from supportable.fleet.inventory.mapping.known_exports import known_exports
 
 _BUILD = re.compile(r"\b1[0-3](?:\.[0-9]+){3}\b")
-"""The releases that had service packs, which the installer puts in the second number."""
+"""A build of SQL Server 2008 to 2016, such as `11.4.7001.0`. The installer puts the service pack in its second number."""
 
 
 def name_engine(text: str) -> str:

@@ -1,4 +1,4 @@
-"""Load `names/exports.yaml`, which describes how the headers and rows of exports are composed."""
+"""Load `names/exports.yaml`: the words and patterns by which headers and cells in exported lists of servers are recognised."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def known_exports() -> Mapping[str, Any]:
 
 
 def expression(table: str, name: str) -> str:
-    """Return a regular expression of the file as a group."""
+    """Return the regular expression under `table` and `name` in the file, without its spaces and as one group."""
     return f"(?:{known_exports()[table][name].replace(' ', '')})"
 
 
@@ -37,6 +37,8 @@ def desktop_named(text: str) -> str | None:
 
 @partial(per_catalogue, maxsize=4096)
 def uncovered_system(text: str) -> str | None:
-    """Return the word for the operating system that a text names, if it is one that no pack covers."""
+    """Return the name of the operating system in a text if no vendor policy here covers it, as for `Microsoft Windows 11 Pro`."""
+    if desktop := desktop_named(text):
+        return desktop
     words = (word for system in systems_without_policy() for word in system.words)
-    return desktop_named(text) or next((word for word in words if re.search(rf"(?i)\b{re.escape(word)}(?![a-z])", text)), None)
+    return next((word for word in words if re.search(rf"(?i)\b{re.escape(word)}(?![a-z])", text)), None)

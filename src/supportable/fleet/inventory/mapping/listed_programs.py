@@ -1,4 +1,7 @@
-"""Split a cell that lists programs, such as `SharePoint Server 2019; IIS 10`. A row has columns for one of them, the main application."""
+"""Split a cell that lists programs into their names: `IIS 10; SharePoint Server 2019` gives `SharePoint Server 2019` and `IIS 10`.
+
+A row has fields for only one program, its main application, so that one comes first.
+"""
 
 from __future__ import annotations
 
@@ -14,13 +17,13 @@ def list_programs(text: str, read: Callable[[str], CellValue]) -> list[str]:
     pieces = [piece for piece in dict.fromkeys(split_list(text)) if not is_placeholder(piece)]
     if len(pieces) < 2:
         return [text]
-    # Read whole, `SQL Server 2019, SharePoint 2019` would lose one.
+    # One name may contain a comma. But `SQL Server 2019, SharePoint 2019`, read as one name, would lose a program.
     if read(text).whole and not split_applications(text):
         return [text]
 
     names = pieces[:1]
     for piece in pieces[1:]:
-        if _says_more(names[-1], piece, read):
+        if _continues_name(names[-1], piece, read):
             names[-1] += f" {piece}"
         else:
             names.append(piece)
@@ -29,10 +32,12 @@ def list_programs(text: str, read: Callable[[str], CellValue]) -> list[str]:
     return [main, *names]
 
 
-def _says_more(name: str, piece: str, read: Callable[[str], CellValue]) -> bool:
+def _continues_name(name: str, piece: str, read: Callable[[str], CellValue]) -> bool:
     """Whether a piece is no program of its own, but the edition or update of the one before it."""
     alone = read(name).whole
-    if not alone or PRODUCT not in alone or PRODUCT in (read(piece).facts or {}):
+    if not alone or PRODUCT not in alone:
+        return False
+    if PRODUCT in (read(piece).facts or {}):
         return False
     together = read(f"{name} {piece}").whole
     return together is not None and alone.items() < together.items()
@@ -42,4 +47,6 @@ def _rank(cell: CellValue) -> tuple[object, ...]:
     """Sort the main application first, then cluster software, then what was not recognised, and last a driver or a tool."""
     if cell.facts and PRODUCT in cell.facts:
         return (0, *order_application(cell.facts, design={}))
-    return 1, not cell.facts, cell.facts is not None
+    if cell.facts:
+        return (1,)
+    return (2,) if cell.facts is None else (3,)

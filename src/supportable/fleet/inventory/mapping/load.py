@@ -1,6 +1,7 @@
-"""Load mapping files and the built-in name tables.
+"""Load a mapping: the YAML file that says which column of an inventory sets which field. `MappingError` lists all its problems.
 
-A table in a mapping extends the built-in table of the same name. `MappingError` reports all problems of a file at once.
+A column with `names: operating-systems` is read through the name table of that name, which turns a text such as `RHEL 8.6` into
+several fields. The built-in tables are defined here. A table in a mapping extends the built-in one of the same name.
 """
 
 from __future__ import annotations

@@ -1,7 +1,13 @@
-"""The model of a mapping: which column sets which field, how its text is translated, and what a row describes.
+"""The records of a mapping, which says how to read an inventory (a table of servers). `parse.py` builds them from YAML.
+
+The line `cluster_sw: cluster.service` under `columns` becomes a `Column`, which reads the cell `MSCS` as `{"cluster.service": "mscs"}`.
+
+- A *deployment* is one cluster or single machine. A *listing* is a list in it, such as `nodes`, and an *item* is one member.
+- A *topic* is something that a system uses, such as `uses.antivirus`.
+- The *normal form* is the table that results, with one row per deployment (`fleet/rows.py`).
 
 Unrecognised text is never guessed or treated as absent. `None`, `null` and `n/a` have no meaning unless the mapping gives them one;
-`none` is an identifier, as in a deployment file. `parse.py` reads the YAML form.
+`none` in lower case says that there is no such thing, as in a deployment file.
 """
 
 from __future__ import annotations
@@ -33,7 +39,7 @@ from supportable.fleet.inventory.mapping.listed_programs import list_programs
 NO_CLUSTER = r"(?i)^(-+|–|\?|null|none|no|nein|n/a|#n/a|#nv|keine?r?|aucun|\(empty\)|stand-?alone)$"
 """Matches a cluster cell that means "no cluster". Arrow and Python interpret the expression identically."""
 NOT_CLUSTERED = ("no cluster", "not clustered")
-"""More such cells. A new mapping lists them under `no_cluster`, so that one that was saved without them keeps its systems."""
+"""More such cells. They count only if a mapping lists them under `no_cluster`, so that saved mappings keep their grouping."""
 ROW_INDEX = "|index"
 """A column that follows each row through the filters, with its index in its file or table."""
 ROW_NUMBER = "(row)"
@@ -44,7 +50,7 @@ NAME_OF_ITEM = "name"
 ITEMS_AT_MOST = 64
 EVERY_ITEM = 0
 """The item number of a column that applies to all items."""
-_MAY_LACK_ZERO = re.compile(r"(?<![\d.])\d+\.1$")
+_MAY_LACK_ZERO = re.compile(r"(?<![\d.])\d+\.1$")  # `8.1`, which a spreadsheet also makes of `8.10`
 
 
 class NamesTable(NamedTuple):
@@ -80,20 +86,22 @@ class NamesTable(NamedTuple):
 
 
 class Column(NamedTuple):
-    """One mapped column: its possible fields (or `nodes.name`), its translations by folded text, and the list item that it describes.
-
-    `reads` holds the fields that an untranslated text can set. `version_column` is a column whose text is appended to this one's.
-    """
+    """One mapped column, and how its cells are read. `_read_name` has the order of the rules."""
 
     name: str
     fields: tuple[str, ...]
+    """The one field that the column holds (or `nodes.name`), or all fields of its name table."""
     translations: Mapping[str, Meaning] = {}
+    """The mapping's own words, case-folded like those in `unknown` and `absent`."""
     unknown: frozenset[str] = frozenset()
     absent: frozenset[str] = frozenset()
     item: int | None = None
+    """The item that the column describes, if a row has several: 2 for the second node, or `EVERY_ITEM`."""
     place: Place = Place("")
     reads: tuple[str, ...] = ()
+    """With a name table, the fields that a text without a translation can set."""
     version_column: str | None = None
+    """A column whose text is appended to this one's."""
     minor_column: str | None = None
     """A column with the minor version, which is appended to `version_column` after a dot."""
     ignore_others: bool = False
@@ -143,7 +151,9 @@ class Column(NamedTuple):
     @property
     def plain(self) -> bool:
         """Whether the texts are used verbatim, because there are too many distinct ones to translate."""
-        return len(self.fields) == 1 and not self.translations and (self.field is None or self.field.kind == "text")
+        if len(self.fields) != 1 or self.translations:
+            return False
+        return self.field is None or self.field.kind == "text"
 
     def meaning(self, text: str) -> Meaning | None:
         """Return the meaning of a cell: `NOTHING` for a word that means unknown, or `None` if the text is not recognised.
@@ -156,7 +166,7 @@ class Column(NamedTuple):
         return self.read(text).facts
 
     def read(self, text: str) -> CellValue:
-        """Read a cell; of one that lists programs, the main one."""
+        """Read a cell. If it lists several programs, the result is that of the main one."""
         cell, *others = map(self._read_name, self.split(text))
         for facts in (other.whole for other in others):
             # Cluster software belongs to the main application, wherever it stands in the list.
@@ -179,21 +189,24 @@ class Column(NamedTuple):
         return list_programs(text, self._read_name)
 
     def list_further(self, text: str) -> list[str]:
-        """Return the names of the programs beside the one that `read` gives, without those that need no answer."""
+        """Return the programs that a cell lists besides the main one: `IIS 10` for `SharePoint Server 2019; IIS 10`."""
         names: list[str] = []
         others = self.split(text)[1:]
         main = (self.meaning(text) or {}) if others else {}
         for name in others:
             facts = self._read_name(name).whole
             if facts and RELEASE in facts:
-                # The mapping's own word, or a bare version, means nothing to the answer.
+                # These names are read again without the mapping, so its own words and bare versions are spelled out.
                 names.append(name if read_application(name) else name_application(facts))
-            elif not (self.ignore_others or self.has_own_meaning(name) or self._needs_no_answer(name, main)):
+            elif not (self.ignore_others or self.has_own_meaning(name) or self._can_go_unmentioned(name, main)):
                 names.append(name)
         return names
 
-    def _needs_no_answer(self, name: str, main: Meaning) -> bool:
-        """Whether a further program is a driver, or as free of end dates as `DNS`. A role such as `IIS 10` depends on the system."""
+    def _can_go_unmentioned(self, name: str, main: Meaning) -> bool:
+        """Whether a further program can go unmentioned: a driver, or software without end dates, such as `DNS`.
+
+        A role of the operating system, such as `IIS 10`, is mentioned, because it depends on which system the machine runs.
+        """
         facts = self._read_name(name).whole
         if not facts or is_system_role(name):
             return facts == NOTHING
@@ -203,7 +216,7 @@ class Column(NamedTuple):
         return facts[PRODUCT] == OTHER or (not has_releases(facts[PRODUCT]) and RELEASE not in main)
 
     def _read_name(self, text: str) -> CellValue:
-        """Read one name by the mapping's own words, or else as a written value."""
+        """Read one name by the first rule that fits: the mapping's own words, then the name table, then the values of the one field."""
         folded = fold(text)
         if folded == "" or folded in self.unknown:
             return CellValue(NOTHING)
@@ -212,9 +225,9 @@ class Column(NamedTuple):
         if folded in self.translations:
             return CellValue(self.translations[folded])
         if self.is_mixed and names_only_application(text.strip()) != (self.main_field == PRODUCT):
-            return CellValue(NOTHING)
+            return CellValue(NOTHING)  # The other `Column` of this name reads the cell.
         if self.reads:
-            return self._named(text.strip())
+            return self._read_everyday_name(text.strip())
         if self.field is None:
             return CellValue({self.fields[0]: text.strip()}) if is_name_of_item(self.fields[0]) else CellValue(None, has_unread=True)
         if text.strip() == "none" and self.field.kind not in ("text", "boolean"):
@@ -224,7 +237,7 @@ class Column(NamedTuple):
             return CellValue(None)
         return read_cell(text, self.field.name, self.settable, self.dates)
 
-    def _named(self, text: str) -> CellValue:
+    def _read_everyday_name(self, text: str) -> CellValue:
         """Read a text as a name, dropping a minor release that may have lost a trailing zero."""
         cell = read_cell(with_subject(self.of, text), self.reads[0], self.settable)
         if cell.facts and self.rounded and _MAY_LACK_ZERO.search(text):
@@ -315,25 +328,29 @@ class InventoryMapping(NamedTuple):
     @property
     def label_columns(self) -> list[str]:
         """The labels' columns in the normal form; the first has the owner."""
-        names = [label for label, _ in self.labels] or (["owner"] if self.owner else [])
-        return [label_column(name) for name in names]
+        if self.owner and not self.labels:
+            return [label_column("owner")]
+        return [label_column(label) for label, _ in self.labels]
 
     @property
     def machine(self) -> str | None:
         """The column with the machine name, if each row is a machine."""
-        return next((column.name for column in self.columns if column.fields == (f"nodes.{NAME_OF_ITEM}",) and column.item is None), None)
+        for column in self.columns:
+            if column.fields == (f"nodes.{NAME_OF_ITEM}",) and column.item is None:
+                return column.name
+        return None
 
     def columns_read(self) -> dict[str, Place]:
         """Return the inventory columns that the mapping reads, in order, with the location of the first reference to each."""
         read: dict[str, Place] = {}
         for name in (*self.key, *self.instance):
             read.setdefault(name, self.place)
-        for label in self.labels:
-            read.setdefault(label[1], self.place)
-        for name, place in [(column.name, column.place) for column in self.columns] + [
-            (list_column.name, list_column.place) for list_column in self.lists
-        ]:
-            read.setdefault(name, place)
+        for _, name in self.labels:
+            read.setdefault(name, self.place)
+        for column in self.columns:
+            read.setdefault(column.name, column.place)
+        for list_column in self.lists:
+            read.setdefault(list_column.name, list_column.place)
         for column in self.columns:
             for other in filter(None, (column.version_column, column.minor_column, column.fallback_column, column.exact_column)):
                 read.setdefault(other, column.place)
@@ -348,16 +365,18 @@ class InventoryMapping(NamedTuple):
     def fields_of(self, listing: str | None) -> tuple[str, ...]:
         """Return the deployment's or a listing's fields that the mapping can set, in catalogue order."""
         columns = [*self.columns, *(column for list_column in self.lists for column in list_column.columns)]
-        given = {field for column in columns for field in column.settable if listing_of(field) == listing}
+        settable = (field for column in columns for field in column.settable)
+        given = {field for field in settable if listing_of(field) == listing}
         if listing is None and self.infer_cluster_software:
             given.add(SERVICE)
         return in_order(given | {field for field in self.everywhere if listing_of(field) == listing})
 
     def item_fields_of(self, listing: str) -> tuple[str, ...]:
         """Return the fields that a listing has in the normal form. Rows of nodes may each have their own version of the application."""
-        has_versions = listing == "nodes" and self.rows == "node"
-        own = {ON_NODE[field] for field in self.fields_of(None) if has_versions and field in ON_NODE}
-        return in_order({*self.fields_of(listing), *own})
+        fields = set(self.fields_of(listing))
+        if listing == "nodes" and self.rows == "node":
+            fields |= {ON_NODE[field] for field in self.fields_of(None) if field in ON_NODE}
+        return in_order(fields)
 
     @property
     def topics(self) -> list[str]:
@@ -405,8 +424,5 @@ def absent_value(field: str) -> Value | Absence:
 
 def in_order(fields: set[str]) -> tuple[str, ...]:
     """Return fields in the order of the catalogue; names of items come first."""
-    return (
-        *sorted(field for field in fields if is_name_of_item(field)),
-        *(field for field in FIELDS if field in fields),
-        *topics_in(fields),
-    )
+    item_names = sorted(filter(is_name_of_item, fields))
+    return (*item_names, *(field for field in FIELDS if field in fields), *topics_in(fields))

@@ -12,21 +12,22 @@ ENCODINGS = ("utf-8", "windows-1252", "latin-1", "utf-16")
 
 
 def parse_csv(tree: Table, problems: Problems) -> tuple[str | None, str | None]:
-    """Return the delimiter and the encoding, where they are stated."""
+    """Return the delimiter and the encoding, as far as `csv: {delimiter: ";", encoding: utf-8}` states them."""
     delimiter, encoding = None, None
     for key, node in pairs_at(tree, "csv", problems):
         text = node.text if isinstance(node, Scalar) else ""
-        if key.text == "delimiter" and (text == "tab" or (len(text) == 1 and text not in '"\r\n\0' and text.isascii())):
-            delimiter = "\t" if text == "tab" else text
-        elif key.text == "encoding" and _is_encoding(text):
-            encoding = text.lower()
-        elif key.text in ("delimiter", "encoding"):
-            hint = (
-                'one character, such as ";", or `tab`'
-                if key.text == "delimiter"
-                else near(text, ENCODINGS, f"such as {', '.join(ENCODINGS)}")
-            )
-            problems.add(f"`{text}` is not {'a delimiter' if key.text == 'delimiter' else 'an encoding'}", node.place, hint)
+        if key.text == "delimiter":
+            if text == "tab":
+                delimiter = "\t"
+            elif len(text) == 1 and text not in '"\r\n\0' and text.isascii():
+                delimiter = text
+            else:
+                problems.add(f"`{text}` is not a delimiter", node.place, 'one character, such as ";", or `tab`')
+        elif key.text == "encoding":
+            if _is_encoding(text):
+                encoding = text.lower()
+            else:
+                problems.add(f"`{text}` is not an encoding", node.place, near(text, ENCODINGS, f"such as {', '.join(ENCODINGS)}"))
         else:
             problems.add(f"unknown key `{key.text}`", key.place, "valid keys: delimiter, encoding")
     return delimiter, encoding
@@ -64,7 +65,7 @@ def parse_members(tree: Table, rows: str, problems: Problems) -> Members | None:
 
 
 def parse_join(tree: Table, problems: Problems) -> Join | None:
-    """Return the second sheet."""
+    """Return the second sheet that `join` names, with the two columns that link it to the first."""
     node = tree.get("join")
     if not isinstance(node, Table):
         if node is not None:
@@ -78,7 +79,8 @@ def parse_key(tree: Table, problems: Problems) -> tuple[str, ...]:
     """Return the columns that identify a deployment."""
     node = tree.get("key")
     names = as_list(node)
-    words = tuple(name.text for name in names if isinstance(name, Scalar) and name.text)
+    scalars = [name for name in names if isinstance(name, Scalar)]
+    words = tuple(name.text for name in scalars if name.text)
     if not words or len(words) != len(names):
         problems.add("`key` is missing or is not a column name", (node or tree).place, "set `key` to a column name, or to a list of them")
     for twice in sorted({word for word in words if words.count(word) > 1}):

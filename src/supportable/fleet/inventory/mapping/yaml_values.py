@@ -43,7 +43,12 @@ def pairs_at(table: Table, key: str, problems: Problems) -> list[tuple[Scalar, N
 
 
 def word_at(table: Table, key: str, problems: Problems, among: tuple[str, ...] = ()) -> str:
-    """Return the required scalar under a key."""
+    """Return the required scalar under a key. `among` has the allowed words, if there is a fixed choice."""
     node = required_scalar(table, key, problems, f"write `{key}: {among[0]}`" if among else None)
     text = node.text if node is not None else ""
     return one_of(text, among, table, key, problems) if among else text
+
+
+def optional_word_at(table: Table, key: str, problems: Problems, among: tuple[str, ...] = ()) -> str | None:
+    """Return the scalar under a key, or `None` if the key is missing."""
+    return word_at(table, key, problems, among) if table.get(key) is not None else None

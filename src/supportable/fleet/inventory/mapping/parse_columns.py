@@ -1,0 +1,273 @@
+"""Parse the `columns` of a mapping, which say what each column of an inventory holds. An entry has one of four forms:
+
+    Software: cluster.service                                # one field; short for `{field: cluster.service}`
+    Application: {names: products}                           # several fields, through a name table
+    Hosts: {each: nodes, columns: {name: nodes.name}}        # a list, with one item (here a node) per entry
+    Comment: ignored
+
+`rows` is what one row describes: a `node`, or a whole `deployment` (a cluster or a single machine). A listing is a list in a
+deployment, such as its nodes. An invalid entry is added to `problems` and left out.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from supportable.evidence.names.short_releases import KERNEL
+from supportable.facts.fact import ABSENT
+from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, PRODUCT, SYSTEM, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.fields import FIELDS, TOPICS, Field, fold
+from supportable.files.yaml_checks import Problems, known_keys, near
+from supportable.files.yaml_nodes import Node, Scalar, Table
+from supportable.fleet.inventory.mapping.cell_values import Meaning, fields_stated_with, implied_fields
+from supportable.fleet.inventory.mapping.model import (
+    EVERY_ITEM,
+    ITEMS_AT_MOST,
+    Column,
+    ListColumn,
+    NamesTable,
+    in_order,
+    is_name_of_item,
+    listing_of,
+)
+from supportable.fleet.inventory.mapping.parse_fields import (
+    FIELDS_HINT,
+    ITEM_NAMES,
+    MAPPED_LISTINGS,
+    TRUTHS,
+    parse_allowed_fields,
+    parse_field,
+    parse_value,
+)
+from supportable.fleet.inventory.mapping.yaml_values import optional_word_at, pairs_at, word_at, words_at
+
+IGNORED = "ignored"
+_ONLY_WITH_NAMES = ("with", "or", "exact", "of", "extra")
+COLUMN_KEYS = ("field", "names", "each", "columns", "values", "absent", "unknown", "item", *_ONLY_WITH_NAMES, "others", "also")
+
+
+def parse_columns(
+    tree: Table, tables: Mapping[str, NamesTable], rows: str, problems: Problems, inside: str | None = None
+) -> tuple[tuple[Column, ...], tuple[ListColumn, ...]]:
+    """Return the plain columns and the columns of lists. Below an `each`, `inside` is its listing."""
+    columns: list[Column] = []
+    lists: list[ListColumn] = []
+    pairs = pairs_at(tree, "columns", problems)
+    if not pairs:
+        problems.add("`columns` is missing or empty", tree.place, "write `columns:` and below it `COLUMN: FIELD`")
+    for key, node in pairs:
+        if inside is None and is_ignored(node):
+            continue
+        if isinstance(node, Table) and node.get("each") is not None:
+            if inside is not None:
+                problems.add("lists cannot be nested", node.place, "only one level of items can be read")
+            elif list_column := _parse_list_column(key, node, tables, rows, problems):
+                lists.append(list_column)
+            continue
+        column = _parse_column(key, node, tables, problems)
+        if column is None:
+            continue
+        if misfit := _describe_misfit(column, rows, inside):
+            message, hint = misfit
+            problems.add(message, node.place, hint)
+        elif not isinstance(node, Table) or node.get("also") is None:
+            columns.append(column)
+        elif SYSTEM in column.reads and inside is None:
+            also = parse_allowed_fields(node, "also", (KERNEL, PRODUCT), problems)
+            columns += _widen_os_column(column, also, tables["products"])
+        else:
+            columns += [column, *_copy_for_application(column, node, problems, is_nested=inside is not None)]
+    return tuple(columns), tuple(lists)
+
+
+def _describe_misfit(column: Column, rows: str, inside: str | None) -> tuple[str, str] | None:
+    """Return a message and a hint if a column does not fit what a row, or an entry of the enclosing list, describes."""
+    field, listing, has_item = column.fields[0], column.listing, column.item is not None
+    if inside is not None:
+        if listing != inside:
+            return f"`{field}` is not a field of the {inside}", f"columns inside `{inside}` must map to `{inside}.*`"
+        if column.version_column or column.fallback_column or column.exact_column:
+            return "`exact`, `with` and `or` cannot be used inside `each`", "remove them"
+    elif rows == "node":
+        if has_item or listing not in (None, "nodes"):
+            culprit = "item" if has_item else field
+            return f"`{culprit}` cannot be used with `rows: node`", "remove it, or write `rows: deployment`"
+    elif rows == "deployment" and listing is not None and not has_item:
+        hint = "select the item with `item: 1` or `item: all`, read a list with `each:`, or write `rows: node`"
+        return f"`{field}` belongs to each of the {listing}", hint
+    if has_item and (listing is None or inside is not None):
+        return "`item` applies only to a column that describes one item of a list", "remove it"
+    return None
+
+
+def is_ignored(node: Node) -> bool:
+    """Whether an entry is just the word `ignored`."""
+    return isinstance(node, Scalar) and node.text == IGNORED
+
+
+def _parse_list_column(key: Scalar, node: Table, tables: Mapping[str, NamesTable], rows: str, problems: Problems) -> ListColumn | None:
+    known_keys(node, ("each", "columns"), problems)
+    listing = word_at(node, "each", problems, MAPPED_LISTINGS)
+    if rows == "node" and listing:
+        problems.add("`each` cannot be used with `rows: node`", node.place, "remove it, or write `rows: deployment`")
+        return None
+    columns, _ = parse_columns(node, tables, rows, problems, listing or None)
+    return ListColumn(name=key.text, listing=listing, columns=columns, place=key.place) if listing else None
+
+
+def _parse_column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], problems: Problems) -> Column | None:
+    if isinstance(node, Scalar):
+        node = Table([(Scalar("field", node.place), node)], node.place)
+    if not isinstance(node, Table):
+        problems.add(
+            f"the column `{key.text}` must be a field or a mapping", node.place, "write `COLUMN: FIELD`, or `COLUMN: {names: TABLE}`"
+        )
+        return None
+    known_keys(node, COLUMN_KEYS, problems)
+    field, names = node.get("field"), node.get("names")
+    if (field is None) == (names is None):
+        problems.add(f"the column `{key.text}` needs exactly one of `field`, `names` and `each`", node.place, "write `COLUMN: FIELD`")
+        return None
+    unknown, item = frozenset(map(fold, words_at(node, "unknown", problems))), _parse_item(node, problems)
+    if names is not None:
+        return _parse_names_column(key, node, tables, unknown, item, problems)
+    for misplaced in _ONLY_WITH_NAMES:
+        if node.get(misplaced) is not None:
+            problems.add(f"`{misplaced}` applies only to a column of names", node.place, "use it together with `names: TABLE`")
+    if not isinstance(field, Scalar):
+        problems.add("`field` must be a single field", node.place, FIELDS_HINT)
+        return None
+    if field.text in ITEM_NAMES:
+        for misplaced in ("values", "absent", "others"):
+            if node.get(misplaced) is not None:
+                problems.add(f"`{misplaced}` cannot be used for the name of an item", node.place, "remove it")
+        return Column(name=key.text, fields=(field.text,), translations={}, unknown=unknown, item=item, place=key.place)
+    definition = parse_field(field, problems)
+    if definition is None:
+        return None
+    return _parse_field_column(key, node, definition, unknown, item, problems)._replace(ignore_others=_ignores_others(node, problems))
+
+
+def _parse_field_column(
+    key: Scalar, node: Table, definition: Field, unknown: frozenset[str], item: int | None, problems: Problems
+) -> Column:
+    """Parse a column that sets one field, with the words that stand for its values."""
+    values: dict[str, Meaning] = {}
+    for word, written in pairs_at(node, "values", problems):
+        value = parse_value(definition, written, problems)
+        if fold(word.text) in values:
+            problems.add(f"the word `{word.text}` appears twice", word.place, "case and white space are ignored; keep one of them")
+        if value is not None:
+            values[fold(word.text)] = {definition.name: value}
+    absent = frozenset(map(fold, words_at(node, "absent", problems)))
+    for word_twice in sorted((absent & unknown) | (absent & values.keys()) | (unknown & values.keys())):
+        problems.add(
+            f"`{word_twice}` has two meanings in the column `{key.text}`", node.place, "keep it in one of `values`, `absent`, `unknown`"
+        )
+    return Column(name=key.text, fields=(definition.name,), translations=values, unknown=unknown, absent=absent, item=item, place=key.place)
+
+
+def _parse_names_column(
+    key: Scalar, node: Table, tables: Mapping[str, NamesTable], unknown: frozenset[str], item: int | None, problems: Problems
+) -> Column | None:
+    """Parse a column that sets several fields through a name table."""
+    for misplaced in ("values", "absent"):
+        if node.get(misplaced) is not None:
+            problems.add(f"`{misplaced}` applies only to a column with `field`", node.place, "add the name to `names:`, with `FIELD: none`")
+    table = word_at(node, "names", problems)
+    if table not in tables:
+        problems.add(f"`{table}` is not a name table", node.place, near(table, tables, f"tables: {', '.join(sorted(tables))}"))
+        return None
+    entries, fields, targets = tables[table].entries, tables[table].fields, tables[table].targets
+    versions = words_at(node, "with", problems)
+    if node.get("with") is not None and (len(versions) not in (1, 2) or not all(versions)):
+        problems.add("`with` needs one or two columns", node.place, "write `with: COLUMN`, or `with: [MAJOR, MINOR]`")
+    if len({listing_of(name) for name in fields}) > 1 or not fields:
+        problems.add(f"the names in `{table}` set fields of both the deployment and its items", node.place, "make two tables")
+        return None
+    return Column(
+        name=key.text,
+        fields=fields,
+        translations=entries,
+        unknown=unknown,
+        item=item,
+        place=key.place,
+        reads=targets,
+        version_column=versions[0] if versions else None,
+        minor_column=versions[1] if len(versions) > 1 else None,
+        ignore_others=_ignores_others(node, problems),
+        is_extra=optional_word_at(node, "extra", problems, tuple(TRUTHS)) == "true",
+        fallback_column=optional_word_at(node, "or", problems),
+        exact_column=optional_word_at(node, "exact", problems),
+        of=optional_word_at(node, "of", problems),
+    )
+
+
+def _ignores_others(node: Table, problems: Problems) -> bool:
+    return optional_word_at(node, "others", problems, (IGNORED,)) == IGNORED
+
+
+def _parse_item(node: Table, problems: Problems) -> int | None:
+    """Return the number in `item: 2`, `EVERY_ITEM` for `item: all`, or `None` without a valid `item`."""
+    written = node.get("item")
+    if written is None:
+        return None
+    text = written.text if isinstance(written, Scalar) else ""
+    if text == "all":
+        return EVERY_ITEM
+    if text.isascii() and text.isdigit() and 1 <= int(text[:9]) <= ITEMS_AT_MOST:
+        return int(text)
+    problems.add(
+        f"`item` is not a number from 1 to {ITEMS_AT_MOST}", written.place, "write `item: 1` for the first node, `item: all` for each"
+    )
+    return None
+
+
+def _widen_os_column(column: Column, also: Sequence[str], products: NamesTable) -> list[Column]:
+    """Apply `also` to a column of operating systems. If some of its cells name applications, a second `Column` reads those."""
+    column = column._replace(also=(KERNEL,) if KERNEL in also else (), is_mixed=PRODUCT in also)
+    if not column.is_mixed:
+        return [column]
+    return [column, column._replace(fields=products.targets, reads=products.targets, translations={}, also=(), item=None, is_extra=True)]
+
+
+def _copy_for_application(column: Column, node: Table, problems: Problems, *, is_nested: bool) -> list[Column]:
+    """Apply `also` to a column of extended support: return a copy that sets the application's field, or nothing after a problem.
+
+    The copy passes over the kinds of extended support that are sold only for operating systems.
+    """
+    field = APPLICATION_EXTENDED_SUPPORT
+    if column.fields != (SYSTEM_EXTENDED_SUPPORT,) or is_nested:
+        problems.add(
+            f"`also` applies only to a column of `{SYSTEM_EXTENDED_SUPPORT}` or operating systems, outside `each`", node.place, "remove it"
+        )
+        return []
+    if word_at(node, "also", problems, (field,)) != field:
+        return []
+    translations: dict[str, Meaning] = {}
+    for word, meaning in column.translations.items():
+        offer = meaning[SYSTEM_EXTENDED_SUPPORT]
+        translations[word] = {field: offer} if offer is ABSENT or offer in FIELDS[field].values else {}
+    return [column._replace(fields=(field,), translations=translations, item=None, ignore_others=True)]
+
+
+def complete_columns(columns: Sequence[Column], dates: str | None, *, rows_are_nodes: bool = False) -> tuple[Column, ...]:
+    """Give each column the date format, and the further fields that its cells can set."""
+    return tuple(column._replace(dates=dates, also=_list_further_fields(column, rows_are_nodes=rows_are_nodes)) for column in columns)
+
+
+def _list_further_fields(column: Column, *, rows_are_nodes: bool) -> tuple[str, ...]:
+    """Return the fields that a cell can set besides the column's own, such as the version in a column for `nodes.hypervisor`."""
+    # A row of a node has facts of both the node and its cluster.
+    listings = (None, "nodes") if rows_are_nodes and column.listing is None else (column.listing,)
+    further = set(column.also)
+    for field in column.reads or column.fields:
+        if is_name_of_item(field):
+            continue
+        for other in fields_stated_with(field):
+            if listing_of(other) in listings or (rows_are_nodes and other in TOPICS):
+                further.add(other)
+        for other in implied_fields(field):
+            if listing_of(other) == column.listing and other not in TOPICS:
+                further.add(other)
+    return in_order(further.difference(column.fields))
