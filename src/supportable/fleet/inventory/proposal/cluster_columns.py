@@ -1,7 +1,10 @@
-"""Decide which columns with a cluster-like header identify failover clusters.
+"""Find the columns of an inventory that have a header like `Cluster`, but do not name failover clusters.
 
-The `Cluster` of a virtual machine is a cluster of hosts, and the machines in it are unrelated. A column that forms the same
-groups, such as that cluster's id, is rejected with it.
+In a list of virtual machines (*guests*), `Cluster` is usually the cluster of hypervisor hosts. The guests in it are unrelated, and must
+not be checked as the nodes of one cluster. Such a column shows by its groups: they are large, or mix operating systems. A column that
+forms the same groups, such as that cluster's id, is rejected with it.
+
+`roles` lists the columns by what they seem to hold, such as `{"machine": ["Host"], "cluster": ["Cluster"]}`.
 """
 
 from __future__ import annotations
@@ -29,48 +32,65 @@ def rejected_cluster_columns(
         return {}
     owners = () if _has_guest_columns(headers) else roles.get("customer", ())[:1]
     # The hosts' cluster in a hypervisor's export has no role, but another column may repeat it.
-    plain = [name for name in possible_host_clusters(headers) if rows and name in rows[0]]
-    grouped = {column: _groups(column, machines[0], owners, rows, systems) for column in (*roles.get("cluster", ()), *plain)}
-    of_hosts = [_members(groups) for column, groups in grouped.items() if _mostly_unrelated(groups, of_guests=column in plain)]
+    sampled_columns = rows[0] if rows else {}
+    host_clusters = [name for name in possible_host_clusters(headers) if name in sampled_columns]
+    candidates = roles["cluster"]
+    groups_by_column = {column: _group_machines(column, machines[0], owners, rows, systems) for column in (*candidates, *host_clusters)}
+    unrelated_groupings = [
+        _list_members(groups)
+        for column, groups in groups_by_column.items()
+        if _are_mostly_unrelated(groups, of_guests=column in host_clusters)
+    ]
     reasons = {}
-    for column in roles.get("cluster", ()):
-        sizes = [len(group) for group in grouped[column]]
-        if _members(grouped[column]) in of_hosts:
+    for column in candidates:
+        sizes = [len(group) for group in groups_by_column[column]]
+        if _list_members(groups_by_column[column]) in unrelated_groupings:
             reasons[column] = "it groups unrelated machines, like a cluster of hypervisor hosts"
-        elif not is_listed(column, "cluster") and (2 * sum(size <= USUAL_NODES for size in sizes) <= len(sizes) or max(sizes) < 2):
+        elif not is_listed(column, "cluster") and not _are_usual_sizes(sizes):
+            # The header is not a known one for clusters, so the groups have to show it.
             reasons[column] = f"it does not form groups of 2 to {USUAL_NODES} machines"
         elif max(sizes, default=0) == 1 and re.fullmatch(expression("parts", "machine or cluster"), spellings(column)[-1]):
             reasons[column] = "each value belongs to one machine"
     return reasons
 
 
+def _are_usual_sizes(sizes: Sequence[int]) -> bool:
+    """Whether most groups are small enough for a failover cluster, and at least one has several machines."""
+    small_groups = sum(size <= USUAL_NODES for size in sizes)
+    return 2 * small_groups > len(sizes) and max(sizes) >= 2
+
+
 def possible_host_clusters(headers: Sequence[str]) -> list[str]:
     """Return the columns that may name the cluster of hosts, if the rows are virtual machines."""
-    return list(filter(_is_plain, headers)) if _has_guest_columns(headers) or lists_guests(headers) else []
+    return list(filter(_says_only_cluster, headers)) if _has_guest_columns(headers) or lists_guests(headers) else []
 
 
 def may_name_host_clusters(column: str, machine: str | None, headers: Sequence[str], rows: Sequence[Row]) -> bool:
     """Whether anything suggests that a column names clusters of hypervisor hosts, however alike the machines in them are."""
-    if not _is_plain(column):
+    if not _says_only_cluster(column):
         return False
-    has_hosts = machine is not None and any(spellings(name)[0] == "host" for name in headers if name != machine)
+    other_headers = [name for name in headers if name != machine]
+    has_hosts = machine is not None and any(spellings(name)[0] == "host" for name in other_headers)
     has_guests = spellings(machine or "")[-1] in ("vm", "vmname", "virtualmachine", "guest")
     names = {row.get(column) or "" for row in rows}
     is_named_after_hosts = re.search(expression("parts", "cluster of hosts"), " ".join(names).lower()) is not None
-    return has_hosts or has_guests or is_named_after_hosts or column in possible_host_clusters(headers)
+    if has_hosts or has_guests or is_named_after_hosts:
+        return True
+    return column in possible_host_clusters(headers)
 
 
 def _has_guest_columns(headers: Sequence[str]) -> bool:
     return any(re.fullmatch(expression("parts", "guests"), spellings(name)[0]) for name in headers)
 
 
-def _is_plain(header: str) -> bool:
+def _says_only_cluster(header: str) -> bool:
     """Whether a header says "cluster" without saying of what."""
     forms = spellings(header)
     return forms[-1] in ("cluster", "clusters") or forms[0] == "clusterid"
 
 
-def _groups(column: str, machine: str, owners: Sequence[str], rows: Sequence[Row], systems: Sequence[object]) -> list[Group]:
+def _group_machines(column: str, machine: str, owners: Sequence[str], rows: Sequence[Row], systems: Sequence[object]) -> list[Group]:
+    """Group the machines by their cell in `column`. Equal cells of different owners form different groups."""
     groups: dict[tuple[str | None, ...], Group] = {}
     for row, system in zip(rows, systems, strict=True):
         if names_cluster(row[column]):
@@ -78,18 +98,21 @@ def _groups(column: str, machine: str, owners: Sequence[str], rows: Sequence[Row
     return list(groups.values())
 
 
-def _members(groups: Sequence[Group]) -> set[frozenset[str | None]]:
+def _list_members(groups: Sequence[Group]) -> set[frozenset[str | None]]:
     return {frozenset(group) for group in groups}
 
 
-def _mostly_unrelated(groups: Sequence[Group], *, of_guests: bool) -> bool:
-    unrelated = sum(len(group) for group in groups if _unrelated(group, of_guests=of_guests))
+def _are_mostly_unrelated(groups: Sequence[Group], *, of_guests: bool) -> bool:
+    """Whether at least half of the machines are in groups that cannot be failover clusters."""
+    unrelated = sum(len(group) for group in groups if _is_unrelated(group, of_guests=of_guests))
     return 2 * unrelated >= sum(map(len, groups)) > 0
 
 
-def _unrelated(group: Group, *, of_guests: bool) -> bool:
+def _is_unrelated(group: Group, *, of_guests: bool) -> bool:
     """Whether machines are too many or too different for a failover cluster. In a list of guests, any difference is enough."""
     releases = set(group.values()) - {None}
-    if len(group) > MOST_NODES or (len(releases) > 1 and (of_guests or len(group) > USUAL_NODES)):
+    if len(group) > MOST_NODES:
+        return True
+    if len(releases) > 1 and (of_guests or len(group) > USUAL_NODES):
         return True
     return len(group) > 2 and (len(releases) > 2 or len(set(map(family_of, releases))) > 1)

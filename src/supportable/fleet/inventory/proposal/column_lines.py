@@ -1,7 +1,14 @@
-"""Generate the line of the mapping for each column.
+"""Write the entry that a proposed mapping has for each column of an inventory, such as `{names: operating-systems}` for `OS`.
 
-Two columns are never mapped to one fact, because any disagreement would make it unknown. The header or position of an edition or service
-pack column decides whether it belongs to the operating system or the application.
+`draft.py` calls these functions in turn; most return a `Line` by column name. They share these arguments:
+
+- `profiles`: the columns, each with its most frequent values and their row counts.
+- `roles`: the columns by what they seem to hold, such as `{"system": ["OS"]}`. `system` is the operating system, `product` the
+  application, `service` the cluster software and `platform` the hypervisor.
+- `readings`: for each of these four roles, the column that was chosen, and how to read it.
+- `row_kind`: `node` or `deployment`. If a row is a whole deployment, a column about nodes needs `item: all`, for all its nodes.
+
+Two columns are never mapped to one fact, because any disagreement would make it unknown.
 """
 
 from __future__ import annotations
@@ -24,13 +31,14 @@ from supportable.fleet.inventory.mapping.model import Column, NamesTable, is_nam
 
 UnrecognisedTexts = tuple[tuple[str, int], ...]
 EMPTY = re.compile(r"(?i)((null|n/a|-) ?)+")
+"""A cell that stands for an empty one, also if it was joined from several: `NULL NULL`."""
 _WITH_ROLES = ("nodes.os.release", "workload.product", "workload.release", "cluster.name", "cluster.service")
 _NOT_COUNTED = "-1"
 _PREFIXES = {"system": "nodes.os", "product": "workload"}
 
 
 class Line(NamedTuple):
-    """A column's mapping as YAML, its unrecognised texts with row counts, and a comment."""
+    """A column's entry as YAML (`target`), the name table that reads it, its unrecognised texts with row counts, and a comment."""
 
     target: str
     table: str | None = None
@@ -39,44 +47,48 @@ class Line(NamedTuple):
 
 
 def lines_of_readings(
-    readings: Mapping[str, Reading], roles: Mapping[str, Sequence[str]], tables: Mapping[str, NamesTable], kind: str
+    readings: Mapping[str, Reading], roles: Mapping[str, Sequence[str]], tables: Mapping[str, NamesTable], row_kind: str
 ) -> dict[str, Line]:
     """Return the lines of the system, the cluster software, the application and the hypervisor."""
     lines = {}
     for role, reading in readings.items():
-        name, unrecognised = TABLES[role], reading.unrecognised
-        more = {word: key_text(other) for word, other in reading.more.items()}
+        table, unrecognised = TABLES[role], reading.unrecognised
+        settings = {word: key_text(other) for word, other in reading.more.items()}
         if reading.minor is not None:
-            more["with"] = f"[{more['with']}, {key_text(reading.minor)}]"
-        about = "".join(f", {word}: {other}" for word, other in more.items())
+            settings["with"] = f"[{settings['with']}, {key_text(reading.minor)}]"
+        options = "".join(f", {word}: {other}" for word, other in settings.items())
         if reading.also:
-            about += f", also: [{', '.join(reading.also)}]"
+            options += f", also: [{', '.join(reading.also)}]"
         if reading.column in (*roles.get("hardware", ()), *roles.get("notes", ())):
-            about, unrecognised = f"{about}, others: ignored", ()
-        # A dash for the cluster software may mean that there is none, so `everywhere` must not fill it in.
-        about += _empty_words(unrecognised) if role != "service" else ""
-        about += ", item: all" if kind == "deployment" and listing_of(tables[name].fields[0]) else ""
+            options += ", others: ignored"
+            unrecognised = ()
+        # A dash for the cluster software may mean that there is none. As `unknown`, a default for the fleet would fill it in.
+        if role != "service":
+            options += _write_unknown_option(unrecognised)
+        if row_kind == "deployment" and listing_of(tables[table].fields[0]):
+            options += ", item: all"
         comment = f"read as releases of {reading.more['of']}" if "of" in reading.more else ""
-        lines[reading.column] = Line(f"{{names: {name}{about}}}", name, unrecognised, comment)
+        lines[reading.column] = Line(f"{{names: {table}{options}}}", table, unrecognised, comment)
     return lines
 
 
-def line_of_extra(role: str, reading: Reading, kind: str) -> Line:
+def line_of_extra(role: str, reading: Reading, row_kind: str) -> Line:
     """Return the line for a further column of systems or applications."""
-    about = "".join(f", {word}: {key_text(other)}" for word, other in reading.more.items())
-    about += ", item: all" if kind == "deployment" and role == "system" else ""
-    return Line(f"{{names: {TABLES[role]}{about}, extra: true}}", comment="only cells that name a release are read")
+    options = "".join(f", {word}: {key_text(other)}" for word, other in reading.more.items())
+    options += ", item: all" if row_kind == "deployment" and role == "system" else ""
+    return Line(f"{{names: {TABLES[role]}{options}, extra: true}}", comment="only cells that name a release are read")
 
 
-def lines_of_host_versions(profiles: Sequence[ColumnProfile], hypervisors: NamesTable, kind: str) -> dict[str, Line]:
+def lines_of_host_versions(profiles: Sequence[ColumnProfile], hypervisors: NamesTable, row_kind: str) -> dict[str, Line]:
     """Return the line for a column of bare versions whose header names the hypervisor, such as `ESXi Version`."""
     for profile in profiles:
         subject = name_subject(profile.name)
         if subject_of(profile.name, "version") is None or is_about_other_thing(profile.name):
             continue
-        names = [f"{subject} {text}" for text, _ in profile.values if "." in text and text[:1].isdigit()]
+        numbers = [text for text, _ in profile.values if text[:1].isdigit()]
+        names = [f"{subject} {number}" for number in numbers if "." in number]
         if any(HYPERVISOR_VERSION in (hypervisors.meaning(name, whole=True) or {}) for name in names):
-            item = ", item: all" if kind == "deployment" else ""
+            item = ", item: all" if row_kind == "deployment" else ""
             return {profile.name: Line(f"{{names: {hypervisors.name}, of: {key_text(subject)}{item}}}")}
     return {}
 
@@ -86,25 +98,30 @@ def is_field_name(header: str) -> bool:
     return header in FIELDS and header not in _WITH_ROLES and listing_of(header) in (None, "nodes")
 
 
-def lines_of_fields(profiles: Sequence[ColumnProfile], kind: str) -> dict[str, Line]:
+def lines_of_fields(profiles: Sequence[ColumnProfile], row_kind: str) -> dict[str, Line]:
     """Return the lines for columns that are named after their fields. `none` means absent even in a column of texts."""
     lines = {}
     for profile in profiles:
-        about = ", absent: [none]" if FIELDS[profile.name].kind == "text" and "none" in dict(profile.values) else ""
-        about += ", item: all" if kind == "deployment" and listing_of(profile.name) else ""
-        lines[profile.name] = Line(f"{{field: {profile.name}{about}}}" if about else profile.name)
+        options = ", absent: [none]" if FIELDS[profile.name].kind == "text" and "none" in dict(profile.values) else ""
+        options += ", item: all" if row_kind == "deployment" and listing_of(profile.name) else ""
+        lines[profile.name] = Line(f"{{field: {profile.name}{options}}}" if options else profile.name)
     return lines
 
 
-def lines_of_flags(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], kind: str, *, ask_software: bool) -> dict[str, Line]:
-    """Return the lines for yes/no columns: whether a machine is a domain controller, and whether it is in a cluster."""
+def lines_of_flags(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], row_kind: str, *, ask_software: bool) -> dict[str, Line]:
+    """Return the lines for yes/no columns: whether a machine is a domain controller and, with `ask_software`, whether it is clustered."""
     lines = {}
-    for column, truths in _truths(roles.get("domain controller", ()), rows).items():
-        values = ", ".join(f"{quoted(word)}: {'domain-controller' if truth else 'member-server'}" for word, truth in truths.items())
-        lines[column] = Line(f"{{field: nodes.domain_role, values: {{{values}}}{', item: all' if kind == 'deployment' else ''}}}")
-    for column, truths in _truths(roles.get("clustered", ()) if ask_software else (), rows).items():
-        # "No" often refers to an instance, whose machine may still be in a cluster.
-        yes, no = ([quoted(word) for word, truth in truths.items() if truth is wanted] for wanted in (True, False))
+    for column in roles.get("domain controller", ())[:1]:
+        if truths := _read_truths(column, rows):
+            values = ", ".join(f"{quoted(word)}: {'domain-controller' if truth else 'member-server'}" for word, truth in truths.items())
+            item = ", item: all" if row_kind == "deployment" else ""
+            lines[column] = Line(f"{{field: nodes.domain_role, values: {{{values}}}{item}}}")
+    if ask_software and roles.get("clustered"):
+        column = roles["clustered"][0]
+        truths = _read_truths(column, rows)
+        yes = [quoted(word) for word, truth in truths.items() if truth]
+        # "No" stays unknown: it often refers to a database instance, whose machine may still be in a cluster.
+        no = [quoted(word) for word, truth in truths.items() if not truth]
         if yes:
             comment = f"specify the cluster software, for example with `values: {{{yes[0]}: mscs}}`"
             lines[column] = Line(f"{{field: cluster.service, unknown: [{', '.join(no)}]}}", comment=comment)
@@ -113,7 +130,8 @@ def lines_of_flags(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], kind
 
 def lines_of_presence(profiles: Sequence[ColumnProfile], products: NamesTable) -> dict[str, Line]:
     """Return the line for the column, such as `SQL installed` or `SQL instances`, that shows an application on the most machines."""
-    best, most = {}, 0
+    best: dict[str, Line] = {}
+    most_rows = 0
     for profile in profiles:
         words = [word for word in header_words(profile.name) if not re.fullmatch(expression("parts", "presence"), word.lower())]
         if not words or profile.different > len(profile.values):
@@ -122,12 +140,17 @@ def lines_of_presence(profiles: Sequence[ColumnProfile], products: NamesTable) -
         if not has_releases(product):
             continue
         rows = sum(count for text, count in profile.values if _shows_presence(text))
-        if rows > most:
+        if rows > most_rows:
             texts = {fold(text): text for text, _ in profile.values}.values()
             present = ", ".join(f"{quoted(text)}: {product}" for text in texts if _shows_presence(text))
-            silent = ", ".join(quoted(text) for text in texts if truth_of(text) is False or is_placeholder(text) or text == _NOT_COUNTED)
-            best, most = {profile.name: Line(f"{{field: {PRODUCT}, values: {{{present}}}, unknown: [{silent}]}}")}, rows
+            unknown = ", ".join(quoted(text) for text in texts if _is_no_or_blank(text))
+            best = {profile.name: Line(f"{{field: {PRODUCT}, values: {{{present}}}, unknown: [{unknown}]}}")}
+            most_rows = rows
     return best
+
+
+def _is_no_or_blank(text: str) -> bool:
+    return truth_of(text) is False or is_placeholder(text) or text == _NOT_COUNTED
 
 
 def _shows_presence(text: str) -> bool:
@@ -135,14 +158,15 @@ def _shows_presence(text: str) -> bool:
     return re.fullmatch(r"[1-9]\d?", text) is not None or (text != _NOT_COUNTED and bool(truth_of(text)))
 
 
-def _truths(columns: Sequence[str], rows: Sequence[Row]) -> dict[str, dict[str, object]]:
-    """Return the first column with the truth value of each of its words, if most are yes or no."""
-    for column in columns[:1]:
-        words = {fold(str(row[column])): str(row[column]) for row in rows if row[column]}.values()
-        truths: dict[str, object] = {word: truth for word in sorted(words) if (truth := truth_of(word)) is not None}
-        if truths and 2 * len(truths) >= len(words):
-            return {column: truths}
-    return {}
+def _read_truths(column: str, rows: Sequence[Row]) -> dict[str, bool]:
+    """Return the column's words for yes and no with their meanings; nothing if they are fewer than half of its distinct words."""
+    words = {fold(str(row[column])): str(row[column]) for row in rows if row[column]}.values()
+    truths = {}
+    for word in sorted(words):
+        truth = truth_of(word)
+        if truth is not None:
+            truths[word] = truth
+    return truths if 2 * len(truths) >= len(words) else {}
 
 
 def with_attributes(
@@ -151,25 +175,30 @@ def with_attributes(
     readings: Mapping[str, Reading],
     roles: Mapping[str, Sequence[str]],
 ) -> dict[str, Proposal | None]:
-    """Add proposals for the service packs, updates and editions of the chosen system and application."""
-    proposals, order = dict(others), [profile.name for profile in profiles]
+    """Return `others`, the field proposed for each column, with those for service packs, updates and editions added.
+
+    The header or the position of such a column decides whether it belongs to the operating system or to the application.
+    """
+    proposals = dict(others)
+    headers = [profile.name for profile in profiles]
     chosen = {role: [readings[role].column] for role in WITH_RELEASES if role in readings}
     for profile in profiles:
-        before = others[profile.name]
-        for attribute in ("service_pack", "cumulative_update", "edition") if before is None or before.item is None else ():
+        earlier = others[profile.name]
+        is_about_one_item = earlier is not None and earlier.item is not None
+        if is_about_one_item or profile.name in roles.get("system pack", ()):
+            continue
+        for attribute in ("service_pack", "cumulative_update", "edition"):
             subject = subject_of(profile.name.rpartition(" - ")[2], attribute)
-            role = owner_of(profile.name, subject, chosen, order) if subject is not None else None
-            if (
-                role in chosen
-                and (field := f"{_PREFIXES[role]}.{attribute}") in FIELDS
-                and profile.name not in roles.get("system pack", ())
-            ):
-                proposals[profile.name] = field_proposal(profile, field)
+            role = owner_of(profile.name, subject, chosen, headers) if subject is not None else None
+            if role in chosen:
+                field = f"{_PREFIXES[role]}.{attribute}"
+                if field in FIELDS:
+                    proposals[profile.name] = field_proposal(profile, field)
     return proposals
 
 
 def lines_of_others(
-    profiles: Sequence[ColumnProfile], others: Mapping[str, Proposal | None], lines: Mapping[str, Line], kind: str
+    profiles: Sequence[ColumnProfile], others: Mapping[str, Proposal | None], lines: Mapping[str, Line], row_kind: str
 ) -> dict[str, Line]:
     """Return the lines for the remaining columns, based on their names and values. No field is mapped twice."""
     new_lines: dict[str, Line] = {}
@@ -179,34 +208,49 @@ def lines_of_others(
         proposal = others[profile.name]
         if proposal is None or not proposal.is_certain:
             continue
-        place = (proposal.table or proposal.field, proposal.item)
-        readable = proposal.listing is None or (proposal.listing == "nodes" if kind == "node" or proposal.item is None else True)
-        if place in used or not readable or (proposal.field == "nodes.name" and proposal.item is None):
-            continue
-        used.add(place)
-        about = f", item: {proposal.item or 'all'}" if proposal.listing is not None and kind == "deployment" else ""
-        if proposal.table == "hypervisors":
-            # Such columns also list hardware models, so values that are not hypervisors are ignored.
-            new_lines[profile.name] = Line(f"{{names: hypervisors, others: ignored{about}}}")
-        elif "notes" in roles_of([profile.name]):
-            # A note counts only if it is nothing but such a value.
-            field = SERVICE if proposal.table == TABLES["service"] else proposal.field
-            new_lines[profile.name] = Line(f"{{field: {field}, others: ignored{about}}}")
-        elif proposal.table is not None:
-            about += _empty_words(profile.values) if proposal.table != TABLES["service"] else ""
-            new_lines[profile.name] = Line(f"{{names: {proposal.table}{about}}}", proposal.table, proposal.unrecognised)
-        else:
-            column = Column(profile.name, (str(proposal.field),))
-            silent = [text for text, _ in profile.values if is_placeholder(text)] if not is_name_of_item(str(proposal.field)) else []
-            nothing = [text for text in silent if column.meaning(text) is None]
-            about += f", unknown: [{', '.join(map(quoted, nothing))}]" if nothing else ""
-            new_lines[profile.name] = Line(
-                f"{{field: {proposal.field}{about}}}" if about else str(proposal.field), unrecognised=proposal.unrecognised
-            )
+        target = (proposal.table or proposal.field, proposal.item)
+        if target not in used and _can_be_mapped(proposal, row_kind):
+            used.add(target)
+            new_lines[profile.name] = _line_of_proposal(profile, proposal, row_kind)
     return new_lines
 
 
-def _empty_words(texts: UnrecognisedTexts) -> str:
+def _can_be_mapped(proposal: Proposal, row_kind: str) -> bool:
+    """Whether the proposed field fits the rows. A list other than `nodes` needs rows of deployments, and a number in the header."""
+    if proposal.field == "nodes.name" and proposal.item is None:
+        return False  # The column of machine names is chosen with the key.
+    if proposal.listing in (None, "nodes"):
+        return True
+    return row_kind != "node" and proposal.item is not None
+
+
+def _line_of_proposal(profile: ColumnProfile, proposal: Proposal, row_kind: str) -> Line:
+    options = ""
+    if proposal.listing is not None and row_kind == "deployment":
+        options = f", item: {proposal.item or 'all'}"
+    if proposal.table == "hypervisors":
+        # Such columns also list hardware models, so values that are not hypervisors are ignored.
+        return Line(f"{{names: hypervisors, others: ignored{options}}}")
+    if "notes" in roles_of([profile.name]):
+        # A note counts only if it is nothing but a value of the field.
+        field = SERVICE if proposal.table == TABLES["service"] else proposal.field
+        return Line(f"{{field: {field}, others: ignored{options}}}")
+    if proposal.table is not None:
+        if proposal.table != TABLES["service"]:
+            options += _write_unknown_option(profile.values)
+        return Line(f"{{names: {proposal.table}{options}}}", proposal.table, proposal.unrecognised)
+
+    field = str(proposal.field)
+    if not is_name_of_item(field):
+        column = Column(profile.name, (field,))
+        placeholders = [text for text, _ in profile.values if is_placeholder(text)]
+        unknown = [text for text in placeholders if column.meaning(text) is None]
+        if unknown:
+            options += f", unknown: [{', '.join(map(quoted, unknown))}]"
+    return Line(f"{{field: {field}{options}}}" if options else field, unrecognised=proposal.unrecognised)
+
+
+def _write_unknown_option(texts: UnrecognisedTexts) -> str:
     """Return the `unknown` entry for texts that stand for an empty cell."""
     empty = [quoted(text) for text, _ in texts if EMPTY.fullmatch(text)]
     return f", unknown: [{', '.join(empty)}]" if empty else ""

@@ -1,4 +1,11 @@
-"""Decide what a starter mapping does with each column. `writing.py` writes the result as YAML."""
+"""Decide what a starter mapping does with each column of an inventory. `writing.py` writes the result as YAML.
+
+For the headers `Cluster, Host, OS`, the draft has `Cluster` as the key that groups rows into clusters, `Host` as the machine's name, and
+`OS` as the operating system. It is made from a *profile* of each column (its most frequent values) and some sample rows.
+
+A *role* is what a column seems to hold: `machine`, `cluster`, `system` (the operating system), `product` (the application), `service`
+(the cluster software), `platform` (the hypervisor) and so on.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +51,9 @@ class MappingDraft(NamedTuple):
     profiles: list[ColumnProfile]
     """The columns whose header is not the name of a field."""
     roles: dict[str, list[str]]
+    """The columns that may have each role."""
     readings: dict[str, Reading]
+    """The column that was chosen for `system`, `product`, `service` and `platform`, and how to read it."""
     others: Mapping[str, Proposal | None]
     """The field that each column may hold, judged by that column alone."""
     spread: bool
@@ -56,13 +65,15 @@ class MappingDraft(NamedTuple):
     labels: list[str]
     node_count: str | None
     lines: dict[str, Line]
+    """The entry under `columns` for each mapped column."""
     taken: set[str]
-    """The columns that are used, apart from having a line."""
+    """The columns that are used in another way, such as for the key or a label."""
 
     @property
     def free(self) -> list[ColumnProfile]:
         """The columns that are not used so far."""
-        return [profile for profile in self.profiles if profile.name not in self.lines and profile.name not in self.taken]
+        used = self.taken.union(self.lines)
+        return [profile for profile in self.profiles if profile.name not in used]
 
     @property
     def has_nodes(self) -> bool:
@@ -73,21 +84,24 @@ class MappingDraft(NamedTuple):
 def draft_mapping(
     profiles: Sequence[ColumnProfile], tables: Mapping[str, NamesTable], rows: Sequence[Row], *, host_version: str | None
 ) -> MappingDraft:
-    """Give each column its use. Every step takes only columns that the earlier ones left free."""
-    exact = [profile for profile in profiles if is_field_name(profile.name)]
-    draft = _choose_layout([profile for profile in profiles if profile not in exact], tables, rows)
+    """Give each column its use. `host_version` is the column of a joined sheet with the hypervisor's version.
+
+    The steps fill `draft.lines` and `draft.taken` in place, so `draft.free` shrinks: an earlier step has the first choice of columns.
+    """
+    named_after_fields = [profile for profile in profiles if is_field_name(profile.name)]
+    draft = _choose_layout([profile for profile in profiles if profile not in named_after_fields], tables, rows)
     key, roles, readings, lines = draft.key, draft.roles, draft.readings, draft.lines
     if key.machine:
         lines[key.machine] = Line("nodes.name")
     lines.update(lines_of_readings(readings, roles, tables, key.rows))
-    lines.update(lines_of_fields(exact, key.rows))
+    lines.update(lines_of_fields(named_after_fields, key.rows))
     lines.update(lines_of_flags(roles, rows, key.rows, ask_software=not key.groups_machines and "service" not in readings))
     lines.update(lines_of_purchases(draft.free, readings, key.rows))
     others = with_attributes(draft.others, draft.profiles, readings, roles)
     lines.update(lines_of_others(draft.free, others, lines, key.rows))
     has_cluster_name = any("cluster.name" in line.target for line in lines.values())
     if key.groups_machines and key.key[-1] in roles["cluster"] and not has_cluster_name:
-        lines.setdefault(key.key[-1], _cluster_name(key.key[-1], rows))
+        lines.setdefault(key.key[-1], _write_cluster_name_line(key.key[-1], rows))
     if host_version is not None:
         lines[host_version] = Line("{names: hypervisors}")
     else:
@@ -101,7 +115,8 @@ def draft_mapping(
     for role, reading in extra_readings(unused, roles, tables, rows):
         lines[reading.column] = line_of_extra(role, reading, key.rows)
         draft.taken.update(reading.columns)
-    if not any(TABLES["product"] in line.target or "workload." in line.target for line in lines.values()):
+    has_application = any(TABLES["product"] in line.target or "workload." in line.target for line in lines.values())
+    if not has_application:
         lines.update(lines_of_presence(draft.free, tables[TABLES["product"]]))
     return draft._replace(others=others)
 
@@ -113,11 +128,11 @@ def _choose_layout(profiles: list[ColumnProfile], tables: Mapping[str, NamesTabl
     others: dict[str, Proposal | None] = dict.fromkeys(headers)
     if not _is_export_of_hypervisor(profiles):
         others = {profile.name: proposal_of(profile, tables) for profile in profiles}
-    roles, others, spread = _with_items(roles_from_profiles(profiles, tables), others)
+    roles, others, spread = _detect_numbered_nodes(roles_from_profiles(profiles, tables), others)
     readings = best_readings(roles, tables, rows, headers)
     read = {column for reading in readings.values() for column in reading.columns}
 
-    doubted = rejected_cluster_columns(roles, rows, _releases("system", readings, tables, rows), headers)
+    doubted = rejected_cluster_columns(roles, rows, _list_releases("system", readings, tables, rows), headers)
     roles["cluster"] = [column for column in roles.get("cluster", ()) if column not in doubted]
     key = proposed_key(roles, rows)
     if key is None:
@@ -127,9 +142,9 @@ def _choose_layout(profiles: list[ColumnProfile], tables: Mapping[str, NamesTabl
     if spread:
         key = key._replace(rows="deployment")
 
-    instance = _instance(key, roles, readings, rows, _releases("product", readings, tables, rows))
-    labels = _labels(roles, key, rows)
-    node_count = next((column for column in roles.get("count", ()) if _numbers(column, profiles)), None)
+    instance = _choose_instance_columns(key, roles, readings, rows, _list_releases("product", readings, tables, rows))
+    labels = _choose_labels(roles, key, rows)
+    node_count = next((column for column in roles.get("count", ()) if _holds_integers(column, profiles)), None)
     taken = {*key.key, *labels, *instance, *read, *doubted}
     if node_count is not None:
         taken.add(node_count)
@@ -140,17 +155,18 @@ def _is_export_of_hypervisor(profiles: Sequence[ColumnProfile]) -> bool:
     return bool(tool_of([profile.name for profile in profiles]).hypervisor)
 
 
-def _labels(roles: Mapping[str, Sequence[str]], key: KeyProposal, rows: Sequence[Row]) -> list[str]:
-    """Return the columns to group by. The first is the owner, so the environment is never the only one."""
+def _choose_labels(roles: Mapping[str, Sequence[str]], key: KeyProposal, rows: Sequence[Row]) -> list[str]:
+    """Return the columns by which reports group systems. The first counts as the owner, so the environment is never the only one."""
 
     def first(columns: Iterable[str]) -> list[str]:
         return [column for column in columns if column not in (key.key[-1], key.machine)][:1]
 
-    # In a list of cluster roles, the owner is the node that runs one.
+    # In a list of clustered services, "owner" is the node that runs one. A column of machine names is therefore no team.
     machines = {row.get(key.machine or "") for row in rows}
     teams = []
     for column in roles.get("owner", ()):
-        if not rows or any(row[column] not in machines for row in rows if row[column]):
+        cells = (row[column] for row in rows if row[column])
+        if not rows or not machines.issuperset(cells):
             teams.append(column)
     owners = first(roles.get("customer", ())) + first(teams)
     if not owners:
@@ -159,10 +175,10 @@ def _labels(roles: Mapping[str, Sequence[str]], key: KeyProposal, rows: Sequence
     return list(dict.fromkeys(owners + environment))
 
 
-def _with_items(
+def _detect_numbered_nodes(
     roles: dict[str, list[str]], others: dict[str, Proposal | None]
 ) -> tuple[dict[str, list[str]], dict[str, Proposal | None], bool]:
-    """Return roles and proposals, and whether numbers in the headers spread the nodes of a cluster over columns."""
+    """Return the adjusted roles and proposals, and whether a row has several nodes, under headers such as `Node 1` and `Node 2`."""
     numbered = {}
     for name, proposal in others.items():
         if proposal is not None and proposal.item is not None and proposal.listing == "nodes":
@@ -177,7 +193,7 @@ def _with_items(
     return roles, others | unnumbered, False
 
 
-def _releases(role: str, readings: Mapping[str, Reading], tables: Mapping[str, NamesTable], rows: Sequence[Row]) -> list[object]:
+def _list_releases(role: str, readings: Mapping[str, Reading], tables: Mapping[str, NamesTable], rows: Sequence[Row]) -> list[object]:
     """Return the release of the system, or of the product, that each row gives."""
     if role not in readings:
         return [None] * len(rows)
@@ -187,7 +203,7 @@ def _releases(role: str, readings: Mapping[str, Reading], tables: Mapping[str, N
     return [releases.get(text or "") for text in texts]
 
 
-def _instance(
+def _choose_instance_columns(
     key: KeyProposal, roles: Mapping[str, Sequence[str]], readings: Mapping[str, Reading], rows: Sequence[Row], releases: Sequence[object]
 ) -> list[str]:
     """Return the columns that distinguish instances: their name, or the product if one machine has several releases."""
@@ -206,50 +222,63 @@ def _instance(
     return readings["product"].columns
 
 
-def _cluster_name(column: str, rows: Sequence[Row]) -> Line:
+def _write_cluster_name_line(column: str, rows: Sequence[Row]) -> Line:
     """Map the key to `cluster.name`, so that a cluster with only one listed node is still known to be a cluster."""
-    none = sorted({text for row in rows if (text := row[column]) and not names_cluster(text)})
-    target = f"{{field: cluster.name, unknown: [{', '.join(map(quoted, none))}]}}" if none else "cluster.name"
+    texts = filter(None, {row[column] for row in rows})
+    placeholders = sorted(text for text in texts if not names_cluster(text))
+    target = f"{{field: cluster.name, unknown: [{', '.join(map(quoted, placeholders))}]}}" if placeholders else "cluster.name"
     return Line(target, comment="delete this line if you change the key")
 
 
 def _key_from_profiles(
     profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], others: Mapping[str, Proposal | None], spread: bool, fullest: int
 ) -> KeyProposal:
-    """Choose a key from the profiles alone: a column with a cluster header, or else the first with unique values.
+    """Choose a key where the headers gave none: a cluster column, else one with unique values, else one of machine names.
 
     `fullest` is the number of values in the fullest column.
     """
-    filled = {profile.name: profile for profile in profiles if profile.values and not is_flag(profile)}
-    hosts = [
-        name
-        for name, proposal in others.items()
-        if proposal is not None and proposal.field == "nodes.name" and proposal.item is None and name in filled
-    ]
-    named = [name for name in roles.get("cluster", ()) if name in filled and name not in hosts]
-    alone = [profile.name for profile in filled.values() if _identifies_rows(profile, fullest) and profile.name not in hosts]
+    with_values = [profile for profile in profiles if profile.values]
+    usable = {profile.name: profile for profile in with_values if not is_flag(profile)}
+    named_hosts = [name for name, proposal in others.items() if _names_the_machine(proposal)]
+    hosts = [name for name in named_hosts if name in usable]
+    candidates = [name for name in usable if name not in hosts]
+    clusters = [name for name in roles.get("cluster", ()) if name in candidates]
+    unique = [name for name in candidates if _identifies_rows(usable[name], fullest)]
     # Names make a better key than numbers and addresses.
-    alone.sort(key=lambda name: all(NO_NAME.fullmatch(text) for text, _ in filled[name].values))
-    key = next(iter((*named, *alone, *hosts)), None)
+    unique.sort(key=lambda name: all(NO_NAME.fullmatch(text) for text, _ in usable[name].values))
+    key = next(iter((*clusters, *unique, *hosts)), None)
     if key is None:
         return KeyProposal("node", (ROW_NUMBER,), ROW_NUMBER, "no column identifies a system: the rows are numbered")
-    profile = filled[key]
-    has_facts = any(proposal is not None and proposal.is_certain for name, proposal in others.items() if name != key)
-    if not (named or hosts or spread) and (roles.get("system") or roles.get("product") or not has_facts):
+
+    other_proposals = [proposal for name, proposal in others.items() if name != key]
+    has_facts = any(proposal is not None and proposal.is_certain for proposal in other_proposals)
+    shows_grouping = clusters or hosts or spread
+    rows_may_be_machines = roles.get("system") or roles.get("product") or not has_facts
+    if rows_may_be_machines and not shows_grouping:
         return KeyProposal("node", (key,), key, "no cluster column found: each row is checked on its own")
+    profile = usable[key]
     why = "one row per deployment" if profile.different == profile.filled else f"{profile.different} deployments in {profile.filled} rows"
     if hosts and not spread:
         return KeyProposal("node", (key,), hosts[0], why)
     return KeyProposal("deployment", (key,), machine=None, why=why)
 
 
+def _names_the_machine(proposal: Proposal | None) -> bool:
+    """Whether a column has the name of the row's only machine, and not that of one of several numbered nodes."""
+    return proposal is not None and proposal.field == "nodes.name" and proposal.item is None
+
+
 def _identifies_rows(profile: ColumnProfile, fullest: int) -> bool:
     """Whether most rows have a value in a column, and no value is repeated. In a large inventory, not all values were counted."""
-    return profile.values[0][1] == 1 and profile.filled > _KEY_SHARE * fullest
+    _, highest_count = profile.values[0]
+    return highest_count == 1 and profile.filled > _KEY_SHARE * fullest
 
 
-def _numbers(name: str, profiles: Sequence[ColumnProfile]) -> bool:
+def _holds_integers(name: str, profiles: Sequence[ColumnProfile]) -> bool:
     """Whether most cells of a column are integers. An odd cell is reported later and does not disqualify the column."""
     values = next(profile.values for profile in profiles if profile.name == name)
-    integers = sum(rows for text, rows in values if text.isdigit() or WHOLE_WITH_POINT.match(text))
+    integers = 0
+    for text, rows in values:
+        if text.isdigit() or WHOLE_WITH_POINT.match(text):
+            integers += rows
     return 2 * integers > sum(rows for _, rows in values)

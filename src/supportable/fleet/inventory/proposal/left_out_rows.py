@@ -1,4 +1,9 @@
-"""Propose `leave_out` entries for the rows of an inventory that are not servers in use."""
+"""Propose the `leave_out` lines of a mapping, which skip the rows of an inventory that are not servers in use.
+
+Templates of virtual machines run nothing, so they are skipped at once. Retired machines and desktops are only offered, in a comment:
+
+    # leave_out: {Status: ["Retired"]}   # 1 row of retired machines
+"""
 
 from __future__ import annotations
 
@@ -19,17 +24,28 @@ _Words = Mapping[str, Mapping[str, int]]
 def left_out_lines(
     roles: Mapping[str, Sequence[str]], profiles: Sequence[ColumnProfile], rows: Sequence[Row], system: str | None
 ) -> list[str]:
-    """Exclude templates and placeholders, which run nothing, and suggest excluding retired machines and desktops."""
+    """Return the lines. `roles` lists the columns by what they seem to hold, and `system` is the column of operating systems."""
     values = {profile.name: profile.values for profile in profiles}
-    templates = {name: {text: count for text, count in values[name] if text.lower() == "true"} for name in roles.get("template", ())}
-    gone = {name: {text: count for text, count in values[name] if means_retired(text)} for name in roles.get("status", ())}
-    systems = Counter(row[system] for row in rows) if system is not None else Counter()
-    desktops = {system or "": {text: count for text, count in systems.most_common() if text and desktop_named(text)}}
-    offered = [f"{_rows(words)} of {what}" for words, what in ((gone, "retired machines"), (desktops, "desktops")) if _any(words)]
-    lines = [f"# leave_out: {spell_leave_out({**templates, **gone, **desktops})}   # {'; '.join(offered)}"] if offered else []
-    if _any(templates):
-        also = "; delete this line if you enable the one above" if offered else ""
-        lines.append(f"leave_out: {spell_leave_out(templates)}   # {_rows(templates)} of templates or placeholders{also}")
+    templates, retired, desktops = {}, {}, {}
+    for name in roles.get("template", ()):
+        templates[name] = {text: count for text, count in values[name] if text.lower() == "true"}
+    for name in roles.get("status", ()):
+        retired[name] = {text: count for text, count in values[name] if means_retired(text)}
+    if system is not None:
+        systems = Counter(filter(None, (row[system] for row in rows)))
+        desktops[system] = {text: count for text, count in systems.most_common() if desktop_named(text)}
+
+    lines = []
+    offers = [
+        f"{_describe_row_count(words)} of {what}"
+        for words, what in ((retired, "retired machines"), (desktops, "desktops"))
+        if _excludes_rows(words)
+    ]
+    if offers:
+        lines.append(f"# leave_out: {spell_leave_out({**templates, **retired, **desktops})}   # {'; '.join(offers)}")
+    if _excludes_rows(templates):
+        also = "; delete this line if you enable the one above" if offers else ""
+        lines.append(f"leave_out: {spell_leave_out(templates)}   # {_describe_row_count(templates)} of templates or placeholders{also}")
     return lines
 
 
@@ -38,11 +54,12 @@ def means_retired(status: str) -> bool:
     return joined(status) in map(joined, known_exports()["retired"])
 
 
-def _any(words: _Words) -> bool:
+def _excludes_rows(words: _Words) -> bool:
     return any(words.values())
 
 
-def _rows(words: _Words) -> str:
+def _describe_row_count(words: _Words) -> str:
+    """Say how many rows are excluded. Several columns may exclude the same row, so then only the least number is known."""
     counts = [sum(text_counts.values()) for text_counts in words.values() if text_counts]
     return many(max(counts), "row") + (" or more" if len(counts) > 1 else "")
 

@@ -1,4 +1,8 @@
-"""Preview the clusters that each candidate key would form from the first rows, to help the user choose a key."""
+"""Show how each possible key would group the first rows of an inventory into clusters, to help the user choose one.
+
+A key is the column, or columns, whose cells are equal for the machines of one cluster. A preview has the `key`, a `summary` in words,
+and the first `clusters`, each like `{"name": "c1", "rows": 2, "machines": ["a1", "a2"]}`.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,7 @@ _COLUMNS_AT_MOST, _CLUSTERS_SHOWN, _MACHINES_SHOWN, _LETTERS = 150, 6, 4, 60
 
 
 def cluster_previews(inventory: Inventory, proposed: str) -> list[dict[str, Any]]:
-    """Return plain values for the proposed key and each column that groups rows: `key`, `summary`, and the first `clusters`."""
+    """Return a preview for the key of the `proposed` mapping (as YAML), and for each other column that groups rows."""
     try:
         mapping = read_mapping(proposed, "")
     except MappingError:
@@ -30,27 +34,31 @@ def cluster_previews(inventory: Inventory, proposed: str) -> list[dict[str, Any]
     rows = rows_of(inventory, columns, ROWS_AT_MOST)
     # With `without_key: above`, the key's own cells do not show the clusters.
     hidden = mapping.key if mapping.without_key == "above" else None
-    keys = [key for key in dict.fromkeys([mapping.key, *((name,) for name in columns)]) if key and key != hidden]
-    return [preview for key in keys if mapping.machine not in key and (preview := _preview(key, mapping.machine, rows)) is not None]
+    previews = []
+    for key in dict.fromkeys([mapping.key, *((name,) for name in columns)]):
+        if not key or key == hidden or mapping.machine in key:
+            continue
+        if preview := _preview(key, mapping.machine, rows):
+            previews.append(preview)
+    return previews
 
 
 def _preview(key: Sequence[str], machine: str | None, rows: Sequence[Row]) -> dict[str, Any] | None:
+    """Return the preview for one key, or `None` if no two rows share it."""
     groups: dict[str, list[str]] = {}
-    for row in (row for row in rows if names_cluster(row[key[-1]])):
-        groups.setdefault("/".join(row[name] or "" for name in key), []).append((row[machine] if machine else None) or "")
+    for row in rows:
+        if names_cluster(row[key[-1]]):
+            cluster = "/".join(row[name] or "" for name in key)
+            member = row[machine] if machine else None
+            groups.setdefault(cluster, []).append(member or "")
     sizes: Counter[str | None] = Counter({name: len(members) for name, members in groups.items()})
     if max(sizes.values(), default=0) < 2:
         return None
     summary = clusters_in_words(sizes, len(rows) - sizes.total())
-    return {
-        "key": list(key),
-        "summary": summary + (f", in the first {len(rows)} rows" if len(rows) == ROWS_AT_MOST else ""),
-        "clusters": [
-            {
-                "name": redact(name)[:_LETTERS],
-                "rows": len(members),
-                "machines": [member[:_LETTERS] for member in members[:_MACHINES_SHOWN] if member],
-            }
-            for name, members in list(groups.items())[:_CLUSTERS_SHOWN]
-        ],
-    }
+    if len(rows) == ROWS_AT_MOST:
+        summary += f", in the first {len(rows)} rows"
+    clusters = []
+    for name, members in list(groups.items())[:_CLUSTERS_SHOWN]:
+        machines = [member[:_LETTERS] for member in members[:_MACHINES_SHOWN] if member]
+        clusters.append({"name": redact(name)[:_LETTERS], "rows": len(members), "machines": machines})
+    return {"key": list(key), "summary": summary, "clusters": clusters}

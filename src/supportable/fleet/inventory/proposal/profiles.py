@@ -1,4 +1,9 @@
-"""Profile the columns of an inventory to generate a starter mapping. Only the first rows are sampled, so rare values can be missed."""
+"""Sample an inventory (a table of servers), to propose a mapping for it or to tell whether it names any releases.
+
+A column's *profile* has its most frequent values with their row counts, such as `(("RHEL 8.6", 2), ("RHEL 7.9", 1))`. From these and the
+header, `columns/` guesses the column's *role*: `machine`, `system` (the operating system), `product` (the application) and so on.
+Only the first rows are sampled, so rare values can be missed.
+"""
 
 from __future__ import annotations
 
@@ -38,10 +43,10 @@ def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> t
     import pyarrow
 
     types = inventory.columns()
-    counted: dict[str, Counter[str]] = {name: Counter() for name in types}
+    value_counts: dict[str, Counter[str]] = {name: Counter() for name in types}
     filled = dict.fromkeys(types, 0)
     rows = 0
-    share = max(rows_at_most // max(len(inventory.sources), 1), 1000)
+    rows_per_file = max(rows_at_most // max(len(inventory.sources), 1), 1000)
     for source in inventory.sources:
         names = [name for name in source.columns() if name in types]
         if not names:
@@ -52,19 +57,20 @@ def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> t
                 try:
                     texts = text_column(column)
                 except pyarrow.ArrowException:
+                    # The column holds no text, but lists, say. Its cells are only counted.
                     filled[name] += len(column) - column.null_count
                     continue
                 filled[name] += len(texts) - texts.null_count
-                if len(counted[name]) < _DIFFERENT_AT_MOST:
+                if len(value_counts[name]) < _DIFFERENT_AT_MOST:
                     counts = texts.drop_null().value_counts()
-                    counted[name].update(dict(zip(counts.field(0).to_pylist(), counts.field(1).to_pylist(), strict=True)))
+                    value_counts[name].update(dict(zip(counts.field(0).to_pylist(), counts.field(1).to_pylist(), strict=True)))
             seen += batch.num_rows
-            if seen >= share:
+            if seen >= rows_per_file:
                 break
         rows += seen
     profiles = []
     for name, kind in types.items():
-        by_frequency = sorted(counted[name].items(), key=lambda entry: (-entry[1], entry[0]))
+        by_frequency = sorted(value_counts[name].items(), key=lambda entry: (-entry[1], entry[0]))
         frequent = tuple(by_frequency[:_FREQUENT])
         profiles.append(ColumnProfile(name=name, type=kind, values=frequent, different=len(by_frequency), filled=filled[name], rows=rows))
     return tuple(profiles)
@@ -76,18 +82,18 @@ def rows_of(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS
 
     rows: list[dict[str, str | None]] = []
     for source in inventory.sources:
-        here = [name for name in names if name in source.columns()]
-        if not here:
+        present = [name for name in names if name in source.columns()]
+        if not present:
             continue
-        for batch in source.batches(here, {}, Tally()):
+        for batch in source.batches(present, {}, Tally()):
             texts = {}
-            for name, column in zip(here, batch.columns, strict=True):
+            for name, column in zip(present, batch.columns, strict=True):
                 try:
                     texts[name] = text_column(column).to_pylist()
                 except pyarrow.ArrowException:
                     texts[name] = [None] * batch.num_rows
-            nothing = dict.fromkeys(names)
-            rows += [nothing | dict(zip(texts, row, strict=True)) for row in zip(*texts.values(), strict=True)]
+            empty_row = dict.fromkeys(names)
+            rows += [empty_row | dict(zip(texts, row, strict=True)) for row in zip(*texts.values(), strict=True)]
             if len(rows) >= rows_at_most:
                 return rows[:rows_at_most]
     return rows
@@ -99,8 +105,8 @@ def propose_mapping(inventory: Inventory) -> str:
     name = Path(table_or_file).name.split(".")[0] or "inventory"
     profiles, tables = profile_columns(inventory), load_names()
     if not any(profile.filled for profile in profiles):
-        raise _without_rows(inventory)
-    proposal = proposed_mapping(name, profiles, tables, _sample(inventory, profiles), _hosts(inventory), inventory.sheet)
+        raise _explain_missing_rows(inventory)
+    proposal = proposed_mapping(name, profiles, tables, _sample_rows(inventory, profiles), _find_hosts_sheet(inventory), inventory.sheet)
     if inventory.missing_headers:
         proposal += "# The inventory has no header, so columns are named by position. Map each one that describes the systems.\n"
     if secrets := inventory.secret_columns():
@@ -108,7 +114,7 @@ def propose_mapping(inventory: Inventory) -> str:
     return proposal
 
 
-def _without_rows(inventory: Inventory) -> InventoryError:
+def _explain_missing_rows(inventory: Inventory) -> InventoryError:
     """Return the error for an inventory that has no rows, or only rows that are skipped."""
     tally = Tally()
     for source in inventory.sources:
@@ -125,7 +131,7 @@ def machines_with_releases(inventory: Inventory) -> tuple[int, int]:
     """Count the sampled machines for which a proposed mapping would find a release, and the rows that only repeat one of them."""
     profiles, tables = profile_columns(inventory), load_names()
     roles = roles_from_profiles(profiles, tables)
-    rows = _sample(inventory, profiles)
+    rows = _sample_rows(inventory, profiles)
     distinct = rows
     if roles.get("machine"):
         # A sheet of disks or network cards has several rows for a machine. Its instances and applications each count.
@@ -138,7 +144,7 @@ def machines_with_releases(inventory: Inventory) -> tuple[int, int]:
     return max((reading.releases for reading in readings.values()), default=0), len(rows) - len(distinct)
 
 
-def _sample(inventory: Inventory, profiles: Sequence[ColumnProfile]) -> list[dict[str, str | None]]:
+def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile]) -> list[dict[str, str | None]]:
     """Return the first rows of the columns that may have a role or hold versions."""
     roles = roles_from_profiles(profiles, load_names())
     wanted = [column for columns in roles.values() for column in columns]
@@ -150,7 +156,7 @@ def _sample(inventory: Inventory, profiles: Sequence[ColumnProfile]) -> list[dic
     return rows_of(inventory, list(dict.fromkeys(wanted)))
 
 
-def _hosts(inventory: Inventory) -> tuple[Join, str] | None:
+def _find_hosts_sheet(inventory: Inventory) -> tuple[Join, str] | None:
     """Return the join to the sheet of hosts and its version column, if the export has them."""
     columns = inventory.columns()
     for sheet, column, matches, version in tool_of(list(columns)).hosts:
@@ -172,7 +178,8 @@ def likely_release_column(inventory: Inventory) -> str | None:
     for role, field in RELEASES.items():
         table = tables[TABLES[role]]
         for name in roles.get(role, ()):
-            releases[name] = sum(count for text, count in values[name] if field in (table.meaning(text) or {}))
+            meanings = [(table.meaning(text) or {}, count) for text, count in values[name]]
+            releases[name] = sum(count for meaning, count in meanings if field in meaning)
         versions += roles.get(f"{role} version", ())
     if any(releases.values()):
         return max(releases, key=lambda name: releases[name])

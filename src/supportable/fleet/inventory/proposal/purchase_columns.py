@@ -1,8 +1,18 @@
-"""Propose the lines for columns of extended support. Unless its header names one product, a column is about all products of a row."""
+"""Propose the mapping's entries for columns that say whether extended support was bought.
+
+An *offer* is a kind of extended support, such as Microsoft's ESU. Two kinds of column are recognised:
+
+- The header says `Extended support`, and the cells name offers.
+- The header names an offer, as in `ESU`, and the cells say yes or no.
+
+A column is about both the operating system (the role `system`) and the application (`product`), unless its header names one of them,
+as `DB ESU` does.
+"""
 
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Collection, Sequence
 
 from supportable.facts.fact import ABSENT
@@ -19,26 +29,27 @@ _FIELDS = {"system": SYSTEM_EXTENDED_SUPPORT, "product": APPLICATION_EXTENDED_SU
 _ABOUT_SUPPORT = re.compile(r"(?:ext|extended|erweiterter) ?support|support ?(?:extension|contract)")
 
 
-def lines_of_purchases(profiles: Sequence[ColumnProfile], roles: Collection[str], kind: str) -> dict[str, Line]:
+def lines_of_purchases(profiles: Sequence[ColumnProfile], roles: Collection[str], row_kind: str) -> dict[str, Line]:
     """Return the line of each column that tells what was bought. `roles` holds `system` and `product` if they are read."""
-    columns = {profile: _fields_of(profile.name, roles) for profile in profiles if _tells_purchases(profile)}
+    fields_by_column = {profile: _fields_of(profile.name, roles) for profile in profiles if _tells_purchases(profile)}
+    columns_per_field = Counter(field for fields in fields_by_column.values() for field in fields)
     lines = {}
-    for profile, fields in columns.items():
-        is_shared = any(other != profile and not set(fields).isdisjoint(theirs) for other, theirs in columns.items())
+    for profile, fields in fields_by_column.items():
         if fields:
-            lines[profile.name] = _line(profile, fields, kind, is_shared=is_shared)
+            is_shared = any(columns_per_field[field] > 1 for field in fields)
+            lines[profile.name] = _write_line(profile, fields, row_kind, is_shared=is_shared)
     return lines
 
 
-def _offer(text: str) -> object:
+def _read_offer(text: str) -> object:
     """Return the offer that a text names, `ABSENT` for "no", or `None`."""
     return (read_cell(text, SYSTEM_EXTENDED_SUPPORT, (SYSTEM_EXTENDED_SUPPORT,)).whole or {}).get(SYSTEM_EXTENDED_SUPPORT)
 
 
 def _offer_in_header(header: str) -> str | None:
-    """Return the offer that a header such as `ESU` or `SQL ESU` names."""
+    """Return the offer that a header such as `ESU` or `DB ESU` names."""
     words = [word for word in header_words(header) if _role_of(word) is None]
-    offer = _offer(" ".join(words)) if words and not _is_about_support(header) else None
+    offer = _read_offer(" ".join(words)) if words and not _is_about_support(header) else None
     return offer if isinstance(offer, str) else None
 
 
@@ -56,29 +67,43 @@ def _tells_purchases(profile: ColumnProfile) -> bool:
     if is_about_other_thing(profile.name) or not texts:
         return False
     if _is_about_support(profile.name):
-        return any(isinstance(_offer(text), str) for text in texts)
-    return all(is_placeholder(text) or truth_of(text) is not None for text in texts) and _offer_in_header(profile.name) is not None
+        return any(isinstance(_read_offer(text), str) for text in texts)
+    is_yes_or_no = all(is_placeholder(text) or truth_of(text) is not None for text in texts)
+    return is_yes_or_no and _offer_in_header(profile.name) is not None
 
 
 def _fields_of(header: str, roles: Collection[str]) -> list[str]:
-    named = set(map(_role_of, header_words(header))) - {None}
+    """Return the fields that a column sets: that of the operating system, that of the application, or both."""
+    roles_in_header = set(map(_role_of, header_words(header))) - {None}
     offer = _offer_in_header(header)
-    fields = [field for role, field in _FIELDS.items() if role in roles and (not named or role in named)]
-    return [field for field in fields if offer is None or offer in FIELDS[field].values]
+    fields = []
+    for role, field in _FIELDS.items():
+        fits_header = not roles_in_header or role in roles_in_header
+        is_on_offer = offer is None or offer in FIELDS[field].values
+        if role in roles and fits_header and is_on_offer:
+            fields.append(field)
+    return fields
 
 
-def _line(profile: ColumnProfile, fields: Sequence[str], kind: str, *, is_shared: bool) -> Line:
+def _write_line(profile: ColumnProfile, fields: Sequence[str], row_kind: str, *, is_shared: bool) -> Line:
     """Return a column's line. With `is_shared`, another column has the same fields, so "no" does not mean that nothing was bought."""
     parts = [f"field: {fields[0]}", *(f"also: {field}" for field in fields[1:])]
-    texts = [text for text, _ in profile.values]
-    offer = _offer_in_header(profile.name)
-    bought = [text for text in texts if offer and truth_of(text)]
+    header_offer = _offer_in_header(profile.name)
+    bought, unknown, unrecognised = [], [], []
+    for text, rows in profile.values:
+        offer = _read_offer(text)
+        is_bought = bool(header_offer and truth_of(text))
+        is_unknown = is_shared if offer is ABSENT else is_placeholder(text)
+        if is_bought:
+            bought.append(f"{quoted(text)}: {header_offer}")
+        if is_unknown:
+            unknown.append(quoted(text))
+        if offer is None and not is_bought and not is_unknown:
+            unrecognised.append((text, rows))
     if bought:
-        parts.append(f"values: {{{', '.join(f'{quoted(text)}: {offer}' for text in bought)}}}")
-    silent = [text for text in texts if (is_shared if _offer(text) is ABSENT else is_placeholder(text))]
-    if silent:
-        parts.append(f"unknown: [{', '.join(map(quoted, silent))}]")
-    if kind == "deployment" and fields[0] == SYSTEM_EXTENDED_SUPPORT:
-        parts.append("item: all")
-    unrecognised = tuple((text, rows) for text, rows in profile.values if text not in (*bought, *silent) and _offer(text) is None)
-    return Line(f"{{{', '.join(parts)}}}", unrecognised=unrecognised)
+        parts.append(f"values: {{{', '.join(bought)}}}")
+    if unknown:
+        parts.append(f"unknown: [{', '.join(unknown)}]")
+    if row_kind == "deployment" and fields[0] == SYSTEM_EXTENDED_SUPPORT:
+        parts.append("item: all")  # The row is a whole cluster, and the cell applies to all its nodes.
+    return Line(f"{{{', '.join(parts)}}}", unrecognised=tuple(unrecognised))

@@ -1,4 +1,9 @@
-"""Describe a proposed mapping in two sentences, for a run without a mapping file."""
+"""Tell the user how the columns of an inventory were read, in a run without a mapping file, where the mapping was guessed.
+
+    Read `Cluster` as cluster, `OS` as operating system, `Host` as machine; not used: `Rack`.
+
+A second sentence says how to save the mapping and correct it.
+"""
 
 from __future__ import annotations
 
@@ -23,10 +28,10 @@ _PURCHASES = {SYSTEM_EXTENDED_SUPPORT: "operating system", APPLICATION_EXTENDED_
 
 def describe_proposal(mapping: InventoryMapping, inventory: Inventory) -> tuple[str, str]:
     """Return how the columns were read, and how to save and correct that."""
-    columns = [column for column in mapping.columns if column.name not in mapping.key and column.name != ROW_NUMBER]
-    columns.sort(key=lambda column: _main_field(column) is None)
-    readings = list(dict.fromkeys(f"{_headers(column)} as {_subject(column, columns)}" for column in columns))
-    parts = [_key_words(mapping), *readings[:_SHOWN]]
+    columns = [column for column in mapping.columns if column.name not in (*mapping.key, ROW_NUMBER)]
+    columns.sort(key=lambda column: column.main_field not in _MAIN_FIELDS)
+    readings = list(dict.fromkeys(f"{_list_headers(column)} as {_describe_subject(column, columns)}" for column in columns))
+    parts = [_describe_key(mapping), *readings[:_SHOWN]]
     if len(readings) > _SHOWN:
         parts.append(f"and {len(readings) - _SHOWN} more")
     read = mapping.columns_read()
@@ -41,14 +46,14 @@ def describe_proposal(mapping: InventoryMapping, inventory: Inventory) -> tuple[
     )
 
 
-def _key_words(mapping: InventoryMapping) -> str:
+def _describe_key(mapping: InventoryMapping) -> str:
     if mapping.key == (ROW_NUMBER,):
         return "each row as a system"
     headers = " + ".join(f"`{name}`" for name in mapping.key)
     return f"{headers} as {'name' if mapping.machine in mapping.key else 'cluster'}"
 
 
-def _headers(column: Column) -> str:
+def _list_headers(column: Column) -> str:
     # The keys of one JSON object share a long prefix.
     prefix = column.name.rpartition(".")[0] + "."
     versions = [name.removeprefix(prefix) for name in (column.version_column, column.minor_column) if name]
@@ -58,19 +63,16 @@ def _headers(column: Column) -> str:
     return headers if column.fallback_column is None else f"{headers} or `{column.fallback_column}`"
 
 
-def _main_field(column: Column) -> str | None:
-    return column.main_field if column.main_field in _MAIN_FIELDS else None
-
-
-def _subject(column: Column, columns: Sequence[Column]) -> str:
+def _describe_subject(column: Column, columns: Sequence[Column]) -> str:
     """Return what a column is read as."""
     if column.main_field in _PURCHASES:
-        products = [_PURCHASES[other.main_field] for other in columns if other.name == column.name and other.main_field in _PURCHASES]
+        fields = [other.main_field for other in columns if other.name == column.name]
+        products = [_PURCHASES[field] for field in fields if field in _PURCHASES]
         return f"extended support for the {' and the '.join(products)}"
     if column.of is not None:
         return f"release of {column.of}"
-    if (main := _main_field(column)) is not None:
+    if column.main_field in _MAIN_FIELDS:
         # The only releases that a proposal fills in are those of `windows_builds.py`.
         has_versions = any("nodes.os.release" in meaning for meaning in column.translations.values())
-        return _MAIN_FIELDS[main] + (" (Windows versions as servers)" if has_versions else "")
+        return _MAIN_FIELDS[column.main_field] + (" (Windows versions as servers)" if has_versions else "")
     return "machine" if is_name_of_item(column.main_field) else label(column.main_field)

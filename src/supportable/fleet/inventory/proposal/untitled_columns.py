@@ -1,4 +1,7 @@
-"""Refuse an inventory without a header if a proposed mapping cannot read all of it. Any column might say that fencing is off."""
+"""Refuse an inventory without a header row if the guessed mapping cannot read all of its columns.
+
+Without a title, nothing shows that a column is unimportant: one with `yes` and `no` might say that fencing is off.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +24,11 @@ def refuse_untitled_columns(inventory: Inventory, mapping: InventoryMapping) -> 
             continue
         names = list(source.columns())
         rows = rows_of(inventory, names, ROWS_SAMPLED)
-        unread = [name for name in names if not _is_read(name, {text for row in rows if (text := row[name])}, mapping)]
+        unread = []
+        for name in names:
+            texts = set(filter(None, (row[name] for row in rows)))
+            if not _is_read(name, texts, mapping):
+                unread.append(name)
         if unread:
             message = f"{inventory.missing_headers[source.place]}, and it is not clear what is in {joined(shortened(unread, _SHOWN))}"
             hint = "add a first line with a title for each column, such as `Server`, `Cluster` or `Notes`, and save the file as UTF-8"
@@ -29,11 +36,15 @@ def refuse_untitled_columns(inventory: Inventory, mapping: InventoryMapping) -> 
 
 
 def _is_read(name: str, texts: Collection[str], mapping: InventoryMapping) -> bool:
+    """Whether none of a column's texts would be dropped without a word to the user."""
     if name not in mapping.columns_read():
         return not texts
     # These columns pass over what they do not understand. Any other reports it.
-    lenient = [column for column in mapping.columns if column.name == name and (column.ignore_others or column.is_extra)]
-    return not lenient or all(is_placeholder(text) or _understands(lenient, text) for text in texts)
+    columns = [column for column in mapping.columns if column.name == name]
+    lenient = [column for column in columns if column.ignore_others or column.is_extra]
+    if not lenient:
+        return True
+    return all(is_placeholder(text) or _understands(lenient, text) for text in texts)
 
 
 def _understands(columns: Collection[Column], text: str) -> bool:

@@ -18,9 +18,9 @@ from supportable.policy.tables.exports import exports
 
 def server_releases(texts: Iterable[str], table: NamesTable) -> dict[str, str]:
     """Return the release for each text that is only a version, provided that other texts name Windows Server and none a desktop."""
-    versions, names_a_server = {}, False
-    families = {family_of(release) for _, release in server_builds().values()}
-    shared = {version: name for export in exports() for version, name in export.shared_versions.items()}
+    release_by_text, names_a_server = {}, False
+    server_families = {family_of(release) for _, release in server_builds().values()}
+    names_by_version = {version: name for export in exports() for version, name in export.shared_versions.items()}
     for text in texts:
         if desktop_named(text):
             return {}
@@ -32,13 +32,18 @@ def server_releases(texts: Iterable[str], table: NamesTable) -> dict[str, str]:
                 return {}
             # If one release has the version, the build shows only its service pack.
             release = builds.get(build) or next(iter(builds.values()), None)
-            versions[text] = name_of(SYSTEM, release) if release else shared.get(f"{version}.{build}")
+            release_by_text[text] = name_of(SYSTEM, release) if release else names_by_version.get(f"{version}.{build}")
         else:
-            names_a_server |= family_of((table.meaning(text) or {}).get(SYSTEM)) in families
-    return {text: name for text, name in versions.items() if name and names_a_server}
+            names_a_server |= family_of((table.meaning(text) or {}).get(SYSTEM)) in server_families
+    if not names_a_server:
+        return {}
+    return {text: name for text, name in release_by_text.items() if name}
 
 
 def _version_in(text: str) -> tuple[str, int] | None:
-    """Return the version and the build number, if a text has nothing else."""
-    matches = (export.version_cells.fullmatch(text) for export in exports() if export.version_cells)
-    return next(((match[1], int(match[2])) for match in matches if match and (match[2] or "").isdecimal()), None)
+    """Return the version and the build number if a text has nothing else: `("6.3", 9600)` for `Windows 6.3.9600`."""
+    for export in exports():
+        match = export.version_cells.fullmatch(text) if export.version_cells else None
+        if match and (match[2] or "").isdecimal():
+            return match[1], int(match[2])
+    return None

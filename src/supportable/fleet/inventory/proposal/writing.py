@@ -1,50 +1,44 @@
-"""Generate a starter mapping, as YAML with comments, from column profiles and sample rows.
+"""Write a starter mapping as YAML with comments. A mapping says which column of an inventory (a table of servers) sets which field.
 
-It proposes only what the headers and values show. Unrecognised texts are listed under `names:` for the user to fill in.
+For the headers `Cluster, Host, OS`, its main lines are:
+
+    rows: node
+    key: Cluster
+    columns:
+      Host: nodes.name
+      OS: {names: operating-systems}
+
+`draft.py` makes the decisions, from sample rows and each column's *profile* (its most frequent values). Only what the headers and values
+show is switched on; guesses and questions are written as comments.
 """
 
 from __future__ import annotations
 
-import json
 import re
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from supportable.facts.field_names import TOPOLOGY
-from supportable.facts.fields import fold
 from supportable.files.yaml_text import key_text, keys_text, quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile, Proposal
 from supportable.fleet.inventory.columns.header_roles import lists_guests, tool_of
 from supportable.fleet.inventory.columns.key_columns import Row
-from supportable.fleet.inventory.columns.name_columns import RELEASES, Reading, possible_subjects, version_columns
+from supportable.fleet.inventory.columns.name_columns import RELEASES, possible_subjects, version_columns
 from supportable.fleet.inventory.columns.value_roles import TABLES
-from supportable.fleet.inventory.mapping.cell_values import Meaning, is_placeholder, read_host
-from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import Join, NamesTable
 from supportable.fleet.inventory.proposal.cluster_columns import may_name_host_clusters
-from supportable.fleet.inventory.proposal.column_lines import EMPTY, Line
-from supportable.fleet.inventory.proposal.draft import NAMES_LISTED, NO_NAME, MappingDraft, draft_mapping
+from supportable.fleet.inventory.proposal.column_lines import Line
+from supportable.fleet.inventory.proposal.draft import NO_NAME, MappingDraft, draft_mapping
 from supportable.fleet.inventory.proposal.left_out_rows import left_out_lines
-from supportable.fleet.inventory.proposal.windows_builds import server_releases
+from supportable.fleet.inventory.proposal.names_block import write_names_block
 from supportable.pages.numbers import many
 from supportable.redaction.text import redact_with_accounts
 
 _SHOWN_VALUES = 6
 _SHOWN_LETTERS = 48
-_EXAMPLES = {
-    "operating-systems": "Windows Server 2019",
-    "cluster-services": "Pacemaker",
-    "products": "SQL Server 2019",
-    "hypervisors": "VMware",
-}
-_WITHOUT = {
+_WITHOUT_KEY_COMMENTS = {
     "alone": "a machine without a cluster is checked on its own; or `left-out`; or `above`, to use the cluster in the row above",
     "above": "a machine without a cluster belongs to the cluster in the row above; or `alone`, or `left-out`",
 }
-_OTHER_APPLICATIONS = (
-    "    # `other` checks only the operating system, not this software's end date.\n"
-    "    # To ignore all the rest, add `others: ignored` next to `names: products`."
-)
 _BOUGHT = "Was extended support bought for systems or applications past end of support (`none`, ESU, ELS, LTSS)?"
 _FLEET_QUESTIONS = {
     "cluster.service": ("WSFC", "Do all clusters run the same cluster software (WSFC, Pacemaker, VCS)?"),
@@ -53,7 +47,7 @@ _FLEET_QUESTIONS = {
     "workload.extended_support": ("none", _BOUGHT),
 }
 """Facts that are often the same for a whole fleet, each with the suggested value and the question."""
-_DAY = re.compile(r"(\d\d?)([-./])(\d\d?)\2\d\d")
+_DAY = re.compile(r"(\d\d?)([-./])(\d\d?)\2\d\d")  # `31.01.2026` or `1/2/26`
 
 
 def proposed_mapping(
@@ -71,18 +65,18 @@ def proposed_mapping(
     text += _layout_lines(draft, hosts[0] if hosts else None)
     system = draft.readings.get("system")
     text += left_out_lines(draft.roles, draft.profiles, rows, system.column if system else None)
-    text += _dates(draft.profiles, draft.lines)
+    text += _date_lines(draft.profiles, draft.lines)
     lacks_software = draft.key.groups_machines and _lacks_cluster_software(draft.profiles, draft.lines, tables[TABLES["service"]])
     hypervisor = tool_of(headers).hypervisor if draft.has_nodes else None
     text += _inference_lines(draft, rows)
-    text += _everywhere(draft.lines.values(), hypervisor, lacks_software=lacks_software)
-    text += _columns(draft.lines, headers)
+    text += _everywhere_lines(draft.lines.values(), hypervisor, lacks_software=lacks_software)
+    text += _column_lines(draft.lines, headers)
     if not draft.spread and not any(reading.releases for reading in draft.readings.values()):
         text += _release_offers(draft.free, tables, draft.key.rows)
-    text += _name_lines(draft, tables, rows, headers)
+    text += write_names_block(draft, tables, rows, headers)
     if draft.free:
         text.append("# Not mapped, with their most frequent values:")
-        text += [_comment(profile, draft.others[profile.name]) for profile in draft.free]
+        text += [_describe_unmapped(profile, draft.others[profile.name]) for profile in draft.free]
     return "\n".join(text) + "\n"
 
 
@@ -106,10 +100,12 @@ def _layout_lines(draft: MappingDraft, join: Join | None) -> Iterator[str]:
         yield f"labels: [{', '.join(map(key_text, draft.labels))}]"
 
 
-def _columns(lines: Mapping[str, Line], headers: Sequence[str]) -> list[str]:
+def _column_lines(lines: Mapping[str, Line], headers: Sequence[str]) -> list[str]:
     """Return the columns in the order of the inventory; those of a second sheet come last."""
     entries = [
-        f"  {key_text(name)}: {lines[name].target}{_remark(lines[name])}" for name in dict.fromkeys([*headers, *lines]) if name in lines
+        f"  {key_text(name)}: {lines[name].target}{_format_remark(lines[name])}"
+        for name in dict.fromkeys([*headers, *lines])
+        if name in lines
     ]
     return ["columns:", *entries] if entries else ["columns: {}   # no column was recognised"]
 
@@ -148,7 +144,7 @@ def _key_lines(draft: MappingDraft) -> Iterator[str]:
     key = draft.key
     yield f"key: {keys_text(key.key)}   # {key.why}"
     if key.without is not None:
-        meaning = _WITHOUT[key.without] if key.groups_machines else "a machine without a customer is checked too"
+        meaning = _WITHOUT_KEY_COMMENTS[key.without] if key.groups_machines else "a machine without a customer is checked too"
         yield f"without_key: {key.without}   # {meaning}"
     if key.no_cluster:
         yield f"no_cluster: [{', '.join(key.no_cluster)}]   # these are not the names of clusters"
@@ -200,19 +196,23 @@ def _lacks_cluster_software(profiles: Sequence[ColumnProfile], lines: Mapping[st
     return True
 
 
-def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, lacks_software: bool) -> list[str]:
-    """Ask once for the facts that most answers need and no column provides."""
-    given = " ".join(line.target for line in lines)
+def _everywhere_lines(lines: Iterable[Line], hypervisor: str | None, *, lacks_software: bool) -> list[str]:
+    """Write `everywhere`, the facts for the whole fleet: a question for each that most answers need and no column provides.
+
+    `hypervisor` is known if the inventory was exported from one, and is then stated without asking.
+    """
+    entries_text = " ".join(line.target for line in lines)
     wanted = {
         "cluster.service": lacks_software,
-        "nodes.hypervisor": "nodes.virtual" in given and "hypervisor" not in given and not hypervisor,
-        "nodes.os.extended_support": "operating-systems" in given,
-        "workload.extended_support": "products" in given,
+        "nodes.hypervisor": "nodes.virtual" in entries_text and "hypervisor" not in entries_text and not hypervisor,
+        "nodes.os.extended_support": "operating-systems" in entries_text,
+        "workload.extended_support": "products" in entries_text,
     }
-    questions = {field: _FLEET_QUESTIONS[field] for field, lacking in wanted.items() if lacking and field not in given}
+    unmapped = [field for field in wanted if field not in entries_text]
+    questions = {field: _FLEET_QUESTIONS[field] for field in unmapped if wanted[field]}
     certain = [f"nodes.hypervisor: {hypervisor}"] if hypervisor else []
     # With a hypervisor column, only virtual machines get the default, including those whose host is not listed.
-    if hypervisor and "hypervisors" in given:
+    if hypervisor and "hypervisors" in entries_text:
         certain.append("nodes.virtual: true")
     yaml_lines = list(dict.fromkeys(f"# {question}" for _, question in questions.values()))
     if questions:
@@ -225,11 +225,13 @@ def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, lacks_software
     return yaml_lines
 
 
-def _dates(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> list[str]:
+def _date_lines(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> list[str]:
     """Set the date format if a day above 12 reveals it, and otherwise ask."""
-    if not any("_on" in line.target or ".until" in line.target for line in lines.values()):
+    has_date_field = any("_on" in line.target or ".until" in line.target for line in lines.values())
+    if not has_date_field:
         return []
-    texts = [text for profile in profiles if profile.name in lines for text, _ in profile.values]
+    mapped = [profile for profile in profiles if profile.name in lines]
+    texts = [text for profile in mapped for text, _ in profile.values]
     days = list(filter(None, map(_DAY.match, texts)))
     if not days:
         return []
@@ -243,79 +245,18 @@ def _dates(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> list
     return [f"dates: {day_first if first_is_day else month_first}"]
 
 
-def _name_lines(draft: MappingDraft, tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str]) -> list[str]:
-    """Return the block `names`, with the entries that can be filled in."""
-    return _names(draft.lines.values(), {TABLES["system"]: _suggest_systems(draft.readings, tables, rows, headers)})
-
-
-def _facts_text(facts: Meaning) -> str:
-    pairs = ", ".join(f"{field}: {json.dumps(value)}" for field, value in facts.items())
-    return f"{{{pairs}}}"
-
-
-def _suggest_systems(
-    readings: Mapping[str, Reading], tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str]
-) -> dict[str, tuple[str, str]]:
-    """Return an entry for `names`, with its reason, for each bare version of Windows and each hypervisor among the systems."""
-    if "system" not in readings:
-        return {}
-    texts = Counter(filter(None, map(readings["system"].text, rows)))
-    servers = server_releases((text for text, _ in texts.most_common(NAMES_LISTED)), tables[TABLES["system"]])
-    suggested = {text: (release, "no row names a desktop, so is this a server?") for text, release in servers.items()}
-    if lists_guests(headers):
-        return suggested
-    for text, _ in readings["system"].unrecognised:
-        if host := read_host(text):
-            suggested[text] = (_facts_text(host), "a host")
-    return suggested
-
-
-def _names(lines: Iterable[Line], suggested: Mapping[str, Mapping[str, tuple[str, str]]]) -> list[str]:
-    """List the unrecognised texts for the user to fill in, with the `suggested` entries by table; an empty entry stays unknown."""
-    block: list[str] = []
-    for table, texts in _unrecognised_by_table(lines).items():
-        listed_texts = list(texts.values())
-        block.append(f"  {table}:   # such as `{_EXAMPLES.get(table, 'other')}`")
-        if table == "products":
-            block.append(_OTHER_APPLICATIONS)
-        for text, rows in listed_texts[:NAMES_LISTED]:
-            if text in suggested.get(table, ()):
-                meaning, why = suggested[table][text]
-                block.append(f"    {quoted(text)}: {meaning}   # {many(rows, 'row')}; {why}")
-            else:
-                block.append(f"    {quoted(text)}:   # {many(rows, 'row')}")
-        if len(listed_texts) > NAMES_LISTED:
-            block.append(f"    # and {len(listed_texts) - NAMES_LISTED} more, which `fleet check` lists")
-    return ["names:   # unrecognised values: enter the usual product name after each; empty entries stay unknown", *block] if block else []
-
-
-def _unrecognised_by_table(lines: Iterable[Line]) -> dict[str, dict[str, tuple[str, int]]]:
-    """Return each text that a name could explain, once whatever its case, with its number of rows."""
-    by_table: dict[str, dict[str, tuple[str, int]]] = {}
-    for line in lines:
-        if line.table is None:
-            continue
-        for text, rows in line.unrecognised:
-            if is_placeholder(text) or EMPTY.fullmatch(text):
-                continue
-            if line.table == TABLES["system"] and uncovered_system(text):
-                continue
-            texts = by_table.setdefault(line.table, {})
-            texts.setdefault(fold(text), (redact_with_accounts(text), rows))
-    return by_table
-
-
-def _remark(line: Line) -> str:
+def _format_remark(line: Line) -> str:
     """Return the comment for a line. For a single-field column, it lists the unrecognised values."""
     if line.table is not None or not line.unrecognised:
         return f"   # {line.comment}" if line.comment else ""
-    return f"   # not recognised: {_shown(line.unrecognised)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
+    return f"   # not recognised: {_format_values(line.unrecognised)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
 
 
-def _comment(profile: ColumnProfile, proposal: Proposal | None) -> str:
+def _describe_unmapped(profile: ColumnProfile, proposal: Proposal | None) -> str:
+    """Return the comment on a column that is not mapped: the field that it might hold, and its most frequent values."""
     hint = f" (as {proposal.table or proposal.field})" if proposal is not None else ""
     if profile.values:
-        values = _shown(profile.values)
+        values = _format_values(profile.values)
     elif profile.filled:
         values = "a list or structure"
     else:
@@ -323,7 +264,7 @@ def _comment(profile: ColumnProfile, proposal: Proposal | None) -> str:
     return f"  # {key_text(profile.name)}{hint}: {values}"
 
 
-def _shown(values: Sequence[tuple[str, int]]) -> str:
+def _format_values(values: Sequence[tuple[str, int]]) -> str:
     shown = []
     for value, rows in values[:_SHOWN_VALUES]:
         one_line = redact_with_accounts(" ".join(value.split()))

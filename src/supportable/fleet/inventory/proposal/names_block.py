@@ -1,0 +1,102 @@
+"""Write the `names` block of a starter mapping: the cells that were not recognised, for the user to explain.
+
+Under the name table that failed to read it, such as `operating-systems`, each cell gets an empty entry:
+
+    "Acme OS 3":   # 1 row
+
+An entry is filled in where there is a good guess: for a bare version of Windows, and for a hypervisor among the operating systems.
+"""
+
+from __future__ import annotations
+
+import json
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+
+from supportable.facts.fields import fold
+from supportable.files.yaml_text import quoted
+from supportable.fleet.inventory.columns.header_roles import lists_guests
+from supportable.fleet.inventory.columns.key_columns import Row
+from supportable.fleet.inventory.columns.name_columns import Reading
+from supportable.fleet.inventory.columns.value_roles import TABLES
+from supportable.fleet.inventory.mapping.cell_values import Meaning, is_placeholder, read_host
+from supportable.fleet.inventory.mapping.known_exports import uncovered_system
+from supportable.fleet.inventory.mapping.model import NamesTable
+from supportable.fleet.inventory.proposal.column_lines import EMPTY, Line
+from supportable.fleet.inventory.proposal.draft import NAMES_LISTED, MappingDraft
+from supportable.fleet.inventory.proposal.windows_builds import server_releases
+from supportable.pages.numbers import many
+from supportable.redaction.text import redact_with_accounts
+
+_EXAMPLES = {
+    "operating-systems": "Windows Server 2019",
+    "cluster-services": "Pacemaker",
+    "products": "SQL Server 2019",
+    "hypervisors": "VMware",
+}
+_OTHER_APPLICATIONS = (
+    "    # `other` checks only the operating system, not this software's end date.\n"
+    "    # To ignore all the rest, add `others: ignored` next to `names: products`."
+)
+
+
+def write_names_block(draft: MappingDraft, tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str]) -> list[str]:
+    """Return the block `names`, with the entries that can be filled in."""
+    return _write_entries(draft.lines.values(), {TABLES["system"]: _suggest_systems(draft.readings, tables, rows, headers)})
+
+
+def _write_entries(lines: Iterable[Line], suggested: Mapping[str, Mapping[str, tuple[str, str]]]) -> list[str]:
+    """List the unrecognised texts for the user to fill in, with the `suggested` entries by table; an empty entry stays unknown."""
+    block: list[str] = []
+    for table, texts in _unrecognised_by_table(lines).items():
+        listed_texts = list(texts.values())
+        block.append(f"  {table}:   # such as `{_EXAMPLES.get(table, 'other')}`")
+        if table == "products":
+            block.append(_OTHER_APPLICATIONS)
+        for text, rows in listed_texts[:NAMES_LISTED]:
+            if text in suggested.get(table, ()):
+                meaning, why = suggested[table][text]
+                block.append(f"    {quoted(text)}: {meaning}   # {many(rows, 'row')}; {why}")
+            else:
+                block.append(f"    {quoted(text)}:   # {many(rows, 'row')}")
+        if len(listed_texts) > NAMES_LISTED:
+            block.append(f"    # and {len(listed_texts) - NAMES_LISTED} more, which `fleet check` lists")
+    return ["names:   # unrecognised values: enter the usual product name after each; empty entries stay unknown", *block] if block else []
+
+
+def _unrecognised_by_table(lines: Iterable[Line]) -> dict[str, dict[str, tuple[str, int]]]:
+    """Return each text that a name could explain, once whatever its case, with its number of rows."""
+    by_table: dict[str, dict[str, tuple[str, int]]] = {}
+    for line in lines:
+        if line.table is None:
+            continue
+        for text, rows in line.unrecognised:
+            if is_placeholder(text) or EMPTY.fullmatch(text):
+                continue
+            if line.table == TABLES["system"] and uncovered_system(text):
+                continue
+            texts = by_table.setdefault(line.table, {})
+            texts.setdefault(fold(text), (redact_with_accounts(text), rows))
+    return by_table
+
+
+def _suggest_systems(
+    readings: Mapping[str, Reading], tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str]
+) -> dict[str, tuple[str, str]]:
+    """Return an entry for `names`, with its reason, for each bare version of Windows and each hypervisor among the systems."""
+    if "system" not in readings:
+        return {}
+    texts = Counter(filter(None, map(readings["system"].text, rows)))
+    servers = server_releases((text for text, _ in texts.most_common(NAMES_LISTED)), tables[TABLES["system"]])
+    suggested = {text: (release, "no row names a desktop, so is this a server?") for text, release in servers.items()}
+    if lists_guests(headers):
+        return suggested
+    for text, _ in readings["system"].unrecognised:
+        if host := read_host(text):
+            suggested[text] = (_facts_text(host), "a host")
+    return suggested
+
+
+def _facts_text(facts: Meaning) -> str:
+    pairs = ", ".join(f"{field}: {json.dumps(value)}" for field, value in facts.items())
+    return f"{{{pairs}}}"
