@@ -1,6 +1,8 @@
-"""Apply a mapping's `everywhere` facts wherever the inventory has no data.
+"""Apply a mapping's `everywhere`: facts for the whole fleet, which fill in what the inventory does not say.
 
-Unrecognised text and conflicting rows leave a fact unknown, but are not overridden. Only virtual machines get a hypervisor.
+With `everywhere: {cluster.service: WSFC}`, a cluster whose cell for the software is empty gets WSFC. One whose cell was not recognised,
+or whose rows disagree, stays unknown. To tell these cases apart, a marker column such as `cluster.service|mentioned` is filled wherever
+a cell says anything about the field. Only virtual machines get a hypervisor.
 """
 
 from __future__ import annotations
@@ -30,7 +32,7 @@ class Everywhere:
 
     def marks(self, listing: str | None) -> list[str]:
         """Return the names of the marker columns for deployments, or for the items of a listing."""
-        return [_mark(field) for field in self._marked if listing_of(field) == listing]
+        return [_name_marker(field) for field in self._marked if listing_of(field) == listing]
 
     def markers_for(self, column: Column, array: Any) -> dict[str, Cells]:
         """Return the markers for one column of a batch."""
@@ -42,21 +44,27 @@ class Everywhere:
         encoded = encoded_column(array)
         meaning = self._meanings.setdefault(column.identity, lru_cache(4096)(column.meaning))
         meanings = [meaning(text) for text in distinct_texts(encoded.dictionary)]
-        marks = {field: ["x" if _mentions(field, meaning, column) else None for meaning in meanings] for field in fields}
-        return {_mark(field): Cells(None, pyarrow.array(flags, pyarrow.string()).take(encoded.indices)) for field, flags in marks.items()}
+        markers = {}
+        for field in fields:
+            flags = ["x" if _mentions(field, meaning, column) else None for meaning in meanings]
+            markers[_name_marker(field)] = Cells(None, pyarrow.array(flags, pyarrow.string()).take(encoded.indices))
+        return markers
 
     def fill(self, columns: dict[str, Any], cells: Mapping[str, Cells], listing: str | None) -> None:
-        """Put the facts into these columns."""
+        """Put the facts into `columns`, in place: those of deployments or, with a `listing` such as `nodes`, those of its items."""
         import pyarrow
         import pyarrow.compute as pc
 
         # Order matters: first whether a machine is virtual, then its hypervisor, then the hypervisor's details.
-        for field in sorted((fact for fact in self._facts if listing_of(fact) == listing), key=lambda fact: (fact != VIRTUAL, fact)):
-            value, mark = self._facts[field], cells.get(_mark(field))
+        fields = [field for field in self._facts if listing_of(field) == listing]
+        for field in sorted(fields, key=lambda field: (field != VIRTUAL, field)):
+            value, mark = self._facts[field], cells.get(_name_marker(field))
             silent = (columns[field] if mark is None else mark.texts).is_null()
             if field.startswith(f"{HYPERVISOR}_") and isinstance(self._facts.get(HYPERVISOR), str):
+                # The fleet's version of VMware is not for a machine on another hypervisor.
                 silent = pc.and_(silent, pc.equal(columns[HYPERVISOR], self._facts[HYPERVISOR]).fill_null(False))
             elif field.startswith(HYPERVISOR) and VIRTUAL in columns:
+                # A hypervisor is only for machines known to be virtual, and "no hypervisor" only for the others.
                 silent = pc.and_(silent, pc.equal(columns[VIRTUAL], value is not ABSENT).fill_null(value is ABSENT))
             elif field == "cluster.service" and "nodes" in columns:
                 silent = pc.and_not(silent, _on_another_system(value, columns["nodes"]))
@@ -71,13 +79,13 @@ def find_silent_rows(field: str, columns: Mapping[str, Any], cells: Mapping[str,
     import pyarrow.compute as pc
 
     silent = columns[field].is_null()
-    if _mark(field) in cells:
-        silent = pc.and_(silent, cells[_mark(field)].texts.is_null())
+    if _name_marker(field) in cells:
+        silent = pc.and_(silent, cells[_name_marker(field)].texts.is_null())
     return pc.and_not(silent, columns[absent_column(field)]) if absent_column(field) in columns else silent
 
 
 def _mentions(field: str, meaning: Meaning | None, column: Column) -> bool:
-    """Whether a text says anything about a field. An unrecognised text is about its column's own; a cloud implies its own hypervisor."""
+    """Whether a cell says anything about a field. An unrecognised one is about its column's fields; a cloud has its own hypervisor."""
     if meaning is None:
         return field in column.fields
     return field in meaning or (field == HYPERVISOR and meaning.get("nodes.cloud", ABSENT) is not ABSENT)
@@ -95,5 +103,5 @@ def _on_another_system(service: object, nodes: Any) -> Any:
     return is_mismatched
 
 
-def _mark(field: str) -> str:
+def _name_marker(field: str) -> str:
     return f"{field}|mentioned"

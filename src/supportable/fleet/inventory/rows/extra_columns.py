@@ -1,8 +1,12 @@
-"""Read a further column of operating systems or applications (`extra: true`), of which only the cells that name a release count.
+"""Read a second column of operating systems or applications (`extra: true` in a mapping), such as `Other software`.
 
-A row has columns for one of each. A release is therefore used if no other column gives one. Otherwise that of an application is kept by
-its name, as a further application, and that of a system is reported as not checked. So is a second application that is named without its
-release, or that no pack knows. The last changes no status.
+A row has fields for only one system and one application, so each cell is compared with what the other columns gave:
+
+- If they gave no release, the cell's release is used: `SQL Server 2016` becomes the row's application.
+- If they gave the same, the cell is dropped.
+- If they gave another, the cell is kept by its name in the tally, where the report and the answers find it. An application is then
+  judged as a further one. A second operating system is reported as not checked, and so is an application without its release.
+- A name that no vendor policy here knows is only listed in the report, and changes no status.
 """
 
 from __future__ import annotations
@@ -16,7 +20,7 @@ from supportable.facts.field_names import EDITION, PRODUCT, RELEASE, SYSTEM
 from supportable.facts.instances import EXPRESS
 from supportable.fleet.inventory.cells import UNKNOWN, Cells, FieldCoder, text_column
 from supportable.fleet.inventory.columns.header_roles import roles_of
-from supportable.fleet.inventory.mapping.cell_values import has_releases, is_numbered_name, with_subject
+from supportable.fleet.inventory.mapping.cell_values import Meaning, has_releases, is_numbered_name, with_subject
 from supportable.fleet.inventory.mapping.model import Column
 from supportable.fleet.inventory.report import SHOWN_AT_MOST, Tally
 from supportable.fleet.rows import unread_mark
@@ -28,7 +32,10 @@ _COMPARED = (SYSTEM, PRODUCT, RELEASE, SERVICE_PACK)
 def select_extra_cells(
     column: Column, array: Any, earlier: Mapping[str, Sequence[Cells]], codes: Mapping[str, FieldCoder], tally: Tally, keys: Any
 ) -> Any:
-    """Return the column with only the cells to use, and record the releases that are left out. `earlier` has the other columns' cells."""
+    """Return the column with only the cells to use, and record the others in the tally under the `keys` of their rows.
+
+    `earlier` has the other columns' cells by field, as numbers that `codes` assigns to the values.
+    """
     import numpy
     import pyarrow.compute as pc
 
@@ -41,26 +48,26 @@ def select_extra_cells(
     for number, text in enumerate(encoded.dictionary.to_pylist()):
         cell = column.read(text)
         facts = cell.facts or {}
-        for name in column.split(redact_with_accounts(text)) if lists_applications else ():
-            if is_numbered_name(name) and column.meaning(name) is None:
-                tally.undated(column.name, name, int(counts[number]))
+        product = (cell.whole or {}).get(PRODUCT)
+        if lists_applications:
+            for name in column.split(redact_with_accounts(text)):
+                if is_numbered_name(name) and column.meaning(name) is None:
+                    tally.undated(column.name, name, int(counts[number]))
         names_release = SYSTEM in facts or RELEASE in facts
-        is_unknown_release = column.of is not None and text.startswith(tuple("123456789")) and not names_release
-        if not names_release and not is_unknown_release and not has_releases((cell.whole or {}).get(PRODUCT)):
-            if lists_applications and is_numbered_name(text) and cell.facts is not None and column.split(text) == [text]:
+        # In a column of one product's bare versions (`of`), any number is meant as a release.
+        is_bare_version = column.of is not None and text.startswith(tuple("123456789"))
+        is_unknown_release = is_bare_version and not names_release
+        if not (names_release or is_unknown_release or has_releases(product)):
+            is_recognised_application = lists_applications and cell.facts is not None
+            if is_recognised_application and is_numbered_name(text) and column.split(text) == [text]:
                 tally.undated(column.name, text, int(counts[number]))
-            if EDITION in earlier and PRODUCT in (cell.whole or {}) and read_undated_product(text):
-                # Beside a tool's SQL Server Express, a role such as Hyper-V is the main application.
+            if EDITION in earlier and product is not None and read_undated_product(text):
+                # SQL Server Express often just comes with a tool. Beside it, a role such as Hyper-V is the main application.
                 has_express = earlier[EDITION][0].codes == codes[EDITION].code(EXPRESS)
                 tally.dispute(unread_mark(PRODUCT, text), keys.filter(has_express & (positions == number)).to_pylist())
             continue
         rows = numpy.flatnonzero(positions == number)
-        differs, repeats = numpy.zeros(len(rows), bool), numpy.zeros(len(rows), bool)
-        for field in facts.keys() & _COMPARED:
-            for cells in earlier.get(field, ()):
-                is_same = cells.codes[rows] == codes[field].code(facts[field])
-                differs |= ~is_same & (cells.codes[rows] != UNKNOWN)
-                repeats |= is_same & (field != PRODUCT)
+        differs, repeats = _compare_with_earlier(facts, rows, earlier, codes)
         # Words around a release, as in "moved from X", may deny that it is running.
         left_out = differs | (~repeats & (cell.has_unread or is_unknown_release))
         used[rows[~left_out & ~repeats]] = names_release
@@ -72,9 +79,26 @@ def select_extra_cells(
     return pc.if_else(used, texts, None)
 
 
+def _compare_with_earlier(
+    facts: Meaning, rows: Any, earlier: Mapping[str, Sequence[Cells]], codes: Mapping[str, FieldCoder]
+) -> tuple[Any, Any]:
+    """Return two masks over `rows`: where another column contradicts the facts, and where one repeats more than the product."""
+    import numpy
+
+    differs, repeats = numpy.zeros(len(rows), bool), numpy.zeros(len(rows), bool)
+    for field in facts.keys() & _COMPARED:
+        for cells in earlier.get(field, ()):
+            is_same = cells.codes[rows] == codes[field].code(facts[field])
+            differs |= ~is_same & (cells.codes[rows] != UNKNOWN)
+            repeats |= is_same & (field != PRODUCT)
+    return differs, repeats
+
+
 def _keep_names(names: Sequence[str], column: Column, tally: Tally, keys: Any) -> None:
-    """Mark the rows with these keys with some names, and report those that the answer cannot judge."""
-    for name in names if len(keys) else ():
+    """Record the names for the systems with these keys, and report as not checked those that cannot be judged."""
+    if not len(keys):
+        return
+    for name in names:
         shown = redact_with_accounts(" ".join(name.split()))[:SHOWN_AT_MOST]
         tally.dispute(unread_mark(column.main_field, shown), keys.to_pylist())
         if column.main_field == SYSTEM or not can_run_beside(read_application(shown)):

@@ -1,4 +1,7 @@
-"""Count the usable values in each column that a mapping reads."""
+"""Count the usable values in each column that a mapping reads, so that the user sees what it finds.
+
+A column of operating systems with `RHEL 8.6`, the unrecognised `Acme OS 3` and an empty cell has one.
+"""
 
 from __future__ import annotations
 
@@ -17,13 +20,13 @@ def values_by_column(fleet: MappedRows) -> dict[str, int]:
     columns = list(fleet.mapping.columns_read())
     for raw in fleet.inventory.batches(columns, fleet.lists, Tally()):
         for name in columns:
-            counts[name] += _filled(raw.columns.column(name))
+            counts[name] += _count_filled(raw.columns.column(name))
     for unknown in fleet.report().unknown_names:
         counts[unknown.column] -= unknown.rows
     return {name: max(counts[name], 0) for name in columns}
 
 
-def _filled(column: Any) -> int:
+def _count_filled(column: Any) -> int:
     import pyarrow
     import pyarrow.compute as pc
 

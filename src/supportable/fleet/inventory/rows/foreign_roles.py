@@ -1,6 +1,7 @@
-"""Mark a role that a system's operating system does not include, such as `IIS 10` on RHEL, as software that was not checked.
+"""Find server roles on an operating system that does not have them, such as `IIS 10` on RHEL, and mark them as not checked.
 
-A cell is read alone, and the operating system may stand in another row. So this waits until the rows of a system are merged.
+A role is part of its operating system, and normally needs no check of its own. But the role and the system may stand in different rows,
+so the tally collects each role with the keys of its clusters, and they are compared only after the rows are merged.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from supportable.fleet.rows import KEY, unread_mark
 
 
 def doubt_foreign_roles(batch: Any, tally: Tally) -> None:
-    """Record such roles in the tally, for a batch of the normal form."""
+    """Mark such roles in the tally. The batch has one row per cluster or machine, with its key and the list of its nodes."""
     if not tally.roles or NODES not in batch.schema.names:
         return
     import pyarrow

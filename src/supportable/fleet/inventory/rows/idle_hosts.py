@@ -1,4 +1,12 @@
-"""Make a row for each host of a joined sheet on which no machine of the inventory runs, so that it is judged as a system of its own."""
+"""Add a row for each hypervisor host on which no virtual machine (*guest*) of the inventory runs, so that its release is checked too.
+
+An export such as that of RVTools has a sheet of guests and a sheet of hosts, which the mapping joins. A host with guests is checked
+through them. `IdleHosts` is used in this order:
+
+1. `extend_mapping`, before anything is read.
+2. `note_guests`, for each batch of rows.
+3. `list_rows`, after the last batch.
+"""
 
 from __future__ import annotations
 
@@ -25,25 +33,29 @@ class IdleHosts:
     def __init__(self, inventory: Inventory, mapping: InventoryMapping) -> None:
         self._mapping = mapping
         self._prefix = f"{mapping.join.sheet}." if mapping.join else ""
-        of_hosts = [column for column in mapping.columns if mapping.join and mapping.machine and column.name.startswith(self._prefix)]
-        self._version = next((column.name for column in of_hosts if column.main_field == HYPERVISOR), "")
-        joined = [source for source in inventory.sources if self._version and isinstance(source, Joined)]
-        self._hosts = {source.place: source.list_joined_rows() for source in joined}
+        self._version_column = ""
+        """The joined sheet's column with the hypervisor's version, if the mapping reads one."""
+        if mapping.join and mapping.machine:
+            host_columns = [column for column in mapping.columns if column.name.startswith(self._prefix)]
+            self._version_column = next((column.name for column in host_columns if column.main_field == HYPERVISOR), "")
+        sources = inventory.sources if self._version_column else ()
+        self._hosts = {source.place: source.list_joined_rows() for source in sources if isinstance(source, Joined)}
         self._with_guests: set[str] = set()
 
     def extend_mapping(self) -> InventoryMapping:
         """Return the mapping with the meaning of the cells that `list_rows` writes."""
-        versions = {self._get_cell(cells, self._version) or "" for hosts in self._hosts.values() for cells in hosts.values()}
+        host_rows = [cells for hosts in self._hosts.values() for cells in hosts.values()]
+        versions = {self._get_cell(cells, self._version_column) or "" for cells in host_rows}
         meanings = {fold(_AS_HOST + version): {**(read_host(version) or {}), IS_HOST: True, VIRTUAL: False} for version in versions}
         columns = []
         for column in self._mapping.columns:
-            is_extended = bool(meanings) and column.name == self._version
+            is_extended = bool(meanings) and column.name == self._version_column
             also = in_order({*column.also, IS_HOST, VIRTUAL}.difference(column.fields))
             columns.append(column._replace(translations={**column.translations, **meanings}, also=also) if is_extended else column)
         return self._mapping._replace(columns=tuple(columns))
 
     def note_guests(self, table: Any, join: Join) -> None:
-        """Take a batch of the rows that are judged."""
+        """Remember the hosts of the guests in a batch."""
         hosts = text_column(table.column(join.column)).drop_null().unique().to_pylist()
         self._with_guests.update(host.lower() for host in hosts)
 
@@ -63,11 +75,11 @@ class IdleHosts:
         """Return a host as a machine. Of the columns that both sheets have, labels and those of `leave_out` keep their cell."""
         mapping = self._mapping
         row = {name: self._get_cell(cells, name) for name in names}
-        version = _AS_HOST + (row[self._version] or "")
+        version = _AS_HOST + (row[self._version_column] or "")
         row |= dict.fromkeys(column.name for column in mapping.columns)
-        # Its own cluster is one of hosts, and not that of any guests.
+        # The host is checked on its own: its cluster is one of hosts, and no failover cluster.
         row[mapping.key[-1]] = None if mapping.without_key == "alone" else host
-        return row | {mapping.machine or "": host, self._version: version}
+        return row | {mapping.machine or "": host, self._version_column: version}
 
     def _get_cell(self, cells: Mapping[str, str | None], name: str) -> str | None:
         return cells.get(column_called(name.removeprefix(self._prefix), cells))

@@ -1,6 +1,7 @@
-"""Give the clusters of an inventory the cluster software that the packs infer for a question or a deployment file.
+"""Fill in the cluster software of clusters for which an inventory states none, by the rules that also apply to a deployment file.
 
-It becomes a fact of the normal form, so all engines read the same. A mapping must ask for it, because its key may be a cluster of hosts.
+A cluster of Windows Server nodes, for example, gets WSFC. That is stored like any other fact, with a mark that it was inferred.
+A mapping must ask for this with `infer_cluster_software`, because its "cluster" column may only group the guests of some hypervisors.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from supportable.fleet.rows import DOUBTS, INFERRED_MARK, KEY, doubted_deploymen
 
 
 class _Cluster(NamedTuple):
-    """All that the inference reads: the cluster's own cells, the operating systems of its nodes, and its entries of `|doubts`."""
+    """All that the inference reads: the cluster's own cells, its nodes' operating systems, and its marks for unclear values."""
 
     cells: tuple[tuple[str, object], ...]
     releases: frozenset[str | None]
@@ -59,7 +60,7 @@ class SoftwareInference:
 
 
 def _holds_choices(column: str) -> bool:
-    """Whether a column has one of few values, unlike the cluster's name."""
+    """Whether a column has one of a few values. Others, such as the cluster's name, would make every cluster a kind of its own."""
     field = FIELDS.get(column.removesuffix("|absent"))
     return field is not None and field.kind in ("name", "boolean")
 

@@ -1,6 +1,6 @@
-"""Give each instance on a machine or cluster its own key: `KEY\\INSTANCE`.
+"""Give each database instance on a machine or cluster its own key, so that it is checked separately: `db1\\SALES` for `SALES` on `db1`.
 
-The plain key is kept for a default instance, and if the key already ends with the instance name.
+The plain key is kept for a default instance such as `MSSQLSERVER`, and if the key already ends with the instance's name.
 """
 
 from __future__ import annotations
@@ -22,5 +22,8 @@ def with_instances(keys: Any, columns: Sequence[Any]) -> Any:
     names = pc.replace_substring_regex(texts, r"^.*\\", "")
     folded, folded_keys = pc.utf8_lower(names), pc.utf8_lower(keys)
     unnamed = pyarrow.array(sorted({"", *NO_VALUE, *map(str.lower, known_exports()["default_instances"])}))
-    ending = pc.or_(*(pc.equal(pc.replace_substring_regex(folded_keys, rf"^.*{mark}", ""), folded) for mark in (r"\\", "_")))
-    return pc.if_else(pc.or_(pc.is_in(folded, unnamed), ending), keys, pc.binary_join_element_wise(keys, names, "\\"))
+    # The key may be `db1\SALES` or `db1_SALES` already.
+    endings = [pc.replace_substring_regex(folded_keys, rf"^.*{separator}", "") for separator in (r"\\", "_")]
+    is_in_key = pc.or_(*(pc.equal(ending, folded) for ending in endings))
+    keeps_key = pc.or_(pc.is_in(folded, unnamed), is_in_key)
+    return pc.if_else(keeps_key, keys, pc.binary_join_element_wise(keys, names, "\\"))

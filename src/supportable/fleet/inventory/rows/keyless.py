@@ -1,6 +1,12 @@
-"""Apply a mapping's `without_key` setting to machines that have no cluster.
+"""Handle the machines of an inventory whose cell for the cluster, the *key*, is empty or says `-`, `NULL` or the like.
 
-`-` and `NULL` are not cluster names. A row without a machine is a title or a total, and belongs to no cluster.
+The mapping's `without_key` chooses what happens to such a machine:
+
+- `alone`: it is checked on its own, with its name as the key.
+- `above`: an empty cell gets the cluster of the row above. A machine that still has none is checked on its own.
+- `left-out`: its row is skipped.
+
+A row without a machine is a title or a total, and belongs to no cluster.
 """
 
 from __future__ import annotations
@@ -26,42 +32,42 @@ class Keyless:
         self._above: dict[tuple[Place, str], str | None] = {}
         self._empty_cells = 0
 
-    def filled(self, raw: RawBatch) -> Any:
+    def fill_keys(self, raw: RawBatch) -> Any:
         """Return a batch in which every machine either has a key or has been excluded.
 
         The key of a machine that is checked on its own goes in the extra column `OWN_KEY`, because it is not a cluster name.
         """
         import pyarrow.compute as pc
 
-        table, way, last = raw.columns, self._mapping.without_key, self._mapping.key[-1]
-        if way is None or not table.num_rows:
+        table, setting, cluster_column = raw.columns, self._mapping.without_key, self._mapping.key[-1]
+        if setting is None or not table.num_rows:
             return table
         machines = text_column(table.column(self._mapping.machine))
-        named = _names_a_machine(table, self._mapping.machine or "", machines)
-        written = text_column(table.column(last))
-        self._note_empty_cells(pc.and_(named, written.is_null()).true_count)
-        for name in self._mapping.key if way == "above" else ():
+        has_machine = _names_a_machine(table, self._mapping.machine or "", machines)
+        written = text_column(table.column(cluster_column))
+        self._note_empty_cells(pc.and_(has_machine, written.is_null()).true_count)
+        for name in self._mapping.key if setting == "above" else ():
             key_part = text_column(table.column(name))
-            down = pc.fill_null_forward(key_part).fill_null(self._above.get((raw.place, name)))
-            self._above[raw.place, name] = down[-1].as_py()
-            table = _with(table, name, pc.if_else(named, down, key_part))
-        clusters = text_column(table.column(last))
+            filled_down = pc.fill_null_forward(key_part).fill_null(self._above.get((raw.place, name)))
+            self._above[raw.place, name] = filled_down[-1].as_py()
+            table = _replace_column(table, name, pc.if_else(has_machine, filled_down, key_part))
+        clusters = text_column(table.column(cluster_column))
         for word in self._mapping.no_cluster:
             # Emptied only now, so that it is neither filled from above nor read as `cluster.name`.
             clusters = pc.if_else(pc.equal(pc.utf8_lower(clusters), word), None, clusters)
-            table = _with(table, last, clusters)
-        lacking = pc.and_(named, pc.match_substring_regex(clusters, NO_CLUSTER).fill_null(True))
-        if not lacking.true_count:
+            table = _replace_column(table, cluster_column, clusters)
+        has_no_cluster = pc.and_(has_machine, pc.match_substring_regex(clusters, NO_CLUSTER).fill_null(True))
+        if not has_no_cluster.true_count:
             return table
-        if way == "left-out":
-            reason = f"excluded by the mapping: no cluster in `{last}`"
-            self._tally.set_aside(raw.place, reason, reason, lacking.true_count, lost=False)
-            return table.filter(pc.invert(lacking))
+        if setting == "left-out":
+            reason = f"excluded by the mapping: no cluster in `{cluster_column}`"
+            self._tally.set_aside(raw.place, reason, reason, has_no_cluster.true_count, lost=False)
+            return table.filter(pc.invert(has_no_cluster))
         self._tally.note_grouping(SOME_ALONE)
-        return table.append_column(OWN_KEY, pc.if_else(lacking, machines, clusters))
+        return table.append_column(OWN_KEY, pc.if_else(has_no_cluster, machines, clusters))
 
     def _note_empty_cells(self, count: int) -> None:
-        """State the guess. Filling down can hide a machine in a cluster, so that is stated for a saved mapping too."""
+        """Tell the user how empty cells were read, if that was guessed. `above` can hide a machine in a cluster, so it is always told."""
         self._empty_cells += count
         if not self._empty_cells:
             return
@@ -80,10 +86,10 @@ def _names_a_machine(table: Any, column: str, machines: Any) -> Any:
     """Return a mask of the rows with a machine. A number in a row without any text is a count."""
     import pyarrow
 
-    named = machines.is_valid().to_numpy(zero_copy_only=False).copy()
-    named[rows_without_text(table, [column])] = False
-    return pyarrow.array(named)
+    has_machine = machines.is_valid().to_numpy(zero_copy_only=False).copy()
+    has_machine[rows_without_text(table, [column])] = False
+    return pyarrow.array(has_machine)
 
 
-def _with(table: Any, name: str, column: Any) -> Any:
+def _replace_column(table: Any, name: str, column: Any) -> Any:
     return table.set_column(table.schema.get_field_index(name), name, column)

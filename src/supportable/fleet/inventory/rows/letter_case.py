@@ -1,4 +1,7 @@
-"""Give a cluster one name where its rows spell it in different letter case. Rows of different owners are never brought together."""
+"""Give a cluster one name where its rows spell it in different letter case: `SQL01` and `sql01` both become `SQL01`.
+
+Rows of different owners are never brought together, because two customers may each have a cluster of that name.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +27,7 @@ def note_on_spellings(chosen: str, other: str) -> str:
 
 
 class ClusterSpellings:
-    """The spelling to use for each cluster that has several."""
+    """The spelling to use for each cluster that has several. `find` reads the whole inventory; until then, `unify` changes nothing."""
 
     def __init__(self, mapping: InventoryMapping) -> None:
         self._column = mapping.key[-1]
@@ -42,7 +45,7 @@ class ClusterSpellings:
             return
         schema = pyarrow.schema([("folded", pyarrow.string()), ("name", pyarrow.string())])
         connection = inventory.workspace.connection
-        with registered_batches(connection, "cluster_names", schema, self._names(inventory, schema)):
+        with registered_batches(connection, "cluster_names", schema, self._read_names(inventory, schema)):
             spellings = connection.sql(_SPELLED_DIFFERENTLY).to_arrow_table()
         spellings = spellings.filter(pc.invert(pc.match_substring_regex(spellings["chosen"], NO_CLUSTER)))
         for word in self._no_cluster:
@@ -51,30 +54,31 @@ class ClusterSpellings:
             self._spellings = spellings
             tally.note(note_on_spellings(str(spellings["chosen"][0]), str(spellings["other"][0])))
 
-    def applied(self, table: Any) -> Any:
+    def unify(self, table: Any) -> Any:
         """Return a batch with the chosen spellings."""
         import pyarrow.compute as pc
 
         if self._spellings is None:
             return table
         names = text_column(table.column(self._column))
-        places = pc.index_in(self._folded(table, names), self._spellings["folded"])
+        places = pc.index_in(self._fold_names(table, names), self._spellings["folded"])
         chosen = self._spellings["chosen"].take(places).combine_chunks()
         return table.set_column(table.schema.get_field_index(self._column), self._column, pc.coalesce(chosen, names))
 
-    def _names(self, inventory: Inventory, schema: Any) -> Iterator[Any]:
+    def _read_names(self, inventory: Inventory, schema: Any) -> Iterator[Any]:
         import pyarrow
 
         columns = list(dict.fromkeys([self._column, *self._owner_columns]))
         for raw in inventory.batches(columns, {}, Tally()):
             try:
                 names = text_column(raw.columns.column(self._column))
-                folded = self._folded(raw.columns, names)
+                folded = self._fold_names(raw.columns, names)
             except pyarrow.ArrowException:
                 return  # reading the rows reports a column that holds no text
             yield pyarrow.RecordBatch.from_arrays([folded, names], schema=schema)
 
-    def _folded(self, table: Any, names: Any) -> Any:
+    def _fold_names(self, table: Any, names: Any) -> Any:
+        """Return for each row what is equal for all spellings of its cluster: the owner, and the name in lower case."""
         import pyarrow.compute as pc
 
         owners = [text_column(table.column(name)).fill_null("") for name in self._owner_columns]

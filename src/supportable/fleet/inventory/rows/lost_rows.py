@@ -1,4 +1,8 @@
-"""Name the rows that gave no system by their position, such as `line 3`. Lines are counted only in files that have such rows."""
+"""Name the rows of an inventory that could not be used by their position, such as `line 3`, so that each can be counted as unknown.
+
+The tally has them in two forms: `malformed` rows could not be parsed, and have a file and a line. `unusable` ones have only their index
+among the rows, so their file is read again to find the line.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +32,8 @@ def _list_positions(source: Source, tally: Tally) -> list[str]:
     indices = set(tally.unusable.get(source.place, ()))
     if not isinstance(source, CsvFile | JsonLines):
         return [f"row {index + 1}" for index in sorted(indices)]
-    lines = [place.line for place in tally.malformed if place.line and place.file == source.place.file]
+    malformed = [place for place in tally.malformed if place.file == source.place.file]
+    lines = [place.line for place in malformed if place.line]
     if indices:
         lines += [line for index, line in enumerate(source.number_rows(tally)) if index in indices]
     return [f"{source.unit} {line}" for line in sorted(lines)]

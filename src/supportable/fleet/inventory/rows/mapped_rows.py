@@ -1,6 +1,11 @@
-"""Read the rows of an inventory through a mapping, as keys, cells, labels and lists in the types of the normal form.
+"""Read an inventory (a table of servers) through a mapping, which says which column sets which field.
 
-`grouping.py` then merges the rows of each deployment.
+`MappedRows.read_batches` yields the rows that describe systems, each with its *key*: the name of its cluster or single machine.
+`cells_of` then translates their columns, so that the cell `RHEL 8.6` becomes values of `nodes.os.release` and `nodes.os.minor_release`.
+`grouping.py` calls both, and merges the rows that have the same key.
+
+Reading also fills the `tally`, from which the report is made: skipped rows, unrecognised texts, and the *doubts* of each key. A doubt is
+a short mark for something unclear, such as the name of a field on which two columns disagree (`fleet/rows.py` lists the forms).
 """
 
 from __future__ import annotations
@@ -9,21 +14,17 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import reduce
 from itertools import chain
-from typing import Any, NamedTuple
+from typing import Any
 
 from supportable.errors import InventoryError, Place
-from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import HYPERVISOR, ON_NODE, SERVICE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, SYSTEM
 from supportable.facts.fields import FIELDS, fold
 from supportable.fleet.inventory.cells import (
-    IS_ABSENT,
-    UNKNOWN,
     VALUES_FROM,
     Cells,
     FieldCoder,
     filled_from,
     merged,
-    non_empty,
     stored_as_text,
     text_column,
     texts_or,
@@ -33,28 +34,25 @@ from supportable.fleet.inventory.columns.secret_columns import describe_secrets
 from supportable.fleet.inventory.formats.joins import count_unmatched
 from supportable.fleet.inventory.formats.opening import Inventory, RawBatch
 from supportable.fleet.inventory.formats.workbooks import ROUNDED
-from supportable.fleet.inventory.mapping.cell_values import IS_HOST, may_be_absent
+from supportable.fleet.inventory.mapping.cell_values import IS_HOST
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import (
-    EVERY_ITEM,
-    ITEMS_AT_MOST,
-    NAME_OF_ITEM,
     ROW_INDEX,
     Column,
     Completeness,
     InventoryMapping,
-    is_name_of_item,
     label_column,
     listing_of,
 )
 from supportable.fleet.inventory.proposal.summary import describe_proposal
 from supportable.fleet.inventory.report import ALONE, INSTANCES, InventoryReport, Tally
 from supportable.fleet.inventory.row_kinds import data_rows, without_headers, without_rows_left_out, without_totals
-from supportable.fleet.inventory.rows.everywhere import Everywhere, find_silent_rows
+from supportable.fleet.inventory.rows.batch_builder import BatchBuilder, list_all_columns
+from supportable.fleet.inventory.rows.everywhere import Everywhere
 from supportable.fleet.inventory.rows.extra_columns import select_extra_cells
 from supportable.fleet.inventory.rows.idle_hosts import IdleHosts
-from supportable.fleet.inventory.rows.inferred_software import SoftwareInference
 from supportable.fleet.inventory.rows.instances import with_instances
+from supportable.fleet.inventory.rows.json_lists import parse_json_lists
 from supportable.fleet.inventory.rows.keyless import OWN_KEY, Keyless
 from supportable.fleet.inventory.rows.letter_case import ClusterSpellings
 from supportable.fleet.inventory.rows.members import ClusterOf
@@ -62,7 +60,7 @@ from supportable.fleet.inventory.rows.misleading_rows import ManagedServices, co
 from supportable.fleet.inventory.rows.release_search import ReleaseSearch
 from supportable.fleet.inventory.rows.retired_rows import RetiredRows
 from supportable.fleet.inventory.rows.translator import Translator, list_texts
-from supportable.fleet.rows import CONFIGURED_MARK, KEY, absent_column, complete_column
+from supportable.fleet.rows import CONFIGURED_MARK
 
 NO, YES = VALUES_FROM, VALUES_FROM + 1
 """The codes for an incomplete and a complete listing."""
@@ -82,28 +80,31 @@ class MappedRows:
         self.tally = _start_tally(inventory, mapping, columns)
         self.codes = {field: FieldCoder(field) for field in (*FIELDS, *mapping.topics) if not stored_as_text(field)}
         self._translators = {
-            column.identity: Translator(self._typed(column, columns), self.codes, self.tally) for column in _all_columns(mapping)
+            column.identity: Translator(self._mark_if_rounded(column, columns), self.codes, self.tally)
+            for column in list_all_columns(mapping)
         }
         if mapping.is_proposed:
             self.tally.proposal = describe_proposal(mapping, inventory)
         self._complete = {rule.listing: rule for rule in mapping.complete}
         self.despite_lost_rows = any(rule.despite_lost_rows for rule in mapping.complete)
-        self.may_be_absent = _list_absent_fields(mapping)
         self._managed = ManagedServices(mapping, inventory)
-        self.names = list(dict.fromkeys([*read, *self._managed.columns, *([mapping.join.column] if mapping.join else [])]))
+        join_columns = [mapping.join.column] if mapping.join else []
+        self.names = list(dict.fromkeys([*read, *self._managed.columns, *join_columns]))
+        """The columns that are read from the inventory."""
         self._cluster_of = ClusterOf(mapping.members, self.tally) if mapping.members is not None else None
         self.spellings = ClusterSpellings(mapping)
         self.retired_rows = RetiredRows(inventory, mapping)
         self.everywhere = Everywhere(mapping)
-        self._inference = SoftwareInference(mapping.infer_cluster_software, self.tally)
         if mapping.members is None and mapping.machine in mapping.key:
             self.tally.note_grouping(ALONE)
         if mapping.instance:
             self.tally.note_grouping(INSTANCES)
         self.lists = {list_column.name: tuple(column.name for column in list_column.columns) for list_column in mapping.lists}
-        self.schema = self._schema()
+        self.builder = BatchBuilder(mapping, self.codes, self.everywhere, self.tally)
+        self.schema = self.builder.schema
+        self.may_be_absent = self.builder.may_be_absent
 
-    def _typed(self, column: Column, types: dict[str, str]) -> Column:
+    def _mark_if_rounded(self, column: Column, types: dict[str, str]) -> Column:
         """Mark a column if the inventory stores its operating system versions as numbers."""
         version = column_called(column.version_column or column.name, types)
         if SYSTEM not in column.reads or types.get(version) not in (ROUNDED, "double", "float"):
@@ -115,43 +116,55 @@ class MappedRows:
         """Return the report on the rows read so far; it is complete once all batches have been consumed."""
         return self.tally.report()
 
-    def raw(self) -> Iterator[tuple[RawBatch, Any]]:
-        """Yield the rows of the inventory with their keys, skipping rows without a key."""
+    def read_batches(self) -> Iterator[tuple[RawBatch, Any]]:
+        """Yield the rows of the inventory with their keys. Unmapped columns are searched for releases and statuses on the way."""
         import pyarrow
         import pyarrow.compute as pc
 
-        naming = [name for name in (self.mapping.machine, *reversed(self.mapping.key)) if name]
         keyless = Keyless(self.mapping, self.tally)
         search = ReleaseSearch(self.inventory, self.mapping, self.tally)
         batches = self.inventory.batches(self.names, self.lists, self.tally, search.choose_columns)
-        for raw in _index_rows(chain(batches, self._idle_hosts.list_rows(self.names, self.tally))):
-            table, unread = raw.columns, raw.chosen
-            indices = table.column(ROW_INDEX)
-            # Without a header, a mapping may call the columns by the cells of a row.
-            if raw.place not in self.inventory.missing_headers:
-                table = without_headers(table, raw.place, self.tally)
-            table = without_totals(table, naming, raw.place, self.tally)
-            raw = RawBatch(self.spellings.applied(table), raw.place)
-            table = without_rows_left_out(keyless.filled(raw), self.mapping.leave_out, raw.place, self.tally)
-            keys = self.keys(RawBatch(table, raw.place))
-            table = table.select([name for name in table.schema.names if name != OWN_KEY])
-            raw = RawBatch(table, raw.place)
-            taken = data_rows(table, keys, self.mapping, raw.place, self.tally)
-            if taken.false_count:
-                raw, keys = RawBatch(table.filter(taken), raw.place), keys.filter(taken)
-            for list_column in self.mapping.lists:
-                raw, keys = self._read_texts_as_lists(raw, keys, list_column.name)
+        for batch in _index_rows(chain(batches, self._idle_hosts.list_rows(self.names, self.tally))):
+            raw, keys = self._select_rows(batch, keyless)
             if self.mapping.join is not None:
                 count_unmatched(self.mapping.join, raw.columns, self.tally)
                 self._idle_hosts.note_guests(raw.columns, self.mapping.join)
-            if len(keys):
-                keys = keys if isinstance(keys, pyarrow.Array) else keys.combine_chunks()
-                if len(keys) < len(indices) and unread.num_columns:
-                    unread = unread.filter(pc.is_in(indices, raw.columns.column(ROW_INDEX)))
-                search.take(unread, raw.columns, keys)
-                self.retired_rows.take(unread, keys)
-                yield raw, keys
+            if not len(keys):
+                continue
+            if not isinstance(keys, pyarrow.Array):
+                keys = keys.combine_chunks()
+            # The columns for the search must lose the same rows as the mapped ones.
+            searched = batch.chosen
+            if len(keys) < batch.columns.num_rows and searched.num_columns:
+                searched = searched.filter(pc.is_in(batch.columns.column(ROW_INDEX), raw.columns.column(ROW_INDEX)))
+            search.take(searched, raw.columns, keys)
+            self.retired_rows.take(searched, keys)
+            yield raw, keys
         self.retired_rows.finish()
+
+    def _select_rows(self, batch: RawBatch, keyless: Keyless) -> tuple[RawBatch, Any]:
+        """Return the rows that describe systems, with their keys. Repeated headers, totals, excluded and keyless rows are dropped."""
+        table, place = batch.columns, batch.place
+        # In a file without a header, the mapping may call the columns by the cells of a row, which is then no repeated header.
+        if place not in self.inventory.missing_headers:
+            table = without_headers(table, place, self.tally)
+        name_columns = [name for name in (self.mapping.machine, *reversed(self.mapping.key)) if name]
+        table = without_totals(table, name_columns, place, self.tally)
+        table = self.spellings.unify(table)
+        table = keyless.fill_keys(RawBatch(table, place))
+        table = without_rows_left_out(table, self.mapping.leave_out, place, self.tally)
+
+        keys = self.keys(RawBatch(table, place))
+        table = table.select([name for name in table.schema.names if name != OWN_KEY])
+        is_data = data_rows(table, keys, self.mapping, place, self.tally)
+        if is_data.false_count:
+            table, keys = table.filter(is_data), keys.filter(is_data)
+        raw = RawBatch(table, place)
+        for list_column in self.mapping.lists:
+            raw, remaining = parse_json_lists(raw, list_column.name, self.lists[list_column.name], self.inventory, self.tally)
+            if remaining is not None:
+                keys = keys.filter(remaining)
+        return raw, keys
 
     def keys(self, raw: RawBatch) -> Any:
         """Return each row's key, or NULL if a part is missing. Parts are escaped so that different keys never collide."""
@@ -173,13 +186,18 @@ class MappedRows:
                 texts = texts.fill_null("-")  # A machine without a customer is checked too.
             parts.append(texts)
         row_keys = parts[0] if len(parts) == 1 else pc.binary_join_element_wise(*parts, "/")
-        row_keys = row_keys if self._cluster_of is None else self._cluster_of.keys(row_keys)
-        return with_instances(row_keys, [raw.columns.column(name) for name in self.mapping.instance]) if self.mapping.instance else row_keys
+        if self._cluster_of is not None:
+            row_keys = self._cluster_of.keys(row_keys)
+        if self.mapping.instance:
+            row_keys = with_instances(row_keys, [raw.columns.column(name) for name in self.mapping.instance])
+        return row_keys
 
     def cells_of(self, columns: Sequence[Column], table: Any, place: Place, keys: Any) -> dict[str, Cells]:
         """Translate these columns of a batch into cells by field, unknown where they disagree. Doubts are recorded under `keys`."""
         by_field: dict[str, list[Cells]] = {}
-        further: dict[str, list[Cells]] = {}
+        # What a column only implies, such as a version beside a name, fills gaps and never disputes another column.
+        implied: dict[str, list[Cells]] = {}
+        # Extra columns come last, because they are used only where the others give no release.
         for column in sorted(columns, key=lambda column: column.is_extra):
             array, exact_names = list_texts(column, table), read_exact_names(column, table)
             if exact_names is not None:
@@ -189,7 +207,8 @@ class MappedRows:
                 array = select_extra_cells(column, array, by_field, self.codes, self.tally, keys)
             translated = self._translators[column.identity].translate(array, place)
             for field, cells in (translated.cells | self.everywhere.markers_for(column, array)).items():
-                (further if field in column.also else by_field).setdefault(field, []).append(cells)
+                target = implied if field in column.also else by_field
+                target.setdefault(field, []).append(cells)
             for mark, rows in (*translated.doubts, *self._managed.doubts(column, table)):
                 self.tally.dispute(mark, keys.take(rows).to_pylist())
             for role, rows in translated.roles:
@@ -200,12 +219,13 @@ class MappedRows:
             # "Physical" says that a host runs on no hypervisor, and does not deny its own.
             hosts = by_field[IS_HOST][0].codes == self.codes[IS_HOST].code(True)
             by_field[HYPERVISOR] = [without_absence(cells, hosts) for cells in by_field[HYPERVISOR]]
-        merged = {field: self._merged(field, many, keys) for field, many in by_field.items()}
-        for field, many in further.items():
-            merged[field] = reduce(filled_from, [merged[field], *many] if field in merged else many)
-        return merged
+        result = {field: self.merge_cells(field, many, keys) for field, many in by_field.items()}
+        for field, many in implied.items():
+            result[field] = reduce(filled_from, [result[field], *many] if field in result else many)
+        return result
 
-    def _merged(self, field: str, many: Sequence[Cells], keys: Any) -> Cells:
+    def merge_cells(self, field: str, many: Sequence[Cells], keys: Any) -> Cells:
+        """Merge what several columns say about one field. Where they disagree, it is unknown, and the key gets a doubt."""
         if len(many) == 1:
             return many[0]
         cells, differ = merged(field, many, self.tally)
@@ -224,20 +244,25 @@ class MappedRows:
         return labels
 
     def completeness(self, listing: str, table: Any, place: Place) -> tuple[Any, Any]:
-        """Return each row's completeness code, and the codes of its stated item count (`None` if not mapped)."""
+        """Return what each row says about a list such as `nodes`: `YES` if it is complete, and its number of items.
+
+        Both are arrays of codes (see `cells.py`). The second is `None` if no column has the number.
+        """
         import numpy
 
         rule = self._complete.get(listing, Completeness(listing))
-        whole = numpy.full(table.num_rows, YES if rule.always else NO, numpy.int64)
-        # Borrow an integer field and a Boolean field to parse the column.
+        flags = numpy.full(table.num_rows, YES if rule.always else NO, numpy.int64)
+        # No field holds these values, so an integer field and a Boolean field are borrowed to parse the column.
         if rule.number_column is not None:
-            return whole, self._one_column(Column(rule.number_column, ("cluster.fencing_devices",), place=rule.place), table, place)
+            count_column = Column(rule.number_column, ("cluster.fencing_devices",), place=rule.place)
+            return flags, self._read_completeness_column(count_column, table, place)
         if rule.column is not None:
             words = {fold(word): {"cluster.failback": value} for word, value in rule.words.items()}
-            return self._one_column(Column(rule.column, ("cluster.failback",), words, place=rule.place), table, place), None
-        return whole, None
+            flag_column = Column(rule.column, ("cluster.failback",), words, place=rule.place)
+            return self._read_completeness_column(flag_column, table, place), None
+        return flags, None
 
-    def _one_column(self, column: Column, table: Any, place: Place) -> Any:
+    def _read_completeness_column(self, column: Column, table: Any, place: Place) -> Any:
         """Return the codes of a column that says whether a list is complete."""
         array = table.column(table.schema.get_field_index(column.name))
         try:
@@ -249,197 +274,6 @@ class MappedRows:
     def always_complete(self, listing: str) -> bool:
         """Whether the mapping declares a list always complete. This excludes empty lists, which may just be unknown."""
         return listing in self._complete and self._complete[listing].always
-
-    def emitted(self, field: str, cells: Cells | None, rows: int) -> list[tuple[str, Any]]:
-        """Return the columns of the normal form for one field."""
-        import numpy
-        import pyarrow
-
-        if cells is None:
-            cells = Cells(None, pyarrow.nulls(rows, pyarrow.string())) if stored_as_text(field) else Cells(numpy.zeros(rows, numpy.int64))
-        if cells.codes is not None:
-            values, absent = self.codes[field].decoded(cells.codes), cells.codes == IS_ABSENT
-        else:
-            values, absent = cells.texts, cells.absent
-        columns = [(NAME_OF_ITEM if is_name_of_item(field) else field, values)]
-        if field in self.may_be_absent:
-            columns.append((absent_column(field), pyarrow.array(numpy.zeros(rows, bool) if absent is None else absent)))
-        return columns
-
-    def items(self, listing: str, cells: dict[str, Cells], offsets: Any, complete: Any) -> list[tuple[str, Any]]:
-        """Return the columns of a listing, split at `offsets`. An empty list that is not known to be complete is NULL."""
-        import numpy
-        import pyarrow
-
-        rows = int(offsets[-1])
-        parts = dict(self.emitted(f"{listing}.{NAME_OF_ITEM}", cells.get(f"{listing}.{NAME_OF_ITEM}"), rows))
-        for field in self.mapping.item_fields_of(listing):
-            if not is_name_of_item(field):
-                parts |= self.emitted(field, cells.get(field), rows)
-        self.everywhere.fill(parts, cells, listing)
-        struct = pyarrow.StructArray.from_arrays(list(parts.values()), names=list(parts))
-        nothing = (numpy.diff(offsets) == 0) & ~complete
-        item_lists = pyarrow.ListArray.from_arrays(pyarrow.array(offsets, pyarrow.int32()), struct, mask=pyarrow.array(nothing))
-        return [(listing, item_lists), (complete_column(listing), pyarrow.array(complete))]
-
-    def whole(self, keys: Any, cells: dict[str, Cells], listings: Sequence[tuple[str, Any]]) -> Any:
-        """Return a batch of the normal form."""
-        import pyarrow
-
-        columns = {KEY: keys}
-        for label, _ in self.mapping.labels:
-            columns[label_column(label)] = cells[label_column(label)].texts
-        if self.mapping.owner:
-            first = self.mapping.label_columns[0]
-            columns[first] = columns.get(first, pyarrow.nulls(len(keys), pyarrow.string())).fill_null(self.mapping.owner)
-        for field in self.mapping.fields_of(None):
-            columns |= self.emitted(field, cells.get(field), len(keys))
-        columns |= dict(listings)
-        self.everywhere.fill(columns, cells, None)
-        if self.mapping.infer_cluster_software:
-            self._inference.fill(columns, find_silent_rows(SERVICE, columns, cells))
-        return pyarrow.RecordBatch.from_arrays([columns[name] for name in self.schema.names], schema=self.schema)
-
-    def listings_of(self, raw: RawBatch, keys: Any) -> list[tuple[str, Any]]:
-        """Return the listing columns for rows that each describe a deployment."""
-        import numpy
-
-        listing_columns: list[tuple[str, Any]] = []
-        for listing in self.mapping.listings:
-            list_column = next((candidate for candidate in self.mapping.lists if candidate.listing == listing), None)
-            whole, numbers = self.completeness(listing, raw.columns, raw.place)
-            if list_column is not None:
-                array = raw.columns.column(raw.columns.schema.get_field_index(list_column.name))
-                cells, offsets = self._nested(list_column.columns, array, raw.place, keys)
-            else:
-                cells, offsets, nameless = self._spread(listing, raw, numbers, keys)
-            complete = whole == YES
-            if numbers is not None:
-                complete = numpy.diff(offsets) == numbers - VALUES_FROM
-            elif list_column is not None:
-                # A NULL list is not an empty list.
-                complete &= array.is_valid().to_numpy(zero_copy_only=False)
-            elif self.always_complete(listing):
-                complete &= ~nameless
-            else:
-                complete &= ~nameless | (numpy.diff(offsets) == 0)
-            listing_columns += self.items(listing, cells, offsets, complete)
-        return listing_columns
-
-    def _nested(self, columns: Sequence[Column], array: Any, place: Place, keys: Any) -> tuple[dict[str, Cells], Any]:
-        """The items of a column of lists."""
-        import numpy
-        import pyarrow
-
-        kind = array.type
-        if pyarrow.types.is_null(kind):
-            empty = pyarrow.struct([(column.name, pyarrow.string()) for column in columns])
-            array = pyarrow.nulls(len(array), pyarrow.list_(empty))
-        elif not (pyarrow.types.is_list(kind) or pyarrow.types.is_large_list(kind)) or not pyarrow.types.is_struct(kind.value_type):
-            name = next(list_column.name for list_column in self.mapping.lists if list_column.columns is columns)
-            raise InventoryError(f"the column `{name}` has the type {kind}, but `each` needs lists of structs", place, "map another column")
-        lengths = array.value_lengths().fill_null(0).to_numpy(zero_copy_only=False)
-        offsets = numpy.concatenate([[0], numpy.cumsum(lengths)])
-        flat = array.flatten()
-        table = pyarrow.RecordBatch.from_arrays(flat.flatten(), names=[field.name for field in flat.type])
-        for column in columns:
-            if table.schema.get_field_index(column.name) < 0:
-                from supportable.fleet.inventory.formats.opening import missing_column
-
-                raise missing_column(column.name, dict.fromkeys(table.schema.names, ""), place)
-        return self.cells_of(columns, table, place, keys.take(numpy.repeat(numpy.arange(len(keys)), lengths))), offsets
-
-    def _spread(self, listing: str, raw: RawBatch, stated: Any, keys: Any) -> _SpreadItems:
-        """Collect items that are spread over columns; an item exists if any of its columns is filled.
-
-        If no item has its own columns, there are `stated` items, or one that represents all.
-        """
-        import numpy
-
-        columns = [column for column in self.mapping.columns if column.listing == listing]
-        numbers = sorted({column.item for column in columns if column.item})
-        shared = self.cells_of([column for column in columns if column.item == EVERY_ITEM], raw.columns, raw.place, keys)
-        filled, slots = [], []
-        for number in numbers:
-            item_columns = [column for column in columns if column.item == number]
-            filled.append(_find_filled_rows(item_columns, raw.columns))
-            slots.append(self._read_item(item_columns, shared, raw, keys))
-        rows = raw.columns.num_rows
-        if numbers:
-            exists = numpy.stack(filled, axis=1)
-            nameless = ~exists.any(axis=1)
-            exists[:, 0] |= bool(shared) & nameless
-            at_row, at_slot = numpy.nonzero(exists)
-            positions, counts = at_slot * rows + at_row, exists.sum(axis=1)
-        else:
-            counts = numpy.ones(rows, numpy.int64) if stated is None else numpy.clip(stated - VALUES_FROM, 1, 2 * ITEMS_AT_MOST)
-            positions, slots, nameless = numpy.repeat(numpy.arange(rows), counts), [shared], numpy.ones(rows, bool)
-        fields = (*self.mapping.fields_of(listing), *self.everywhere.marks(listing))
-        cells = {field: _chain_cells(field, slots, rows).take(positions) for field in fields}
-        return _SpreadItems(cells, numpy.concatenate([[0], numpy.cumsum(counts)]), nameless)
-
-    def _read_item(self, columns: Sequence[Column], shared: dict[str, Cells], raw: RawBatch, keys: Any) -> dict[str, Cells]:
-        """Return the cells of one numbered item, merged with those that all items share."""
-        own = self.cells_of(columns, raw.columns, raw.place, keys)
-        in_both = {field: self._merged(field, [shared[field], own[field]], keys) for field in own if field in shared}
-        return shared | own | in_both
-
-    def _read_texts_as_lists(self, raw: RawBatch, keys: Any, name: str) -> tuple[RawBatch, Any]:
-        """Parse a text column as JSON lists, skipping rows whose text is not a list of objects."""
-        import pyarrow
-
-        from supportable.fleet.inventory.formats.parquet_and_json import json_is_list, json_list
-        from supportable.fleet.inventory.formats.workspace import quoted
-
-        number = raw.columns.schema.get_field_index(name)
-        kind = raw.columns.schema.field(number).type
-        value = kind.value_type if pyarrow.types.is_dictionary(kind) else kind
-        if not (pyarrow.types.is_string(value) or pyarrow.types.is_large_string(value)):
-            return raw, keys
-        connection = self.inventory.workspace.connection
-        connection.register("texts", pyarrow.table({"text": text_column(raw.columns.column(number))}))
-        text, listed = quoted("text"), json_list(quoted("text"), self.lists[name])
-        good = f"text IS NULL OR CASE WHEN json_valid({text}) THEN {json_is_list(text)} ELSE false END"
-        query = f"SELECT {good}, CASE WHEN {good} THEN {listed} END FROM texts"  # noqa: S608 - no user text
-        parsed = connection.sql(query).to_arrow_table().combine_chunks()
-        connection.unregister("texts")
-        sound = parsed.column(0).combine_chunks()
-        lists = parsed.column(1).combine_chunks()
-        columns = list(raw.columns.columns)
-        columns[number] = lists
-        batch = pyarrow.RecordBatch.from_arrays(columns, names=raw.columns.schema.names)
-        if sound.false_count:
-            broken = batch.column(ROW_INDEX).filter(~sound.to_numpy(zero_copy_only=False))
-            self.tally.lose_rows(raw.place, f"`{name}` is not a list of objects", broken.to_pylist())
-            batch, keys = batch.filter(sound), keys.filter(sound)
-        return RawBatch(batch, raw.place), keys
-
-    def _schema(self) -> Any:
-        """The columns of the normal form that this mapping can give."""
-        import pyarrow
-
-        def of(field: str) -> list[tuple[str, Any]]:
-            kind = FIELDS[field].kind if field in FIELDS else "text"
-            types = {"integer": pyarrow.int64(), "boolean": pyarrow.bool_()}
-            value_column = [(NAME_OF_ITEM if is_name_of_item(field) else field, types.get(kind, pyarrow.string()))]
-            return value_column + ([(absent_column(field), pyarrow.bool_())] if field in self.may_be_absent else [])
-
-        columns: list[tuple[str, Any]] = [(KEY, pyarrow.string())]
-        columns += [(name, pyarrow.string()) for name in self.mapping.label_columns]
-        columns += [column for field in self.mapping.fields_of(None) for column in of(field)]
-        for listing in self.mapping.listings:
-            fields = [f"{listing}.{NAME_OF_ITEM}", *(field for field in self.mapping.item_fields_of(listing) if not is_name_of_item(field))]
-            columns.append((listing, pyarrow.list_(pyarrow.struct([part for field in fields for part in of(field)]))))
-            columns.append((complete_column(listing), pyarrow.bool_()))
-        return pyarrow.schema(columns)
-
-
-class _SpreadItems(NamedTuple):
-    """The items of a batch: their cells, where each row's items begin, and the rows in which no column describes a single item."""
-
-    cells: dict[str, Cells]
-    offsets: Any
-    nameless: Any
 
 
 def _index_rows(batches: Iterator[RawBatch]) -> Iterator[RawBatch]:
@@ -462,47 +296,6 @@ def _start_tally(inventory: Inventory, mapping: InventoryMapping, columns: dict[
     tally.ignored_columns = [name for name in mapping.ignored if column_called(name, columns) in columns]
     tally.secrets = tuple(describe_secrets(unread_secrets, mapping))
     return tally
-
-
-def _list_absent_fields(mapping: InventoryMapping) -> set[str]:
-    """Return the fields that a column or `everywhere` can mark as absent."""
-    by_columns = {field for column in _all_columns(mapping) for field in _absent_fields(column)}
-    if mapping.rows == "node":
-        by_columns |= {own for field, own in ON_NODE.items() if field in by_columns}
-    return by_columns | {field for field, value in mapping.everywhere.items() if value is ABSENT}
-
-
-def _find_filled_rows(columns: Sequence[Column], table: Any) -> Any:
-    """Return a mask of the rows in which any of the columns is filled."""
-    import numpy
-
-    return numpy.logical_or.reduce([non_empty(table.column(table.schema.get_field_index(column.name))) for column in columns])
-
-
-def _chain_cells(field: str, slots: Sequence[dict[str, Cells]], rows: int) -> Cells:
-    """Return a field's cells for the first item of all rows, then for the second, and so on. An item without the field is unknown."""
-    import numpy
-    import pyarrow
-
-    parts = [slot.get(field) for slot in slots]
-    if not stored_as_text(field):
-        return Cells(numpy.concatenate([numpy.full(rows, UNKNOWN) if part is None else part.codes for part in parts]))
-    texts = [pyarrow.nulls(rows, pyarrow.string()) if part is None else part.texts for part in parts]
-    masks = [numpy.zeros(rows, bool) if part is None or part.absent is None else part.absent for part in parts]
-    return Cells(None, pyarrow.chunked_array(texts, pyarrow.string()).combine_chunks(), numpy.concatenate(masks))
-
-
-def _all_columns(mapping: InventoryMapping) -> list[Column]:
-    return [*mapping.columns, *(column for list_column in mapping.lists for column in list_column.columns)]
-
-
-def _absent_fields(column: Column) -> Iterator[str]:
-    """Yield the fields that a column can mark as absent."""
-    yield from filter(may_be_absent, column.settable)
-    for meaning in column.translations.values():
-        yield from (field for field, value in meaning.items() if value is ABSENT)
-    if column.field is not None and column.field.none_is is None and (column.absent or column.field.kind not in ("text", "boolean")):
-        yield column.field.name
 
 
 def top_columns(mapping: InventoryMapping) -> list[Column]:

@@ -1,7 +1,7 @@
-"""Assign machines to clusters from a second file, because lists of machines rarely include the failover cluster.
+"""Assign machines to clusters from a second file (`clusters` in a mapping), because lists of machines rarely name the failover cluster.
 
-A machine in no cluster is its own key. `EX1.corp.example` and `ex1` are the same machine. A machine listed in two clusters is assigned to
-neither. Letter case does not split a cluster.
+Rows with the same *key* are checked together. A machine's key is its cluster, or its own name if the file lists none for it.
+`EX1.corp.example` and `ex1` are the same machine, and letter case does not split a cluster. A machine in two clusters gets no key.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from supportable.fleet.inventory.report import SOME_ALONE, Tally
 from supportable.fleet.inventory.rows.letter_case import note_on_spellings
 from supportable.pages.numbers import many
 
-_AT_MOST = 5_000_000
+_MACHINES_AT_MOST = 5_000_000
 
 
 class ClusterOf:
@@ -30,20 +30,23 @@ class ClusterOf:
     def __init__(self, members: Members, tally: Tally) -> None:
         self._members, self._tally = members, tally
         self._clusters: dict[str, str | None] = {}
+        """The cluster of each machine, or `None` if it is listed in two."""
         spellings: dict[str, set[str]] = {}
-        pairs = list(self._pairs())
+        pairs = list(self._read_pairs())
         self._namesakes = Namesakes([[name for name, _ in pairs]])
         for name, cluster in pairs:
-            machine = self._key(name)
+            machine = self._identify(name)
             folded = cluster.lower()
             spellings.setdefault(folded, set()).add(cluster)
             if self._clusters.setdefault(machine, folded) != folded:
                 self._clusters[machine] = None
+        # Of `SQL01` and `sql01`, always the same one is used, whatever the order of the rows.
         self._clusters = {machine: name and min(spellings[name]) for machine, name in self._clusters.items()}
-        if several := next((names for names in spellings.values() if len(names) > 1), None):
+        several = next((names for names in spellings.values() if len(names) > 1), None)
+        if several:
             tally.note(note_on_spellings(min(several), max(several)))
-        if len(self._clusters) > _AT_MOST:
-            raise InventoryError(f"more than {_AT_MOST} machines", members.place, "join the two files in a database first")
+        if len(self._clusters) > _MACHINES_AT_MOST:
+            raise InventoryError(f"more than {_MACHINES_AT_MOST} machines", members.place, "join the two files in a database first")
 
     def keys(self, machines: Any) -> Any:
         """Return the key of each machine, or NULL if it is listed in two clusters."""
@@ -51,18 +54,18 @@ class ClusterOf:
 
         encoded = machines.dictionary_encode()
         names = encoded.dictionary.to_pylist()
-        machine_keys = [self._clusters.get(self._key(name), name) for name in names]
+        machine_keys = [self._clusters.get(self._identify(name), name) for name in names]
         for name, key in zip(names, machine_keys, strict=True):
             if key is None:
                 self._tally.note(f"{self._members.file}: `{name}` is listed in two clusters")
-            elif self._key(name) not in self._clusters:
+            elif self._identify(name) not in self._clusters:
                 self._tally.note_grouping(SOME_ALONE)
         return pyarrow.array(machine_keys, pyarrow.string()).take(encoded.indices)
 
-    def _key(self, machine: str) -> str:
+    def _identify(self, machine: str) -> str:
         return item_key("nodes", self._namesakes.mark(machine))
 
-    def _pairs(self) -> Iterator[tuple[str, str]]:
+    def _read_pairs(self) -> Iterator[tuple[str, str]]:
         read = Tally()
         with open_inventory(str(Path(self._members.place.file).parent / self._members.file)) as inventory:
             names = [self._members.node, self._members.cluster]

@@ -1,4 +1,7 @@
-"""Find the releases that one cell mentions, also inside JSON. `release_search.py` chooses the cells."""
+"""Find the releases that one cell of an inventory mentions, such as `MySQL 8.0` in `MySQL 8.0 for the shop`, also inside JSON.
+
+`release_search.py` chooses the cells. A `Found` has the words of one mention, and the releases that they can mean.
+"""
 
 from __future__ import annotations
 
@@ -31,11 +34,12 @@ def search_cell(text: str) -> list[Found]:
         with suppress(ValueError, RecursionError):  # `[prod] MySQL 5.7` is no JSON.
             texts = list(_list_texts(json.loads(text, parse_float=str)))
     named = [found for part in texts for found in list_running(redact_with_accounts(part))]
-    return [found for found in named if not is_about_other_thing(found.name) and name_engine(found.name + found.following)]
+    relevant = [found for found in named if not is_about_other_thing(found.name)]
+    return [found for found in relevant if name_engine(found.name + found.following)]
 
 
 def find_role(found: Found) -> str:
-    """Return the role of a column with such names."""
+    """Return what a mention names: `product` for an application, `system` for an operating system, or `platform` for a hypervisor."""
     if RELEASE in found.releases[0]:
         return "product"
     return "system" if SYSTEM in found.releases[0] else "platform"
@@ -51,20 +55,33 @@ def _list_texts(value: Any, key: str = "", depth: int = 0) -> Iterator[str]:
         for item in value:
             yield from _list_texts(item, key, depth + 1)
     elif isinstance(value, dict) and depth < _DEPTH_AT_MOST:
-        # Inside a list of software, `name` is that of the program.
-        members = {name: member for name, member in value.items() if name.lower() == "name" or may_hold_software(name)}
-        version = next((name for name, member in members.items() if subject_of(name, "version") == "" and _is_version(member)), None)
-        number = members.pop(version) if version else ""
-        names = [name for name, member in members.items() if number and isinstance(member, str) and member[:1].isalpha()]
-        yield from (f"{members.pop(name)} {number}" for name in names)
-        if number and not names:
-            yield f"{name_subject(key)} {number}"
-        for name, member in members.items():
-            yield from _list_texts(member, name, depth + 1)
+        yield from _list_texts_of_object(value, key, depth)
     elif _is_version(value):
         yield f"{name_subject(key)} {value}"
     elif isinstance(value, str):
         yield value
+
+
+def _list_texts_of_object(value: dict[str, Any], key: str, depth: int) -> Iterator[str]:
+    # Inside a list of software, `name` is that of the program.
+    members = {}
+    for name, member in value.items():
+        if name.lower() == "name" or may_hold_software(name):
+            members[name] = member
+    version = ""
+    for name, member in members.items():
+        if subject_of(name, "version") == "" and _is_version(member):
+            version = members.pop(name)
+            break
+    if version:
+        texts = {name: member for name, member in members.items() if isinstance(member, str)}
+        programs = [name for name, text in texts.items() if text[:1].isalpha()]
+        for name in programs:
+            yield f"{members.pop(name)} {version}"
+        if not programs:
+            yield f"{name_subject(key)} {version}"
+    for name, member in members.items():
+        yield from _list_texts(member, name, depth + 1)
 
 
 def _is_version(value: object) -> bool:

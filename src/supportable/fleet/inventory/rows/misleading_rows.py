@@ -1,4 +1,9 @@
-"""Find the rows whose release is not what it seems: that of a managed service, or only a setting of a virtual machine."""
+"""Find the rows of an inventory whose release is not what it seems.
+
+- A managed cloud database reports a version of the product that it is built on, but that product's end dates do not apply to it.
+- A hypervisor's export may have only the guest type in a virtual machine's settings, which need not be what is installed. The column
+  that a mapping names under `exact` has the real release for some rows.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +27,9 @@ class ManagedServices:
         """The name of a service, a column, and the cells of that column that show it."""
         if not any(map(_is_about_workload, mapping.columns)):
             return
-        shared = [name for name in inventory.columns() if all(name in source.columns() for source in inventory.sources)]
+        shared = list(inventory.columns())
+        for source in inventory.sources:
+            shared = [name for name in shared if name in source.columns()]
         for export in exports():
             for header, cells in export.managed.items():
                 self._signs += [(export.name, name, cells) for name in shared if header_ends_with(name, header)]
@@ -36,19 +43,20 @@ class ManagedServices:
         """Return a column about the application with empty cells in the rows of managed services."""
         import pyarrow.compute as pc
 
-        for _, rows in self._rows(column, table):
+        for _, rows in self._find_rows(column, table):
             array = pc.if_else(rows, None, text_column(array))
         return array
 
     def doubts(self, column: Column, table: Any) -> Iterator[tuple[str, Any]]:
-        """Yield the entries for `|doubts` that name the service as the application, with the numbers of their rows."""
+        """Yield the marks that make the application unknown and name the service instead, each with the numbers of its rows."""
         import pyarrow.compute as pc
 
-        for service, rows in self._rows(column, table):
+        for service, rows in self._find_rows(column, table):
             for mark in (PRODUCT, unread_mark(PRODUCT, service)):
                 yield mark, pc.indices_nonzero(rows)
 
-    def _rows(self, column: Column, table: Any) -> Iterator[tuple[str, Any]]:
+    def _find_rows(self, column: Column, table: Any) -> Iterator[tuple[str, Any]]:
+        """Yield each service in a batch with a mask of its rows, if the column is about the application."""
         import pyarrow
         import pyarrow.compute as pc
 
@@ -72,7 +80,11 @@ def read_exact_names(column: Column, table: Any) -> Any:
     patterns = [export.exact_cells for export in exports() if export.exact_cells]
     names = []
     for text in encoded.dictionary.to_pylist():
-        name = next((match[1] or "" for pattern in patterns if (match := pattern.search(text))), text)
+        name = text
+        for pattern in patterns:
+            if match := pattern.search(text):
+                name = match[1] or ""
+                break
         facts = column.meaning(name) or {}
         names.append(name if SYSTEM in facts or RELEASE in facts else None)
     return pyarrow.array(names, pyarrow.string()).take(encoded.indices)
@@ -83,10 +95,10 @@ def configured_only(column: Column, table: Any, cells: Mapping[str, Cells], exac
     if SYSTEM not in cells:
         return None
     has_release = cells[SYSTEM].codes >= VALUES_FROM
-    is_own, is_fallback = (is_listed(name or "", "configured system") for name in (column.name, column.fallback_column))
-    if not is_own and not is_fallback:
+    column_is_setting, fallback_is_setting = (is_listed(name or "", "configured system") for name in (column.name, column.fallback_column))
+    if not column_is_setting and not fallback_is_setting:
         return None
     if exact_names is not None:
         has_release &= ~non_empty(exact_names)
     filled = non_empty(table.column(column.name))
-    return has_release & ((filled & is_own) | (~filled & is_fallback))
+    return has_release & ((filled & column_is_setting) | (~filled & fallback_is_setting))

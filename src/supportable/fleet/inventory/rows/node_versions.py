@@ -1,6 +1,11 @@
-"""Give each row's node its own version of the application, where the rows of a cluster differ in it.
+"""Give each node its own version of the application, where the rows of a cluster differ in it.
 
-Rows that give one machine several releases cannot be held in columns. They are kept as marks in `|doubts`.
+If one row has `SQL Server 2016` on `a1` and another `SQL Server 2019` on `a2`, the release moves from the cluster's field to the nodes'
+field (`ON_NODE` has the pairs). If both rows are about `a1`, no field can hold both. The releases are then recorded in the tally, as
+marks on the cluster's key.
+
+The rows are sorted, and those of one cluster form a *run*. `starts` has the first row of each run, `runs` the run of each row, and
+`machines` a number for each row that is equal for the rows of one machine.
 """
 
 from __future__ import annotations
@@ -21,7 +26,7 @@ _NOT_SHARED = {APPLICATION_EXTENDED_SUPPORT: RELEASE, SERVICE_PACK: VERSION}
 
 
 class NodeVersions:
-    """The versions in some node rows. The rows of a deployment form a run; `starts` has the first row of each, and `keys` its key."""
+    """The versions in a batch of node rows, whose `cells` are given by field. `keys` has the key of each run."""
 
     def __init__(self, fleet: MappedRows, cells: Mapping[str, Cells], starts: Any, keys: Any) -> None:
         self._fleet, self._cells, self._starts, self._keys = fleet, cells, starts, keys
@@ -36,13 +41,15 @@ class NodeVersions:
         return any(runs.any() for runs in self._differing.values())
 
     def move(self, runs: Any, machines: Any) -> dict[str, Cells]:
-        """Return the cells that change, given the number of each row's run and machine. What the cluster keeps becomes a dispute."""
+        """Return the changed cells of the cluster and its nodes. Differing values that cannot move stay, and so become unknown."""
         import numpy
 
         of_one_product = ~self._find_differing(PRODUCT)[runs]
         is_express = self._find_express(runs)
+        # By field: the rows whose value should move to their node, and those for which it is unclear what the node has.
         leaving = {field: differing[runs] & of_one_product for field, differing in self._differing.items()}
         unsure = {field: _find_conflicts(field, self._cells[field], machines) | is_express for field in leaving}
+        # A service pack means nothing without its release, so finer fields move along.
         for field in leaving:
             for finer in leaving.keys() & list_finer_fields(field):
                 leaving[finer] |= leaving[field]
@@ -80,7 +87,7 @@ class NodeVersions:
         return numpy.logical_or.reduceat(stated, self._starts) & numpy.logical_or.reduceat(lacking, self._starts)
 
     def _find_express(self, runs: Any) -> Any:
-        """Return the rows with Express in a cluster that has other rows too."""
+        """Return the rows with SQL Server Express in a cluster that also has rows without it."""
         import numpy
 
         if EDITION not in self._cells:
@@ -89,6 +96,7 @@ class NodeVersions:
         return is_express & numpy.logical_or.reduceat(~is_express, self._starts)[runs]
 
     def _mark_versions(self, marked: Any, runs: Any, machines: Any) -> None:
+        """Record the versions on each machine in the tally, for the runs in the mask `marked`."""
         import numpy
 
         rows = numpy.flatnonzero(marked[runs])
@@ -114,7 +122,7 @@ def mark_disputed_releases(fleet: MappedRows, cells: Mapping[str, Cells], machin
 
 
 def _list_values(fleet: MappedRows, field: str, cells: Cells, rows: Any) -> list[Any]:
-    (_, values), *_ = fleet.emitted(field, cells.take(rows), len(rows))
+    (_, values), *_ = fleet.builder.build_field(field, cells.take(rows), len(rows))
     return list(values.to_pylist())
 
 

@@ -1,5 +1,6 @@
-"""Read Parquet files that are already in the normal form, without a mapping.
+"""Read Parquet files that need no mapping, because they are in the *normal form*, as `supportable fleet normalise` writes it.
 
+That form has one row per deployment (a cluster or machine), and columns such as `key`, `workload.release` and `nodes|complete`.
 Keys are used as they are: two rows with the same key are two deployments here, whereas a mapping would merge them.
 """
 
@@ -28,7 +29,7 @@ class NormalFleet:
     def __init__(self, where: str) -> None:
         self.where = where
         self.tally = Tally()
-        self.files = _files(where)
+        self.files = _list_files(where)
         if not self.files:
             raise InventoryError("no Parquet file found", Place(where), _HINT)
         import pyarrow
@@ -47,10 +48,10 @@ class NormalFleet:
 
         try:
             for batch in self.data.to_batches(batch_size=ROWS_AT_ONCE, batch_readahead=2, fragment_readahead=1):
-                without = batch.column(KEY).null_count
-                if without:
+                keyless_rows = batch.column(KEY).null_count
+                if keyless_rows:
                     hint = "each row needs the key of its deployment"
-                    raise InventoryError(f"{many(without, 'row')} without a key", Place(self.where), hint)
+                    raise InventoryError(f"{many(keyless_rows, 'row')} without a key", Place(self.where), hint)
                 if batch.num_rows:
                     self.tally.rows += batch.num_rows
                     self.tally.deployments += batch.num_rows
@@ -72,7 +73,7 @@ def is_normalised(where: str) -> bool:
 
     Parquet that is missing or damaged counts too, so that `NormalFleet` reports it.
     """
-    files = _files(where)
+    files = _list_files(where)
     if not files:
         return where.endswith(".parquet")
     require_libraries()
@@ -84,23 +85,35 @@ def is_normalised(where: str) -> bool:
     except (pyarrow.ArrowException, OSError):
         return files[0].endswith(".parquet")
     others = names - {KEY}
-    return KEY in names and (not others or any("|" in name or name in FIELDS or name in LISTINGS or name in TOPICS for name in others))
+    return KEY in names and (not others or any(map(_is_normal_column, others)))
+
+
+def _is_normal_column(name: str) -> bool:
+    if "|" in name:
+        return True  # Such as `nodes|complete`.
+    return name in FIELDS or name in LISTINGS or name in TOPICS
 
 
 def report_of_normal(rows: int, where: str) -> InventoryReport:
     """Return the report for normalised rows that were read elsewhere, such as on Spark."""
     tally = Tally()
     tally.rows = tally.deployments = rows
-    tally.left_out = read_left_out(_files(where))
+    tally.left_out = read_left_out(_list_files(where))
     return tally.report()
 
 
-def _files(where: str) -> list[str]:
+def _list_files(where: str) -> list[str]:
+    """Return the files that a path, a folder or a glob pattern means."""
     path = Path(where)
     if path.is_dir():
-        # Like Spark, skip names that start with a dot or an underscore: they are markers or unfinished files.
-        parquet_paths = [file for file in path.rglob("*.parquet") if not any(part[0] in "._" for part in file.relative_to(path).parts)]
-        names = [str(file) for file in parquet_paths if file.is_file()]
-    else:
-        names = [where] if path.exists() else [path for path in glob.glob(where, recursive=True) if Path(path).is_file()]  # noqa: PTH207 - a glob may be absolute
-    return sorted(names)
+        names = []
+        for file in path.rglob("*.parquet"):
+            # Like Spark, skip names that start with a dot or an underscore: they are markers or unfinished files.
+            is_hidden = any(part[0] in "._" for part in file.relative_to(path).parts)
+            if not is_hidden and file.is_file():
+                names.append(str(file))
+        return sorted(names)
+    if path.exists():
+        return [where]
+    matches = glob.glob(where, recursive=True)  # noqa: PTH207 - a glob may be absolute
+    return sorted(match for match in matches if Path(match).is_file())

@@ -1,12 +1,14 @@
-"""Search all cells that gave no fact for releases, and mark their systems in `|doubts`.
+"""Search the cells of an inventory that gave no fact for releases, so that old software in an unmapped column is not overlooked.
 
-The mark holds the release's own words and the column. The answer of the day decides whether the release has ended:
+Each find is recorded in the tally as a *mark* on the key (the cluster or machine) of its row, with its words and its column. Whether
+the release has ended is decided later, when the system is judged:
 
-- A piece of a cell that is nothing but a release is judged, like `SQL Server 2016` in `HR system + SQL Server 2016`.
-- Any other mention withholds the yes if it has ended (`answer/mentioned_releases.py`), like `MySQL 8.0 for the shop`.
-- Notes may be out of date, so they are only quoted in the report.
+- A piece of a cell that is nothing but a release (`is_alone`) is judged, like `SQL Server 2016` in `HR system + SQL Server 2016`.
+- Any other mention, like `MySQL 8.0 for the shop`, prevents "supported" if the release has ended (`answer/mentioned_releases.py`).
+- Notes may be out of date, so they are only quoted in the report, unless the whole note is one release.
 
-Arrow sorts out the cells that cannot name a release, and Python reads each of the others once.
+Arrow sorts out the cells that cannot name a release, and Python reads each of the others once. A column's *role* is what its header
+suggests: `machine`, `notes`, `system` (the operating system), `platform` (the hypervisor) and so on.
 """
 
 from __future__ import annotations
@@ -34,7 +36,7 @@ from supportable.language.moves import remove_former_systems
 from supportable.redaction.text import redact_with_accounts
 
 _SOFTWARE = {PRODUCT, RELEASE, SYSTEM, HYPERVISOR, "cluster.witness.os.release"}
-_VERSION = r"^[vV]?(?P<version>\d+(?:\.\d+)+|\d{1,4}[gci]?\b)"
+_VERSION = r"^[vV]?(?P<version>\d+(?:\.\d+)+|\d{1,4}[gci]?\b)"  # `8.0.36`, `v11`, `19c`
 _VERSION_IN_JSON = r'^[\[{].*"(version|release)" ?:'
 _REMEMBERED_AT_MOST = 100_000
 
@@ -50,9 +52,9 @@ class ReleaseSearch:
         is_named = any(mapping.key[-1] in self._roles.get(role, ()) for role in ("machine", "cluster"))
         self._guessed_key = mapping.key[-1] if mapping.is_proposed and not is_named else None
         """In a sheet without a column of names, any column of different cells may have become the key, also `Role`."""
-        self._software = [column for column in mapping.columns if _SOFTWARE.intersection(column.settable)]
-        self._search = lru_cache(_REMEMBERED_AT_MOST)(self._search_cell)
-        self._read = lru_cache(_REMEMBERED_AT_MOST)(self._read_cell)
+        self._software_columns = [column for column in mapping.columns if _SOFTWARE.intersection(column.settable)]
+        self._search_cached = lru_cache(_REMEMBERED_AT_MOST)(self._search_cell)
+        self._read_cached = lru_cache(_REMEMBERED_AT_MOST)(self._read_cell)
 
     def choose_columns(self, headers: Sequence[str]) -> list[str]:
         """Return the columns of a file that are searched. Those that only complete a mapped one are searched with it."""
@@ -62,13 +64,19 @@ class ReleaseSearch:
         for column in mapping.columns:
             exempt += filter(None, (column.minor_column, column.fallback_column, column.exact_column))
         configured = self._roles.get("configured system", [])
+        # The guest type in a virtual machine's settings adds nothing to a column with the real operating system.
         if any(name not in configured for name in self._roles.get("system", ())):
             exempt += configured
         exempt = [column_called(name, headers) for name in exempt]
-        mapped = {column_called(column.name, headers) for column in self._software}
-        of_hosts = f"{mapping.join.sheet}." if mapping.join else None
-        chosen = [name for name in headers if name not in exempt and (name in mapped or may_hold_software(name))]
-        return [name for name in chosen if of_hosts is None or not name.startswith(of_hosts)]
+        mapped = {column_called(column.name, headers) for column in self._software_columns}
+        chosen = []
+        for name in headers:
+            is_of_joined_sheet = mapping.join is not None and name.startswith(f"{mapping.join.sheet}.")
+            if name in exempt or is_of_joined_sheet:
+                continue
+            if name in mapped or may_hold_software(name):
+                chosen.append(name)
+        return chosen
 
     def take(self, cells: Any, table: Any, keys: Any) -> None:
         """Search a batch. `cells` has the chosen columns, `table` those of the mapping, and `keys` the key of each row."""
@@ -92,8 +100,8 @@ class ReleaseSearch:
         """Yield the texts of each column. A bare version gets the name in its header, or in the column before it."""
         import pyarrow.compute as pc
 
-        mapped = {column_called(column.name, cells.schema.names): column for column in self._software}
-        versions = {column_called(column.version_column or "", cells.schema.names) for column in self._software}
+        mapped = {column_called(column.name, cells.schema.names): column for column in self._software_columns}
+        versions = {column_called(column.version_column or "", cells.schema.names) for column in self._software_columns}
         previous = None
         for name in cells.schema.names:
             texts = self._convert_to_text(name, cells.column(name))
@@ -138,30 +146,34 @@ class ReleaseSearch:
         import pyarrow
         import pyarrow.compute as pc
 
-        with_release = [text for text in texts.unique().to_pylist() if self._search(name, text)]
+        with_release = [text for text in texts.unique().to_pylist() if self._search_cached(name, text)]
         rows = pc.is_in(texts, pyarrow.array(with_release, texts.type))
         if not rows.true_count:
             return
         stated = self._list_stated(table.filter(rows))
         for text, key, values in zip(texts.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), stated, strict=True):
-            new = [found for found in self._search(name, text) if not found.is_among(values)]
-            if name in self._roles.get("notes", ()) and not (len(new) == 1 and new[0].is_alone and len(split_list(text)) == 1):
-                self._quote_note(name, text, new, key)
-                continue
+            new = [found for found in self._search_cached(name, text) if not found.is_among(values)]
+            if name in self._roles.get("notes", ()):
+                is_one_release = len(new) == 1 and new[0].is_alone and len(split_list(text)) == 1
+                if not is_one_release:
+                    self._quote_note(name, text, new, key)
+                    continue
             for found in new:
                 self._tally.dispute(mention_mark(found.name, name, is_alone=found.is_alone), [key])
                 self._tally.found_in.setdefault(name, found.name)
                 self.has_found_plain_release |= found.is_alone
 
     def _search_cell(self, name: str, text: str) -> list[Found]:
-        """Return the releases in a cell, without those that it gives as a mapped cell, or to which the mapping gives its own meaning."""
+        """Return the releases in a cell of the column `name`, without those that the mapping already reads from it or explains."""
         own = [column for column in self._mapping.columns if column_called(column.name, [name]) == name]
         if any(column.has_own_meaning(text) for column in own):
             return []
         unread = text
         if own:
             pieces = split_list(redact_with_accounts(text))
-            unread = "; ".join(piece for piece in pieces if not any(column.has_own_meaning(piece) for column in own))
+            for column in own:
+                pieces = [piece for piece in pieces if not column.has_own_meaning(piece)]
+            unread = "; ".join(pieces)
         if name in self._roles.get("notes", ()):
             unread = remove_former_systems(unread)
         releases = [found for found in search_cell(unread) if not is_second_column(name, find_role(found), self._headers)]
@@ -169,27 +181,36 @@ class ReleaseSearch:
             # Nothing says that `Oracle12c` is no password, and no host.
             releases = [found for found in releases if " " in found.name]
         for column in own:
-            if column in self._software and not (column.is_extra or column.ignore_others):
-                # The answer asks about such a cell anyway, as about `AIX 7.2`. Only a further release that can be judged adds to that.
-                releases = [found for found in releases if found.is_alone and len(found.releases) == 1]
-                releases = [found for found in releases if column.main_field != SYSTEM or SYSTEM not in found.releases[0]]
-        values = {value for number, column in enumerate(self._software) if column in own for value in self._read(number, text)}
+            if column in self._software_columns and not (column.is_extra or column.ignore_others):
+                # What such a column cannot read, such as `AIX 7.2`, is reported anyway. Only a further, definite release adds to that.
+                definite = [found for found in releases if len(found.releases) == 1]
+                releases = [found for found in definite if found.is_alone]
+                if column.main_field == SYSTEM:
+                    releases = [found for found in releases if SYSTEM not in found.releases[0]]
+        values: set[tuple[str, object]] = set()
+        for number, column in enumerate(self._software_columns):
+            if column in own:
+                values |= self._read_cached(number, text)
         return [found for found in releases if not found.is_among(values)]
 
     def _read_cell(self, number: int, text: str | None) -> frozenset[tuple[str, object]]:
-        """Return the fields and values that a cell gives in one of the mapped columns, also for further applications."""
-        column = self._software[number]
+        """Return the fields and values that a cell gives in the column `_software_columns[number]`, also for further applications."""
+        column = self._software_columns[number]
         programs = [column.meaning(text or ""), *map(read_application, column.list_further(text or ""))]
-        return frozenset(fact for facts in programs for fact in (facts or {}).items())
+        return frozenset(fact for facts in filter(None, programs) for fact in facts.items())
 
     def _list_stated(self, table: Any) -> Iterator[set[tuple[str, object]]]:
         """Yield for each row what its mapped cells give."""
-        columns = [text_column(list_texts(column, table)).to_pylist() for column in self._software]
+        columns = [text_column(list_texts(column, table)).to_pylist() for column in self._software_columns]
         for row in range(table.num_rows):
-            yield set(self._mapping.everywhere.items()).union(*(self._read(number, texts[row]) for number, texts in enumerate(columns)))
+            yield set(self._mapping.everywhere.items()).union(
+                *(self._read_cached(number, texts[row]) for number, texts in enumerate(columns))
+            )
 
     def _quote_note(self, name: str, text: str, found: Sequence[Found], key: str) -> None:
-        releases = [each for each in found if find_role(each) != "platform" and len(each.releases) == 1]
+        """Keep a note for the report if it names a definite release of an operating system or an application."""
+        definite = [mention for mention in found if len(mention.releases) == 1]
+        releases = [mention for mention in definite if find_role(mention) != "platform"]
         if releases:
             shown = " ".join(redact_with_accounts(text).split())[:SHOWN_AT_MOST]
             shown = shown if releases[0].name in shown else releases[0].name
@@ -209,10 +230,11 @@ class ReleaseSearch:
 
         versions = pc.struct_field(pc.extract_regex(text_column(column), _VERSION), "version")
         rows = versions.is_valid()
-        named = [each for each in self._software if field in each.fields and not each.of]
-        for each in (each for each in named if field == PRODUCT):
-            # An unknown application is reported by its name.
-            rows = pc.and_(rows, text_column(table.column(each.name)).is_null())
+        if field == PRODUCT:
+            for mapped in self._software_columns:
+                if PRODUCT in mapped.fields and not mapped.of:
+                    # A row that names an application, even an unknown one, is reported by that name.
+                    rows = pc.and_(rows, text_column(table.column(mapped.name)).is_null())
         stated = self._list_stated(table.filter(rows))
         for version, key, values in zip(versions.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), stated, strict=True):
             if not any(known == field and isinstance(value, str) for known, value in values):

@@ -1,4 +1,7 @@
-"""Find the rows that look retired. They are checked all the same, because a status is often out of date."""
+"""Find the rows of an inventory that look retired, such as those with `Retired` in a column `Status`, to tell the user how to skip them.
+
+They are checked all the same, because a status is often out of date.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,10 @@ from supportable.pages.numbers import many
 
 
 class RetiredRows:
-    """Reads the columns of statuses that the mapping does not choose by, and keeps the `keys` of the retired systems."""
+    """Reads the status columns that the mapping's `leave_out` does not name. Call `take` for each batch, and then `finish`.
+
+    Only then does `keys` hold the clusters and machines all of whose rows look retired.
+    """
 
     def __init__(self, inventory: Inventory, mapping: InventoryMapping) -> None:
         statuses = roles_of(list(inventory.columns())).get("status", ())
@@ -25,7 +31,7 @@ class RetiredRows:
         self._keys_in_use: list[Any] = []
 
     def take(self, cells: Any, keys: Any) -> None:
-        """Take a batch with the key of each row."""
+        """Count the retired rows of a batch, given the key (the cluster or machine) of each row."""
         import pyarrow
         import pyarrow.compute as pc
 
@@ -44,8 +50,10 @@ class RetiredRows:
             self._keys_in_use.append(keys.filter(pc.invert(is_retired)))
 
     def finish(self) -> None:
-        """After the last batch: a cluster with one retired node is still in use."""
-        for keys in self._keys_in_use if self.keys else ():
+        """Drop the keys that also have a row in use: a cluster with one retired node is not retired."""
+        if not self.keys:
+            return
+        for keys in self._keys_in_use:
             self.keys.difference_update(keys.to_pylist())
 
     def describe(self) -> Iterator[str]:

@@ -1,7 +1,10 @@
-"""Keep the rows of an application that runs beside the main one, such as SharePoint or IIS, from disputing it.
+"""Choose the main application where the rows of one cluster or machine name several, such as SQL Server in one and IIS in another.
 
-Such a row gives no facts about the application. Its name is kept in `|doubts`, where that of a release counts as a further application.
-Rows of equal rank, such as those of two databases, are instances (`node_versions.py`).
+Rows that disagree would make the application unknown. So the rows of the lower-ranking *side* applications lose their facts about the
+application, and its name is recorded in the tally instead. If that name has a release, it is judged as a further application.
+Rows of equal rank, such as those of two databases, are left to `node_versions.py`.
+
+`clear_side_cells` does this by columns, for rows that are machines. `clear_side_rows` does it for rows that are whole clusters.
 """
 
 from __future__ import annotations
@@ -23,7 +26,10 @@ _UNSTATED = -1
 
 
 def clear_side_cells(fleet: MappedRows, cells: Mapping[str, Cells], *, starts: Any, runs: Any, keys: Any) -> dict[str, Cells]:
-    """Return the cells that change. The rows of a deployment form a run; `starts` has the first row of each, and `keys` its key."""
+    """Return the cells about the application, emptied in the rows of side applications; nothing if no cluster names several.
+
+    The rows of one cluster form a run. `starts` has the first row of each run, `keys` its key, and `runs` the run of each row.
+    """
     import numpy
 
     if PRODUCT not in cells or not differing_runs(PRODUCT, cells[PRODUCT], starts).any():
@@ -68,9 +74,10 @@ def clear_side_rows(rows: Sequence[dict[str, Any]], tally: Tally) -> list[dict[s
 
 
 def _rank(product: str, has_release: Any, is_only_express: Any) -> Any:
-    """Return a number that is highest for the main application, for one deployment or an array of them.
+    """Return a number that is highest for the main application, for one cluster or an array of them.
 
-    A row for SAP has no release, and must not hide that of its database. A tool's SQL Server Express counts only for its end dates.
+    At equal rank, one with a release wins: a row for SAP has none, and must not hide that of its database. SQL Server Express drops one
+    rank, because it often just comes with a tool.
     """
     return 2 * (int(rank_application(product)) - is_only_express * 1) + has_release
 

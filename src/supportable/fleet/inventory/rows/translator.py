@@ -1,4 +1,11 @@
-"""Translate one column of a batch into the cells of its fields. Python sees each distinct text once; Arrow handles verbatim texts."""
+"""Translate one column of a batch of inventory rows into the values of its fields, as `RHEL 8.6` gives a release and a minor release.
+
+Python reads each distinct text once, and Arrow and numpy spread the result over the rows. Throughout, `texts` are the distinct texts of
+the batch, and `positions` has each row's index into them. Texts that are used verbatim, such as names, never leave Arrow.
+
+What is not understood is counted in the tally for the report, and gives *doubts*: marks that go with the row's system, so that its answer
+assumes no default in their place (`fleet/rows.py` lists their forms).
+"""
 
 from __future__ import annotations
 
@@ -37,7 +44,7 @@ _UNKNOWN_NAMED = 8
 
 
 class Translated(NamedTuple):
-    """The cells of a column by field, and the entries for `|doubts`, each with the numbers of its rows."""
+    """The cells of a column by field, and its doubts, each with the numbers of its rows."""
 
     cells: dict[str, Cells]
     doubts: tuple[tuple[str, Any], ...] = ()
@@ -52,7 +59,7 @@ class Translator:
         self.column = column
         self._codes = codes
         self._tally = tally
-        self._forget()
+        self._reset_cache()
 
     def translate(self, array: Any, place: Place) -> Translated:
         """Translate a column of one batch."""
@@ -60,25 +67,29 @@ class Translator:
 
         _check_type(array.type, self.column, place)
         if self.column.plain and not pyarrow.types.is_decimal(array.type):
-            return Translated({self.column.fields[0]: self._plain(array)})
-        return self._translated(array)
+            return Translated({self.column.fields[0]: self._take_verbatim(array)})
+        return self._translate_distinct(array)
 
-    def _forget(self) -> None:
+    def _reset_cache(self) -> None:
+        """Empty the cache. Each text has one entry, at the same index in `_values` and in each list of `_table` and `_absent`."""
         fields = self.column.settable
-        self._rows: dict[str, int] = {"": 0}
+        self._entries: dict[str, int] = {"": 0}
         self._values = [CellValue({})]
         self._main: dict[str, str] = {}
         self._further: dict[str, list[str]] = {}
         """For each cell that lists programs, the main one and the others."""
         self._table: dict[str, list[Any]] = {field: [None if stored_as_text(field) else UNKNOWN] for field in fields}
+        """By field, each entry's text or code."""
         self._absent: dict[str, list[bool]] = {field: [False] for field in fields if stored_as_text(field)}
+        """Only for the fields that are stored as text: whether each entry says that there is none."""
 
-    def _row_of(self, text: str) -> int:
-        row = self._rows.get(text)
-        if row is not None:
-            return row
+    def _look_up(self, text: str) -> int:
+        """Return the index of a text in the cache, reading it first if it is new."""
+        entry = self._entries.get(text)
+        if entry is not None:
+            return entry
         cell = self.column.read(text)
-        row = self._rows[text] = len(self._values)
+        entry = self._entries[text] = len(self._values)
         self._values.append(cell)
         if (main := self.column.split(text)[0]) != text:
             self._main[text], self._further[text] = main, self.column.list_further(text)
@@ -89,19 +100,20 @@ class Translator:
                 entries.append(None if value is None or isinstance(value, Absence) else _redacted_if_text(field, str(value)))
             else:
                 entries.append(UNKNOWN if value is None else self._codes[field].code(value))
-        return row
+        return entry
 
-    def _translated(self, array: Any) -> Translated:
+    def _translate_distinct(self, array: Any) -> Translated:
         import numpy
         import pyarrow
 
         encoded = encoded_column(array)
         texts = distinct_texts(encoded.dictionary)
         if len(self._values) + len(texts) > _REMEMBERED_AT_MOST:
-            self._forget()
-        rows = numpy.fromiter((self._row_of(text) for text in [*texts, ""]), numpy.int64, len(texts) + 1)
+            self._reset_cache()
+        # Empty cells point to one more text at the end.
+        entry_of_text = numpy.fromiter((self._look_up(text) for text in [*texts, ""]), numpy.int64, len(texts) + 1)
         positions = encoded.indices.fill_null(len(texts)).to_numpy(zero_copy_only=False)
-        at = rows[positions]
+        at = entry_of_text[positions]
         cells = {}
         for field, entries in self._table.items():
             if field in self._absent:
@@ -113,7 +125,7 @@ class Translator:
         if PRODUCT in self._table:
             self._count_other_software(texts, positions)
             roles = tuple(self._find_roles(texts, positions))
-        return Translated(cells, tuple(self._doubts(texts, positions)), roles)
+        return Translated(cells, tuple(self._find_doubts(texts, positions)), roles)
 
     def _find_roles(self, texts: list[str], positions: Any) -> Iterator[tuple[str, Any]]:
         """Yield each role of an operating system with its rows. What the mapping itself calls `other` is accepted on any system."""
@@ -122,7 +134,7 @@ class Translator:
         if self.column.ignore_others:
             return
         for number, text in enumerate(texts):
-            is_other = (self._values[self._rows[text]].whole or {}).get(PRODUCT) == OTHER
+            is_other = (self._values[self._entries[text]].whole or {}).get(PRODUCT) == OTHER
             main = [self._main.get(text, text)] if is_other else []
             for name in (*main, *self._further.get(text, ())):
                 if is_system_role(name) and fold(name) not in self.column.translations:
@@ -134,16 +146,21 @@ class Translator:
 
         for text, rows in zip(texts, numpy.bincount(positions, minlength=len(texts)).tolist(), strict=False):
             name = " ".join(self._main.get(text, text).split())
-            is_other = (self._values[self._rows[text]].whole or {}).get(PRODUCT) == OTHER
-            if rows and is_other and is_numbered_name(name) and not is_system_role(name):
+            is_other = (self._values[self._entries[text]].whole or {}).get(PRODUCT) == OTHER
+            if not rows or not is_other:
+                continue
+            if is_numbered_name(name) and not is_system_role(name):
                 self._tally.called_other(name, rows)
 
-    def _doubts(self, texts: list[str], positions: Any) -> Iterator[tuple[str, Any]]:
-        """Count the texts that were not understood, and yield their entries for `|doubts` with their rows."""
+    def _find_doubts(self, texts: list[str], positions: Any) -> Iterator[tuple[str, Any]]:
+        """Count the texts that were not understood, and yield their doubts, each with the numbers of its rows."""
         import numpy
 
-        cells = [self._values[self._rows[text]] for text in texts]
-        doubtful = [number for number, cell in enumerate(cells) if cell.whole is None or cell.assumption or texts[number] in self._further]
+        cells = [self._values[self._entries[text]] for text in texts]
+        doubtful = []
+        for number, cell in enumerate(cells):
+            if cell.whole is None or cell.assumption or texts[number] in self._further:
+                doubtful.append(number)
         if not doubtful:
             return
         by_text = numpy.argsort(positions, kind="stable")
@@ -154,7 +171,7 @@ class Translator:
             if not len(rows):
                 continue
             text = texts[number]
-            marks = [*self._mark_further(text, len(rows)), *self._marks(self._main.get(text, text), cells[number], len(rows))]
+            marks = [*self._mark_further(text, len(rows)), *self._mark_main(self._main.get(text, text), cells[number], len(rows))]
             yield from ((mark, rows) for mark in marks)
 
     def _mark_further(self, text: str, rows: int) -> Iterator[str]:
@@ -163,22 +180,27 @@ class Translator:
         redacted = redact_with_accounts(text)
         names = self._further.get(text, []) if redacted == text else self.column.list_further(redacted)
         unknown = [name for name in names if self.column.meaning(name) is None]
-        known = [name for name in names if name not in unknown and not is_system_role(name)]
-        unknown = [] if self.column.is_extra else unknown
+        recognised = [name for name in names if name not in unknown]
+        known = [name for name in recognised if not is_system_role(name)]
+        if self.column.is_extra:
+            unknown = []  # `extra_columns.py` lists these.
         for name in unknown:
             self._tally.unknown(self.column.name, name, rows)
         for name in (*known, *shortened(unknown, _UNKNOWN_NAMED)):
             yield unread_mark(PRODUCT, name[:SHOWN_AT_MOST])
 
-    def _marks(self, text: str, cell: CellValue, rows: int) -> Iterator[str]:
+    def _mark_main(self, text: str, cell: CellValue, rows: int) -> Iterator[str]:
+        """Yield the doubts for a cell's main name, and count it in the tally, with its number of `rows`, if it was not fully understood."""
         column, text = self.column, " ".join(text.split())
         if cell.assumption:
             yield assumed_mark(cell.assumption)
         if cell.whole is not None:
             return
-        if cell.facts is None and SYSTEM in column.fields and (system := uncovered_system(text)):
-            yield uncovered_mark(system)
-            return
+        if cell.facts is None and SYSTEM in column.fields:
+            system = uncovered_system(text)
+            if system:
+                yield uncovered_mark(system)
+                return
         if cell.has_unread:
             mark = unread_mark(column.main_field, redact_with_accounts(text)[:SHOWN_AT_MOST], cell.choices)
             if cell.is_release_set:
@@ -194,17 +216,17 @@ class Translator:
             self._tally.unknown(column.name, text, rows)
         if column.field is not None and column.field.kind == "date" and is_ambiguous(text):
             self._tally.note(f"`{column.name}` has ambiguous dates: write `dates: DD/MM/YYYY` or `dates: MM/DD/YYYY` in the mapping")
-        yield from _doubted_by(column, cell)
+        yield from _list_doubted_fields(column, cell)
 
-    def _plain(self, array: Any) -> Cells:
+    def _take_verbatim(self, array: Any) -> Cells:
         import pyarrow.compute as pc
 
         texts = text_column(array)
         mask = None
         if self.column.absent or self.column.unknown:
             folded = pc.utf8_lower(pc.replace_substring_regex(texts, r"\s+", " "))
-            absent = _where(folded, self.column.absent)
-            texts = pc.if_else(pc.or_(absent, _where(folded, self.column.unknown)), None, texts)
+            absent = _is_among(folded, self.column.absent)
+            texts = pc.if_else(pc.or_(absent, _is_among(folded, self.column.unknown)), None, texts)
             mask = absent.to_numpy(zero_copy_only=False)
         if self.column.field is not None:
             texts = _without_secrets(texts)
@@ -224,7 +246,7 @@ def list_texts(column: Column, table: Any) -> Any:
     return concatenated(array, versions)
 
 
-def _doubted_by(column: Column, cell: CellValue) -> set[str]:
+def _list_doubted_fields(column: Column, cell: CellValue) -> set[str]:
     """Return the fields for which no default may be assumed if the column's text is not recognised."""
     if "nodes.hypervisor" in column.fields and column.main_field != SYSTEM:
         return {*column.fields, "nodes.virtual"}
@@ -253,7 +275,7 @@ def _without_secrets(texts: Any) -> Any:
     return pc.replace_with_mask(texts, suspect, clean)
 
 
-def _where(texts: Any, words: frozenset[str]) -> Any:
+def _is_among(texts: Any, words: frozenset[str]) -> Any:
     import pyarrow
     import pyarrow.compute as pc
 
@@ -268,19 +290,28 @@ def _check_type(kind: Any, column: Column, place: Place) -> None:
         kind = kind.value_type
     field = column.field
     wanted = field.kind if field is not None and not column.translations else "name"
-    number = types.is_floating(kind) or types.is_decimal(kind)
-    fits = types.is_string(kind) or types.is_large_string(kind) or types.is_null(kind)
-    if not fits and wanted in ("name", "integer"):
-        fits = types.is_integer(kind) or number or (types.is_boolean(kind) and wanted == "name")
-    elif not fits and wanted in ("text", "version"):
-        fits = types.is_integer(kind)
-    elif not fits:
-        fits = types.is_boolean(kind) if wanted == "boolean" else types.is_date(kind) or types.is_timestamp(kind)
-    if not fits:
-        field_names = ", ".join(f"`{name}`" for name in column.fields[:3])
-        needs = {"name": "names", "integer": "whole numbers", "boolean": "true or false", "date": "dates"}.get(wanted, "text")
-        raise InventoryError(
-            f"the column `{column.name}` has the type {kind}, but {field_names} {'needs' if len(column.fields) == 1 else 'need'} {needs}",
-            place,
-            "map another column, or export it as text",
-        )
+    if _can_hold(kind, wanted):
+        return
+    field_names = ", ".join(f"`{name}`" for name in column.fields[:3])
+    verb = "needs" if len(column.fields) == 1 else "need"
+    values = {"name": "names", "integer": "whole numbers", "boolean": "true or false", "date": "dates"}.get(wanted, "text")
+    message = f"the column `{column.name}` has the type {kind}, but {field_names} {verb} {values}"
+    raise InventoryError(message, place, "map another column, or export it as text")
+
+
+def _can_hold(kind: Any, wanted: str) -> bool:
+    """Whether a column of an Arrow type can hold the values of a kind of field."""
+    import pyarrow.types as types
+
+    if types.is_string(kind) or types.is_large_string(kind) or types.is_null(kind):
+        return True
+    is_number = bool(types.is_integer(kind) or types.is_floating(kind) or types.is_decimal(kind))
+    if wanted == "name":
+        return bool(is_number or types.is_boolean(kind))
+    if wanted == "integer":
+        return is_number
+    if wanted in ("text", "version"):
+        return bool(types.is_integer(kind))
+    if wanted == "boolean":
+        return bool(types.is_boolean(kind))
+    return bool(types.is_date(kind) or types.is_timestamp(kind))

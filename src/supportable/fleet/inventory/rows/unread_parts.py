@@ -1,4 +1,8 @@
-"""Find the sheets, lists and columns of an inventory that have releases and were not read."""
+"""Find the parts of an inventory that name releases but were not read, so that the report can warn about them.
+
+If a workbook was read at its sheet `Windows`, and the sheet `Linux` lists servers too, the result would otherwise look complete. The same
+goes for other lists in a JSON document, and for an unmapped column with more exact releases.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +45,8 @@ def list_unread_sheets(sheets_read: Mapping[Path, Sequence[str]]) -> Iterator[Le
 def list_unread_lists(pages: Sequence[Page]) -> Iterator[LeftOut]:
     """Yield a record for each JSON document that has releases in other lists than the one that was read."""
     for page in pages:
-        if unread := [key for key in page.other_keys if _holds_releases(page.path, key)]:
+        unread = [key for key in page.other_keys if _holds_releases(page.path, key)]
+        if unread:
             yield leave_out("list", page.path, unread)
 
 
@@ -57,7 +62,8 @@ def _holds_releases(path: Path, part: str) -> bool:
             if search.has_found_plain_release or (names_systems and tally.disputed):
                 return True
             # The name and the version of a system may stand far apart.
-            return machines_with_releases(inventory)[0] > 0
+            machines, _ = machines_with_releases(inventory)
+            return machines > 0
     except InventoryError:
         return False  # A cover page is no table.
 

@@ -1,0 +1,153 @@
+"""Build the Arrow batches of the *normal form*: the table with one row per deployment (a cluster or machine) that `fleet/rows.py` defines.
+
+What goes in are `Cells`, the values of one field for all rows. A mapping for the name and the system of each node gives the columns
+`key`, `nodes` (a list of structs, one per node) and `nodes|complete` (whether no node is missing). Such a list is called a *listing*.
+A field that can be known to be absent has a second column, such as `cluster.service|absent`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from supportable.facts.fact import ABSENT
+from supportable.facts.field_names import ON_NODE, SERVICE
+from supportable.facts.fields import FIELDS
+from supportable.fleet.inventory.cells import (
+    IS_ABSENT,
+    Cells,
+    FieldCoder,
+    stored_as_text,
+)
+from supportable.fleet.inventory.mapping.cell_values import may_be_absent
+from supportable.fleet.inventory.mapping.model import (
+    NAME_OF_ITEM,
+    Column,
+    InventoryMapping,
+    is_name_of_item,
+    label_column,
+)
+from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.rows.everywhere import Everywhere, find_silent_rows
+from supportable.fleet.inventory.rows.inferred_software import SoftwareInference
+from supportable.fleet.rows import KEY, absent_column, complete_column
+
+
+class BatchBuilder:
+    """Builds the batches for one mapping, and fills gaps with its facts for the whole fleet and with inferred cluster software."""
+
+    def __init__(self, mapping: InventoryMapping, codes: dict[str, FieldCoder], everywhere: Everywhere, tally: Tally) -> None:
+        self._mapping, self._codes, self._everywhere = mapping, codes, everywhere
+        self._inference = SoftwareInference(mapping.infer_cluster_software, tally)
+        self.may_be_absent = _list_absent_fields(mapping)
+        self.schema = self._make_schema()
+
+    def build_batch(self, keys: Any, cells: dict[str, Cells], listings: Sequence[tuple[str, Any]]) -> Any:
+        """Return a batch from the deployments' keys, their own cells, and the columns that `build_listing` gave."""
+        import pyarrow
+
+        columns = {KEY: keys}
+        for label, _ in self._mapping.labels:
+            columns[label_column(label)] = cells[label_column(label)].texts
+        if self._mapping.owner:
+            owner_column = self._mapping.label_columns[0]
+            owners = columns.get(owner_column, pyarrow.nulls(len(keys), pyarrow.string()))
+            columns[owner_column] = owners.fill_null(self._mapping.owner)
+        for field in self._mapping.fields_of(None):
+            columns |= self.build_field(field, cells.get(field), len(keys))
+        columns |= dict(listings)
+        self._everywhere.fill(columns, cells, None)
+        if self._mapping.infer_cluster_software:
+            self._inference.fill(columns, find_silent_rows(SERVICE, columns, cells))
+        return pyarrow.RecordBatch.from_arrays([columns[name] for name in self.schema.names], schema=self.schema)
+
+    def build_listing(self, listing: str, cells: dict[str, Cells], offsets: Any, complete: Any) -> list[tuple[str, Any]]:
+        """Return the two columns of a listing. `cells` has all items in a row, and `offsets` says where each deployment's begin."""
+        import numpy
+        import pyarrow
+
+        item_count = int(offsets[-1])
+        members: dict[str, Any] = {}
+        for field in self._list_item_fields(listing):
+            members |= self.build_field(field, cells.get(field), item_count)
+        self._everywhere.fill(members, cells, listing)
+        items = pyarrow.StructArray.from_arrays(list(members.values()), names=list(members))
+        # An empty list that is not known to be complete becomes NULL.
+        is_unknown = (numpy.diff(offsets) == 0) & ~complete
+        item_lists = pyarrow.ListArray.from_arrays(pyarrow.array(offsets, pyarrow.int32()), items, mask=pyarrow.array(is_unknown))
+        return [(listing, item_lists), (complete_column(listing), pyarrow.array(complete))]
+
+    def build_field(self, field: str, cells: Cells | None, rows: int) -> list[tuple[str, Any]]:
+        """Return a field's column of values, and its `|absent` column if it has one. Without `cells`, all values are unknown."""
+        import numpy
+        import pyarrow
+
+        if cells is None:
+            cells = Cells(None, pyarrow.nulls(rows, pyarrow.string())) if stored_as_text(field) else Cells(numpy.zeros(rows, numpy.int64))
+        if cells.codes is not None:
+            values, absent = self._codes[field].decoded(cells.codes), cells.codes == IS_ABSENT
+        else:
+            values, absent = cells.texts, cells.absent
+        columns = [(_name_column(field), values)]
+        if field in self.may_be_absent:
+            columns.append((absent_column(field), pyarrow.array(numpy.zeros(rows, bool) if absent is None else absent)))
+        return columns
+
+    def _make_schema(self) -> Any:
+        import pyarrow
+
+        columns = [(name, pyarrow.string()) for name in (KEY, *self._mapping.label_columns)]
+        columns += self._list_types(self._mapping.fields_of(None))
+        for listing in self._mapping.listings:
+            item_type = pyarrow.struct(self._list_types(self._list_item_fields(listing)))
+            columns.append((listing, pyarrow.list_(item_type)))
+            columns.append((complete_column(listing), pyarrow.bool_()))
+        return pyarrow.schema(columns)
+
+    def _list_types(self, fields: Sequence[str]) -> list[tuple[str, Any]]:
+        """Return the name and the Arrow type of each column that `build_field` gives for these fields."""
+        import pyarrow
+
+        types = {"integer": pyarrow.int64(), "boolean": pyarrow.bool_()}
+        columns = []
+        for field in fields:
+            kind = FIELDS[field].kind if field in FIELDS else "text"
+            columns.append((_name_column(field), types.get(kind, pyarrow.string())))
+            if field in self.may_be_absent:
+                columns.append((absent_column(field), pyarrow.bool_()))
+        return columns
+
+    def _list_item_fields(self, listing: str) -> list[str]:
+        """Return the fields of an item. Its name comes first, even if no column gives it."""
+        others = [field for field in self._mapping.item_fields_of(listing) if not is_name_of_item(field)]
+        return [f"{listing}.{NAME_OF_ITEM}", *others]
+
+
+def _name_column(field: str) -> str:
+    return NAME_OF_ITEM if is_name_of_item(field) else field
+
+
+def _list_absent_fields(mapping: InventoryMapping) -> set[str]:
+    """Return the fields that a column or `everywhere` can mark as absent."""
+    by_columns = {field for column in list_all_columns(mapping) for field in _absent_fields(column)}
+    if mapping.rows == "node":
+        by_columns |= {own for field, own in ON_NODE.items() if field in by_columns}
+    return by_columns | {field for field, value in mapping.everywhere.items() if value is ABSENT}
+
+
+def _absent_fields(column: Column) -> Iterator[str]:
+    """Yield the fields that a column can mark as absent."""
+    yield from filter(may_be_absent, column.settable)
+    for meaning in column.translations.values():
+        yield from (field for field, value in meaning.items() if value is ABSENT)
+    own_field = column.field
+    # With `none_is`, "none" is an ordinary value: no service pack is service pack 0.
+    if own_field is not None and own_field.none_is is None:
+        understands_none = own_field.kind not in ("text", "boolean")
+        if column.absent or understands_none:
+            yield own_field.name
+
+
+def list_all_columns(mapping: InventoryMapping) -> list[Column]:
+    """Return the mapping's columns, with those inside its lists."""
+    return [*mapping.columns, *(column for list_column in mapping.lists for column in list_column.columns)]

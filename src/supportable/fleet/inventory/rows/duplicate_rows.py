@@ -1,0 +1,108 @@
+"""Merge rows that each describe a whole deployment (a cluster or machine), but have the same key, because it is listed twice.
+
+A field on which the rows disagree becomes unknown, and is recorded in the tally as a *dispute* of that key, so that no default is
+assumed for it. `grouping.py` sets such rows aside in a file while it reads the inventory.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from supportable.errors import Place
+from supportable.facts.field_names import NODES, RELEASE, SYSTEM
+from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, explain_errors, registered_batches
+from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM
+from supportable.fleet.inventory.rows.mapped_rows import MappedRows
+from supportable.fleet.inventory.rows.side_applications import clear_side_rows
+from supportable.fleet.merged_rows import merge_rows
+from supportable.fleet.rows import KEY, disputed_mark, mark_versions
+
+
+def find_shared_keys(fleet: MappedRows) -> Any:
+    """Return the keys that occur in more than one row, reading only the key columns."""
+    import pyarrow
+
+    from supportable.fleet.inventory.formats.opening import RawBatch
+    from supportable.fleet.inventory.report import Tally
+
+    def keys() -> Iterator[Any]:
+        for raw in fleet.inventory.batches(list(fleet.mapping.key), {}, Tally()):
+            yield pyarrow.RecordBatch.from_arrays([fleet.keys(RawBatch(raw.columns, raw.place))], names=["k"])
+
+    connection = fleet.inventory.workspace.connection
+    with explain_errors(Place(str(fleet.inventory.where)), "the keys cannot be compared"):
+        query = "SELECT k FROM keys_read WHERE k IS NOT NULL GROUP BY k HAVING count(*) > 1"
+        with registered_batches(connection, "keys_read", pyarrow.schema([("k", pyarrow.string())]), keys()):
+            repeated_keys = connection.sql(query).to_arrow_table().column(0).combine_chunks()
+    return repeated_keys
+
+
+def merge_stored_rows(fleet: MappedRows, stored_rows: Any) -> Iterator[Any]:
+    """Sort and merge the rows that share a key. This is the only step that processes rows one by one."""
+    import pyarrow
+
+    connection = fleet.inventory.workspace.connection
+    with pyarrow.memory_map(str(stored_rows)) as source:
+        connection.register("shared_rows", pyarrow.ipc.open_stream(source))
+        query = f'SELECT * FROM shared_rows ORDER BY "{KEY}", "|number"'  # noqa: S608
+        rows: list[dict[str, Any]] = []
+        done: list[dict[str, Any]] = []
+        for batch in connection.sql(query).to_arrow_reader(BATCH_ROWS // 8):
+            for row in batch.to_pylist():
+                del row["|number"]
+                if rows and rows[0][KEY] != row[KEY]:
+                    done.append(_merge_deployment(fleet, rows))
+                    rows = []
+                rows.append(row)
+            if len(done) >= BATCH_ROWS // 8:
+                yield pyarrow.RecordBatch.from_pylist(done, fleet.schema)
+                done = []
+        if rows:
+            done.append(_merge_deployment(fleet, rows))
+        yield pyarrow.RecordBatch.from_pylist(done, fleet.schema)
+        connection.unregister("shared_rows")
+
+
+def _merge_deployment(fleet: MappedRows, rows: list[dict[str, Any]]) -> dict[str, Any]:
+    if len(rows) > 1:
+        fleet.tally.duplicate(str(rows[0][KEY]), len(rows))
+        rows = clear_side_rows(rows, fleet.tally)
+        rows = _merge_only_node(fleet, rows)
+    merged, disagreements = merge_rows(rows)
+    for field in disagreements:
+        fleet.tally.disagree(field, 1)
+        fleet.tally.dispute(field, [merged[KEY]])
+    if RELEASE in disagreements:
+        is_one_machine = len(merged.get(NODES) or ()) == 1
+        for mark in mark_versions([rows] if is_one_machine else [[row] for row in rows]):
+            fleet.tally.dispute(mark, [merged[KEY]])
+    return merged
+
+
+def _merge_only_node(fleet: MappedRows, rows: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """If the rows give their only machine different operating systems, give them one merged node, and keep the systems as a dispute.
+
+    Otherwise the lists of nodes would differ, and nothing would be known of the machine.
+    """
+    if any(len(row.get(NODES) or ()) != 1 for row in rows):
+        return rows
+    key = rows[0][KEY]
+    node, disagreements = merge_rows([{KEY: key, **row[NODES][0]} for row in rows])
+    systems = {row[NODES][0].get(SYSTEM) for row in rows} - {None}
+    if len(systems) < 2 or NAME_OF_ITEM in disagreements:
+        return rows
+    del node[KEY]
+    for field in disagreements:
+        fleet.tally.disagree(field, 1)
+        fleet.tally.dispute(field, [key])
+    for system in systems:
+        fleet.tally.dispute(disputed_mark(SYSTEM, system), [key])
+    return [{**row, NODES: [node]} for row in rows]
+
+
+def add_row_number(schema: Any) -> Any:
+    """Return the schema of the rows that are set aside. Their number keeps the rows of one key in order when they are sorted."""
+    import pyarrow
+
+    return schema.append(pyarrow.field("|number", pyarrow.int64()))

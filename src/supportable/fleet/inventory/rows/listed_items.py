@@ -1,0 +1,149 @@
+"""Read the nodes of each cluster, and its other lists, where one row of an inventory describes a whole cluster.
+
+Such a list is a *listing*, and its members are *items*. A row can hold them in two ways:
+
+- *Nested*: one column has a list of structs (`each: nodes` in the mapping).
+- *Spread*: each item has its own columns, such as `Node 1` and `Node 2` (`item: 1`), or a column applies to all (`item: all`).
+
+The items of all rows are kept in one sequence. `offsets` says where each row's begin: `[0, 2, 5]` for rows with two and three nodes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any, NamedTuple
+
+from supportable.errors import InventoryError, Place
+from supportable.fleet.inventory.cells import (
+    UNKNOWN,
+    VALUES_FROM,
+    Cells,
+    non_empty,
+    stored_as_text,
+)
+from supportable.fleet.inventory.formats.opening import RawBatch
+from supportable.fleet.inventory.mapping.model import (
+    EVERY_ITEM,
+    ITEMS_AT_MOST,
+    Column,
+    ListColumn,
+)
+from supportable.fleet.inventory.rows.mapped_rows import YES, MappedRows
+
+
+class _SpreadItems(NamedTuple):
+    """The items of a batch. `nameless` marks the rows in which no numbered column, such as `Node 1`, is filled."""
+
+    cells: dict[str, Cells]
+    offsets: Any
+    nameless: Any
+
+
+def read_listings(fleet: MappedRows, raw: RawBatch, keys: Any) -> list[tuple[str, Any]]:
+    """Return two columns for each listing: the items of each row, and whether they are known to be all."""
+    import numpy
+
+    listing_columns: list[tuple[str, Any]] = []
+    for listing in fleet.mapping.listings:
+        list_column = next((candidate for candidate in fleet.mapping.lists if candidate.listing == listing), None)
+        flag_codes, count_codes = fleet.completeness(listing, raw.columns, raw.place)
+        if list_column is not None:
+            array = raw.columns.column(raw.columns.schema.get_field_index(list_column.name))
+            cells, offsets = _read_nested(fleet, list_column, array, raw.place, keys)
+        else:
+            cells, offsets, nameless = _read_spread(fleet, listing, raw, count_codes, keys)
+        complete = flag_codes == YES
+        if count_codes is not None:
+            complete = numpy.diff(offsets) == count_codes - VALUES_FROM
+        elif list_column is not None:
+            # A NULL list is not an empty list.
+            complete &= array.is_valid().to_numpy(zero_copy_only=False)
+        elif fleet.always_complete(listing):
+            complete &= ~nameless
+        else:
+            # The row's own flag can confirm an empty list, but not one item that stands for an unknown number.
+            complete &= ~nameless | (numpy.diff(offsets) == 0)
+        listing_columns += fleet.builder.build_listing(listing, cells, offsets, complete)
+    return listing_columns
+
+
+def _read_nested(fleet: MappedRows, list_column: ListColumn, array: Any, place: Place, keys: Any) -> tuple[dict[str, Cells], Any]:
+    """Return the cells and the offsets of the items in a column of lists."""
+    import numpy
+    import pyarrow
+
+    columns, kind = list_column.columns, array.type
+    is_list = pyarrow.types.is_list(kind) or pyarrow.types.is_large_list(kind)
+    if pyarrow.types.is_null(kind):
+        item_type = pyarrow.struct([(column.name, pyarrow.string()) for column in columns])
+        array = pyarrow.nulls(len(array), pyarrow.list_(item_type))
+    elif not is_list or not pyarrow.types.is_struct(kind.value_type):
+        name = next(other.name for other in fleet.mapping.lists if other.columns is columns)
+        raise InventoryError(f"the column `{name}` has the type {kind}, but `each` needs lists of structs", place, "map another column")
+    lengths = array.value_lengths().fill_null(0).to_numpy(zero_copy_only=False)
+    offsets = numpy.concatenate([[0], numpy.cumsum(lengths)])
+    items = array.flatten()
+    table = pyarrow.RecordBatch.from_arrays(items.flatten(), names=[field.name for field in items.type])
+    for column in columns:
+        if table.schema.get_field_index(column.name) < 0:
+            from supportable.fleet.inventory.formats.opening import missing_column
+
+            raise missing_column(column.name, dict.fromkeys(table.schema.names, ""), place)
+    item_keys = keys.take(numpy.repeat(numpy.arange(len(keys)), lengths))
+    return fleet.cells_of(columns, table, place, item_keys), offsets
+
+
+def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: Any, keys: Any) -> _SpreadItems:
+    """Collect items that are spread over columns. A numbered item exists if any of its columns is filled.
+
+    Without numbered columns, a row has as many items as `count_codes` states, or else one that represents all.
+    """
+    import numpy
+
+    columns = [column for column in fleet.mapping.columns if column.listing == listing]
+    numbers = sorted({column.item for column in columns if column.item})
+    shared = fleet.cells_of([column for column in columns if column.item == EVERY_ITEM], raw.columns, raw.place, keys)
+    # A slot has the cells of one item number, for all rows.
+    filled, slots = [], []
+    for number in numbers:
+        item_columns = [column for column in columns if column.item == number]
+        filled.append(_find_filled_rows(item_columns, raw.columns))
+        own = fleet.cells_of(item_columns, raw.columns, raw.place, keys)
+        in_both = {field: fleet.merge_cells(field, [shared[field], own[field]], keys) for field in own if field in shared}
+        slots.append(shared | own | in_both)
+    rows = raw.columns.num_rows
+    if numbers:
+        exists = numpy.stack(filled, axis=1)
+        nameless = ~exists.any(axis=1)
+        # A row without numbered items gets one, to hold the cells of `item: all`.
+        exists[:, 0] |= bool(shared) & nameless
+        at_row, at_slot = numpy.nonzero(exists)
+        positions, counts = at_slot * rows + at_row, exists.sum(axis=1)
+    else:
+        counts = numpy.ones(rows, numpy.int64) if count_codes is None else numpy.clip(count_codes - VALUES_FROM, 1, 2 * ITEMS_AT_MOST)
+        positions = numpy.repeat(numpy.arange(rows), counts)
+        slots, nameless = [shared], numpy.ones(rows, bool)
+    fields = (*fleet.mapping.fields_of(listing), *fleet.everywhere.marks(listing))
+    cells = {field: _chain_cells(field, slots, rows).take(positions) for field in fields}
+    return _SpreadItems(cells, numpy.concatenate([[0], numpy.cumsum(counts)]), nameless)
+
+
+def _find_filled_rows(columns: Sequence[Column], table: Any) -> Any:
+    """Return a mask of the rows in which any of the columns is filled."""
+    import numpy
+
+    return numpy.logical_or.reduce([non_empty(table.column(table.schema.get_field_index(column.name))) for column in columns])
+
+
+def _chain_cells(field: str, slots: Sequence[dict[str, Cells]], rows: int) -> Cells:
+    """Return a field's cells for the first item of all rows, then for the second, and so on. An item without the field is unknown."""
+    import numpy
+    import pyarrow
+
+    parts = [slot.get(field) for slot in slots]
+    if not stored_as_text(field):
+        return Cells(numpy.concatenate([numpy.full(rows, UNKNOWN) if part is None else part.codes for part in parts]))
+    texts = [pyarrow.nulls(rows, pyarrow.string()) if part is None else part.texts for part in parts]
+    given_masks = [None if part is None else part.absent for part in parts]
+    masks = [numpy.zeros(rows, bool) if mask is None else mask for mask in given_masks]
+    return Cells(None, pyarrow.chunked_array(texts, pyarrow.string()).combine_chunks(), numpy.concatenate(masks))

@@ -1,0 +1,220 @@
+"""Turn rows that each describe one machine into rows that each describe a deployment: a cluster with the list of its nodes.
+
+The rows `c1, a1`, `c2, b1` and `c1, a2` (cluster, machine) become `c1` with the nodes `a1` and `a2`, and `c2` with `b1`.
+`NodeRows.batches` encodes the rows, `grouping.py` sorts them by key (the cluster), and `NodeRows.deployments` merges them.
+
+After sorting, the rows with one key form a *run*. For the keys `c1, c1, c2`, `starts` is `[0, 2]`, the first row of each run, and `runs`
+is `[0, 0, 1]`, the run of each row. A fact on which the rows of a run disagree is unknown. Only the application's version may differ.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from supportable.facts.field_names import NODES, OF_CLUSTER
+from supportable.facts.fields import FIELDS
+from supportable.fleet.inventory.cells import UNKNOWN, VALUES_FROM, Cells, merged_runs, non_empty, stored_as_text
+from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, is_name_of_item
+from supportable.fleet.inventory.rows.mapped_rows import YES, MappedRows
+from supportable.fleet.inventory.rows.node_versions import NodeVersions, mark_disputed_releases
+from supportable.fleet.inventory.rows.side_applications import clear_side_cells
+
+
+class NodeRows:
+    """Encodes node rows for sorting, and merges the sorted rows. The encoded rows have these columns:
+
+    - `k`, `n`: the key, and the row's position in the inventory.
+    - `x`: whether the row describes a node at all, and not just its cluster.
+    - `whole`, `number`: whether the row says that all nodes are listed, and how many there are.
+    - For the field at position 3 in `_fields`: its codes in `c3`, or its texts in `t3` with `a3` for "known to be absent".
+    """
+
+    def __init__(self, fleet: MappedRows) -> None:
+        import pyarrow
+
+        self.fleet = fleet
+        mapping = fleet.mapping
+        self._labels = [f"{label}|label" for label, _ in mapping.labels]
+        self._cluster_fields = [*mapping.fields_of(None), *fleet.everywhere.marks(None)]
+        self._node_fields = [*mapping.fields_of(NODES), *fleet.everywhere.marks(NODES)]
+        self._fields = [*self._labels, *self._cluster_fields, *self._node_fields]
+        parts: list[tuple[str, Any]] = [("k", pyarrow.string()), ("n", pyarrow.int64()), ("x", pyarrow.bool_())]
+        parts += [("whole", pyarrow.int64()), ("number", pyarrow.int64())]
+        for number, field in enumerate(self._fields):
+            if stored_as_text(field):
+                parts.append((f"t{number}", pyarrow.string()))
+                parts += [(f"a{number}", pyarrow.bool_())] if field in fleet.may_be_absent else []
+            else:
+                # Narrow rows sort faster, and only integer fields need wide codes.
+                parts.append((f"c{number}", pyarrow.int64() if FIELDS[field].kind == "integer" else pyarrow.int32()))
+        self.schema = pyarrow.schema(parts)
+
+    def batches(self) -> Iterator[Any]:
+        """Yield the rows of the inventory in this layout."""
+        import numpy
+        import pyarrow
+
+        fleet, seen = self.fleet, 0
+        node_columns = [column for column in fleet.mapping.columns if column.listing == NODES]
+        for raw, keys in fleet.read_batches():
+            rows = len(keys)
+            cells = fleet.cells_of(list(fleet.mapping.columns), raw.columns, raw.place, keys) | fleet.labels_of(raw.columns)
+            exists = numpy.zeros(rows, bool)
+            for column in node_columns:
+                exists |= non_empty(raw.columns.column(raw.columns.schema.get_field_index(column.name)))
+            whole, number = fleet.completeness(NODES, raw.columns, raw.place)
+            arrays = [keys, pyarrow.array(numpy.arange(seen, seen + rows)), pyarrow.array(exists), pyarrow.array(whole)]
+            arrays.append(pyarrow.array(numpy.full(rows, UNKNOWN) if number is None else number))
+            for field in self._fields:
+                arrays += self._encode_field(field, cells.get(field), rows)
+            seen += rows
+            yield pyarrow.RecordBatch.from_arrays(arrays, schema=self.schema)
+
+    def _encode_field(self, field: str, cells: Cells | None, rows: int) -> list[Any]:
+        """Return the one or two columns of a field. Without `cells`, it is unknown in all rows."""
+        import numpy
+        import pyarrow
+
+        if not stored_as_text(field):
+            codes = numpy.zeros(rows, numpy.int64) if cells is None else cells.codes
+            return [pyarrow.array(codes.astype(numpy.int64 if FIELDS[field].kind == "integer" else numpy.int32))]
+        if cells is None:
+            cells = Cells(None, pyarrow.nulls(rows, pyarrow.string()))
+        if field not in self.fleet.may_be_absent:
+            return [cells.texts]
+        return [cells.texts, pyarrow.array(numpy.zeros(rows, bool) if cells.absent is None else cells.absent)]
+
+    def deployments(self, batches: list[Any]) -> Iterator[Any]:
+        """Yield the deployments in sorted batches, which must contain all rows of each of their keys."""
+        import numpy
+        import pyarrow
+
+        table = pyarrow.Table.from_batches(batches, self.schema).combine_chunks() if batches else None
+        if table is None or not table.num_rows:
+            return
+        fleet, tally = self.fleet, self.fleet.tally
+        keys = table.column("k").combine_chunks()
+        starts = find_run_starts(keys)
+        runs = numpy.repeat(numpy.arange(len(starts)), numpy.diff([*starts, len(keys)]))
+        cells = {field: self._decode_field(table, field) for field in self._fields}
+        keys = keys.take(starts)
+        cells |= clear_side_cells(fleet, cells, starts=starts, runs=runs, keys=keys)
+        versions = NodeVersions(fleet, cells, starts, keys)
+        if versions.differ and NODES in fleet.mapping.listings:
+            cells |= versions.move(runs, _number_machines(cells.get(f"{NODES}.{NAME_OF_ITEM}"), runs))
+        cluster_cells = {field: merged_runs(field, cells[field], starts, tally, keys) for field in [*self._labels, *self._cluster_fields]}
+
+        is_node = _get_column(table, "x")
+        node_rows = numpy.flatnonzero(is_node)
+        node_fields = {*self._node_fields, *OF_CLUSTER}
+        node_cells = {field: cells[field].take(node_rows) for field in cells if field in node_fields}
+        node_cells, runs_of_nodes = self._merge_repeated_nodes(node_cells, runs[is_node], keys)
+        node_counts = numpy.bincount(runs_of_nodes, minlength=len(starts))
+        listings: list[tuple[str, Any]] = []
+        if NODES in fleet.mapping.listings:
+            offsets = numpy.concatenate([[0], numpy.cumsum(node_counts)])
+            listings = fleet.builder.build_listing(NODES, node_cells, offsets, self._find_complete(table, starts, node_counts))
+        yield fleet.builder.build_batch(keys, cluster_cells, listings)
+
+    def _find_complete(self, table: Any, starts: Any, node_counts: Any) -> Any:
+        """Return a mask of the deployments whose nodes are known to be all listed."""
+        import numpy
+
+        fleet, tally = self.fleet, self.fleet.tally
+        complete = merged_runs("whether all nodes are listed", Cells(_get_column(table, "whole")), starts, tally).codes == YES
+        if fleet.always_complete(NODES):
+            complete &= node_counts > 0
+        if tally.lost and not fleet.despite_lost_rows:
+            # A row that could not be read may be a node of any deployment.
+            tally.mark_incomplete(int(complete.sum()))
+            complete = numpy.zeros(len(starts), bool)
+        count_codes = merged_runs("the number of nodes", Cells(_get_column(table, "number")), starts, tally).codes
+        if (count_codes != UNKNOWN).any():
+            complete = complete | (node_counts == count_codes - VALUES_FROM)
+        return complete
+
+    def _decode_field(self, table: Any, field: str) -> Cells:
+        number = self._fields.index(field)
+        if stored_as_text(field):
+            absent = _get_column(table, f"a{number}").astype(bool) if field in self.fleet.may_be_absent else None
+            return Cells(None, table.column(f"t{number}").combine_chunks(), absent if absent is not None and absent.any() else None)
+        return Cells(_get_column(table, f"c{number}").astype("int64"))
+
+    def _merge_repeated_nodes(self, own: dict[str, Cells], runs_of_nodes: Any, keys: Any) -> tuple[dict[str, Cells], Any]:
+        """Merge the rows that name the same node of a deployment. Return each node's cells and run, in order of first appearance."""
+        import numpy
+
+        name = f"{NODES}.{NAME_OF_ITEM}"
+        if name not in own or not len(runs_of_nodes):
+            return own, runs_of_nodes
+        machines = _number_machines(own[name], runs_of_nodes)
+        _, first, counts = numpy.unique(machines, return_index=True, return_counts=True)
+        if (counts == 1).all():
+            return own, runs_of_nodes
+        order = numpy.argsort(machines, kind="stable")
+        starts = numpy.concatenate([[0], numpy.cumsum(counts)[:-1]])
+        original_order = numpy.argsort(first, kind="stable")
+        for at in numpy.flatnonzero(counts > 1):
+            row = int(first[at])
+            self.fleet.tally.duplicate(keys[int(runs_of_nodes[row])].as_py(), int(counts[at]), own[name].texts[row].as_py())
+        mark_disputed_releases(self.fleet, own, machines, keys.take(runs_of_nodes))
+        merged = {}
+        for field, cells in own.items():
+            if is_name_of_item(field):
+                merged[field] = cells.take(first[original_order])
+            else:
+                merged[field] = merged_runs(field, cells.take(order), starts, self.fleet.tally, keys.take(runs_of_nodes[first])).take(
+                    original_order
+                )
+        return merged, runs_of_nodes[first[original_order]]
+
+
+def _number_machines(names: Cells | None, runs_of_nodes: Any) -> Any:
+    """Return a number for each row, which is equal for the rows of one node of one deployment.
+
+    As in `facts/namesakes.py`, `A1` and `a1.corp.example` are one node, unless the deployment also has an `a1` in another domain.
+    """
+    import numpy
+    import pyarrow.compute as pc
+
+    # A row without a name is a node of its own.
+    own_numbers = -1 - numpy.arange(len(runs_of_nodes))
+    if names is None:
+        return own_numbers
+    folded = pc.utf8_lower(names.texts)
+    hosts = pc.list_element(pc.split_pattern(folded, ".", max_splits=1), 0)
+    # An IP address is not cut at its first dot.
+    hosts = pc.if_else(pc.match_substring_regex(folded, r"^[\d.:]+$"), folded, hosts)
+    by_host, by_name = _number_in_runs(hosts, runs_of_nodes), _number_in_runs(folded, runs_of_nodes)
+
+    is_full = pc.not_equal(folded, hosts).fill_null(False).to_numpy(zero_copy_only=False)
+    _, first_of_name = numpy.unique(by_name[is_full], return_index=True)
+    named_hosts, full_names = numpy.unique(by_host[is_full][first_of_name], return_counts=True)
+    has_namesake = numpy.isin(by_host, named_hosts[full_names > 1])
+    # Odd and even numbers keep the two ways of numbering apart.
+    numbers = numpy.where(has_namesake, 2 * by_name + 1, 2 * by_host)
+    return numpy.where(folded.is_null().to_numpy(zero_copy_only=False), own_numbers, numbers)
+
+
+def _number_in_runs(texts: Any, runs_of_nodes: Any) -> Any:
+    """Return a number for each text, which is equal for equal texts in one run."""
+    import numpy
+
+    codes = texts.dictionary_encode().indices.fill_null(0).to_numpy(zero_copy_only=False)
+    return runs_of_nodes.astype(numpy.int64) * (int(codes.max(initial=0)) + 1) + codes
+
+
+def find_run_starts(keys: Any) -> Any:
+    """Return the positions at which the runs of equal keys begin in a sorted column."""
+    import numpy
+    import pyarrow.compute as pc
+
+    if len(keys) < 2:
+        return numpy.arange(len(keys))
+    changes = pc.not_equal(keys.slice(1), keys.slice(0, len(keys) - 1)).to_numpy(zero_copy_only=False)
+    return numpy.concatenate([[0], numpy.flatnonzero(changes) + 1])
+
+
+def _get_column(table: Any, name: str) -> Any:
+    return table.column(name).combine_chunks().to_numpy(zero_copy_only=False)
