@@ -1,4 +1,8 @@
-"""Engines that evaluate a whole fleet. Each module needs optional libraries and is imported only when used."""
+"""Engines that evaluate a whole fleet. Each module needs optional libraries and is imported only when used.
+
+Rows arrive in Arrow batches, one row per deployment (`fleet/rows.py`). Start with `tables.py`, which evaluates all rules for a batch, or
+with `answers.py`, which gives each row the answer of `check`.
+"""
 
 from supportable.errors import UsageError
 from supportable.files.installation import install_command

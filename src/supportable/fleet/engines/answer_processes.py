@@ -1,5 +1,8 @@
 """Compute answers or plans on all cores of this machine.
 
+Chunks of work go in, such as lists of 100 rows of a fleet, and a list of results comes out for each chunk, in the same order. With one core
+or little work, this process does it all itself.
+
 Each worker is a new interpreter that runs `answer_worker.py`, on every operating system. `multiprocessing` would either fork a process that
 has Arrow's and DuckDB's threads, or import the calling program's `__main__` again.
 """
@@ -25,7 +28,7 @@ from supportable.fleet.row_answers import RowAnswerer, Rows
 
 ROWS_PER_WORKER_MIN = 500
 """A worker is started only for this many rows, because its start costs as much as a few hundred answers."""
-_COST_OF_NAMING = 2
+_COST_OF_NAMING_RELEASES = 2
 """How many plain answers take as long as one that names the releases to move to."""
 _CHUNKS_AHEAD = 4
 """The number of chunks for each worker that are read ahead, so that one slow chunk does not stop the others."""
@@ -44,7 +47,7 @@ class Answerer(Protocol):
 
 def on_all_cores(answerer: RowAnswerer, chunks: Iterable[Rows], rows: int) -> Generator[list[Answer], None, None]:
     """Yield the answers of each chunk of rows in order."""
-    work = rows * _COST_OF_NAMING if answerer.names_releases else rows
+    work = rows * _COST_OF_NAMING_RELEASES if answerer.names_releases else rows
     return in_workers(answerer, chunks, workers_max=work // ROWS_PER_WORKER_MIN)
 
 
@@ -63,7 +66,10 @@ def in_workers(answerer: Answerer, chunks: Iterable[Any], *, workers_max: int) -
             while len(workers) < wanted:
                 workers.append(_Worker(setup))
                 stack.callback(workers[-1].close)
-        yield from _in_order(workers, chunks) if workers else map(answerer.answers, chunks)
+        if workers:
+            yield from _in_order(workers, chunks)
+        else:
+            yield from map(answerer.answers, chunks)
 
 
 def _in_order(workers: Sequence[_Worker], chunks: Iterable[Any]) -> Iterator[list[Any]]:
@@ -103,7 +109,7 @@ class _Worker:
     """A worker process, which receives `setup` before its first chunk."""
 
     def __init__(self, setup: bytes) -> None:
-        self._unsent = setup
+        self._unsent_setup = setup
         # -P keeps files in the working folder from being imported. PYTHONPATH finds this program however it was installed.
         command = [sys.executable, "-P", "-m", "supportable.fleet.engines.answer_worker"]
         environment = {**os.environ, "PYTHONPATH": os.pathsep.join(str(Path(entry).absolute()) for entry in sys.path)}
@@ -117,13 +123,13 @@ class _Worker:
     def answers(self, chunk: Any) -> list[Any]:
         """Return the answers of a chunk; raise `EngineError` if the process has ended."""
         assert self._process.stdin is not None and self._process.stdout is not None
-        request, self._unsent = self._unsent + pickle.dumps(chunk), b""
+        request, self._unsent_setup = self._unsent_setup + pickle.dumps(chunk), b""
         try:
             self._process.stdin.write(request)
             self._process.stdin.flush()
             answers: list[Any] = pickle.load(self._process.stdout)  # noqa: S301 - written by our own process
         except (EOFError, pickle.UnpicklingError, OSError):
-            raise EngineError(f"a process that computes answers {self._how_it_ended()}", None, _HINT) from None
+            raise EngineError(f"a process that computes answers {self._how_it_ended()}", hint=_HINT) from None
         return answers
 
     def _how_it_ended(self) -> str:

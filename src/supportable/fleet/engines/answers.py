@@ -1,12 +1,15 @@
-"""Answer each row of a fleet with the same code as `check`.
+"""Give each row of a fleet its answer (status, problems and fixes), with the same code as `check`.
 
-An answer costs as much as hundreds of table lookups, so rows with the same facts are answered once.
+An answer costs as much as hundreds of table lookups, so rows with the same facts are answered once. Such rows form a *configuration*: a
+thousand clusters that differ only in their names are one. Configurations are numbered from 0, and the code calls that number `kind`.
+
+A row's *key* names its deployment. Its *label* is the value of the column by which the user groups the fleet, usually the owner.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from typing import Any
 
@@ -47,7 +50,10 @@ def answer_schema() -> Any:
 
 
 class AnswerCollector:
-    """Collects the batches of a fleet, and computes one answer for all rows with the same facts."""
+    """Collects the batches of a fleet, and computes one answer for all rows with the same facts.
+
+    Call `take` for each batch first. The answers are computed when a method first needs them, and are then kept.
+    """
 
     def __init__(
         self,
@@ -61,28 +67,32 @@ class AnswerCollector:
     ) -> None:
         """Keys are stored for up to `keys_max` rows. Nothing is answered above `different_max` distinct configurations."""
         self._packs, self._as_of, self._keys_max, self._different_max = packs, as_of, keys_max, different_max
-        self._marking: RowDigester | None = None
+        self._digester: RowDigester | None = None
         self._distribute, self._names_releases = distribute, names_releases
         self.too_many = False
-        self._label = ""
-        self._forget()
+        self._label_column = ""
+        self._reset()
 
-    def _forget(self) -> None:
-        self._kinds: dict[int, int] = {}
+    def _reset(self) -> None:
+        self._kind_by_digest: dict[int, int] = {}
         self._groups: list[DeploymentGroup] = []
+        """For each configuration, the first few keys, and the number of deployments with each label."""
         self._machines: list[int] = []
         """For each configuration, the number of machines in one deployment."""
         self._keys_in_use: list[list[str]] = []
+        """For each configuration, the first few keys that are not retired."""
         self._retired: dict[int, DeploymentGroup] = {}
         self._examples: list[Any] = []
+        """Batches that together hold one row for each configuration, in order."""
         self._listed_rows: list[Any] = []
+        """Tables with the key, label and configuration of every row. Empty if the fleet has more than `keys_max` rows."""
         self._answers: list[Answer] = []
-        self._taken = 0
+        self._rows_taken = 0
 
     def take(self, batch: Any, *, retired: Container[str] = ()) -> Any:
         """Group the rows of a batch, without derived facts, and return each row's index in `answers()`.
 
-        Return `None` once there are too many distinct configurations. `retired` has the keys that the inventory calls so.
+        Return `None` once there are too many distinct configurations. `retired` has the keys of systems marked as retired.
         """
         import numpy
         import pyarrow
@@ -91,51 +101,63 @@ class AnswerCollector:
 
         if self.too_many:
             return None
-        self._marking = self._marking or RowDigester([pack.pack for pack in self._packs], possible_topics(batch.schema))
-        marks, firsts, codes = numpy.unique(self._marking.marks(batch), return_index=True, return_inverse=True)
-        kinds = numpy.asarray([self._kinds.setdefault(mark, len(self._kinds)) for mark in marks.tolist()], numpy.int64)
-        if len(self._kinds) > self._different_max:
+        self._digester = self._digester or RowDigester([pack.pack for pack in self._packs], possible_topics(batch.schema))
+        digests, first_rows, digest_of_row = numpy.unique(self._digester.marks(batch), return_index=True, return_inverse=True)
+        kinds = numpy.asarray(
+            [self._kind_by_digest.setdefault(digest, len(self._kind_by_digest)) for digest in digests.tolist()], numpy.int64
+        )
+        if len(self._kind_by_digest) > self._different_max:
             self.too_many = True
-            self._forget()
+            self._reset()
             return None
-        new = firsts[kinds >= len(self._groups)]
-        if len(new):
-            self._examples.append(_without_names(batch.take(new)))
-            self._machines += _count_machines(self._examples[-1])
-        self._groups += [DeploymentGroup([], Counter()) for _ in new]
-        self._keys_in_use += [[] for _ in new]
-        self._label = next((name for name in batch.schema.names if name.endswith(_LABEL)), "")
-        label = batch.column(self._label) if self._label else pyarrow.nulls(batch.num_rows)
-        rows = pyarrow.table({KEY: batch.column(KEY).cast("string"), "whose": label.cast("string"), "kind": kinds[codes]})
+        self._add_configurations(batch, first_rows[kinds >= len(self._groups)])
+        kind_of_row = kinds[digest_of_row]
+
+        self._label_column = next((name for name in batch.schema.names if name.endswith(_LABEL)), "")
+        label = batch.column(self._label_column) if self._label_column else pyarrow.nulls(batch.num_rows)
+        rows = pyarrow.table({KEY: batch.column(KEY).cast("string"), "whose": label.cast("string"), "kind": kind_of_row})
+        self._count_rows(rows, retired)
+        self._rows_taken += batch.num_rows
+        self._listed_rows = [*self._listed_rows, rows] if self._rows_taken <= self._keys_max else []
+        return kind_of_row
+
+    def _add_configurations(self, batch: Any, example_rows: Any) -> None:
+        """Start a configuration for each of these row indices."""
+        if len(example_rows):
+            examples = _without_names(batch.take(example_rows))
+            self._examples.append(examples)
+            self._machines += _count_machines(examples)
+        self._groups += [DeploymentGroup([], Counter()) for _ in example_rows]
+        self._keys_in_use += [[] for _ in example_rows]
+
+    def _count_rows(self, rows: Any, retired: Container[str]) -> None:
+        """Count each row in its configuration, and also among that configuration's retired deployments or those in use."""
         for key, owner, kind in zip(*rows.to_pydict().values(), strict=True):
             keys, labels = self._groups[kind]
             labels[owner] += 1
             if len(keys) < KEYS_MAX:
                 keys.append(key)
             if key in retired:
-                keys, labels = self._retired.setdefault(kind, DeploymentGroup([], Counter()))
-                labels[owner] += 1
+                keys_of_same_use, retired_labels = self._retired.setdefault(kind, DeploymentGroup([], Counter()))
+                retired_labels[owner] += 1
             else:
-                keys = self._keys_in_use[kind]
-            if len(keys) < ROWS_MAX:
-                keys.append(key)
-        self._taken += batch.num_rows
-        self._listed_rows = [*self._listed_rows, rows] if self._taken <= self._keys_max else []
-        return kinds[codes]
+                keys_of_same_use = self._keys_in_use[kind]
+            if len(keys_of_same_use) < ROWS_MAX:
+                keys_of_same_use.append(key)
 
     def answers(self, on_progress: Callable[[str], None] = lambda _: None) -> list[Answer]:
         """Return the answer for each configuration. Equal parts of answers share one object, to save memory."""
         total = len(self._groups)
         if len(self._answers) == total:
             return self._answers
-        once: dict[Any, Any] = {}
+        interned: dict[Any, Any] = {}
         self._answers = []
-        on_progress(_checked(0, total))
+        on_progress(_describe_progress(0, total))
         answerer = RowAnswerer(self._packs, self._as_of, names_releases=self._names_releases)
         with closing(self._distribute(answerer, self._chunks(), total)) as chunks:
             for answers in chunks:
-                self._answers += [Answer._make(_shared(part, once) for part in answer) for answer in answers]
-                on_progress(_checked(len(self._answers), total))
+                self._answers += [Answer._make(_intern(part, interned) for part in answer) for answer in answers]
+                on_progress(_describe_progress(len(self._answers), total))
         return self._answers
 
     def _chunks(self) -> Iterator[Rows]:
@@ -181,9 +203,11 @@ class AnswerCollector:
 
         if not self._listed_rows:
             return
-        answers = pyarrow.Table.from_pylist([_row(answer) for answer in self.answers()], answer_schema())
-        for some in pyarrow.concat_tables(self._listed_rows).sort_by(KEY).to_batches(_ROWS_AT_ONCE):
-            yield pyarrow.table([*some.columns[:2], *answers.take(some.column("kind")).columns[2:]], schema=answers.schema)
+        answers = pyarrow.Table.from_pylist([_cells_of(answer) for answer in self.answers()], answer_schema())
+        for batch in pyarrow.concat_tables(self._listed_rows).sort_by(KEY).to_batches(_ROWS_AT_ONCE):
+            key_and_owner = batch.columns[:2]
+            answer_columns = answers.take(batch.column("kind")).columns[2:]
+            yield pyarrow.table([*key_and_owner, *answer_columns], schema=answers.schema)
 
     def list_systems(self) -> Iterator[tuple[str, str | None, int]]:
         """Yield the key, the owner and the index of the answer of each deployment."""
@@ -192,7 +216,7 @@ class AnswerCollector:
 
     def by_key(self, on_progress: Callable[[str], None] = lambda _: None) -> dict[str, Answer] | None:
         """Return the answer of each deployment, `None` where they are too many."""
-        if self.too_many or self._taken > self._keys_max:
+        if self.too_many or self._rows_taken > self._keys_max:
             return None
         self.answers(on_progress)
         return {key: self._answers[kind] for key, _, kind in self.list_systems()}
@@ -205,39 +229,57 @@ class AnswerCollector:
         """Return the aggregated answers, or `None` if there are none."""
         if not self._groups:
             return None
-        life_cycles = {clause.id for pack in self._packs for clause in pack.pack.clauses if clause.life_cycle}
+        clauses = [clause for compiled in self._packs for clause in compiled.pack.clauses]
+        life_cycles = {clause.id for clause in clauses if clause.life_cycle}
         answers = self.answers(on_progress)
         rules = sorted({rule for answer in answers for rule in rules_behind(answer)})
         totals = count_answers(zip(answers, self._groups, strict=True), life_cycles)
         rows = [make_row(answer) for answer in answers]
-        listed = sorted(self.list_systems() if self._taken <= LISTED_MAX else (), key=lambda entry: (rows[entry[2]].urgency, entry[0]))
+        listed = self._list_by_urgency(rows)
         each = []
         for key, owner, kind in listed:
             answer = answers[kind]
             each.append(DeploymentAnswer(key, owner, answer.status, answer.headline, answer.conditions, answer.group))
-        if self._taken <= ROWS_MAX:
+        if self._rows_taken <= ROWS_MAX:
             shown = tuple(rows[kind]._replace(names=(key,), owner=owner or "") for key, owner, kind in listed)
         else:
             shown = self._merge_rows(rows, names_urgent=names_all_urgent(totals.urgency))
+        each_by_status = sorted(each, key=lambda system: (STATUSES.index(system.status), system.whose or "", system.key))
         return totals._replace(
             rows=shown,
-            each=tuple(sorted(each, key=lambda system: (STATUSES.index(system.status), system.whose or "", system.key))),
+            each=tuple(each_by_status),
             each_by_urgency=tuple(each),
             sources=documents_of(rules, (compiled.pack for compiled in self._packs)),
-            dates_as_of=min((answer.dates_as_of for answer in answers if answer.dates_as_of), default=""),
-            renewable_as_of=min((answer.renewable_as_of for answer in answers if answer.renewable_as_of), default=""),
-            label=self._label.removesuffix(_LABEL),
+            dates_as_of=_earliest(answer.dates_as_of for answer in answers),
+            renewable_as_of=_earliest(answer.renewable_as_of for answer in answers),
+            label=self._label_column.removesuffix(_LABEL),
             involved=frozenset(issuer for answer in answers for issuer in answer.involved),
         )
 
+    def _list_by_urgency(self, rows: Sequence[SystemRow]) -> list[tuple[str, str | None, int]]:
+        """Return `list_systems()`, most urgent first, or nothing for a large fleet. `rows` has a report row for each configuration."""
+        if self._rows_taken > LISTED_MAX:
+            return []
+
+        def urgency_and_key(system: tuple[str, str | None, int]) -> tuple[Any, str]:
+            key, _, kind = system
+            return rows[kind].urgency, key
+
+        return sorted(self.list_systems(), key=urgency_and_key)
+
     def _merge_rows(self, rows: Sequence[SystemRow], *, names_urgent: bool) -> tuple[SystemRow, ...]:
-        """Return a row for each cause, given one for each configuration."""
+        """Merge the report rows of configurations that have the same cause. `names_urgent` keeps more keys for the urgent ones."""
         groups = list(self._groups)
         for kind, row in enumerate(rows):
             if names_urgent and row.group in URGENT:
                 keys = [key for usage in self.split_by_use(kind) for key in usage.systems.keys]
                 groups[kind] = groups[kind]._replace(keys=keys)
         return merge_causes(zip(rows, groups, strict=True), names_urgent=names_urgent)
+
+
+def _earliest(days: Iterable[str]) -> str:
+    """Return the earliest of the ISO dates that are not empty, or an empty text."""
+    return min(filter(None, days), default="")
 
 
 def _count_machines(batch: Any) -> list[int]:
@@ -249,22 +291,22 @@ def _count_machines(batch: Any) -> list[int]:
     return [nodes or 1 for nodes in pc.list_value_length(batch.column(NODES)).to_pylist()]
 
 
-def _checked(done: int, total: int) -> Steps:
+def _describe_progress(done: int, total: int) -> Steps:
     return Steps(f"{number(done)} of {number(total)} distinct configurations checked", done, total)
 
 
-def _shared(part: Any, once: dict[Any, Any]) -> Any:
+def _intern(part: Any, interned: dict[Any, Any]) -> Any:
     """Return the first object that was equal to this part of an answer. The items of a new tuple are shared too."""
     key = (type(part), part)
-    canonical = once.get(key)
+    canonical = interned.get(key)
     if canonical is None:
-        canonical = tuple(_shared(item, once) for item in part) if type(part) is tuple else part
-        once[type(canonical), canonical] = canonical
+        canonical = tuple(_intern(item, interned) for item in part) if type(part) is tuple else part
+        interned[type(canonical), canonical] = canonical
     return canonical
 
 
 def _without_names(batch: Any) -> Any:
-    """Drop empty columns and node names, so that the same finding has the same text in different clusters."""
+    """Drop empty columns and node names, so that the same problem has the same text in different clusters."""
     import pyarrow
 
     columns = {name: column for name, column in zip(batch.schema.names, batch.columns, strict=True) if column.null_count < len(column)}
@@ -277,17 +319,22 @@ def _without_names(batch: Any) -> Any:
     return pyarrow.record_batch(columns)
 
 
-def _row(answer: Answer) -> dict[str, Any]:
+def _cells_of(answer: Answer) -> dict[str, Any]:
+    """Return an answer's cells in the table of answers, without the key and the owner."""
+    texts = [finding.text for finding in answer.findings]
+    fixes = [finding.fix for finding in answer.findings if finding.fix]
+    assumptions = [assumption.text for assumption in answer.assumed]
+    not_checked = [f"Not checked: {words}" for words in answer.not_understood]
     return {
         "status": answer.status,
-        "matters": list(dict.fromkeys(finding.text for finding in answer.findings)),
-        "fixes": list(dict.fromkeys(finding.fix for finding in answer.findings if finding.fix)),
+        "matters": list(dict.fromkeys(texts)),
+        "fixes": list(dict.fromkeys(fixes)),
         "questions": [question.text for question in answer.questions],
-        "not_covered": [*answer.not_covered, *(f"Not checked: {words}" for words in answer.not_understood)],
+        "not_covered": [*answer.not_covered, *not_checked],
         "until": answer.until,
         "ends": answer.ends,
         "headline": answer.headline,
-        "assumed": list(dict.fromkeys(assumption.text for assumption in answer.assumed)),
+        "assumed": list(dict.fromkeys(assumptions)),
         "conditions": list(answer.conditions),
         "group": answer.group.value,
     }

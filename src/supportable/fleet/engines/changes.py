@@ -1,7 +1,11 @@
-"""Compare a fleet at two moments, row by row, and find the clauses responsible for each change.
+"""Compare a fleet at two moments (dates, or revisions of the rules), and find the clauses responsible for each row's change.
+
+A *clause* is one rule of a vendor. If it fails, it caps the level of support: 2 is full, 1 limited and 0 unsupported. Facts may be unknown,
+so a row has a worst and a best level on each *side* of the comparison; that pair is its *state* (`snapshots.py`).
 
 A clause is responsible if the level that it allows on one side is lower than both the level that it allows on the other side and the row's
-level there. Without it, that bound of the level would not have moved as far.
+level there. So if a row falls from full to unsupported, each clause that has begun to fail is responsible. If a row stays unsupported, none
+is by this test. Where the test finds none, the clauses that definitely apply on one side only are named.
 """
 
 from __future__ import annotations
@@ -21,26 +25,30 @@ ABSENT = len(STATES)
 """The state of a row that is on the other side only."""
 UNCHANGED = len(KINDS)
 
-_TEXTS = [
-    *((("silent",) * 2 if state is None else (state[0].word, state[1].word)) for state in STATES),
-    (NOT_THERE,) * 2,
-]
-KIND_OF = np.full((len(_TEXTS), len(_TEXTS)), UNCHANGED, np.uint8)
-for _before, _old in enumerate(_TEXTS):
-    for _after, _new in enumerate(_TEXTS):
-        _kind = kind_of((_old[0], _old[1]), (_new[0], _new[1]))
+_NO_CAP = 3
+"""One above the best level: what a clause allows if it does not count against a row."""
+
+_LEVEL_WORDS = [("silent", "silent") if state is None else (state[0].word, state[1].word) for state in STATES]
+"""The worst and the best level of each state, in words. `silent` means that no policy covers the row."""
+_LEVEL_WORDS.append((NOT_THERE, NOT_THERE))
+
+KIND_OF = np.full((len(_LEVEL_WORDS), len(_LEVEL_WORDS)), UNCHANGED, np.uint8)
+"""For the states before and after: the index of the kind of change in `KINDS`, or `UNCHANGED`."""
+for _before, _old in enumerate(_LEVEL_WORDS):
+    for _after, _new in enumerate(_LEVEL_WORDS):
+        _kind = kind_of(_old, _new)
         if _kind is not None:
             KIND_OF[_before, _after] = KINDS.index(_kind)
 
 
 def state_word(state: int) -> str:
-    """Return the level category of a state."""
-    worst, best = _TEXTS[state]
+    """Return a state's level in one word, which is `undecided` if it has no single level."""
+    worst, best = _LEVEL_WORDS[state]
     return worst if worst == best and state != PERHAPS_FULL else "undecided"
 
 
 class SideRows(NamedTuple):
-    """The results for rows at one moment, and which rows exist on this side."""
+    """The results for rows at one moment. `clauses` are those in effect, `ends` the worst and best levels, `there` the rows that exist."""
 
     masks: Masks
     clauses: Words
@@ -78,44 +86,59 @@ class ResponsibleClauses:
         clause_ids = [moment_tables.joined.clauses[place] for place in tables.order]
         self.names = tuple(dict.fromkeys(moment_tables.joined.clauses))
         self.caps = np.array([2 - pack.tier_rank(pack.clauses[place].caps or "") for place in tables.order], np.int8)
+        # A 1 where the clause of a bit (row) has an id (column). It is multiplied with flags.
         self.by_name = np.zeros((len(clause_ids), len(self.names)), np.float32)
         self.by_name[np.arange(len(clause_ids)), [self.names.index(clause_id) for clause_id in clause_ids]] = 1
 
     def find(self, before: SideRows, after: SideRows) -> NDArray[np.bool_]:
         """Return, for each row and each of `names`, whether the clause is responsible for the change. The row must be on both sides."""
-        against = [self._against(side) for side in (before, after)]
-        responsible = np.zeros((len(before.states), len(self.names)), bool)
-        for end in (0, 1):
-            levels = [side.ends.best if end == 0 else side.ends.worst for side in (before, after)]
-            left = [self._left(against[side][end]) for side in (0, 1)]
-            for come, gone in ((1, 0), (0, 1)):
-                responsible |= (left[come] < levels[gone][:, None]) & (left[come] < left[gone])
-        surely = [self._named(_flags(side.masks.surely, side.clauses, len(self.caps))) for side in (before, after)]
+        failed_before, may_fail_before = self._find_clauses_against(before)
+        failed_after, may_fail_after = self._find_clauses_against(after)
+        responsible = self._explain_move(before.ends.best, after.ends.best, failed_before, failed_after)
+        responsible |= self._explain_move(before.ends.worst, after.ends.worst, may_fail_before, may_fail_after)
+        applies_before, applies_after = [
+            self._by_clause_id(_unpack_flags(side.masks.surely, side.clauses, len(self.caps))) for side in (before, after)
+        ]
         unexplained = ~responsible.any(axis=1)
-        responsible[unexplained] = (surely[0] ^ surely[1])[unexplained]
+        responsible[unexplained] = (applies_before ^ applies_after)[unexplained]
         responsible[~(before.there & after.there)] = False
         return responsible
 
-    def _against(self, side: SideRows) -> tuple[NDArray[np.bool_], NDArray[np.bool_]]:
+    def _explain_move(
+        self,
+        level_before: NDArray[np.int8],
+        level_after: NDArray[np.int8],
+        against_before: NDArray[np.bool_],
+        against_after: NDArray[np.bool_],
+    ) -> NDArray[np.bool_]:
+        """Return the clauses responsible for the move of one bound: the best level, or the worst."""
+        allowed_before, allowed_after = self._find_allowed_levels(against_before), self._find_allowed_levels(against_after)
+        causes_fall = (allowed_after < level_before[:, None]) & (allowed_after < allowed_before)
+        causes_rise = (allowed_before < level_after[:, None]) & (allowed_before < allowed_after)
+        responsible: NDArray[np.bool_] = causes_fall | causes_rise
+        return responsible
+
+    def _find_clauses_against(self, side: SideRows) -> tuple[NDArray[np.bool_], NDArray[np.bool_]]:
         """Return the clauses that definitely count against a row, and those that may."""
         failed, unknown, harmless = (
-            _flags(words, side.clauses, len(self.caps)) for words in (side.masks.failed, side.masks.unknown, side.masks.harmless)
+            _unpack_flags(words, side.clauses, len(self.caps)) for words in (side.masks.failed, side.masks.unknown, side.masks.harmless)
         )
         return failed, failed | unknown | (harmless & ~side.ends.applies[:, None])
 
-    def _left(self, flags: NDArray[np.bool_]) -> NDArray[np.int8]:
-        """Return the level that each clause allows for a row; one above the best level if it does not count against the row."""
-        levels = np.full((len(flags), len(self.names)), 3, np.int8)
+    def _find_allowed_levels(self, flags: NDArray[np.bool_]) -> NDArray[np.int8]:
+        """Return the level that each clause allows for each row, given the clauses that count against it."""
+        levels = np.full((len(flags), len(self.names)), _NO_CAP, np.int8)
         for level in (1, 0):
-            levels[self._named(flags & (self.caps == level))] = level
+            levels[self._by_clause_id(flags & (self.caps == level))] = level
         return levels
 
-    def _named(self, flags: NDArray[np.bool_]) -> NDArray[np.bool_]:
+    def _by_clause_id(self, flags: NDArray[np.bool_]) -> NDArray[np.bool_]:
         """Convert flags by bit into flags by clause id; a clause has one bit for each of its versions."""
         named: NDArray[np.bool_] = flags.astype(np.float32) @ self.by_name > 0
         return named
 
 
-def _flags(words: Words, clauses: Words, bits: int) -> NDArray[np.bool_]:
+def _unpack_flags(words: Words, clauses: Words, bits: int) -> NDArray[np.bool_]:
+    """Unpack a mask into one flag for each row and bit, leaving out the bits that are not in `clauses`."""
     here = np.ascontiguousarray((words & clauses[:, None]).T)
     return np.unpackbits(here.view(np.uint8), axis=1, bitorder="little")[:, :bits].view(np.bool_)

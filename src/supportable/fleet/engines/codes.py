@@ -1,4 +1,8 @@
-"""Encode a column of facts as class codes (`policy/engine/classes.py`): 8 bits per row, or 16 for more than 256 classes.
+"""Encode a column of facts as small numbers, which index the lookup tables of `lookup.py`.
+
+Values that no rule tells apart form a *class* (`policy/engine/classes.py`), and a cell's *code* is the number of its class. If the only
+test of a field is "service pack at least 2", the column 0, 1, 2, 9, NULL becomes 1, 1, 2, 2, 0. A code has 8 bits, or 16 for more than 256
+classes. NULL means unknown, unless the column `FIELD|absent` says that there is known to be no value.
 
 The data under a NULL in an Arrow array is arbitrary, so every code is masked by validity.
 """
@@ -20,7 +24,7 @@ from supportable.policy.engine.classes import UNKNOWN_CLASS, Classes
 Codes = NDArray[Any]
 _MEMO_MAX = 1 << 17
 _TABLE_MAX = 1 << 16
-_WRITTEN = {"integer": "whole numbers", "boolean": "true or false"}
+_TYPE_IN_WORDS = {"integer": "whole numbers", "boolean": "true or false"}
 
 
 def smallest_type(size: int) -> type[Any]:
@@ -56,32 +60,39 @@ def flags_of(array: Any, name: str) -> NDArray[np.uint8] | None:
     return flags if flags.any() else None
 
 
-def _numbers(array: Any, kind: Any) -> NDArray[Any]:
+def _raw_values(array: Any, kind: Any) -> NDArray[Any]:
+    """Return the numbers of an Arrow array without copying them, including the arbitrary ones under NULLs."""
     return np.frombuffer(array.buffers()[1], kind)[array.offset : array.offset + len(array)]
 
 
 def _wrong_type(name: str, found: Any, kind: str) -> EngineError:
-    return EngineError(f"column `{name}` holds `{found}`, not {_WRITTEN.get(kind, 'text')}", None, "convert it to the type of the field")
+    return EngineError(
+        f"column `{name}` holds `{found}`, not {_TYPE_IN_WORDS.get(kind, 'text')}", None, "convert it to the type of the field"
+    )
 
 
 class Coder:
-    """Encodes the values of one field, caching the texts that it has seen."""
+    """Encodes the values of one field, caching the texts that it has seen.
+
+    `table` is a shortcut. For integers, it has the code of each value from `table_start` on, if the bounds that rules test are close enough
+    together. For names and texts, it has the code of each of `texts`. Versions and dates have none.
+    """
 
     def __init__(self, classes: Classes) -> None:
         self.classes = classes
         self.kind = FIELDS[classes.field].kind
         self.type = smallest_type(classes.size)
         self.memo: dict[Value, int] = dict(classes.named)
-        self.shift = 0
+        self.table_start = 0
         self.table: Codes | None = None
         if self.kind == "integer":
             # For each bound, the first integer that is not below it.
-            self.ends = [bound + equal for bound, equal, _ in classes.below]
-            low, high = (self.ends[0] - 1, self.ends[-1]) if self.ends else (0, 0)
+            self.bounds = [bound + equal for bound, equal, _ in classes.below]
+            low, high = (self.bounds[0] - 1, self.bounds[-1]) if self.bounds else (0, 0)
             if high - low < _TABLE_MAX and abs(low) < 1 << 62:
                 # Almost every policy has a single class below zero, so the table can start at zero.
-                self.shift = 0 if low >= 0 and high < _TABLE_MAX else low
-                self.table = self._by_place(np.arange(self.shift, high + 1))
+                self.table_start = 0 if low >= 0 and high < _TABLE_MAX else low
+                self.table = self._search_bounds(np.arange(self.table_start, high + 1))
         elif self.kind not in ("boolean", "version", "date"):
             texts = list(classes.named)
             self.texts = pa.array(texts, pa.string())
@@ -94,60 +105,61 @@ class Coder:
             # Arrow does not count a NULL among a dictionary's values as a NULL of the column.
             array = array.dictionary_decode()
         valid = valid_of(array)
-        codes = np.zeros(len(array), self.type) if pa.types.is_null(array.type) else self._known(array)
+        codes = np.zeros(len(array), self.type) if pa.types.is_null(array.type) else self._encode_values(array)
         if valid is not None:
             # `UNKNOWN_CLASS` is 0.
             np.multiply(codes, valid, codes)
             if flags is not None:
-                codes[flags > valid] = self.classes.absent
+                codes[flags > valid] = self.classes.absent  # Flagged as absent, and NULL.
         return codes
 
-    def _known(self, array: Any) -> Codes:
+    def _encode_values(self, array: Any) -> Codes:
+        """Return a code for each cell. That of a NULL is arbitrary."""
         if self.kind == "integer":
-            return self._whole_numbers(array)
+            return self._encode_integers(array)
         if self.kind == "boolean":
             if not pa.types.is_boolean(array.type):
                 raise _wrong_type(self.classes.field, array.type, self.kind)
             no, yes = self.classes.other, self.classes.named[True]
             codes: Codes = np.where(bits_of(array.buffers()[1], array.offset, len(array)).view(np.bool_), self.type(yes), self.type(no))
             return codes
-        return self._texts(array)
+        return self._encode_texts(array)
 
-    def _whole_numbers(self, array: Any) -> Codes:
+    def _encode_integers(self, array: Any) -> Codes:
         if not pa.types.is_integer(array.type):
             raise _wrong_type(self.classes.field, array.type, self.kind)
         if pa.types.is_uint64(array.type):
-            values = np.minimum(_numbers(array, np.uint64), np.uint64(2**63 - 1)).astype(np.int64)
+            values = np.minimum(_raw_values(array, np.uint64), np.uint64(2**63 - 1)).astype(np.int64)
         else:
-            values = _numbers(array, np.dtype(str(array.type))).astype(np.int64, copy=False)
+            values = _raw_values(array, np.dtype(str(array.type))).astype(np.int64, copy=False)
         if self.table is not None:
-            if self.shift:
-                values = np.clip(values, self.shift, self.shift + len(self.table) - 1) - self.shift
+            if self.table_start:
+                values = np.clip(values, self.table_start, self.table_start + len(self.table) - 1) - self.table_start
             codes: Codes = self.table.take(values, mode="clip")
             return codes
-        return self._by_place(values)
+        return self._search_bounds(values)
 
-    def _by_place(self, values: NDArray[np.int64]) -> Codes:
+    def _search_bounds(self, values: NDArray[np.int64]) -> Codes:
         below = [number for _, _, number in self.classes.below]
-        return np.array([*below, self.classes.other], self.type).take(np.searchsorted(np.array(self.ends, np.int64), values, "right"))
+        return np.array([*below, self.classes.other], self.type).take(np.searchsorted(np.array(self.bounds, np.int64), values, "right"))
 
-    def _texts(self, array: Any) -> Codes:
+    def _encode_texts(self, array: Any) -> Codes:
         if not pa.types.is_dictionary(array.type):
             if not (pa.types.is_string(array.type) or pa.types.is_large_string(array.type) or pa.types.is_string_view(array.type)):
                 raise _wrong_type(self.classes.field, array.type, self.kind)
             if self.table is not None:
-                return self._by_name(array)
+                return self._look_up_texts(array)
             array = array.dictionary_encode()
         table = np.array([self._code_of(value) for value in array.dictionary.to_pylist()] or [UNKNOWN_CLASS], self.type)
         indices = array.indices
-        return table.take(_numbers(indices, np.dtype(str(indices.type))).astype(np.intp), mode="clip")
+        return table.take(_raw_values(indices, np.dtype(str(indices.type))).astype(np.intp), mode="clip")
 
-    def _by_name(self, array: Any) -> Codes:
+    def _look_up_texts(self, array: Any) -> Codes:
         assert self.table is not None
         if not len(self.texts):
             return np.full(len(array), self.classes.other, self.type)
         places = pc.index_in(array, value_set=self.texts.cast(array.type))
-        codes = self.table.take(_numbers(places, np.int32), mode="clip")
+        codes = self.table.take(_raw_values(places, np.int32), mode="clip")
         named = valid_of(places)
         return codes if named is None else np.where(named.view(np.bool_), codes, self.type(self.classes.other))
 
@@ -163,10 +175,10 @@ class Coder:
 
 
 class Identities:
-    """Numbers the values of one field so that two rows are equal exactly if `same` considers their values equal.
+    """Numbers the values of one field for the condition `same`, which asks whether all items, such as nodes, have the same value.
 
-    0 is unknown and 1 is absent. Versions are compared by their order key, so all texts without a version are equal. The numbers are valid
-    within one array only.
+    Equal values get equal numbers; 0 is unknown and 1 is absent. Versions are compared by their order key, so all texts without a version
+    are equal. The numbers are valid within one array only.
     """
 
     def __init__(self, field: str) -> None:
@@ -179,19 +191,24 @@ class Identities:
             numbers = np.zeros(len(array), np.uint32)
         else:
             encoded = array if pa.types.is_dictionary(array.type) else array.dictionary_encode()
-            keys: dict[object, int] = {}
-            order_key = FIELDS[self.field].order_key
-            values = encoded.dictionary.to_pylist()
-            same = [order_key(value) if self.kind == "version" and value is not None else value for value in values]
-            table = np.array(
-                [0 if value is None else keys.setdefault(key, len(keys) + 2) for value, key in zip(values, same, strict=True)] or [0],
-                np.uint32,
-            )
+            table = self._number_values(encoded.dictionary.to_pylist())
             indices = encoded.indices
-            numbers = table.take(_numbers(indices, np.dtype(str(indices.type))).astype(np.intp), mode="clip")
+            numbers = table.take(_raw_values(indices, np.dtype(str(indices.type))).astype(np.intp), mode="clip")
             valid = valid_of(indices)
             numbers = numbers if valid is None else numbers * valid
         flags = flags_of(absent, f"{self.field}|absent")
         if flags is not None:
             numbers[(numbers == 0) & flags.view(np.bool_)] = 1
         return numbers
+
+    def _number_values(self, values: list[Any]) -> NDArray[np.uint32]:
+        """Return the number of each value of an Arrow dictionary. The result is never empty, so that `take` works on it."""
+        keys = values
+        if self.kind == "version":
+            order_key = FIELDS[self.field].order_key
+            keys = [None if value is None else order_key(value) for value in values]
+        number_by_key: dict[object, int] = {}
+        numbers = [
+            0 if value is None else number_by_key.setdefault(key, len(number_by_key) + 2) for value, key in zip(values, keys, strict=True)
+        ]
+        return np.array(numbers or [0], np.uint32)

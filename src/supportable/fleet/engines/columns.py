@@ -1,4 +1,13 @@
-"""The facts of a batch as columns that can be tested and filled, for deriving facts a column at a time."""
+"""Hold the facts of a batch as columns that can be tested and filled, for deriving facts a column at a time (`derived.py`).
+
+A rule such as "if the topology is RAC, the product is Oracle Database" is one `test`, which gives a mask of rows, and one `add` with that
+mask. A cell is in one of four states:
+
+- *known*: it has a value;
+- *absent*: it is NULL, and the column `FIELD|absent` says that there is no value, as for the hypervisor of a physical node;
+- *disputed*: facts contradicted each other, so it was made NULL and must stay so;
+- *unknown*: any other NULL. Only these cells are ever filled.
+"""
 
 from __future__ import annotations
 
@@ -23,12 +32,12 @@ _TYPES = {"integer": pa.int64(), "boolean": pa.bool_()}
 
 
 class Columns:
-    """The facts of rows or of listing items: columns by name, cached tests, and the rows with contradictions."""
+    """The columns of the deployments of a batch, or of their nodes. Methods change `columns` in place, and then set `changed`."""
 
     def __init__(self, columns: dict[str, Any], rows: int) -> None:
         self.columns, self.rows = columns, rows
         self.changed = False
-        self._tested: dict[tuple[str, Condition], Flags] = {}
+        self._test_results: dict[tuple[str, Condition], Flags] = {}
         self._disputed: dict[str, Flags] = {}
 
     def has(self, field: str) -> bool:
@@ -46,9 +55,9 @@ class Columns:
 
     def test(self, field: str, test: Condition) -> Flags:
         """Return a mask of the rows in which a condition on one field holds."""
-        mask = self._tested.get((field, test))
+        mask = self._test_results.get((field, test))
         if mask is None:
-            mask = self._tested[field, test] = self._test(field, test)
+            mask = self._test_results[field, test] = self._test(field, test)
         return mask
 
     def _test(self, field: str, test: Condition) -> Flags:
@@ -59,10 +68,11 @@ class Columns:
         if isinstance(test, Present):
             return self.known(field)
         if pa.types.is_dictionary(column.type):
-            named = _fitting(column.dictionary, field, test)
-            places = column.indices.fill_null(0).to_numpy(zero_copy_only=False)
-            return fits_as_absent | (as_flags(column.is_valid()) & (named[places] if len(named) else fits_as_absent))
-        return fits_as_absent | _fitting(column, field, test)
+            entry_fits = _test_values(column.dictionary, field, test)
+            entries = column.indices.fill_null(0).to_numpy(zero_copy_only=False)
+            cell_fits = entry_fits[entries] if len(entry_fits) else fits_as_absent
+            return fits_as_absent | (as_flags(column.is_valid()) & cell_fits)
+        return fits_as_absent | _test_values(column, field, test)
 
     def dispute(self, fields: Sequence[str], where: Flags) -> None:
         """Make contradictory fields unknown in these rows, and prevent deriving them again."""
@@ -74,10 +84,13 @@ class Columns:
                 self._put(field, pc.if_else(pa.array(where), pa.scalar(None, self.columns[field].type), self.columns[field]))
             if absent_column(field) in self.columns:
                 self._put(absent_column(field), pa.array(self.absent(field) & ~where))
-        self._forget(fields)
+        self._forget_tests(fields)
 
     def add(self, field: str, value: Any, where: Flags) -> bool:
-        """Give a field a value, or those of a column, where `where` holds and nothing is known of it; return whether that is news."""
+        """Fill the unknown cells in `where` with a value, or with those of an Arrow column.
+
+        The column is created even if no cell is filled. Return whether the field is new or a cell was filled.
+        """
         is_new = not self.has(field)
         where = where & ~self.known(field) & ~self.absent(field) & ~self.disputed(field)
         if value is ABSENT:
@@ -86,21 +99,23 @@ class Columns:
             self._put(absent_column(field), pa.array(self.absent(field) | where))
         else:
             column = self.columns.get(field)
-            if column is not None and not where.any() and not pa.types.is_dictionary(column.type) and not pa.types.is_null(column.type):
+            has_type = column is not None and not pa.types.is_null(column.type)
+            kind = self.columns[field].type if has_type else _TYPES.get(FIELDS[field].kind, pa.string())
+            # A column without a type, or with a dictionary, is converted even if no cell is filled.
+            if has_type and not where.any() and not pa.types.is_dictionary(kind):
                 return False
-            kind = _TYPES.get(FIELDS[field].kind, pa.string()) if column is None or pa.types.is_null(column.type) else column.type
             plain = kind.value_type if pa.types.is_dictionary(kind) else kind
             old = pa.nulls(self.rows, plain) if column is None else column.cast(plain)
             new = value.cast(plain) if isinstance(value, pa.Array) else pa.scalar(value, plain)
             self._put(field, pc.if_else(pa.array(where), new, old))
-        self._forget((field,))
+        self._forget_tests((field,))
         return is_new or bool(where.any())
 
     def replace(self, field: str, values: Sequence[str], where: Flags) -> None:
         """Give a field of names these values, one for each row in which `where` holds."""
         plain = as_array(self.columns[field]).cast(pa.string())
         self._put(field, pc.replace_with_mask(plain, pa.array(where), pa.array(values, pa.string())))
-        self._forget((field,))
+        self._forget_tests((field,))
 
     def list_values(self, fields: Iterable[str], where: Flags) -> list[dict[str, Any]]:
         """Return the values of some fields in each row in which `where` holds. An unknown or absent one is `None`."""
@@ -119,13 +134,13 @@ class Columns:
     def _put(self, name: str, column: Any) -> None:
         self.columns[name], self.changed = column, True
 
-    def _forget(self, fields: Sequence[str]) -> None:
-        for key in [key for key in self._tested if key[0] in fields]:
-            del self._tested[key]
+    def _forget_tests(self, fields: Sequence[str]) -> None:
+        for key in [key for key in self._test_results if key[0] in fields]:
+            del self._test_results[key]
 
 
 class Rows(NamedTuple):
-    """The columns of a batch and those of its nodes, if it lists any. The nodes of row N lie between the offsets N and N + 1."""
+    """The columns of the deployments (`whole`) and of their nodes, if any. The nodes of row N lie between the offsets N and N + 1."""
 
     whole: Columns
     nodes: Columns | None
@@ -150,10 +165,11 @@ class Rows(NamedTuple):
         return reduce(np.logical_or, masks, np.zeros(self.whole.rows, np.bool_))
 
     def spread(self, field: str, by_row: NDArray[Any]) -> NDArray[Any]:
-        """Return one entry per row as one entry per cell of a field's column."""
+        """Repeat each row's entry for each of its nodes, if the field is one of nodes. Otherwise return the entries as they are."""
         return np.repeat(by_row, np.diff(self.offsets)) if FIELDS[field].listing else by_row
 
     def _count(self, field: str, test: Condition) -> NDArray[np.int64]:
+        """Return for how many nodes of each row a condition holds; 0 or 1 for a field of the deployment."""
         columns = self.of(field)
         if columns is None:
             return np.zeros(self.whole.rows, np.int64)
@@ -165,10 +181,10 @@ class Rows(NamedTuple):
         return counts
 
 
-def _fitting(column: Any, field: str, test: Condition) -> Flags:
+def _test_values(column: Any, field: str, test: Condition) -> Flags:
     """Return which cells of a plain column have a value that meets a condition."""
-    tried = test.matching if isinstance(test, Is) else pc.unique(column).drop_null().to_pylist()
-    values = [value for value in tried if value is not ABSENT and fits(test, {field: value})]
+    candidates = test.matching if isinstance(test, Is) else pc.unique(column).drop_null().to_pylist()
+    values = [value for value in candidates if value is not ABSENT and fits(test, {field: value})]
     return as_flags(pc.is_in(column, value_set=pa.array(values, column.type)))
 
 

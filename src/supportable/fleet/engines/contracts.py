@@ -1,4 +1,7 @@
-"""Removes expired support contracts from rows of the normal form, as `facts/contracts.py` does for one deployment."""
+"""Remove expired support contracts from the rows of a fleet, as `facts/contracts.py` does for one deployment.
+
+Each row has a list of contracts. One that ends on the day of the check stays, and so does one without an end date.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
-"""Serialise the counts of an `IssuerJudge` as a table, so that the counts of many partitions can be combined.
+"""Turn the counts of an `IssuerJudge`, which judges a fleet by one vendor's rules, into a table and back.
 
-Rows that are equal in the `MERGE_KEY` columns can be merged in any order, by summing `count` and keeping the example with the least key.
-`take_counts` loads the result into a judge as if it had evaluated the whole fleet.
+Each Spark partition sends such a table (`counts_of`). Rows that are equal in the `MERGE_KEY` columns can be merged in any order, by summing
+`count` and keeping the example with the least key. `take_counts` loads the result into a judge as if it had evaluated the whole fleet.
 """
 
 from __future__ import annotations
@@ -24,7 +24,13 @@ COUNTS = pa.schema(
         ("pattern", pa.binary()), ("open", pa.binary()), ("count", pa.int64()), ("example", pa.string()), ("key", pa.string()),
     ]
 )  # fmt: skip
-"""`what` is `state`, `failed` or `unknown` (clause `name`), `group` (column `name`: value and state), `pattern` (undecided rows alike)."""
+"""`what` says which deployments a row counts:
+
+- `state`: those with the worst and best level that `state` stands for (`snapshots.STATES`);
+- `failed`, `unknown`: those for which the clause `name` has this outcome;
+- `group`: those in `state` whose column `name` has `value`;
+- `pattern`: undecided ones that no clause tells apart (`patterns.py`). `example` is one of them as JSON, and `key` is its key.
+"""
 
 MERGE_KEY = ("issuer", "what", "name", "value", "state", "pattern", "open")
 
@@ -42,9 +48,9 @@ def _rows(judge: IssuerJudge) -> Iterator[dict[str, Any]]:
     for name, values in counts.groups.items():
         for value, states in values.items():
             yield from ({"what": "group", "name": name, "value": value, "state": state, "count": states[state]} for state in states)
-    for noted in judge.undecided.noted():
-        example, key = json.dumps(_without_unknowns(noted.example)), noted.example[KEY]
-        yield {"what": "pattern", "pattern": noted.pattern, "open": noted.open, "count": noted.rows, "example": example, "key": key}
+    for pattern in judge.undecided.noted():
+        example, key = json.dumps(_without_unknowns(pattern.example)), pattern.example[KEY]
+        yield {"what": "pattern", "pattern": pattern.pattern, "open": pattern.open, "count": pattern.rows, "example": example, "key": key}
 
 
 def _without_unknowns(row: Mapping[str, Any]) -> dict[str, Any]:
@@ -59,26 +65,28 @@ def _without_unknowns(row: Mapping[str, Any]) -> dict[str, Any]:
 def take_counts(judge: IssuerJudge, counts: Any, schema: Any, search: bool = True) -> IssuerCounts:
     """Return the counts for a judge's issuer, and load the undecided patterns into the judge, which must be unused.
 
-    `schema` is the fleet's schema. `search` selects whether to look for single deciding facts.
+    `schema` is the fleet's schema. `search` also counts the undecided rows that each single field would decide.
     """
     rows = counts.filter(pc.equal(counts.column("issuer"), judge.issuer)).to_pylist()
-    by_name: dict[str, Counter[Any]] = {"state": Counter(), "failed": Counter(), "unknown": Counter()}
+    counters: dict[str, Counter[Any]] = {"state": Counter(), "failed": Counter(), "unknown": Counter()}
     groups: dict[str, dict[str | None, Counter[int]]] = {name: {} for name in judge.groups}
-    noted: list[Pattern] = []
+    patterns: list[Pattern] = []
     for row in rows:
         match row["what"]:
             case "pattern":
-                noted.append(Pattern(pattern=row["pattern"], open=row["open"], rows=row["count"], example=json.loads(row["example"])))
+                patterns.append(Pattern(pattern=row["pattern"], open=row["open"], rows=row["count"], example=json.loads(row["example"])))
             case "group":
                 groups[row["name"]].setdefault(row["value"], Counter())[row["state"]] += row["count"]
-            case what:
-                by_name[what][row["state"] if what == "state" else row["name"]] += row["count"]
-    judge.undecided.add(sorted(noted, key=lambda pattern: (-pattern.rows, pattern.pattern)), schema)
+            case "state":
+                counters["state"][row["state"]] += row["count"]
+            case outcome:
+                counters[outcome][row["name"]] += row["count"]
+    judge.undecided.add(sorted(patterns, key=lambda pattern: (-pattern.rows, pattern.pattern)), schema)
     alone = judge.undecided.alone() if search else None
     return IssuerCounts(
-        states=by_name["state"],
-        failed=by_name["failed"],
-        unknown=by_name["unknown"],
+        states=counters["state"],
+        failed=counters["failed"],
+        unknown=counters["unknown"],
         alone=Counter() if alone is None else alone.fields,
         searched=0 if alone is None else alone.rows,
         groups=groups,

@@ -1,6 +1,11 @@
 """Derive facts for a fleet a column at a time, by the same rules as for one deployment (`facts/derived.py`).
 
-Every engine thus sees the same facts as `check`. The resulting columns depend only on the batch's schema, never on its rows.
+For example, rows whose `workload.topology` is `real-application-clusters` get the `workload.product` `oracle-database`, unless they state
+another. Every engine thus sees the same facts as `check`. The resulting columns depend only on the batch's schema, never on its rows, so a
+rule adds its column even if no row gets a value.
+
+A *topic* is something that a system uses, such as `uses.vm-snapshots`. Functions that return a `bool` say whether they added anything; the
+rules are repeated until none does.
 """
 
 from __future__ import annotations
@@ -42,42 +47,61 @@ def input_columns() -> set[str]:
 def with_derived(batch: Any, topics: Iterable[str] = ()) -> Any:
     """Add derived facts to a batch. Mark its topics, and these further ones, as not used where they are neither stated nor derived."""
     whole = Columns({name: batch.column(name) for name in batch.schema.names}, batch.num_rows)
-    listed = whole.columns.get(NODES)
-    items, offsets = None, np.zeros(batch.num_rows + 1, np.int64)
-    if listed is not None and not pa.types.is_null(listed.type):
-        lengths = _numbers(listed.value_lengths())
-        offsets = np.concatenate([[0], np.cumsum(lengths)])
-        flat = listed.flatten()
-        items = Columns(dict(zip([member.name for member in flat.type], flat.flatten(), strict=True)), len(flat))
-    rows = Rows(whole, items, offsets)
+    rows = _with_nodes(whole)
     add_fields_of_topics(rows)
-    if items is not None:
-        for clash, other in CLASHES:
-            if items.has(clash.field) and items.has(other.field):
-                both = items.test(clash.field, clash) & items.test(other.field, other)
-                items.dispute((clash.field, other.field), both & ~items.test(IS_HOST.field, IS_HOST))
+    if rows.nodes is not None:
+        _dispute_clashes(rows.nodes)
     _name_upgraded_layers(rows)
     _apply_rules(rows)
     if _add_agreed_levels(rows):
         _apply_rules(rows)
     mark_unused(whole, topics)
-    if listed is not None and items is not None and items.changed:
-        struct = pa.StructArray.from_arrays([as_array(column) for column in items.columns.values()], names=list(items.columns))
-        nothing = pa.array(~as_flags(listed.is_valid()))
-        whole.columns[NODES] = pa.ListArray.from_arrays(pa.array(offsets, pa.int32()), struct, mask=nothing)
-    if not whole.changed and (items is None or not items.changed):
+    return _rebuild_batch(batch, rows)
+
+
+def _with_nodes(whole: Columns) -> Rows:
+    """Return the columns of the deployments together with those of their nodes, which are unpacked from the list column."""
+    node_lists = whole.columns.get(NODES)
+    if node_lists is None or pa.types.is_null(node_lists.type):
+        return Rows(whole, None, np.zeros(whole.rows + 1, np.int64))
+    offsets = np.concatenate([[0], np.cumsum(_numbers(node_lists.value_lengths()))])
+    structs = node_lists.flatten()
+    names = [member.name for member in structs.type]
+    return Rows(whole, Columns(dict(zip(names, structs.flatten(), strict=True)), len(structs)), offsets)
+
+
+def _rebuild_batch(batch: Any, rows: Rows) -> Any:
+    """Return a batch with the columns of `rows`, or the original one if none has changed."""
+    whole, nodes, offsets = rows
+    if nodes is not None and nodes.changed:
+        structs = pa.StructArray.from_arrays([as_array(column) for column in nodes.columns.values()], names=list(nodes.columns))
+        is_null = pa.array(~as_flags(batch.column(NODES).is_valid()))
+        whole.columns[NODES] = pa.ListArray.from_arrays(pa.array(offsets, pa.int32()), structs, mask=is_null)
+    elif not whole.changed:
         return batch
     return pa.RecordBatch.from_arrays([as_array(column) for column in whole.columns.values()], names=list(whole.columns))
 
 
+def _dispute_clashes(nodes: Columns) -> None:
+    """Make facts unknown that contradict each other, such as "not virtual" and a hypervisor, unless the node is a hypervisor's host."""
+    for clash, other in CLASHES:
+        if nodes.has(clash.field) and nodes.has(other.field):
+            both = nodes.test(clash.field, clash) & nodes.test(other.field, other)
+            nodes.dispute((clash.field, other.field), both & ~nodes.test(IS_HOST.field, IS_HOST))
+
+
 def _apply_rules(rows: Rows) -> None:
     tested = {field for rule in rules() for field, _ in rule.when}
-    present = {field for field in tested if (side := rows.of(field)) is not None and side.has(field)}
+    present = set()
+    for field in tested:
+        columns = rows.of(field)
+        if columns is not None and columns.has(field):
+            present.add(field)
     to_fixed_point(lambda rule: _apply(rule, rows), present)
 
 
 def _name_upgraded_layers(rows: Rows) -> None:
-    """Give each upgrade that was stated without its layer the value for what differs between the nodes."""
+    """Where a row states a rolling upgrade but not of what, name the layer in which its nodes differ, such as the operating system."""
     if ROLLING not in rows.whole.columns:
         return
     following = rows.whole.test(ROLLING, Is(ROLLING, FOLLOWING_NODES))
@@ -95,57 +119,65 @@ def _name_upgraded_layers(rows: Rows) -> None:
 
 
 def _add_agreed_levels(rows: Rows) -> bool:
-    """Give each row with a complete list of nodes the release and updates that they all name. Return whether that is news."""
+    """Give each row with a complete list of nodes the application's release and updates that all its nodes name.
+
+    The release comes first. Where the nodes do not all agree on a field that one of them states, the later fields are not taken over.
+    """
     complete = flags_of(rows.whole.columns.get(complete_column(NODES)), complete_column(NODES))
     if rows.nodes is None or complete is None:
         return False
-    is_news, are_alike = False, complete.view(np.bool_)
-    for field, own in LEVELS_ON_NODE.items():
-        column = rows.nodes.columns.get(own)
+    has_added, are_alike = False, complete.view(np.bool_)
+    for field, node_field in LEVELS_ON_NODE.items():
+        column = rows.nodes.columns.get(node_field)
         if column is None or (column.null_count == len(column) and field in rows.whole.columns):
             continue
         agreed = pa.nulls(rows.whole.rows, pa.string() if field == RELEASE else pa.int64())
         for value in column.unique().drop_null().to_pylist():
-            agreed = pc.if_else(pa.array(rows.every(own, Is(own, (value,)))), value, agreed)
+            agreed = pc.if_else(pa.array(rows.every(node_field, Is(node_field, (value,)))), value, agreed)
         agree = as_flags(agreed.is_valid())
-        is_news |= rows.whole.add(field, agreed, are_alike & agree)
-        are_alike = are_alike & (agree | ~rows.some(own, Present(own)))
-    return is_news
+        has_added |= rows.whole.add(field, agreed, are_alike & agree)
+        are_alike = are_alike & (agree | ~rows.some(node_field, Present(node_field)))
+    return has_added
 
 
 def _apply(rule: Rule, rows: Rows) -> bool:
+    """Apply a rule to all rows that meet its conditions."""
     target = rows.of(rule.field)
     if target is None:
         return False
-    held = []
+    conditions_met = []
     for field, test in rule.when:
-        is_beside = rows.of(field) is target
-        held.append(target.test(field, test) if is_beside else rows.spread(rule.field, rows.some(field, test)))
+        if rows.of(field) is target:
+            conditions_met.append(target.test(field, test))
+        else:
+            # One field is the deployment's and the other a node's. A condition on nodes needs only one of them.
+            conditions_met.append(rows.spread(rule.field, rows.some(field, test)))
+    selected = reduce(np.logical_and, conditions_met)
     if rule.lookup is not None:
-        return _look_up(rule, rule.lookup, rows, reduce(np.logical_and, held))
+        return _look_up(rule, rule.lookup, rows, selected)
     if rule.length is not None:
-        return _measure(rule, rule.length, rows, reduce(np.logical_and, held))
+        return _measure(rule, rule.length, rows, selected)
     if rule.quotient is not None:
-        return _divide(rule, rule.quotient, rows, reduce(np.logical_and, held))
+        return _divide(rule, rule.quotient, rows, selected)
     value = rule.value
     if rule.value_of is not None:
         copied = rows.whole.columns.get(rule.value_of, pa.nulls(rows.whole.rows))
         value = as_array(copied).take(rows.spread(rule.field, np.arange(rows.whole.rows)))
-    return target.add(rule.field, value, reduce(np.logical_and, held))
+    return target.add(rule.field, value, selected)
 
 
 def _measure(rule: Rule, measured: NameLength, rows: Rows, waiting: NDArray[np.bool_]) -> bool:
-    """Give each waiting row the length of its name, if that is above the limit."""
+    """Give each waiting row the length of the name in `measured.field`, if that is above the rule's limit."""
     # The column must exist even if no row gets a value.
-    is_news = rows.whole.add(rule.field, 0, np.zeros_like(waiting))
+    has_added = rows.whole.add(rule.field, 0, np.zeros_like(waiting))
     if not waiting.any():
-        return is_news
+        return has_added
     names = rows.whole.columns[measured.field].filter(pa.array(waiting)).to_pylist()
     lengths = np.zeros(len(waiting), np.int64)
     lengths[waiting] = [measured.of(name) or 0 for name in names]
     for length in np.unique(lengths[lengths > 0]):
-        is_news |= rows.whole.add(rule.field, int(length), lengths == length)
-    return is_news
+        has_added |= rows.whole.add(rule.field, int(length), lengths == length)
+    return has_added
 
 
 def _divide(rule: Rule, fields: Quotient, rows: Rows, waiting: NDArray[np.bool_]) -> bool:
@@ -159,28 +191,32 @@ def _divide(rule: Rule, fields: Quotient, rows: Rows, waiting: NDArray[np.bool_]
 
 
 def _look_up(rule: Rule, lookup: BuildLookup, rows: Rows, waiting: NDArray[np.bool_]) -> bool:
-    """Give each waiting row the value of its oldest build."""
+    """Give each waiting row the value, such as the service pack, that a table of builds has for the row's oldest build.
+
+    Builds are visited oldest first, and a row stops waiting at the first that it has. A node's build does not count if the application's
+    own version is an older one of the same release: such a row gets no value.
+    """
     # The column must exist even if no row gets a value.
-    is_news = rows.whole.add(rule.field, True if rule.field == PREVIEW else 0, np.zeros_like(waiting))
-    side = rows.of(lookup.field)
-    if side is None or not waiting.any():
-        return is_news
+    has_added = rows.whole.add(rule.field, True if rule.field == PREVIEW else 0, np.zeros_like(waiting))
+    build_columns = rows.of(lookup.field)
+    if build_columns is None or not waiting.any():
+        return has_added
     _, in_range = rule.when[-1]
-    stated = side.columns[lookup.field].unique().drop_null().to_pylist()
+    stated = build_columns.columns[lookup.field].unique().drop_null().to_pylist()
     builds = sorted((build for build in stated if fits(in_range, {lookup.field: build})), key=numbers_of)
     versions = rows.whole.columns.get(VERSION, pa.nulls(0)).unique().drop_null().to_pylist() if lookup.field == NODE_BUILD else []
 
     def value_and_older_versions(build: str) -> tuple[int | None, tuple[str, ...]]:
         return lookup.value(rule.field, build), tuple(version for version in versions if lookup.gives_way(build, version))
 
-    for (value, older), alike in groupby(builds, key=value_and_older_versions):
-        has_build = rows.some(lookup.field, Is(lookup.field, tuple(alike)))
+    for (value, older), similar_builds in groupby(builds, key=value_and_older_versions):
+        has_build = rows.some(lookup.field, Is(lookup.field, tuple(similar_builds)))
         if older:
             waiting = waiting & ~rows.some(VERSION, Is(VERSION, older))
         if value is not None:
-            is_news |= rows.whole.add(rule.field, value, waiting & has_build)
+            has_added |= rows.whole.add(rule.field, value, waiting & has_build)
         waiting = waiting & ~has_build
-    return is_news
+    return has_added
 
 
 def derived_schema(schema: Any) -> Any:

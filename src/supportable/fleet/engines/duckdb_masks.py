@@ -1,4 +1,10 @@
-"""Compute the masks of a batch with plain SQL, as an independent alternative to `fleet/engines/tables.py`.
+"""Evaluate all clauses (a vendor's rules) for a batch with plain SQL, as an independent alternative to `fleet/engines/tables.py`.
+
+The query returns a *mark* of three bits for each row and clause, 21 marks to an integer. They are converted to the `Masks` that every
+engine returns, which have one bit for each row and clause. The marks are:
+
+    0  fails      1  may or may not apply      4  may or may not apply, but would hold ("harmless")
+    2  holds      3  does not apply            5  applies, but it is unknown whether it holds
 
 The query is planned for each batch, which takes longer than running it on a few rows, so batches should be large.
 """
@@ -30,19 +36,19 @@ class _Query:
     def __init__(self, moment_tables: MomentTables, limits: Limits) -> None:
         self.tables = moment_tables.tables
         self.limits = limits
-        self.texts: dict[Any, str] = {}
+        self.sql_by_schema: dict[Any, str] = {}
 
     def masks(self, batch: Any) -> Masks:
         """Return the masks for the rows of one batch."""
         if not self.tables.clauses or not batch.num_rows:
             return masks_of(self.tables, np.zeros((batch.num_rows, len(self.tables.clauses)), np.uint8))
         with explain_errors(_PLACE), connected(self.limits) as connection:
-            text = self.texts.get(batch.schema)
-            if text is None:
+            sql = self.sql_by_schema.get(batch.schema)
+            if sql is None:
                 columns = columns_of(batch.schema, _PLACE)
-                text = self.texts[batch.schema] = masks_query(self.tables.pack, _FLEET, columns)
+                sql = self.sql_by_schema[batch.schema] = masks_query(self.tables.pack, _FLEET, columns)
             connection.register(_FLEET, pa.Table.from_batches([batch]) if isinstance(batch, pa.RecordBatch) else batch)
-            words = connection.sql(text).fetchnumpy()
+            words = connection.sql(sql).fetchnumpy()
         return masks_of(self.tables, marks_of([words[name] for name in words], len(self.tables.clauses)))
 
 
@@ -61,19 +67,19 @@ def marks_of(words: list[NDArray[np.int64]], clauses: int) -> NDArray[np.uint8]:
 def masks_of(tables: Tables, marks: NDArray[np.uint8]) -> Masks:
     """Convert marks to masks. `_MARKS` in `fleet/sql.py` defines the marks; each mask is a formula over their three bits."""
     in_order = marks[:, list(tables.order)] if tables.order else marks
-    low, middle, high = (_packed((in_order & bit) != 0, tables.words) for bit in (1, 2, 4))
+    low, middle, high = (_pack_into_words((in_order & bit) != 0, tables.words) for bit in (1, 2, 4))
     used = tables.used[:, None]
-    surely = ~(low ^ high) & used
+    surely = ~(low ^ high) & used  # 0, 2 or 5
     return Masks(
         surely=surely & tables.requirements[:, None],
-        failed=~low & ~middle & ~high & used,
-        unknown=low & ~middle,
-        harmless=high & ~low,
-        absent=low & middle,
+        failed=~low & ~middle & ~high & used,  # 0
+        unknown=low & ~middle,  # 1 or 5
+        harmless=high & ~low,  # 4
+        absent=low & middle,  # 3
     )
 
 
-def _packed(flags: NDArray[np.bool_], words: int) -> Words:
+def _pack_into_words(flags: NDArray[np.bool_], words: int) -> Words:
     """Pack flags with one column per clause into 64-bit words of shape `[words, rows]`."""
     octets = np.packbits(flags, axis=1, bitorder="little")
     whole = np.zeros((len(flags), 8 * words), np.uint8)
@@ -83,11 +89,11 @@ def _packed(flags: NDArray[np.bool_], words: int) -> Words:
 
 def regrouped(batches: Iterable[Any], rows: int = ROWS_AT_ONCE) -> Iterator[Any]:
     """Yield the same rows in batches of at least `rows` rows, except for the last."""
-    held: list[Any] = []
+    waiting: list[Any] = []
     for batch in batches:
-        held.append(batch)
-        if sum(pending.num_rows for pending in held) >= rows:
-            yield pa.concat_batches(held)
-            held = []
-    if held:
-        yield pa.concat_batches(held)
+        waiting.append(batch)
+        if sum(pending.num_rows for pending in waiting) >= rows:
+            yield pa.concat_batches(waiting)
+            waiting = []
+    if waiting:
+        yield pa.concat_batches(waiting)

@@ -1,7 +1,10 @@
-"""Count the deployments of a fleet that are affected by each end-of-support date.
+"""Count the deployments of a fleet that are affected by each end of support of a release.
 
-A release reaches end of support even if its deployment is already unsupported or undecided, so each distinct release is looked up once, on
-its own.
+If 40 clusters have a node with one release of an operating system, the end of that release counts 40 deployments. An *end* is an `Ending`
+if it is still to come, and a `Problem` if it is past.
+
+A release reaches end of support even if its deployment is already unsupported or undecided. So each distinct release is judged once, in a
+made-up deployment that has nothing else, and by the vendors' life-cycle rules only.
 """
 
 from __future__ import annotations
@@ -41,6 +44,8 @@ from supportable.policy.engine.life_cycle_rules import life_cycle_parts
 from supportable.report.system_rows import ROWS_MAX
 
 _LABEL = "|label"
+"""The suffix of the column by which the user groups the fleet, such as its owners."""
+_End = Ending | Problem
 
 
 class EndOfSupportCounter:
@@ -49,37 +54,46 @@ class EndOfSupportCounter:
     def __init__(self, packs: Iterable[Compiled], as_of: str, known: str) -> None:
         self._packs = [pack for pack in life_cycle_parts(packs) if pack.skipped is None]
         self._as_of, self._known = as_of, known
-        written = [pack.pack for pack in self._packs]
-        fields = sorted({*columns_read(written)[0], *fields_bought(written)} & FIELDS.keys())
-        self._own = [name for name in fields if FIELDS[name].listing == NODES]
-        self._top = [name for name in fields if FIELDS[name].listing is None]
-        self._cycles: dict[str, list[Ending | Problem]] = {}
-        self._counts: Counter[Ending | Problem] = Counter()
-        self._keys: dict[Ending | Problem, list[str]] = {}
-        self._groups: dict[Ending | Problem, Counter[str]] = {}
+        definitions = [pack.pack for pack in self._packs]
+        fields = sorted({*columns_read(definitions)[0], *fields_bought(definitions)} & FIELDS.keys())
+        self._node_fields = [name for name in fields if FIELDS[name].listing == NODES]
+        self._deployment_fields = [name for name in fields if FIELDS[name].listing is None]
+        self._cached_ends: dict[str, list[_End]] = {}
+        self._counts: Counter[_End] = Counter()
+        self._keys: dict[_End, list[str]] = {}
+        self._groups: dict[_End, Counter[str]] = {}
 
-    def rows_having(self, batch: Any) -> dict[Ending | Problem, Any]:
-        """Return the past and upcoming ends of support in a batch, each with the indices of the affected rows."""
+    def rows_having(self, batch: Any) -> dict[_End, Any]:
+        """Return the past and upcoming ends of support in a batch, each with the indices of the affected rows.
+
+        Releases are taken from three places:
+
+        1. each node, such as its operating system;
+        2. the application: node by node if a node of the row states its own version of it, and otherwise once for the row;
+        3. the column `|doubts`, which holds releases that do not fit in one cell.
+        """
         import numpy
         import pyarrow.compute as pc
 
-        rows_by_ending: dict[Ending | Problem, list[Any]] = {}
+        rows_by_ending: dict[_End, list[Any]] = {}
         is_judged_by_node = numpy.zeros(batch.num_rows, bool)
         if NODES in batch.schema.names:
             nodes = batch.column(NODES)
-            items, parents = nodes.flatten(), pc.list_parent_indices(nodes).to_numpy(zero_copy_only=False)
-            for ending, rows in self._ends_by_row(items, self._own, len(items)):
-                rows_by_ending.setdefault(ending, []).append(parents[rows])
+            items = nodes.flatten()
+            parents = pc.list_parent_indices(nodes).to_numpy(zero_copy_only=False)  # The row of each node.
+            for ending, node_indices in self._ends_by_row(items, self._node_fields, len(items)):
+                rows_by_ending.setdefault(ending, []).append(parents[node_indices])
             is_judged_by_node[parents[_has_own_version(items)]] = True
             members = numpy.flatnonzero(is_judged_by_node[parents])
-            for ending, rows in self._ends_of_members(batch, items, parents, members):
+            for ending, rows in self._ends_of_application_on_nodes(batch, items, parents, members):
                 rows_by_ending.setdefault(ending, []).append(rows)
-        for ending, rows in self._ends_by_row(batch, self._top, batch.num_rows):
-            if len(alike := rows[~is_judged_by_node[rows]]):
-                rows_by_ending.setdefault(ending, []).append(alike)
-        for ending, rows in self._ends_of_sets(batch):
+        for ending, rows in self._ends_by_row(batch, self._deployment_fields, batch.num_rows):
+            judged_as_whole = rows[~is_judged_by_node[rows]]
+            if len(judged_as_whole):
+                rows_by_ending.setdefault(ending, []).append(judged_as_whole)
+        for ending, rows in self._ends_in_doubts(batch):
             rows_by_ending.setdefault(ending, []).append(rows)
-        return {ending: numpy.unique(numpy.concatenate(some)) for ending, some in rows_by_ending.items()}
+        return {ending: numpy.unique(numpy.concatenate(indices)) for ending, indices in rows_by_ending.items()}
 
     def take(self, batch: Any) -> None:
         """Count the rows of a batch."""
@@ -97,22 +111,25 @@ class EndOfSupportCounter:
     def losses(self, answered: Iterable[tuple[Answer, DeploymentGroup]], until: str | None = None) -> tuple[EndOfSupport, ...]:
         """Return the upcoming ends of support, earliest first, optionally up to a date.
 
-        A limited answer can last until the final date of a release that has ended unless extended support was bought. The release on its
-        own has no upcoming date, so that one is taken from the answers, as are the ends that depend on the whole system.
+        A release on its own does not show two kinds of end, so they are taken from the deployments' answers: the last day of extended
+        support for a release whose regular support is over, and the ends that depend on the whole system.
         """
         losses = [
             EndOfSupport(ending.day, ending.text, count, tuple(self._keys[ending]), ranked(self._groups.get(ending, {})))
             for ending, count in self._counts.items()
             if isinstance(ending, Ending)
         ]
-        further: dict[Ending, list[DeploymentGroup]] = {}
+        from_answers: dict[Ending, list[DeploymentGroup]] = {}
         for answer, group in answered:
-            if answer.status == LIMITED and answer.until and answer.ends and answer.ending_release:
-                further.setdefault(Ending(answer.until, answer.ends), []).append(group)
+            is_limited_by_release = answer.status == LIMITED and answer.ending_release
+            if is_limited_by_release and answer.until and answer.ends:
+                from_answers.setdefault(Ending(answer.until, answer.ends), []).append(group)
             for end in list_system_ends(answer):
-                further.setdefault(Ending(end.day, end.text), []).append(group)
-        losses += [_loss_of(ending, groups) for ending, groups in further.items() if ending not in self._counts]
-        return tuple(sorted(loss for loss in losses if until is None or loss.day <= until))
+                from_answers.setdefault(Ending(end.day, end.text), []).append(group)
+        losses += [_loss_of(ending, groups) for ending, groups in from_answers.items() if ending not in self._counts]
+        if until is not None:
+            losses = [loss for loss in losses if loss.day <= until]
+        return tuple(sorted(losses))
 
     def ended(self) -> tuple[ProblemCount, ...]:
         """Return the life cycles that have ended, worst and most frequent first."""
@@ -133,73 +150,95 @@ class EndOfSupportCounter:
 
     def has_ended(self, release: dict[str, Any]) -> bool:
         """Return whether regular support has ended for the release that these facts name."""
-        return any(isinstance(end, Problem) for end in self._looked_up(release, SYSTEM in release))
+        return any(isinstance(end, Problem) for end in self._look_up(release, is_of_node=SYSTEM in release))
 
-    def _ends_by_row(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[Ending | Problem, Any]]:
+    def _ends_by_row(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[_End, Any]]:
         """Yield each past or upcoming end of support with its row indices. `table` is a batch or an array of node structs."""
         import numpy
 
-        schema = table.schema if hasattr(table, "schema") else table.type
-        names = [name for field in fields for name in (field, absent_column(field)) if schema.get_field_index(name) >= 0]
+        is_batch = hasattr(table, "schema")
+        schema = table.schema if is_batch else table.type
+        wanted = [name for field in fields for name in (field, absent_column(field))]
+        names = [name for name in wanted if schema.get_field_index(name) >= 0]
         if not names or not rows:
             return
-        columns = [table.column(name) if hasattr(table, "schema") else table.field(name) for name in names]
+        columns = [table.column(name) if is_batch else table.field(name) for name in names]
         codes, firsts = distinct_rows(columns, rows)
         values = zip(*(column.take(firsts).to_pylist() for column in columns), strict=True)
-        having: dict[Ending | Problem, list[int]] = {}
+        is_of_node = fields is self._node_fields
+        codes_by_end: dict[_End, list[int]] = {}
         for code, row in enumerate(values):
-            for ending in self._looked_up(dict(zip(names, row, strict=True)), fields is self._own):
-                having.setdefault(ending, []).append(code)
-        for ending, some in having.items():
-            yield ending, numpy.flatnonzero(numpy.isin(codes, some))
+            for ending in self._look_up(dict(zip(names, row, strict=True)), is_of_node=is_of_node):
+                codes_by_end.setdefault(ending, []).append(code)
+        for ending, affected in codes_by_end.items():
+            yield ending, numpy.flatnonzero(numpy.isin(codes, affected))
 
-    def _ends_of_members(self, batch: Any, items: Any, parents: Any, members: Any) -> Iterator[tuple[Ending | Problem, Any]]:
-        """Yield the ends of the application on some nodes, with the indices of their rows."""
+    def _ends_of_application_on_nodes(self, batch: Any, items: Any, parents: Any, members: Any) -> Iterator[tuple[_End, Any]]:
+        """Yield the ends of the application on some nodes, with the indices of their rows.
+
+        `items` has all nodes of the batch, `parents` the row of each, and `members` the indices of those to judge. Each gets a row of its
+        own, with its deployment's facts and its own version of the application (the fields in `OF_CLUSTER`).
+        """
         import pyarrow
 
         if not len(members):
             return
         rows = parents[members]
-        columns = {name: batch.column(name).take(rows) for name in batch.schema.names if name.partition("|")[0] in (PRODUCT, *self._top)}
+        columns = {
+            name: batch.column(name).take(rows)
+            for name in batch.schema.names
+            if name.partition("|")[0] in (PRODUCT, *self._deployment_fields)
+        }
         columns |= {part.name: items.field(part.name).take(members) for part in items.type if part.name.partition("|")[0] in OF_CLUSTER}
-        for ending, some in self._ends_by_row(pyarrow.record_batch(columns), [PRODUCT, *self._top, *OF_CLUSTER], len(members)):
-            yield ending, rows[some]
+        for ending, indices in self._ends_by_row(
+            pyarrow.record_batch(columns), [PRODUCT, *self._deployment_fields, *OF_CLUSTER], len(members)
+        ):
+            yield ending, rows[indices]
 
-    def _looked_up(self, facts: dict[str, Any], node: bool) -> list[Ending | Problem]:
-        known = repr(sorted((name, value) for name, value in facts.items() if value is not None))
-        if known not in self._cycles:
-            # Life-cycle rules for an operating system need a known product, because a product can have its own life cycle.
-            alone = {"workload.product": "other", NODES: [{"name": "", **facts}], complete_column(NODES): True}
-            self._cycles[known] = self._ends_of(deployment_of_row({KEY: "", **alone}) if node else _as_application(facts))
-        return self._cycles[known]
+    def _look_up(self, facts: dict[str, Any], *, is_of_node: bool) -> list[_End]:
+        """Return the ends of the releases that the facts of one node, or of one application, name."""
+        cache_key = repr(sorted((name, value) for name, value in facts.items() if value is not None))
+        if cache_key not in self._cached_ends:
+            deployment = deployment_of_row(_row_with_only_node(facts)) if is_of_node else _as_application(facts)
+            self._cached_ends[cache_key] = self._ends_of(deployment)
+        return self._cached_ends[cache_key]
 
-    def _ends_of_sets(self, batch: Any) -> Iterator[tuple[Ending | Problem, Any]]:
-        """Yield the ends of the cells that name several releases, and of further instances and applications, with their row indices."""
+    def _ends_in_doubts(self, batch: Any) -> Iterator[tuple[_End, Any]]:
+        """Yield the ends of the releases in the column `|doubts`, with their row indices.
+
+        That column lists *marks* (`fleet/rows.py`). Those read here stand for a cell that can mean several operating systems, for one of
+        several instances on a machine, or for a further application beside the row's own.
+        """
         import numpy
 
         if DOUBTS not in batch.schema.names or batch.column(DOUBTS).null_count == batch.num_rows:
             return
         codes, firsts = distinct_rows([batch.column(DOUBTS)], batch.num_rows)
-        having: dict[str, list[int]] = {}
-        of_instances: dict[Ending | Problem, list[int]] = {}
+        codes_by_mark: dict[str, list[int]] = {}
+        codes_by_end: dict[_End, list[int]] = {}
         for code, doubts in enumerate(batch.column(DOUBTS).take(firsts).to_pylist()):
             for mark in marks_of_release_sets(doubts or ""):
-                having.setdefault(mark, []).append(code)
+                codes_by_mark.setdefault(mark, []).append(code)
             for instance in (*list_instances(doubts or ""), *list_further(doubts or "")):
-                for ending in self._looked_up(instance, node=False):
-                    of_instances.setdefault(ending, []).append(code)
-        for ending, some in of_instances.items():
-            yield ending, numpy.flatnonzero(numpy.isin(codes, some))
-        for mark, some in having.items():
-            if mark not in self._cycles:
-                row = {KEY: "", DOUBTS: mark, "workload.product": "other", NODES: [{"name": ""}], complete_column(NODES): True}
-                self._cycles[mark] = self._ends_of(doubted_deployment(row))
-            for ending in self._cycles[mark]:
-                yield ending, numpy.flatnonzero(numpy.isin(codes, some))
+                for ending in self._look_up(instance, is_of_node=False):
+                    codes_by_end.setdefault(ending, []).append(code)
+        for ending, indices in codes_by_end.items():
+            yield ending, numpy.flatnonzero(numpy.isin(codes, indices))
+        for mark, indices in codes_by_mark.items():
+            if mark not in self._cached_ends:
+                row = {**_row_with_only_node({}), DOUBTS: mark}
+                self._cached_ends[mark] = self._ends_of(doubted_deployment(row))
+            for ending in self._cached_ends[mark]:
+                yield ending, numpy.flatnonzero(numpy.isin(codes, indices))
 
-    def _ends_of(self, deployment: Deployment) -> list[Ending | Problem]:
+    def _ends_of(self, deployment: Deployment) -> list[_End]:
         assessment = assessment_of(make_judgement(deployment, self._packs, as_of=self._as_of, known=self._known))
         return [*coming_ends(assessment), *past_ends(assessment)]
+
+
+def _row_with_only_node(facts: dict[str, Any]) -> dict[str, Any]:
+    # Life-cycle rules for an operating system need a known product, because a product can have its own life cycle.
+    return {KEY: "", "workload.product": "other", NODES: [{"name": "", **facts}], complete_column(NODES): True}
 
 
 def _has_own_version(nodes: Any) -> Any:

@@ -1,7 +1,10 @@
-"""Fill in one unknown field for many rows, to test whether knowing it would decide their level.
+"""Fill in one unknown field for many rows, to test whether knowing it would decide their level of support (`patterns.py`).
 
-The value is set wherever the field is unknown, for every item of its listing. A listing without known items gets one unknown item, as in
-`verdict/judge.py`, because knowing the items is useless without knowing their facts.
+`Rows.filled(rows, "nodes.virtual", True)` returns those rows as they would be if each node that does not say so were virtual. Known values
+stay. A *listing* is a list in a row, such as `nodes`, and an *item* is one member.
+
+A listing without known items gets one unknown item, as in `verdict/judge.py`, because knowing the items is useless without knowing their
+facts.
 """
 
 from __future__ import annotations
@@ -24,21 +27,21 @@ _TYPES = {"integer": pa.int64(), "boolean": pa.bool_()}
 
 
 class _Listing:
-    """The items of one listing of all rows."""
+    """One listing of all rows: the `columns` of all its `items`, and for each row the item count and whether the list is complete."""
 
     def __init__(self, columns: dict[str, Any], rows: int, name: str) -> None:
         listed = items_of(columns, rows, name)
         total = int(listed.counts.sum())
         empty = (listed.counts == 0) & (listed.complete == 0)
-        # Each empty listing gets one placeholder item that is not in `found.columns`.
+        # Each empty listing gets one placeholder item, whose values are all NULL.
         counts = np.where(empty, 1, listed.counts)
         ends = np.cumsum(counts)
         places = np.zeros(int(counts.sum()), np.int64)
-        is_new = np.zeros(len(places), bool)
-        is_new[(ends - counts)[empty]] = True
-        places[~is_new] = np.arange(total)
-        take = pa.array(places, mask=is_new)
-        self.columns = {column: array.take(take) for column, array in listed.columns.items()}
+        is_placeholder = np.zeros(len(places), bool)
+        is_placeholder[(ends - counts)[empty]] = True
+        places[~is_placeholder] = np.arange(total)
+        sources = pa.array(places, mask=is_placeholder)
+        self.columns = {column: array.take(sources) for column, array in listed.columns.items()}
         self.counts, self.complete, self.items = counts, listed.complete.astype(bool), len(places)
 
 
@@ -47,7 +50,7 @@ class Rows:
 
     def __init__(self, table: Any, listings: Sequence[str], fields: Sequence[str]) -> None:
         columns = {name: table.column(name).combine_chunks() for name in table.column_names}
-        columns = {name: _plain(array) for name, array in columns.items()}
+        columns = {name: _decode_dictionary(array) for name, array in columns.items()}
         self.rows = table.num_rows
         self.listed = {name: _Listing(columns, self.rows, name) for name in listings}
         column_names = {KEY, *(name for field in fields for name in (field, absent_column(field)))}
@@ -70,15 +73,15 @@ class Rows:
             return ~self.listed[field].complete
         listing = FIELDS[field].listing
         if listing is None:
-            return _unknown(self.whole, field, self.rows)
+            return _is_unknown(self.whole, field, self.rows)
         listed = self.listed[listing]
-        owners = np.repeat(np.arange(self.rows), listed.counts)
+        row_of_item = np.repeat(np.arange(self.rows), listed.counts)
         is_unknown = np.zeros(self.rows, bool)
-        is_unknown[owners[_unknown(listed.columns, field, listed.items)]] = True
+        is_unknown[row_of_item[_is_unknown(listed.columns, field, listed.items)]] = True
         return is_unknown
 
     def filled(self, rows: NDArray[np.intp], field: str = "", value: Value | Absence = ABSENT) -> Any:
-        """Return the batch of these rows with the field filled in; without a field, as they are."""
+        """Return the batch of these rows with the field filled in. If `field` names a listing, that is marked as complete instead."""
         chosen = pa.array(rows)
         whole = {name: array.take(chosen) for name, array in self.whole.items()}
         if field in FIELDS and FIELDS[field].listing is None:
@@ -92,19 +95,20 @@ class Rows:
             if field in FIELDS and FIELDS[field].listing == name:
                 _fill(items, field, value, len(places))
             complete = listed.complete[rows] if field != name else np.ones(len(rows), bool)
-            structs = (
-                pa.StructArray.from_arrays(list(items.values()), list(items)) if items else pa.array([{}] * len(places), pa.struct([]))
-            )
+            if items:
+                structs = pa.StructArray.from_arrays(list(items.values()), list(items))
+            else:
+                structs = pa.array([{}] * len(places), pa.struct([]))
             whole[name] = pa.ListArray.from_arrays(pa.array(offsets.astype(np.int32)), structs)
             whole[complete_column(name)] = pa.array(complete)
         return pa.record_batch(whole)
 
 
-def _plain(array: Any) -> Any:
+def _decode_dictionary(array: Any) -> Any:
     return array.dictionary_decode() if pa.types.is_dictionary(array.type) else array
 
 
-def _unknown(columns: dict[str, Any], field: str, count: int) -> NDArray[np.bool_]:
+def _is_unknown(columns: dict[str, Any], field: str, count: int) -> NDArray[np.bool_]:
     array = columns.get(field)
     is_null = np.ones(count, bool) if array is None else np.asarray(array.is_null().to_numpy(zero_copy_only=False))
     absent = flags_of(columns.get(absent_column(field)), absent_column(field))
@@ -112,12 +116,13 @@ def _unknown(columns: dict[str, Any], field: str, count: int) -> NDArray[np.bool
 
 
 def _fill(columns: dict[str, Any], field: str, value: Value | Absence, count: int) -> None:
-    unknown = _unknown(columns, field, count)
+    """Set a field wherever it is unknown, by replacing its column in `columns`."""
+    unknown = _is_unknown(columns, field, count)
     if value is ABSENT:
         absent = flags_of(columns.get(absent_column(field)), absent_column(field))
         columns[absent_column(field)] = pa.array(unknown if absent is None else unknown | (absent == 1))
         return
     kind = _TYPES.get(FIELDS[field].kind, pa.string())
     array = columns.get(field)
-    array = pa.nulls(count, kind) if array is None else _plain(array).cast(kind)
+    array = pa.nulls(count, kind) if array is None else _decode_dictionary(array).cast(kind)
     columns[field] = pc.if_else(pa.array(unknown), pa.scalar(value, kind), array)

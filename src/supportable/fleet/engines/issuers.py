@@ -1,4 +1,12 @@
-"""Evaluate one issuer's packs over the batches of a fleet, producing result rows and summary counts.
+"""Judge the batches of a fleet by the rules of one issuer (a vendor), producing result rows and summary counts.
+
+A result row says whether the issuer's policy applies, the worst and best level that the known facts allow, and which clauses (rules) failed
+or are unknown. A row is *undecided* if it has no single level, such as "unsupported at worst, full at best". Its *deciding facts* are the
+unknown ones that would settle that. They are searched only after the last batch, so rows are finished in a second pass:
+
+1. `judge_batch` for each batch;
+2. `undecided.search`, which finds the deciding facts of the most frequent patterns of undecided rows;
+3. `with_deciding_facts` for each result of step 1.
 
 An engine is any function from a batch to `Masks`; all later steps are shared by all engines.
 """
@@ -13,7 +21,7 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
-from supportable.fleet.engines.patterns import Slots, UndecidedPatterns, describe_slots, item_names
+from supportable.fleet.engines.patterns import DECIDED, NOT_STORED, Slots, UndecidedPatterns, describe_slots, item_names
 from supportable.fleet.engines.snapshots import (
     PERHAPS_FULL,
     STATES,
@@ -39,7 +47,8 @@ ROWS = pa.schema(
     ]
 )  # fmt: skip
 """The columns of the result table; see `docs/fleets/reports.md`."""
-_WORDS = pa.array(["unsupported", "limited", "full"], _TEXT)
+_LEVEL_WORDS = pa.array(["unsupported", "limited", "full"], _TEXT)
+_COUNTED_MASKS = ("surely", "failed", "unknown", "harmless")
 Engine = Callable[[Any], Masks]
 EngineMaker = Callable[[MomentTables], Engine]
 
@@ -50,13 +59,15 @@ def by_tables(moment_tables: MomentTables) -> Engine:
 
 
 class IssuerCounts(NamedTuple):
-    """One issuer's counts for a fleet: by state, by failed and unknown clause, by deciding fact, and by group."""
+    """One issuer's counts of rows: by state (worst and best level, see `STATES`), and by failed and unknown clause."""
 
     states: Mapping[int, int]
     failed: Counter[str]
     unknown: Counter[str]
     alone: Counter[str]
+    """For each field, the undecided rows that knowing only this field would decide."""
     searched: int
+    """The undecided rows that were examined for `alone`."""
     groups: Mapping[str, Mapping[str | None, Counter[int]]]
     """Counts by state for each value of each grouping column."""
 
@@ -73,7 +84,10 @@ class IssuerJudge:
         moment_tables: MomentTables | None = None,
         searching: bool = True,
     ) -> None:
-        """`moment_tables` may be compiled already. Undecided rows are stored only if `searching` is set."""
+        """`groups` are columns by whose values the rows are also counted. Undecided rows are stored only if `searching` is set.
+
+        `moment_tables` are the lookup tables of the packs, if they are compiled already.
+        """
         self.searching = searching
         self.issuer = issuer
         self.moment_tables = moment_tables or compile_moments(join(issuer, [[pack.pack for pack in packs]]))
@@ -81,7 +95,7 @@ class IssuerJudge:
         self.engine = engine(self.moment_tables)
         self.undecided = UndecidedPatterns(packs, self.moment_tables, engine)
         self.groups = tuple(groups)
-        self.masks = Patterns([f"{name}|{word}" for name in Masks._fields[:4] for word in range(self.moment_tables.tables.words)])
+        self.masks = Patterns([f"{name}|{word}" for name in _COUNTED_MASKS for word in range(self.moment_tables.tables.words)])
         self.levels = {name: Patterns(["group", "state"]) for name in groups}
 
     def judge_batch(self, batch: Any, rows_wanted: bool = True, counts_wanted: bool = True) -> Any:
@@ -92,30 +106,33 @@ class IssuerJudge:
         states = states_of(ends)
         keys = batch.column(KEY).cast(_TEXT)
         if counts_wanted:
-            self.masks.add(mask_columns(masks, Masks._fields[:4]), keys)
-        for name in self.groups if counts_wanted else ():
-            self.levels[name].add({"group": _values(batch, name), "state": states}, keys)
-        patterns = self.undecided.note(batch, masks, ends) if self.searching else np.where(ends.covered & ~ends.decided, -2, -1)
+            self.masks.add(mask_columns(masks, _COUNTED_MASKS), keys)
+            for name in self.groups:
+                self.levels[name].add({"group": _column_as_text(batch, name), "state": states}, keys)
+        if self.searching:
+            patterns = self.undecided.note(batch, masks, ends)
+        else:
+            patterns = np.where(ends.covered & ~ends.decided, NOT_STORED, DECIDED)
         if not rows_wanted:
             return None
-        how = np.where(ends.applies, 0, np.where(ends.covered, 1, 2)).astype(np.int8)
+        applies_index = np.where(ends.applies, 0, np.where(ends.covered, 1, 2)).astype(np.int8)
         decided = np.where(ends.decided, ends.best, -1)
         return pa.table(
             {
                 KEY: keys,
                 "issuer": pa.repeat(self.issuer, batch.num_rows),
-                "applies": pa.array(["yes", "perhaps", "no"], _TEXT).take(pa.array(how)),
-                "level": _words(decided),
-                "worst": _words(np.where(ends.covered, ends.worst, -1)),
-                "best": _words(np.where(ends.covered, ends.best, -1)),
+                "applies": pa.array(["yes", "perhaps", "no"], _TEXT).take(pa.array(applies_index)),
+                "level": _name_levels(decided),
+                "worst": _name_levels(np.where(ends.covered, ends.worst, -1)),
+                "best": _name_levels(np.where(ends.covered, ends.best, -1)),
                 "failed": named_clauses(self.moment_tables, moment, masks.failed),
                 "unknown": named_clauses(self.moment_tables, moment, masks.unknown),
                 "pattern": patterns,
-                **(self._names(batch, patterns >= 0) if self.searching else {}),
+                **(self._item_name_columns(batch, patterns >= 0) if self.searching else {}),
             }
         )
 
-    def _names(self, batch: Any, wanted: NDArray[np.bool_]) -> dict[str, Any]:
+    def _item_name_columns(self, batch: Any, wanted: NDArray[np.bool_]) -> dict[str, Any]:
         """Return the item names of each listing for the selected rows, so that deciding facts can refer to them."""
         name_columns: dict[str, Any] = {}
         rows = np.flatnonzero(wanted)
@@ -130,12 +147,13 @@ class IssuerJudge:
     def with_deciding_facts(self, rows: Any, decided_by: Mapping[int, Slots]) -> Any:
         """Add the `deciding` column to rows from `judge_batch`: empty for a decided row, NULL if no search was made."""
         numbers = rows.column("pattern").to_numpy()
+        # `places` has each row's index in `deciding`: 0 if no search was made, 1 if it is decided, or an entry of its own.
         deciding: list[Sequence[str] | None] = [None, ()]
-        places = (numbers == -1).astype(np.int64)
+        places = (numbers == DECIDED).astype(np.int64)
         for at in np.flatnonzero(np.isin(numbers, list(decided_by))).tolist():
-            called = {name: rows.column(f"names|{name}")[at].as_py() or [] for name in self.undecided.listings}
+            names_by_listing = {name: rows.column(f"names|{name}")[at].as_py() or [] for name in self.undecided.listings}
             places[at] = len(deciding)
-            deciding.append(describe_slots(decided_by[int(numbers[at])], called))
+            deciding.append(describe_slots(decided_by[int(numbers[at])], names_by_listing))
         kept = rows.select([name for name in ROWS.names if name != "deciding"])
         return kept.append_column(ROWS.field("deciding"), pa.array(deciding, _TEXTS).take(places)).cast(ROWS)
 
@@ -179,17 +197,17 @@ def _by_group(table: Any) -> dict[str | None, Counter[int]]:
     return states_by_group
 
 
-def _words(levels: NDArray[Any]) -> Any:
+def _name_levels(levels: NDArray[Any]) -> Any:
     """Return the words of levels, NULL for -1."""
-    return _WORDS.take(pa.array(levels.astype(np.int8), mask=levels < 0))
+    return _LEVEL_WORDS.take(pa.array(levels.astype(np.int8), mask=levels < 0))
 
 
-def _values(batch: Any, name: str) -> Any:
+def _column_as_text(batch: Any, name: str) -> Any:
     return batch.column(name).cast(_TEXT) if name in batch.schema.names else pa.nulls(batch.num_rows, _TEXT)
 
 
 def level_word(state: int) -> str:
-    """Return the level category of a state."""
+    """Return a state's level in one word: `undecided` if it has no single level, and `silent` if no policy covers the row."""
     ends = STATES[state]
     if ends is None:
         return "silent"

@@ -1,7 +1,10 @@
-"""Classify the rows of a fleet relative to a target level, and assign a configuration to each row that a policy may cover.
+"""Tell which rows of a fleet are at a target level of support, for `fleet plan`.
 
-A deployment is at the level only if every issuer that may apply allows it and a required issuer definitely applies. This is the same goal
-that a plan must reach (`plan/search/search_space.py`).
+With the target `full`, a row that is limited at best is `below`. One that is limited or full, depending on unknown facts, is `undecided`,
+and one that no policy covers is `silent`. Each covered row is also assigned to a configuration, a group of rows that share one plan.
+
+A deployment is `at the level` only if every issuer (vendor) that may apply allows it and a required issuer definitely applies. This is the
+same goal that a plan must reach (`plan/search/search_space.py`).
 """
 
 from __future__ import annotations
@@ -30,6 +33,8 @@ ROWS = pa.schema(
     ]
 )  # fmt: skip
 """The columns of the `fleet plan` table; see `docs/fleets/reports.md`."""
+_AT_LEVEL, _BELOW, _UNDECIDED, _SILENT = range(4)
+"""The indices of `TARGET_STATUSES`."""
 
 
 class TargetLevelJudge:
@@ -47,30 +52,34 @@ class TargetLevelJudge:
         """
         count = batch.num_rows
         worst, best = np.full(count, int(Level.FULL), np.int8), np.full(count, int(Level.FULL), np.int8)
-        surely, covered, every = np.zeros(count, bool), np.zeros(count, bool), np.ones(count, bool)
+        any_applies, all_apply, covered = np.zeros(count, bool), np.ones(count, bool), np.zeros(count, bool)
         for issuer, moment_tables in self.issuer_tables.items():
-            ends = level_range_at(moment_tables.moments[0], self.engines[issuer](batch))
-            worst, best = np.minimum(worst, ends.worst), np.minimum(best, ends.best)
-            surely, covered, every = surely | ends.applies, covered | ends.covered, every & ends.applies
-        reached = (worst >= self.level) & (every if self.named else surely)
+            levels = level_range_at(moment_tables.moments[0], self.engines[issuer](batch))
+            worst, best = np.minimum(worst, levels.worst), np.minimum(best, levels.best)
+            any_applies |= levels.applies
+            all_apply &= levels.applies
+            covered |= levels.covered
+        required_apply = all_apply if self.named else any_applies
+        reached = (worst >= self.level) & required_apply
         below = covered & (best < self.level)
-        status = np.where(~covered, 3, np.where(reached, 0, np.where(below, 1, 2)))
-        wanted = np.flatnonzero(covered)
-        noted = configurations.note(observed.take(pa.array(wanted)))
+        status = np.select([~covered, reached, below], [_SILENT, _AT_LEVEL, _BELOW], default=_UNDECIDED)
+
+        covered_rows = np.flatnonzero(covered)
+        assignment = configurations.note(observed.take(pa.array(covered_rows)))
         numbers = np.full(count, -1, np.int64)
-        numbers[wanted] = noted.numbers
+        numbers[covered_rows] = assignment.numbers
         names: dict[str, Any] = {}
-        for listing, names_by_row in noted.names.items():
-            whole: list[list[str] | None] = [None] * count
-            for at, item_names in zip(wanted.tolist(), names_by_row, strict=True):
-                whole[at] = item_names
-            names[f"names|{listing}"] = pa.array(whole, _TEXTS)
+        for listing, names_by_row in assignment.names.items():
+            name_cells: list[list[str] | None] = [None] * count
+            for at, item_names in zip(covered_rows.tolist(), names_by_row, strict=True):
+                name_cells[at] = item_names
+            names[f"names|{listing}"] = pa.array(name_cells, _TEXTS)
         return pa.table(
             {
                 KEY: batch.column(KEY).cast(_TEXT),
-                "level": _words(np.where(surely & (worst == best), best, -1)),
-                "worst": _words(np.where(covered, worst, -1)),
-                "best": _words(np.where(covered, best, -1)),
+                "level": _name_levels(np.where(any_applies & (worst == best), best, -1)),
+                "worst": _name_levels(np.where(covered, worst, -1)),
+                "best": _name_levels(np.where(covered, best, -1)),
                 "standing": pa.array(TARGET_STATUSES, _TEXT).take(pa.array(status)),
                 "configuration": pa.array(numbers, mask=numbers < 0),
                 **names,
@@ -78,5 +87,6 @@ class TargetLevelJudge:
         )
 
 
-def _words(levels: Any) -> Any:
+def _name_levels(levels: Any) -> Any:
+    """Return the words of levels, NULL for -1."""
     return pa.array([level.word for level in sorted(Level)], _TEXT).take(pa.array(levels.astype(np.int8), mask=levels < 0))

@@ -1,10 +1,20 @@
-"""Compile conditions into lookup tables over class codes, exact in three-valued logic.
+"""Compile the conditions of rules into lookup tables, so that a few table lookups evaluate all of them for a row.
 
-A formula is a conjunction of parts, and each part lies within one group of inputs. For every combination of codes, the group's table
-records which formulas are not false and which are true. A formula's value is the conjunction of its bits over all groups.
+A condition is false (0), unknown (1) or true (2). So "and" is the minimum, "or" the maximum, and "not" is 2 minus the truth.
 
-A disjunction is stored negated (`Formula.negated`), because "not any" is "all not". A part that does not fit in one group becomes an input
-of its own, computed by one table or, if that would be too large, in several steps.
+An *input* is an array with a small number, a *code*, for each row. The usual input is the class of a field's value (`codes.py`): if the
+only test is "service pack at least 2", the codes 0, 1 and 2 mean unknown, below 2, and 2 or more. Each input is computed by a `Step`, and
+is known by that step's index. This module only plans the steps and fills the tables; `run_tables.py` runs them.
+
+`layer_of` is the entry point:
+
+1. Each condition comes as a `Formula`: an "and" of parts. An "or" is stored negated, because "not any" is "all not".
+2. The inputs are divided into small groups, so that each part reads only one group. A part that does not fit becomes an input of its own
+   (`Scope.derive`), computed by one table or, if that would be too large, in several steps.
+3. Each group gets a table. For every combination of its codes, it has two bits for each formula: "its parts in this group are not false"
+   and "they are true". The bitwise "and" of a row's entries in all groups gives the truth of every formula.
+
+A *listing* is a list in a deployment, such as its nodes. A *matrix* is a vendor's table of supported combinations.
 """
 
 from __future__ import annotations
@@ -43,10 +53,14 @@ from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOW
 
 GROUP_BYTES = 1 << 17
 GROUP_MAX, GROUP_MIN = 4096, 256
+"""A group may have as many combinations of codes as fit in `GROUP_BYTES`, but that limit is kept between these two."""
 DERIVED_MAX = 1 << 18
+"""The most entries in the table of a part that becomes an input of its own."""
 STATES_MAX = 1 << 13
+"""The most states while a large matrix is read column by column."""
 Truths = NDArray[np.uint8]
-_SAME = np.array([0, 1, 2], np.uint8)
+_IDENTITY = np.array([0, 1, 2], np.uint8)
+"""The truth for each code of an input whose codes are truths already."""
 
 
 class FieldCodes(NamedTuple):
@@ -75,7 +89,7 @@ class OddCodes(NamedTuple):
 
 
 class SameCodes(NamedTuple):
-    """The truth of `same`."""
+    """The truth of the condition `same`: all items of a listing have the same value in this field."""
 
     field: str
 
@@ -114,7 +128,11 @@ class Group(NamedTuple):
 
 
 class Layer(NamedTuple):
-    """The steps that compute one code array per input, in execution order, and the groups over these inputs."""
+    """All that evaluates the conditions on the deployment, or those on the items of one listing.
+
+    `steps` compute the inputs, in order, and `sizes` says how many codes each has. `words` 64-bit words hold one bit for each formula.
+    `constant` is like a row of a group's table, for the parts that read no input.
+    """
 
     steps: tuple[Step, ...]
     sizes: tuple[int, ...]
@@ -133,7 +151,7 @@ class Formula(NamedTuple):
 def formula_of(condition: Condition, either_way: bool = True) -> Formula:
     """Return the condition as an "and" of parts, or its opposite where that has more parts (and `either_way` allows it)."""
     straight, opposite = tuple(_conjuncts(condition, True)), tuple(_conjuncts(condition, False))
-    if either_way and len(straight) == 1 < len(opposite):
+    if either_way and len(straight) == 1 and len(opposite) > 1:
         return Formula(opposite, True)
     return Formula(straight, False)
 
@@ -152,14 +170,19 @@ def _conjuncts(condition: Condition, wanted: bool) -> Iterable[tuple[Condition, 
             yield condition, wanted
 
 
-def _along(vector: Truths, axis: int, axes: int) -> Truths:
+def _along_axis(vector: Truths, axis: int, axes: int) -> Truths:
+    """Reshape a vector to lie along one axis, so that NumPy broadcasts it over the codes of the other inputs."""
     return vector.reshape(tuple(len(vector) if at == axis else 1 for at in range(axes)))
 
 
 class Scope:
-    """The inputs read by conditions on the deployment, or on the items of a listing (`above` is then the deployment's scope).
+    """Collects the inputs that conditions read: those on the deployment, or on the items of a listing (`above` is then the deployment's).
 
-    `slots` maps each condition on a listing to that listing and to its bit in the listing's words.
+    `slots` maps each "every" or "some" condition to its listing and to its bit in that listing's words. `counts` has the numbers with which
+    each listing's length is compared.
+
+    Asking what a condition reads (`field`, `leaf`, `reads`) adds the steps for those inputs. After `derive`, the condition reads only its
+    new input.
     """
 
     def __init__(
@@ -177,14 +200,15 @@ class Scope:
         self.counts = counts or {}
         self.steps: list[Step] = []
         self.sizes: list[int] = []
-        self._known: dict[tuple[type, Step], int] = {}
+        self._index_by_step: dict[tuple[type, Step], int] = {}
         self._leaves: dict[Condition, tuple[int, Truths] | None] = {}
         self._reads: dict[Condition, frozenset[int]] = {}
 
-    def _input(self, step: Step, size: int) -> int:
+    def _add_input(self, step: Step, size: int) -> int:
+        """Return the index of the input that a step computes, with `size` codes. An equal step is reused, unless it is a table."""
         new = len(self.steps)
         # Named tuples of different types compare equal if their values do, so the type is part of the key.
-        step_index = new if isinstance(step, TableCodes) else self._known.setdefault((type(step), step), new)
+        step_index = new if isinstance(step, TableCodes) else self._index_by_step.setdefault((type(step), step), new)
         if step_index == len(self.steps):
             self.steps.append(step)
             self.sizes.append(size)
@@ -194,31 +218,31 @@ class Scope:
         """Return the input that holds the codes of a field."""
         size = self.classes[name].size
         if self.above is not None and FIELDS[name].listing is None:
-            return self._input(AboveCodes(self.above.field(name)), size)
-        return self._input(FieldCodes(name), size)
+            return self._add_input(AboveCodes(self.above.field(name)), size)
+        return self._add_input(FieldCodes(name), size)
 
     def leaf(self, condition: Condition) -> tuple[int, Truths] | None:
         """Return the single input that determines a condition and the truth for each code, or `None` for a compound condition."""
         if condition not in self._leaves:
-            self._leaves[condition] = self._leaf(condition)
+            self._leaves[condition] = self._find_leaf(condition)
         return self._leaves[condition]
 
-    def _leaf(self, condition: Condition) -> tuple[int, Truths] | None:
+    def _find_leaf(self, condition: Condition) -> tuple[int, Truths] | None:
         match condition:
             case Is(field) | Order(field) | Present(field):
                 return self.field(field), np.array(self.classes[field].truths[condition], np.uint8)
             case Same(field):
-                return self._input(SameCodes(field), 3), _SAME
+                return self._add_input(SameCodes(field), 3), _IDENTITY
             case Count(listing, "even" | "odd" as parity):
-                return self._input(OddCodes(listing), 3), _SAME if parity == "odd" else 2 - _SAME
+                return self._add_input(OddCodes(listing), 3), _IDENTITY if parity == "odd" else 2 - _IDENTITY
             case Count(listing, operator, bound):
                 bounds = self.counts[listing]
-                truths = np.array([_count(operator, bound, place, bounds) for place in range(2 * (len(bounds) + 1))], np.uint8)
-                return self._input(SizeCodes(listing, bounds), len(truths)), truths
+                truths = np.array([_truth_of_count(operator, bound, place, bounds) for place in range(2 * (len(bounds) + 1))], np.uint8)
+                return self._add_input(SizeCodes(listing, bounds), len(truths)), truths
             case Every() | Some():
                 listing, slot = self.slots[condition]
-                truths = _SAME if isinstance(condition, Every) else 2 - _SAME
-                return self._input(SlotCodes(listing, slot), 3), truths
+                truths = _IDENTITY if isinstance(condition, Every) else 2 - _IDENTITY
+                return self._add_input(SlotCodes(listing, slot), 3), truths
             case Always() | All() | Any() | Not() | InMatrix():
                 return None
 
@@ -231,14 +255,16 @@ class Scope:
     def _reads_of(self, condition: Condition) -> frozenset[int]:
         leaf = self.leaf(condition)
         if leaf is not None:
-            return frozenset((leaf[0],))
+            source, _ = leaf
+            return frozenset((source,))
         match condition:
             case All(parts) | Any(parts):
                 return frozenset[int]().union(*(self.reads(part) for part in parts))
             case Not(part):
                 return self.reads(part)
             case InMatrix(name):
-                cells = {cell for row in self.matrices[name].rows for cell in row.cells if cell is not None}
+                all_cells = [cell for row in self.matrices[name].rows for cell in row.cells]
+                cells = {cell for cell in all_cells if cell is not None}
                 return frozenset(self.field(cell.field) for cell in cells)
             case _:
                 return frozenset()
@@ -257,27 +283,30 @@ class Scope:
         return np.broadcast_to(self._truths(condition, inputs), shape).ravel()
 
     def _truths(self, condition: Condition, inputs: tuple[int, ...]) -> Truths:
+        """Return the truths of a condition with an axis for each input. The axis of an input that it does not read has length 1."""
         leaf = self.leaf(condition)
         if leaf is not None:
-            return _along(leaf[1], inputs.index(leaf[0]), len(inputs))
-        neutral = np.full((1,) * len(inputs), 2, np.uint8)
+            source, truths = leaf
+            return _along_axis(truths, inputs.index(source), len(inputs))
+        all_true = np.full((1,) * len(inputs), 2, np.uint8)
         match condition:
             case All(parts):
-                return reduce(np.minimum, (self._truths(part, inputs) for part in parts), neutral)
+                return reduce(np.minimum, (self._truths(part, inputs) for part in parts), all_true)
             case Any(parts):
-                return reduce(np.maximum, (self._truths(part, inputs) for part in parts), neutral * 0)
+                return reduce(np.maximum, (self._truths(part, inputs) for part in parts), all_true * 0)
             case Not(part):
                 return 2 - self._truths(part, inputs)
             case InMatrix(name):
-                return self._matrix(self.matrices[name], inputs, neutral)
+                return self._matrix_truths(self.matrices[name], inputs, all_true)
             case Always(truth):
-                return np.full_like(neutral, int(truth))
+                return np.full_like(all_true, int(truth))
         raise AssertionError(condition)
 
-    def _matrix(self, matrix: Matrix, inputs: tuple[int, ...], neutral: Truths) -> Truths:
-        listed, ruled_out = np.full_like(neutral, int(matrix.unlisted)), neutral * 0
+    def _matrix_truths(self, matrix: Matrix, inputs: tuple[int, ...], all_true: Truths) -> Truths:
+        """A matrix holds if a row lists the combination and no row rules it out. `matrix.unlisted` is the truth if none lists it."""
+        listed, ruled_out = np.full_like(all_true, int(matrix.unlisted)), all_true * 0
         for row in matrix.rows:
-            truth = reduce(np.minimum, (self._truths(cell, inputs) for cell in row.cells if cell is not None), neutral)
+            truth = reduce(np.minimum, (self._truths(cell, inputs) for cell in row.cells if cell is not None), all_true)
             if row.listed:
                 listed = np.maximum(listed, truth)
             else:
@@ -290,20 +319,26 @@ class Scope:
             return
         inputs = tuple(sorted(self.reads(condition)))
         if len(inputs) == 1 or self.size(inputs) <= DERIVED_MAX:
-            step_index = self._input(TableCodes(inputs, self.strides(inputs), self.table(condition, inputs)), 3)
+            step_index = self._add_input(TableCodes(inputs, self.strides(inputs), self.table(condition, inputs)), 3)
         elif isinstance(condition, InMatrix):
-            step_index = self._by_rows(self.matrices[condition.matrix], inputs)
+            step_index = self._derive_large_matrix(self.matrices[condition.matrix], inputs)
         elif isinstance(condition, Not):
             self.derive(condition.part)
-            inner, truths = self.leaf(condition.part) or (0, _SAME)
-            step_index = self._input(TableCodes((inner,), (1,), 2 - truths), 3)
+            inner, truths = self._derived_leaf(condition.part)
+            step_index = self._add_input(TableCodes((inner,), (1,), 2 - truths), 3)
         else:
             assert isinstance(condition, All | Any)
-            step_index = self._joined(condition)
-        self._leaves[condition] = (step_index, _SAME)
+            step_index = self._derive_in_batches(condition)
+        self._leaves[condition] = (step_index, _IDENTITY)
         self._reads.clear()
 
-    def _joined(self, condition: All | Any) -> int:
+    def _derived_leaf(self, condition: Condition) -> tuple[int, Truths]:
+        leaf = self.leaf(condition)
+        assert leaf is not None  # `derive` has made it one.
+        return leaf
+
+    def _derive_in_batches(self, condition: All | Any) -> int:
+        """Return the input for a large "and" or "or": each batch of its parts gets a table, and their results are joined."""
         batches: list[list[Condition]] = []
         for part in condition.parts:
             if len(self.reads(part)) > 1 and self.size(self.reads(part)) > DERIVED_MAX:
@@ -317,58 +352,66 @@ class Scope:
         for batch in batches:
             combined = type(condition)(tuple(batch))
             self.derive(combined)
-            inputs.append((self.leaf(combined) or (0, _SAME))[0])
-        return self._input(JoinCodes(tuple(inputs), isinstance(condition, All)), 3)
+            source, _ = self._derived_leaf(combined)
+            inputs.append(source)
+        return self._add_input(JoinCodes(tuple(inputs), isinstance(condition, All)), 3)
 
-    def _by_rows(self, matrix: Matrix, inputs: tuple[int, ...]) -> int:
+    def _derive_large_matrix(self, matrix: Matrix, inputs: tuple[int, ...]) -> int:
         """Return the input for a matrix of which the dense table would be too large: "a row lists it" and "no row rules it out"."""
-        listed = self._by_columns([row for row in matrix.rows if row.listed], inputs)
-        out = self._by_columns([row for row in matrix.rows if not row.listed], inputs)
-        rows, columns = np.meshgrid(np.maximum(_SAME, int(matrix.unlisted)), 2 - _SAME, indexing="ij")
-        return self._input(TableCodes((listed, out), (3, 1), np.minimum(rows, columns).ravel()), 3)
+        listed = self._derive_any_row([row for row in matrix.rows if row.listed], inputs)
+        out = self._derive_any_row([row for row in matrix.rows if not row.listed], inputs)
+        rows, columns = np.meshgrid(np.maximum(_IDENTITY, int(matrix.unlisted)), 2 - _IDENTITY, indexing="ij")
+        return self._add_input(TableCodes((listed, out), (3, 1), np.minimum(rows, columns).ravel()), 3)
 
-    def _by_columns(self, rows: list[Row], inputs: tuple[int, ...]) -> int:
-        """Return the input for "any of these rows matches", read column by column.
+    def _derive_any_row(self, rows: list[Row], inputs: tuple[int, ...]) -> int:
+        """Return the input for "any of these rows of a matrix matches", read column by column.
 
-        A state records what each row can still be, and equal states are merged. With too many states, the rows are split in half; eight
-        rows have at most 3 ** 8 states.
+        After each column, a *state* has two bits for each row: its cells so far are not false, and they are true. One table for each column
+        leads from the previous state and the column's code to the next state. Equal states are merged, which keeps the tables small. With
+        too many states, the rows are split in half; eight rows have at most 3 ** 8 states.
         """
         if not rows:
-            return self._input(TableCodes(inputs[:1], (1,), np.zeros(self.sizes[inputs[0]], np.uint8)), 3)
-        states, before = np.full((1, (len(rows) + 3) // 4), 255, np.uint8), None
+            return self._add_input(TableCodes(inputs[:1], (1,), np.zeros(self.sizes[inputs[0]], np.uint8)), 3)
+        states = np.full((1, (len(rows) + 3) // 4), 255, np.uint8)  # At first, every row is true.
+        before = None  # The input that holds the state after the previous column.
         for column in inputs:
             size = self.sizes[column]
-            cells = self._cells(rows, column, size)
+            cells = self._cell_bits(rows, column, size)
             reached = (states[:, None, :] & cells[None, :, :]).reshape(-1, states.shape[1])
-            kinds, numbers = np.unique(reached.view(np.dtype((np.void, reached.shape[1]))), return_inverse=True)
-            if len(kinds) > STATES_MAX and len(rows) > 8:
+            as_bytes = reached.view(np.dtype((np.void, reached.shape[1])))
+            distinct_states, numbers = np.unique(as_bytes, return_inverse=True)
+            if len(distinct_states) > STATES_MAX and len(rows) > 8:
                 halves = rows[: len(rows) // 2], rows[len(rows) // 2 :]
-                return self._input(JoinCodes(tuple(self._by_columns(half, inputs) for half in halves), False), 3)
-            states = kinds.view(np.uint8).reshape(len(kinds), states.shape[1])
+                return self._add_input(JoinCodes(tuple(self._derive_any_row(half, inputs) for half in halves), least=False), 3)
+            states = distinct_states.view(np.uint8).reshape(len(distinct_states), states.shape[1])
             read, strides = ((column,), (1,)) if before is None else ((before, column), (size, 1))
-            before = self._input(TableCodes(read, strides, numbers.reshape(-1).astype(smallest_type(len(states)))), len(states))
+            before = self._add_input(TableCodes(read, strides, numbers.reshape(-1).astype(smallest_type(len(states)))), len(states))
         assert before is not None
         flags = np.unpackbits(states, axis=1)[:, : 2 * len(rows)]
         truths = flags[:, 0::2].max(axis=1, initial=0) + flags[:, 1::2].max(axis=1, initial=0)
-        return self._input(TableCodes((before,), (1,), truths.astype(np.uint8)), 3)
+        return self._add_input(TableCodes((before,), (1,), truths.astype(np.uint8)), 3)
 
-    def _cells(self, rows: list[Row], column: int, size: int) -> NDArray[np.uint8]:
+    def _cell_bits(self, rows: list[Row], column: int, size: int) -> NDArray[np.uint8]:
         """Return the truth of one column's cells for each of its codes, as two bits per row: not false, and true."""
         flags = np.ones((size, 2 * len(rows)), np.uint8)
         for at, row in enumerate(rows):
             for cell in row.cells:
                 leaf = self.leaf(cell) if cell is not None else None
-                if leaf is not None and leaf[0] == column:
-                    flags[:, 2 * at] &= leaf[1] != 0
-                    flags[:, 2 * at + 1] &= leaf[1] == 2
+                if leaf is None:
+                    continue
+                source, truths = leaf
+                if source == column:
+                    flags[:, 2 * at] &= truths != CODE_FALSE
+                    flags[:, 2 * at + 1] &= truths == CODE_TRUE
         return np.packbits(flags, axis=1)
 
 
-def _count(operator: str, bound: int, place: int, bounds: tuple[int, ...]) -> int:
-    """Return the truth of a count condition for a size code, where the count reaches bound `at` but not the next."""
+def _truth_of_count(operator: str, bound: int, place: int, bounds: tuple[int, ...]) -> int:
+    """Return the truth of a condition such as "at least 2 nodes" for the code `place` of `SizeCodes`."""
     at, complete = divmod(place, 2)
     number = bounds[at - 1] if at else -1
     now = compare(operator, number, bound)
+    # An incomplete list may have any number of further items.
     later = now if complete else compare(operator, bound + 1, bound)
     if now is not later:
         return CODE_UNKNOWN
@@ -379,23 +422,25 @@ def layer_of(scope: Scope, formulas: Mapping[int, Formula], words: int) -> Layer
     """Return the tables of formulas by the number of their bit; `words` is how many 64-bit words hold all bits."""
     parts = list(dict.fromkeys(part for formula in formulas.values() for part, _ in formula.parts))
     limit = min(GROUP_MAX, max(GROUP_MIN, GROUP_BYTES // (16 * words)))
-    clusters = _clusters(scope, parts, limit)
-    groups = _packed(scope, clusters, limit)
-    home = {source: number for number, group in enumerate(groups) for source in group}
+    clusters = _find_clusters(scope, parts, limit)
+    groups = _pack_groups(scope, clusters, limit)
+    group_of_input = {source: number for number, group in enumerate(groups) for source in group}
+    # The parts by group, and then by their formula's bit. Those that read no input are under `None`.
     by_group: dict[int | None, dict[int, list[tuple[Condition, bool]]]] = {}
     for bit, formula in formulas.items():
         for part, wanted in formula.parts:
             reads = scope.reads(part)
-            number = home[next(iter(reads))] if reads else None
+            number = group_of_input[next(iter(reads))] if reads else None
             by_group.setdefault(number, {}).setdefault(bit, []).append((part, wanted))
-    constant = _words(scope, by_group.pop(None, {}), (), words)[0]
+    constant = _fill_group_table(scope, by_group.pop(None, {}), (), words)[0]
     group_tables = [
-        Group(inputs, scope.strides(inputs), _words(scope, by_group.get(number, {}), inputs, words)) for number, inputs in enumerate(groups)
+        Group(inputs, scope.strides(inputs), _fill_group_table(scope, by_group.get(number, {}), inputs, words))
+        for number, inputs in enumerate(groups)
     ]
     return Layer(steps=tuple(scope.steps), sizes=tuple(scope.sizes), groups=tuple(group_tables), words=words, constant=constant)
 
 
-def _clusters(scope: Scope, parts: list[Condition], limit: int) -> list[frozenset[int]]:
+def _find_clusters(scope: Scope, parts: list[Condition], limit: int) -> list[frozenset[int]]:
     """Return the sets of inputs that must share a group. A part that would make its set too large becomes an input."""
     clusters: dict[int, frozenset[int]] = {}
     # Smallest first: each part that fits saves one step per row.
@@ -409,12 +454,14 @@ def _clusters(scope: Scope, parts: list[Condition], limit: int) -> list[frozense
             merged = reads
         clusters.update(dict.fromkeys(merged, merged))
     # Deriving a part can also derive a subcondition of an earlier part, which then reads different inputs.
-    if any(not reads <= clusters.get(min(reads), frozenset()) for part in parts if (reads := scope.reads(part))):
-        return _clusters(scope, parts, limit)
+    for part in parts:
+        reads = scope.reads(part)
+        if reads and not reads <= clusters.get(min(reads), frozenset()):
+            return _find_clusters(scope, parts, limit)
     return list(dict.fromkeys(clusters.values()))
 
 
-def _packed(scope: Scope, clusters: list[frozenset[int]], limit: int) -> list[tuple[int, ...]]:
+def _pack_groups(scope: Scope, clusters: list[frozenset[int]], limit: int) -> list[tuple[int, ...]]:
     """Pack clusters into groups within the size limit, largest first, each into the fullest group in which it fits."""
     groups: list[frozenset[int]] = []
     for cluster in sorted(clusters, key=lambda cluster: (-scope.size(cluster), sorted(cluster))):
@@ -427,8 +474,10 @@ def _packed(scope: Scope, clusters: list[frozenset[int]], limit: int) -> list[tu
     return [tuple(sorted(group)) for group in groups]
 
 
-def _words(scope: Scope, by_bit: Mapping[int, list[tuple[Condition, bool]]], inputs: tuple[int, ...], words: int) -> NDArray[np.uint64]:
-    """Return the words of every combination of the codes of `inputs`."""
+def _fill_group_table(
+    scope: Scope, by_bit: Mapping[int, list[tuple[Condition, bool]]], inputs: tuple[int, ...], words: int
+) -> NDArray[np.uint64]:
+    """Return the "not false" and the "true" words for every combination of the codes of `inputs`. All bits start as 1."""
     size = scope.size(inputs)
     tables: dict[tuple[Condition, bool], Truths] = {}
     octets = np.full((2, 8 * words, size), 0xFF, np.uint8)
@@ -439,6 +488,6 @@ def _words(scope: Scope, by_bit: Mapping[int, list[tuple[Condition, bool]]], inp
                 tables[part, wanted] = table if wanted else 2 - table
         truth = reduce(np.minimum, (tables[part] for part in parts))
         mask = np.uint8(1 << bit % 8)
-        octets[0, bit // 8] ^= (truth == 0) * mask
-        octets[1, bit // 8] ^= (truth != 2) * mask
+        octets[0, bit // 8] ^= (truth == CODE_FALSE) * mask
+        octets[1, bit // 8] ^= (truth != CODE_TRUE) * mask
     return np.ascontiguousarray(octets.reshape(16 * words, size).T).view(np.uint64)

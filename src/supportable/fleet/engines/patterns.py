@@ -1,15 +1,18 @@
-"""Group undecided rows into patterns that no clause can distinguish, and find the facts that would decide them.
+"""Group the undecided rows of a fleet into patterns, and find the facts that would decide them.
 
-Single deciding fields are found for all patterns at once, and a smallest deciding set for the most frequent ones.
+A row is *undecided* if unknown facts leave its level of support open. If a clause (a vendor's rule) requires fencing, and 10,000 rows do
+not say whether they have it, that one fact may decide them all. The search for such facts is slow, so it runs once for each *pattern*: a
+set of rows that the clauses cannot tell apart.
 
-A pattern depends only on the open clauses that could still lower the level: the class of each fact that they read
-(`policy/engine/classes.py`), and the number and order of each listing's items. Item names are not part of it, and are restored at the end.
+A pattern is a string of bytes. It says which *open* clauses could still lower the level, the class of each fact that they read
+(`codes.py`), and the number and order of the items in each *listing*, such as the nodes. Item names are not part of it, and are restored at
+the end.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -40,6 +43,9 @@ PATTERNS_AT_MOST = 100_000
 TESTS_AT_MOST = 1_000
 """The number of values tried for one pattern before its search is abandoned."""
 
+DECIDED, NOT_STORED = -1, -2
+"""Stand in for the pattern number of a row that needs no pattern, and of an undecided row whose pattern was not stored."""
+
 Slots = tuple[tuple[str, int | str | None], ...]
 """Facts that decide a pattern: each a field and its item's index in the row, or the item's name if it is not in the row."""
 
@@ -52,7 +58,7 @@ class SingleDecidingFields(NamedTuple):
 
 
 class Pattern(NamedTuple):
-    """A pattern: which clauses are open, how many rows it has, and one of them."""
+    """A pattern, the flags of its open clauses packed into bytes, how many rows it has, and one of them."""
 
     pattern: bytes
     open: bytes
@@ -60,8 +66,11 @@ class Pattern(NamedTuple):
     example: Mapping[str, Any]
 
 
-class _Read(NamedTuple):
-    """The inputs of the undecided clauses of some rows: deployment fields, item fields per listing, and listings."""
+class _Inputs(NamedTuple):
+    """What a set of open clauses reads, and so what belongs in the patterns of its rows.
+
+    `whole` and `items` are indices of columns in the matrices of codes: that of the deployments, and that of each listing's items.
+    """
 
     fields: frozenset[str]
     whole: tuple[int, ...]
@@ -70,7 +79,11 @@ class _Read(NamedTuple):
 
 
 class UndecidedPatterns:
-    """Collects the undecided rows of a fleet by pattern."""
+    """Collects the undecided rows of a fleet by pattern.
+
+    First call `note` for each batch, or `add` for patterns from elsewhere. Then `alone` finds the single deciding fields of all patterns,
+    and `search` a smallest set of deciding facts for the most frequent ones.
+    """
 
     def __init__(
         self, packs: Sequence[Compiled], moment_tables: MomentTables, engine: Callable[[MomentTables], Callable[[Any], Masks]]
@@ -78,35 +91,40 @@ class UndecidedPatterns:
         self.packs, self.moment_tables, self.engine = list(packs), moment_tables, engine
         pack = moment_tables.joined.pack
         clauses = [pack.clauses[place] for place in moment_tables.tables.order]
+        # For each clause, in the order of their bits: its fields, and the level to which it lowers a row (0 is unsupported, 2 full).
         self.reads = [frozenset(fields_read(clause, pack.matrices)) for clause in clauses]
         self.caps = np.array([2 - pack.tier_rank(clause.caps or "") for clause in clauses], np.int8)
         self.fields, self.listings = columns_read([pack])
         self.columns = frozenset(schema_of([pack]).names)
         coders = {name: Coder(classes) for name, classes in moment_tables.tables.classes.items()}
-        self.whole = {name: coder for name, coder in coders.items() if FIELDS[name].listing is None}
-        self.items = {
-            listing: {name: coder for name, coder in coders.items() if FIELDS[name].listing == listing} for listing in self.listings
-        }
+        self.whole = _coders_of(None, coders)
+        self.items = {listing: _coders_of(listing, coders) for listing in self.listings}
         conditions = [condition for clause in clauses for condition in conditions_read(clause, pack.matrices)]
         self.same = tuple(dict.fromkeys(condition.field for condition in conditions if isinstance(condition, Same)))
+        """The fields of which a clause asks whether all items agree."""
         self.domain = domains([(clause, pack.matrices) for clause in clauses], deployment_of("", {}, {}))
+        """Gives the values of a field that are worth trying."""
+
         self.numbers: dict[bytes, int] = {}
+        """The number of each pattern, which is its index in `counts` (of rows) and `open` (its packed flags of open clauses)."""
         self.counts: list[int] = []
         self.open: list[bytes] = []
         self.beyond = 0
-        self._parts: list[Any] = []
-        self._read: dict[bytes, _Read] = {}
+        """The undecided rows whose pattern was not stored."""
+        self._examples: list[Any] = []
+        """Batches that together hold one row for each pattern, in order."""
+        self._inputs_by_open: dict[bytes, _Inputs] = {}
 
     def note(self, batch: Any, masks: Masks, ends: LevelRange) -> NDArray[np.int32]:
-        """Return each row's pattern number: -1 if the row is decided, -2 if its pattern is beyond the storage limit."""
-        pattern_numbers = np.full(batch.num_rows, -1, np.int32)
+        """Count the undecided rows of a batch, and return each row's pattern number, `DECIDED` or `NOT_STORED`."""
+        pattern_numbers = np.full(batch.num_rows, DECIDED, np.int32)
         rows = np.flatnonzero(ends.covered & ~ends.decided)
         if not len(rows):
             return pattern_numbers
         # The examples of all patterns stay in memory, and Spark sends them to the driver, so they hold only what is read.
         chosen = batch.select([name for name in batch.schema.names if name in self.columns]).take(pa.array(rows))
         new: list[int] = []
-        for at, (open_, pattern) in enumerate(self._patterns(chosen, self._open(masks, ends, rows))):
+        for at, (open_, pattern) in enumerate(self._patterns(chosen, self._flag_open_clauses(masks, ends, rows))):
             number = self.numbers.get(pattern)
             if number is None and len(self.counts) < PATTERNS_AT_MOST:
                 number = self.numbers[pattern] = len(self.counts)
@@ -117,17 +135,18 @@ class UndecidedPatterns:
                 self.beyond += 1
             else:
                 self.counts[number] += 1
-            pattern_numbers[rows[at]] = -2 if number is None else number
+            pattern_numbers[rows[at]] = NOT_STORED if number is None else number
         if new:
-            self._parts.append(chosen.take(pa.array(new)))
+            self._examples.append(chosen.take(pa.array(new)))
         return pattern_numbers
 
-    def _open(self, masks: Masks, ends: LevelRange, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
+    def _flag_open_clauses(self, masks: Masks, ends: LevelRange, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
         """Return a flag per row and clause: the clause is open and could lower the level, or could be the first that applies."""
         applies = ends.applies[rows, None]
         words = np.where(ends.applies, masks.unknown, masks.unknown | masks.harmless)[:, rows]
         flags = np.unpackbits(np.ascontiguousarray(words.T).view(np.uint8), axis=1, bitorder="little")[:, : len(self.caps)]
-        return flags & (~applies | (self.caps[None, :] < ends.best[rows, None])).astype(np.uint8)
+        could_lower = self.caps[None, :] < ends.best[rows, None]
+        return flags & (~applies | could_lower).astype(np.uint8)
 
     def _patterns(self, batch: Any, flags: NDArray[np.uint8]) -> list[tuple[bytes, bytes]]:
         """Return each row's open clauses and its pattern."""
@@ -137,25 +156,26 @@ class UndecidedPatterns:
         listed = {listing: self._item_codes(columns, listing, count) for listing in self.listings}
         patterns = []
         for at, open_ in enumerate(np.packbits(flags, axis=1)):
-            name = open_.tobytes()
-            read = self._read.get(name) or self._reading(name, flags[at])
-            parts = [name, whole[at, read.whole].tobytes()]
+            open_clauses = open_.tobytes()
+            read = self._inputs_by_open.get(open_clauses) or self._note_inputs(open_clauses, flags[at])
+            parts = [open_clauses, whole[at, read.whole].tobytes()]
             for listing in read.listings:
-                codes, starts, heads = listed[listing]
-                parts += [heads[at], codes[starts[at] : starts[at + 1], read.items[listing]].tobytes()]
-            patterns.append((name, b"\0".join(parts)))
+                codes, starts, sizes = listed[listing]
+                parts += [sizes[at], codes[starts[at] : starts[at + 1], read.items[listing]].tobytes()]
+            patterns.append((open_clauses, b"\0".join(parts)))
         return patterns
 
-    def _reading(self, name: bytes, flags: NDArray[np.uint8]) -> _Read:
+    def _note_inputs(self, open_clauses: bytes, flags: NDArray[np.uint8]) -> _Inputs:
+        """Store and return what a set of open clauses reads. The set is given twice: packed, and as a flag for each clause."""
         fields = frozenset[str]().union(*(self.reads[bit] for bit in np.flatnonzero(flags)))
-        whole = tuple(at for at, field in enumerate(self.whole) if field in fields)
-        items = {
-            listing: tuple(at for at, field in enumerate((*self.items[listing], *self._same_of(listing))) if field in fields)
-            for listing in self.listings
-        }
+
+        def indices_read(columns: Iterable[str]) -> tuple[int, ...]:
+            return tuple(at for at, field in enumerate(columns) if field in fields)
+
+        items = {listing: indices_read([*self.items[listing], *self._same_of(listing)]) for listing in self.listings}
         listings = tuple(listing for listing in self.listings if listing in fields or items[listing])
-        self._read[name] = _Read(fields=fields, whole=whole, items=items, listings=listings)
-        return self._read[name]
+        self._inputs_by_open[open_clauses] = _Inputs(fields=fields, whole=indices_read(self.whole), items=items, listings=listings)
+        return self._inputs_by_open[open_clauses]
 
     def _same_of(self, listing: str) -> list[str]:
         return [field for field in self.same if FIELDS[field].listing == listing]
@@ -167,17 +187,18 @@ class UndecidedPatterns:
         codes = _codes(items.columns, self.items[listing], total)
         for field in self._same_of(listing):
             array = items.columns.get(field, pa.nulls(total))
-            codes.append(renumber_within_rows(Identities(field).numbers(array, items.columns.get(absent_column(field))), items.counts))
-        heads = [f"{number},{complete}".encode() for number, complete in zip(items.counts.tolist(), items.complete.tolist(), strict=True)]
-        return _stacked(codes, total), [0, *np.cumsum(items.counts).tolist()], heads
+            identities = Identities(field).numbers(array, items.columns.get(absent_column(field)))
+            codes.append(renumber_within_rows(identities, items.counts))
+        sizes = [f"{number},{complete}".encode() for number, complete in zip(items.counts.tolist(), items.complete.tolist(), strict=True)]
+        return _stacked(codes, total), [0, *np.cumsum(items.counts).tolist()], sizes
 
     def rows(self) -> Any:
         """Return one row of each pattern, by its number, as a table."""
-        return pa.Table.from_batches(self._parts).combine_chunks()
+        return pa.Table.from_batches(self._examples).combine_chunks()
 
     def noted(self) -> Iterator[Pattern]:
         """Yield the patterns in order, for passing to `add` on another instance."""
-        rows = (row for part in self._parts for row in part.to_pylist())
+        rows = (row for part in self._examples for row in part.to_pylist())
         yield from map(Pattern, self.numbers, self.open, self.counts, rows)
 
     def add(self, noted: Sequence[Pattern], schema: Any) -> None:
@@ -186,10 +207,10 @@ class UndecidedPatterns:
             self.numbers[pattern.pattern] = len(self.counts)
             self.counts.append(pattern.rows)
             self.open.append(pattern.open)
-            if pattern.open not in self._read:
-                self._reading(pattern.open, np.unpackbits(np.frombuffer(pattern.open, np.uint8))[: len(self.caps)])
+            if pattern.open not in self._inputs_by_open:
+                self._note_inputs(pattern.open, np.unpackbits(np.frombuffer(pattern.open, np.uint8))[: len(self.caps)])
         if noted:
-            self._parts.append(pa.RecordBatch.from_pylist([dict(pattern.example) for pattern in noted], schema))
+            self._examples.append(pa.RecordBatch.from_pylist([dict(pattern.example) for pattern in noted], schema))
 
     def alone(self) -> SingleDecidingFields:
         """Count the rows that each field would decide by itself if it were known for every item, whatever its value.
@@ -205,27 +226,36 @@ class UndecidedPatterns:
         # A single unknown node can already decide a clause about every node.
         still_open = ~is_settled(rows.filled(np.arange(len(counts))))
         for field in (*self.fields, *self.listings):
-            reading = np.array([field in self._read[open_].fields for open_ in self.open], bool)
-            left = np.flatnonzero(reading & still_open & rows.unknown(field))
+            reads_field = np.array([field in self._inputs_by_open[open_].fields for open_ in self.open], bool)
+            candidates = np.flatnonzero(reads_field & still_open & rows.unknown(field))
             for value in self.domain((field, None)):
-                if len(left):
-                    left = left[is_settled(rows.filled(left, field, value))]
+                if len(candidates):
+                    candidates = candidates[is_settled(rows.filled(candidates, field, value))]
             if field in LISTINGS or FIELDS[field].listing is not None:
                 # So far all items were given the same value; the search varies them individually.
-                left = np.array([number for number in left.tolist() if self._decides(number, field, remainders)], np.intp)
-            if len(left):
-                rows_by_field[field] += int(counts[left].sum())
+                candidates = np.array([number for number in candidates.tolist() if self._decides(number, field, remainders)], np.intp)
+            if len(candidates):
+                rows_by_field[field] += int(counts[candidates].sum())
         return SingleDecidingFields(rows_by_field, int(counts.sum()))
 
     def _decided_rows_test(self, rows: Rows) -> Callable[[Any], NDArray[np.bool_]]:
-        """Return a test for the rows that are decided under both readings of the documents, as in `verdict/undecided.py`."""
-        ways: tuple[list[Pack], list[Pack]] = ([], [])
-        for pack in (pack.pack for pack in self.packs):
+        """Return a test for the rows that need no further facts, as in `verdict/undecided.py`.
+
+        No fact settles an ambiguous clause, such as a table that says nothing about a release. So the clauses are read both leniently and
+        strictly, and a row passes if it is decided, or not covered, under each reading.
+        """
+        lenient: list[Pack] = []
+        strict: list[Pack] = []
+        for compiled in self.packs:
+            pack = compiled.pack
             requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
-            read = read_both_ways(requirements, pack.matrices, ambiguous_facts(requirements, pack.matrices, rows.values, rows.any_empty))
-            for way, others in zip(ways, (read.lenient, read.strict), strict=True):
-                way.append(pack._replace(clauses=(*read.alike, *others), matrices=read.matrices))
-        readings = compile_moments(join(self.moment_tables.joined.pack.issuer, ways)) if ways[0] != ways[1] else self.moment_tables
+            ambiguous = ambiguous_facts(requirements, pack.matrices, rows.values, rows.any_empty)
+            both = read_both_ways(requirements, pack.matrices, ambiguous)
+            lenient.append(pack._replace(clauses=(*both.alike, *both.lenient), matrices=both.matrices))
+            strict.append(pack._replace(clauses=(*both.alike, *both.strict), matrices=both.matrices))
+        readings = self.moment_tables
+        if lenient != strict:
+            readings = compile_moments(join(self.moment_tables.joined.pack.issuer, (lenient, strict)))
         judge = self.engine(readings)
 
         def is_settled(batch: Any) -> NDArray[np.bool_]:
@@ -237,13 +267,11 @@ class UndecidedPatterns:
         return is_settled
 
     def _decides(self, number: int, field: str, remainders: Remainders) -> bool:
-        return search_for(self._deployment(number), self.packs, remainders).decides_alone(field)
-
-    def _deployment(self, number: int) -> Any:
-        return deployment_of_row(self._row(number))
+        deployment = deployment_of_row(self._row(number))
+        return search_for(deployment, self.packs, remainders).decides_alone(field)
 
     def _row(self, number: int) -> dict[str, Any]:
-        for part in self._parts:
+        for part in self._examples:
             if number < part.num_rows:
                 row: dict[str, Any] = part.slice(number, 1).to_pylist()[0]
                 return row
@@ -256,36 +284,54 @@ class UndecidedPatterns:
         # Break ties by pattern, so that the choice does not depend on row order.
         order = sorted(range(len(names)), key=lambda number: (-self.counts[number], names[number]))[:at_most]
         remainders: Remainders = {}
-        slots_by_pattern = {number: self._slots(number, remainders) for number in order}
+        slots_by_pattern = {number: self._find_slots(number, remainders) for number in order}
         return {number: slots for number, slots in slots_by_pattern.items() if slots is not None}
 
-    def _slots(self, number: int, remainders: Remainders) -> Slots | None:
+    def _find_slots(self, number: int, remainders: Remainders) -> Slots | None:
         """Return the facts that decide one pattern, or `None` if the search takes too long."""
         row = self._row(number)
-        called = item_names(row, self.listings)
-
-        def place(field: str, item: str | None) -> int | str | None:
-            names = called.get(FIELDS[field].listing or "", []) if item is not None and field in FIELDS else []
-            return names.index(item) if item in names else item
-
+        names_by_listing = item_names(row, self.listings)
         search = search_for(deployment_of_row(row), self.packs, remainders)
         search.tests_at_most = TESTS_AT_MOST
         deciding = search.run()
-        return tuple((field, place(field, item)) for field, item in deciding.slots) if deciding.smallest else None
+        if not deciding.smallest:
+            return None
+        return tuple((field, _index_or_name(field, item, names_by_listing)) for field, item in deciding.slots)
+
+
+def _index_or_name(field: str, item: str | None, names_by_listing: Mapping[str, Sequence[str]]) -> int | str | None:
+    """Replace an item's name with its index if the row has it, because the other rows of the pattern have other names."""
+    if item is None or field not in FIELDS:
+        return item
+    names = names_by_listing.get(FIELDS[field].listing or "", [])
+    return names.index(item) if item in names else item
 
 
 def item_names(row: Mapping[str, Any], listings: Sequence[str]) -> dict[str, list[str]]:
     """Return the item names of each listing of a row, as `fleet/rows.py` assigns them."""
-    return {name: [str(item.get("name") or placeholder_name(at + 1)) for at, item in enumerate(row.get(name) or ())] for name in listings}
+    names = {}
+    for listing in listings:
+        items = row.get(listing) or ()
+        names[listing] = [str(item.get("name") or placeholder_name(position)) for position, item in enumerate(items, 1)]
+    return names
 
 
 def describe_slots(slots: Slots, called: Mapping[str, Sequence[str]]) -> list[str]:
-    """Format deciding facts for display, using a row's item names."""
+    """Format deciding facts for display. `called` has a row's item names for each listing.
+
+    >>> describe_slots((("cluster.fencing_enabled", None), ("nodes.virtual", 1)), {"nodes": ["db1", "db2"]})
+    ['cluster.fencing_enabled', 'nodes.virtual of db2']
+    """
     described = []
     for field, item in slots:
         name = called[FIELDS[field].listing or ""][item] if isinstance(item, int) else item
         described.append(field if item is None else f"{field} of {name}")
     return described
+
+
+def _coders_of(listing: str | None, coders: Mapping[str, Coder]) -> dict[str, Coder]:
+    """Return the coders for the items of a listing, or for the whole deployment if it is `None`."""
+    return {name: coder for name, coder in coders.items() if FIELDS[name].listing == listing}
 
 
 def _codes(columns: Mapping[str, Any], coders: Mapping[str, Coder], count: int) -> list[NDArray[Any]]:
@@ -300,11 +346,17 @@ def _stacked(codes: Sequence[NDArray[Any]], count: int) -> NDArray[np.uint32]:
 
 
 def renumber_within_rows(numbers: NDArray[np.uint32], counts: NDArray[np.int64]) -> NDArray[np.uint32]:
-    """Renumber values by first appearance within each row; 0 (unknown) and 1 (absent) are unchanged."""
+    """Renumber the items' values by first appearance within each row, so that only which of them are equal remains.
+
+    `counts` has each row's number of items. 0 (unknown) and 1 (absent) are unchanged.
+
+    >>> renumber_within_rows(np.array([7, 7, 9, 0, 5], np.uint32), np.array([2, 3])).tolist()
+    [2, 2, 2, 0, 3]
+    """
     renumbered = np.empty_like(numbers)
     at = 0
     for count in counts.tolist():
-        met: dict[int, int] = {0: 0, 1: 1}
-        renumbered[at : at + count] = [met.setdefault(number, len(met)) for number in numbers[at : at + count].tolist()]
+        new_numbers: dict[int, int] = {0: 0, 1: 1}
+        renumbered[at : at + count] = [new_numbers.setdefault(number, len(new_numbers)) for number in numbers[at : at + count].tolist()]
         at += count
     return renumbered

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-_ROOM = 1 << 62
+_CODES_MAX = 1 << 62
+"""The most codes that are safe in a signed 64-bit integer."""
 
 
 class RowCodes(NamedTuple):
@@ -16,24 +17,32 @@ class RowCodes(NamedTuple):
 
 
 def distinct_rows(columns: Sequence[Any], rows: int) -> RowCodes:
-    """Give equal codes to rows that are equal in all these columns; NULL equals NULL."""
+    """Give equal codes to rows that are equal in all these columns; NULL equals NULL.
+
+    >>> import pyarrow
+    >>> codes, firsts = distinct_rows([pyarrow.array(["a", "b", "a"]), pyarrow.array([1, 1, 1])], 3)
+    >>> codes.tolist(), firsts.tolist()
+    ([0, 1, 0], [0, 1])
+    """
     import numpy
 
+    # Each column adds one digit to a row's code, in a base that has room for its distinct values and NULL.
     codes, size = numpy.zeros(rows, numpy.int64), 1
     for column in columns:
         if column.null_count == rows:
             continue
         encoded = column if hasattr(column, "dictionary") else column.dictionary_encode()
         column_codes = encoded.indices.fill_null(-1).to_numpy(zero_copy_only=False).astype(numpy.int64) + 1
-        wide = len(encoded.dictionary) + 1
-        if size * wide > _ROOM:
-            size, codes = _dense(codes)
-        codes, size = codes * wide + column_codes, size * wide
+        radix = len(encoded.dictionary) + 1
+        if size * radix > _CODES_MAX:
+            size, codes = _renumber(codes)
+        codes, size = codes * radix + column_codes, size * radix
     _, firsts, dense = numpy.unique(codes, return_index=True, return_inverse=True)
     return RowCodes(dense, firsts)
 
 
-def _dense(codes: Any) -> tuple[int, Any]:
+def _renumber(codes: Any) -> tuple[int, Any]:
+    """Return how many codes are in use, and the codes renumbered without gaps."""
     import numpy
 
     different, dense = numpy.unique(codes, return_inverse=True)

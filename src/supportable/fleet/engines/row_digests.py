@@ -1,7 +1,9 @@
-"""Compute a 64-bit digest per row, equal across batches for rows that must get the same answer.
+"""Compute a 64-bit digest for each row of a fleet. Rows with equal digests get the same answer, so `answers.py` computes it once.
 
 The digest ignores names, node order and facts that nothing reads. It also ignores a value that all nodes share, such as their domain, if
-clauses test only whether they share it.
+clauses (vendors' rules) test only whether they share it. So two clusters that are each wholly in a domain of their own can have one digest.
+
+A row's digest is the sum of the hashes of its cells, in which NULL counts as 0. It therefore does not depend on the batch.
 """
 
 from __future__ import annotations
@@ -26,6 +28,9 @@ from supportable.policy.tables.defaults import defaults
 from supportable.policy.tables.required_questions import node_differences, required_questions
 from supportable.policy.tables.versions import fields_of_assumptions
 
+_PLACEHOLDER = re.compile(r"\{([\w.]+)")
+"""Finds `nodes.os.release` in the template `{nodes.os.release|another system}`."""
+
 
 class RowDigester:
     """Computes row digests from the facts that an answer under these packs can depend on or mention.
@@ -43,11 +48,11 @@ class RowDigester:
                 exact |= read.exact
                 compared |= read.compared
         self.compared = {name for name in compared - exact if FIELDS[name].kind == "text"}
-        self._special = _list_special_texts()
-        counted = exact | compared | self._special.keys()
-        counted.update(name for entry in defaults() for name in entry.values)
-        counted.update(difference.field for difference in node_differences())
-        self.columns = {column for name in (*(counted & FIELDS.keys()), *topics) for column in (name, absent_column(name))}
+        self._special_digests = _list_special_texts()
+        relevant = exact | compared | self._special_digests.keys()
+        relevant.update(name for entry in defaults() for name in entry.values)
+        relevant.update(difference.field for difference in node_differences())
+        self.columns = {column for name in (*(relevant & FIELDS.keys()), *topics) for column in (name, absent_column(name))}
         self.columns |= {DOUBTS, *map(complete_column, LISTINGS)}
 
     def marks(self, batch: Any) -> Any:
@@ -58,33 +63,35 @@ class RowDigester:
         sums = numpy.zeros(batch.num_rows, numpy.uint64)
         for name, column in zip(batch.schema.names, batch.columns, strict=True):
             if name in self.columns:
-                sums += _digests(name, column)
+                sums += _digest_cells(name, column)
             elif name in FIELDS and implies_cluster(name):
                 # The mere presence of such a fact distinguishes a cluster from a machine.
                 sums += column.is_valid().to_numpy(zero_copy_only=False) * numpy.uint64(_digest(name, None))
             elif name in LISTINGS and pyarrow.types.is_nested(column.type):
-                sums += self._of_items(name, column) + _digests(name, column.is_valid())
-        return sums + _of_name_lengths(batch)
+                sums += self._digest_items(name, column) + _digest_cells(name, column.is_valid())
+        return sums + _digest_name_lengths(batch)
 
-    def _of_items(self, listing: str, column: Any) -> Any:
+    def _digest_items(self, listing: str, column: Any) -> Any:
+        """Return the sum of the digests of each row's items in a listing, such as its nodes."""
         import numpy
 
         items = column.flatten()
         sums = numpy.zeros(len(column), numpy.uint64)
         if not len(items):
             return sums
-        parents = numpy.repeat(numpy.arange(len(column)), column.value_lengths().fill_null(0).to_numpy(zero_copy_only=False))
+        row_of_item = numpy.repeat(numpy.arange(len(column)), column.value_lengths().fill_null(0).to_numpy(zero_copy_only=False))
         item_digests = numpy.full(len(items), _digest(listing, None), numpy.uint64)
         for name in (field.name for field in items.type if field.name in self.columns):
-            digests = _digests(name, items.field(name))
+            digests = _digest_cells(name, items.field(name))
             if name in self.compared:
-                is_special = numpy.isin(digests, numpy.asarray(self._special.get(name, []), numpy.uint64))
-                digests[_shared(digests, parents, len(column)) & ~is_special] = _digest(name, None)
+                # A value that all nodes share is hashed as just "shared", unless a fact is derived from it.
+                is_special = numpy.isin(digests, numpy.asarray(self._special_digests.get(name, []), numpy.uint64))
+                digests[_has_shared_value(digests, row_of_item, len(column)) & ~is_special] = _digest(name, None)
             item_digests += digests
         # Mix each item's digest (SplitMix64) before summing, or two nodes could swap a fact unnoticed.
         for shift, factor in ((30, 0xBF58476D1CE4E5B9), (27, 0x94D049BB133111EB), (31, 1)):
             item_digests = (item_digests ^ (item_digests >> numpy.uint64(shift))) * numpy.uint64(factor)
-        numpy.add.at(sums, parents, item_digests)
+        numpy.add.at(sums, row_of_item, item_digests)
         return sums
 
 
@@ -99,13 +106,13 @@ def _list_fields_read(clause: Clause, pack: Pack) -> _FieldsRead:
     """Return the fields that a clause tests or mentions."""
     alternatives = clause.requires.parts if isinstance(clause.requires, AnyOf) else (clause.requires,)
     required_same = {part.field for part in alternatives if isinstance(part, Same)}
-    other_alternatives = AnyOf(tuple(part for part in alternatives if part is not None and not isinstance(part, Same)))
+    other_parts = [part for part in alternatives if part is not None and not isinstance(part, Same)]
     conditions = walk(clause.applies) if clause.applies else ()
     applies_if_same = Counter(condition.field for condition in conditions if isinstance(condition, Same))
     applies_by_value = Counter(fields_in(clause.applies, pack.matrices)) - applies_if_same
     # A `same` clause fails, and so mentions the values, only if they differ.
-    mentioned = set(re.findall(r"\{([\w.]+)", f"{clause.failed} {clause.fix}")) - required_same
-    exact = {*fields_in(other_alternatives, pack.matrices), *applies_by_value, *mentioned, *list_selecting_fields(clause)}
+    mentioned = set(_PLACEHOLDER.findall(f"{clause.failed} {clause.fix}")) - required_same
+    exact = {*fields_in(AnyOf(tuple(other_parts)), pack.matrices), *applies_by_value, *mentioned, *list_selecting_fields(clause)}
     return _FieldsRead(exact, required_same | set(applies_if_same))
 
 
@@ -116,9 +123,10 @@ def _list_fields_read_outside_clauses(packs: Sequence[Pack]) -> set[str]:
     fields |= {atom.field for question in required_questions() for atom in atoms_of(question.when)}
     for rule in rules():
         for field, test in rule.when:
-            # Of a name only the derived length counts, or no two named rows would share an answer.
+            # If a rule only measures a name, just the length counts. Otherwise no two named rows would share an answer.
             is_measured = rule.length is not None and field == rule.length.field
-            if not is_measured and not (isinstance(test, Is) and FIELDS[field].kind == "text"):
+            is_special_text = isinstance(test, Is) and FIELDS[field].kind == "text"  # See `_list_special_texts`.
+            if not is_measured and not is_special_text:
                 fields.add(field)
     return fields
 
@@ -133,17 +141,17 @@ def _list_special_texts() -> dict[str, list[int]]:
     return special
 
 
-def _shared(digests: Any, parents: Any, rows: int) -> Any:
+def _has_shared_value(digests: Any, row_of_item: Any, rows: int) -> Any:
     """Return which items have a value from which no other of their row is known to differ."""
     import numpy
 
     highest, differ = numpy.zeros(rows, numpy.uint64), numpy.zeros(rows, bool)
-    numpy.maximum.at(highest, parents, digests)
-    differ[parents[(digests != 0) & (digests != highest[parents])]] = True
-    return (digests != 0) & ~differ[parents]
+    numpy.maximum.at(highest, row_of_item, digests)
+    differ[row_of_item[(digests != 0) & (digests != highest[row_of_item])]] = True
+    return (digests != 0) & ~differ[row_of_item]
 
 
-def _of_name_lengths(batch: Any) -> Any:
+def _digest_name_lengths(batch: Any) -> Any:
     """Return the digest of the lengths that are derived from each row's names; 0 for a row without any."""
     import numpy
     import pyarrow.compute
@@ -165,15 +173,16 @@ def _of_name_lengths(batch: Any) -> Any:
     return sums
 
 
-def _digests(name: str, column: Any) -> Any:
+def _digest_cells(name: str, column: Any) -> Any:
     """Return a number for each cell, 0 for NULL."""
     import numpy
 
     if column.null_count == len(column):
         return numpy.zeros(len(column), numpy.uint64)
     encoded = column if hasattr(column, "dictionary") else column.dictionary_encode()
-    known = numpy.asarray([*(_digest(name, value) for value in encoded.dictionary.to_pylist()), 0], numpy.uint64)
-    return known[encoded.indices.cast("int64").fill_null(-1).to_numpy(zero_copy_only=False)]
+    # The 0 at the end is for NULL, whose index becomes -1.
+    by_index = numpy.asarray([*(_digest(name, value) for value in encoded.dictionary.to_pylist()), 0], numpy.uint64)
+    return by_index[encoded.indices.cast("int64").fill_null(-1).to_numpy(zero_copy_only=False)]
 
 
 def _digest(name: str, value: object) -> int:

@@ -1,7 +1,11 @@
-"""Run layers of lookup tables over a normalised Arrow batch, producing the bit words of every formula for each row.
+"""Run the lookup tables of `lookup.py` over an Arrow batch of a fleet, giving the truth of every formula (condition) for each row.
 
-NULL, empty, partial and complete lists are four different cases. In particular, an empty listing does not simply get the bits of an empty
-conjunction.
+A `Layer` has steps, each of which computes an array of small codes, and tables that the codes index. The result has 64-bit *words* for each
+row: first those with a "not false" bit for each formula, then those with a "true" bit. An unknown formula has only the first.
+
+A condition on a *listing*, such as "every node is virtual", is evaluated in a layer of its own, with a row for each *item* (node). The
+items' words are then combined for each deployment. NULL, empty, partial and complete lists are four different cases: if one node is listed
+and it is virtual, the condition is true only if the list is known to be complete.
 """
 
 from __future__ import annotations
@@ -35,7 +39,7 @@ Words = NDArray[np.uint64]
 
 
 class ItemLayer(NamedTuple):
-    """The tables below one listing; `if_empty` holds the words of a listing that is complete and empty."""
+    """The tables for the items of one listing; `if_empty` holds the words of a listing that is complete and empty."""
 
     layer: Layer
     if_empty: Words
@@ -60,7 +64,7 @@ class Items(NamedTuple):
 
 
 class Run:
-    """The evaluation of one batch: its columns by name, and cached results for its listings."""
+    """The evaluation of one batch. Call `words` once: it fills `codes` step by step, and later steps read the earlier codes."""
 
     def __init__(self, columns: Mapping[str, Any], rows: int, coders: Mapping[str, Coder], below: Mapping[str, ItemLayer]) -> None:
         self.columns = columns
@@ -69,7 +73,7 @@ class Run:
         self.below = below
         self.codes: list[Codes] = []
         self._items: dict[str, Items] = {}
-        self._bits: dict[str, tuple[NDArray[np.uint8], NDArray[np.uint8]]] = {}
+        self._bits_by_listing: dict[str, tuple[NDArray[np.uint8], NDArray[np.uint8]]] = {}
 
     def words(self, layer: Layer) -> Words:
         """Return the words of the layer of whole deployments."""
@@ -83,15 +87,16 @@ class Run:
                     step_codes = place * np.uint8(2) + items.complete
                 case OddCodes(listing):
                     items = self.items(listing)
+                    # 2 (true) if odd, 0 (false) if even, and 1 (unknown) if the list is incomplete.
                     step_codes = np.where(items.complete, items.counts % 2 * 2, 1).astype(np.uint8)
                 case SameCodes(field):
                     step_codes = self._same(field)
                 case SlotCodes(listing, slot):
                     step_codes = self._slot(listing, slot)
                 case _:
-                    step_codes = _derived(step, self.codes, self.rows)
+                    step_codes = _run_step(step, self.codes, self.rows)
             self.codes.append(step_codes)
-        return _looked_up(layer, self.codes, self.rows)
+        return _look_up_words(layer, self.codes, self.rows)
 
     def _field(self, field: str, columns: Mapping[str, Any], rows: int) -> Codes:
         coder = self.coders[field]
@@ -105,12 +110,13 @@ class Run:
         return self._items[listing]
 
     def _slot(self, listing: str, slot: int) -> Codes:
-        if listing not in self._bits:
+        """Return the truth (0 false, 1 unknown, 2 true) of one "every" condition on a listing for each row."""
+        if listing not in self._bits_by_listing:
             words = self._item_words(listing)
             # Transpose to one row per byte: first the "not false" bits, then the "true" bits.
             octets = np.ascontiguousarray(words.view(np.uint8).reshape(self.rows, words.shape[1] * 8).T)
-            self._bits[listing] = octets[: len(octets) // 2], octets[len(octets) // 2 :]
-        not_false, true = self._bits[listing]
+            self._bits_by_listing[listing] = octets[: len(octets) // 2], octets[len(octets) // 2 :]
+        not_false, true = self._bits_by_listing[listing]
         byte, bit = divmod(slot, 8)
         codes: Codes = ((not_false[byte] >> bit) & 1) + ((true[byte] >> bit) & 1)
         return codes
@@ -128,8 +134,8 @@ class Run:
                 case AboveCodes(above):
                     codes.append(np.repeat(self.codes[above], items.counts))
                 case _:
-                    codes.append(_derived(step, codes, count))
-        item_words = _looked_up(layer, codes, count)
+                    codes.append(_run_step(step, codes, count))
+        item_words = _look_up_words(layer, codes, count)
         row_words = np.empty((self.rows, 2 * layer.words), np.uint64)
         row_words[:] = if_empty
         if count:
@@ -143,6 +149,7 @@ class Run:
         return row_words
 
     def _same(self, field: str) -> Codes:
+        """Return the truth (0 false, 1 unknown, 2 true) of "all items have the same value in this field" for each row."""
         items = self.items(FIELDS[field].listing or "")
         array = items.columns.get(field)
         total = int(items.counts.sum())
@@ -152,9 +159,9 @@ class Run:
             filled, starts = items.filled, items.starts
             greatest = np.maximum.reduceat(numbers, starts)
             is_unknown = numbers == 0
-            others = np.repeat(greatest, items.counts[filled]) != numbers
-            # Two bits per item, combined over each row's items in one pass.
-            marks = (others & ~is_unknown).view(np.uint8) | (is_unknown.view(np.uint8) << 1)
+            is_not_greatest = np.repeat(greatest, items.counts[filled]) != numbers
+            # Two bits per item (1: it differs, 2: it is unknown), combined over each row's items in one pass.
+            marks = (is_not_greatest & ~is_unknown).view(np.uint8) | (is_unknown.view(np.uint8) << 1)
             joined = np.bitwise_or.reduceat(marks, starts)
             differ[filled], unknown[filled] = (joined & 1) == 1, joined >= 2
         complete = items.complete == 1
@@ -173,8 +180,7 @@ def items_of(columns: Mapping[str, Any], rows: int, listing: str) -> Items:
     if not is_list or not (pa.types.is_struct(array.type.value_type) or pa.types.is_null(array.type.value_type)):
         raise EngineError(
             f"column `{listing}` holds `{array.type}`, not lists of items",
-            None,
-            f"make it a list of structs, one for each of the {listing}",
+            hint=f"make it a list of structs, one for each of the {listing}",
         )
     offsets = array.offsets.to_numpy()
     counts = np.diff(offsets).astype(np.int64)
@@ -187,12 +193,13 @@ def items_of(columns: Mapping[str, Any], rows: int, listing: str) -> Items:
     return Items(dict(zip(names, structs.flatten(), strict=True)), counts, complete)
 
 
-def _derived(step: Any, codes: list[Codes], rows: int) -> Codes:
+def _run_step(step: Any, codes: list[Codes], rows: int) -> Codes:
+    """Run a step that reads only the codes of earlier steps."""
     match step:
         case TableCodes((), _, table):
             return np.repeat(table, rows)
         case TableCodes(inputs, strides, table):
-            return table.take(_places(inputs, strides, codes, slice(None), len(table)), mode="clip")
+            return table.take(_table_indices(inputs, strides, codes, slice(None), len(table)), mode="clip")
         case JoinCodes(inputs, least):
             joined = codes[inputs[0]]
             for source in inputs[1:]:
@@ -201,30 +208,32 @@ def _derived(step: Any, codes: list[Codes], rows: int) -> Codes:
     raise AssertionError(step)
 
 
-def _places(inputs: tuple[int, ...], strides: tuple[int, ...], codes: list[Codes], rows: slice, size: int) -> NDArray[np.intp]:
+def _table_indices(inputs: tuple[int, ...], strides: tuple[int, ...], codes: list[Codes], rows: slice, size: int) -> NDArray[np.intp]:
+    """Return each row's index in a table of `size` entries: the sum of each input's code times its stride."""
     kind = np.uint16 if size <= 1 << 16 else np.intp
-    places: NDArray[Any] | None = None
+    indices: NDArray[Any] | None = None
     for source, stride in zip(inputs, strides, strict=True):
-        counted = codes[source][rows].astype(kind)
+        term = codes[source][rows].astype(kind)
         if stride != 1:
-            np.multiply(counted, kind(stride), counted)
-        places = counted if places is None else np.add(places, counted, places)
-    assert places is not None
-    return places.astype(np.intp)
+            np.multiply(term, kind(stride), term)
+        indices = term if indices is None else np.add(indices, term, indices)
+    assert indices is not None
+    return indices.astype(np.intp)
 
 
-def _looked_up(layer: Layer, codes: list[Codes], rows: int) -> Words:
+def _look_up_words(layer: Layer, codes: list[Codes], rows: int) -> Words:
     """Return the conjunction of all groups' table entries, in blocks small enough to stay in the CPU cache."""
     row_words = np.empty((rows, 2 * layer.words), np.uint64)
     row_words[:] = layer.constant
-    room = np.empty((min(rows, BLOCK_ROWS), 2 * layer.words), np.uint64)
+    scratch = np.empty((min(rows, BLOCK_ROWS), 2 * layer.words), np.uint64)
     for start in range(0, rows, BLOCK_ROWS):
         block = slice(start, min(start + BLOCK_ROWS, rows))
-        _joined(layer.groups, codes, block, row_words[block], room[: block.stop - start])
+        _and_groups(layer.groups, codes, block, row_words[block], scratch[: block.stop - start])
     return row_words
 
 
-def _joined(groups: tuple[Group, ...], codes: list[Codes], block: slice, found: Words, room: Words) -> None:
+def _and_groups(groups: tuple[Group, ...], codes: list[Codes], block: slice, result: Words, scratch: Words) -> None:
+    """Apply the bitwise "and" of each group's entries for a block of rows to `result`, in place."""
     for inputs, strides, table in groups:
-        np.take(table, _places(inputs, strides, codes, block, len(table)), axis=0, out=room, mode="clip")
-        np.bitwise_and(found, room, found)
+        np.take(table, _table_indices(inputs, strides, codes, block, len(table)), axis=0, out=scratch, mode="clip")
+        np.bitwise_and(result, scratch, result)

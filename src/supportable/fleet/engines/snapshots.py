@@ -1,4 +1,10 @@
-"""Evaluate a merged pack (`fleet/snapshots.py`) in one pass, and derive each row's level at every moment.
+"""Turn the outcomes of clauses (a vendor's rules) into each row's level of support, at one or several moments.
+
+A *moment* is a date or a revision of the rules. The clauses of all moments are merged into one pack (`fleet/snapshots.py`), so a fleet is
+evaluated once. That gives `Masks`, with a bit for each row and clause, and each moment then looks only at the bits of its own clauses.
+
+Facts may be unknown, so a row has a range of levels. If one failed clause caps it at limited, and an unknown one would make it unsupported,
+it is limited at best and unsupported at worst. That pair is the row's *state*.
 
 `Patterns` counts identical rows, so the cost of a report depends on the number of distinct rows.
 """
@@ -19,6 +25,7 @@ from supportable.fleet.snapshots import MergedPack
 from supportable.policy.engine.clauses import Level
 
 SILENT, PERHAPS_FULL = 6, 7
+"""The indices of the last two `STATES`."""
 STATES = (
     (Level.UNSUPPORTED, Level.UNSUPPORTED),
     (Level.LIMITED, Level.LIMITED),
@@ -32,6 +39,7 @@ STATES = (
 """The possible states of a row: its worst and best level, equal if decided, or `None` if no policy covers it."""
 
 _STATE_OF = np.full((3, 3), SILENT, np.uint8)
+"""The index in `STATES` by worst and best level."""
 for _number, _ends in enumerate(STATES[:SILENT]):
     if _ends is not None:
         _STATE_OF[_ends] = _number
@@ -39,7 +47,11 @@ ROWS_AT_ONCE = 200_000
 
 
 class Moment(NamedTuple):
-    """The clauses in effect and, for each level rank, those that cap the level at that rank or lower."""
+    """Masks of the clauses in effect at one moment.
+
+    `ranks` has those that cap the level at each rank or lower (1 is limited, 2 unsupported). `notes` has those that lower the vendor's own
+    grade of support, but not the level.
+    """
 
     clauses: Words
     ranks: tuple[tuple[int, Words], ...]
@@ -76,26 +88,35 @@ def compile_moments(joined: MergedPack) -> MomentTables:
     moments = []
     for places in joined.moments:
         clauses = mask_of((bit_of[place] for place in places), tables.words)
-        here = tuple((rank, words & clauses[: len(words)]) for rank, words in tables.ranks)
+        ranks_in_effect = tuple((rank, words & clauses[: len(words)]) for rank, words in tables.ranks)
         notes = [bit_of[place] for place in joined.notes.intersection(places)]
-        moments.append(Moment(clauses, here, mask_of(notes, tables.words) if notes else None))
+        moments.append(Moment(clauses, ranks_in_effect, mask_of(notes, tables.words) if notes else None))
     return MomentTables(joined, tables, tuple(moments))
 
 
 def level_range_at(moment: Moment, masks: Masks) -> LevelRange:
     """Return the range of levels of every row at one moment."""
-    worst = masks.failed | masks.unknown
-    failed, open_, literal = (2 - highest(moment.ranks, mask).astype(np.int8) for mask in (masks.failed, worst, worst | masks.harmless))
+
+    def level_allowed_by(mask: Words) -> NDArray[np.int8]:
+        return 2 - highest(moment.ranks, mask).astype(np.int8)
+
+    may_fail = masks.failed | masks.unknown
+    # A harmless clause holds if it applies. It lowers the worst level only while no requirement definitely applies.
+    may_fail_or_harmless = may_fail | masks.harmless
+    best = level_allowed_by(masks.failed)
+    worst_if_applies = level_allowed_by(may_fail)
+    worst_otherwise = level_allowed_by(may_fail_or_harmless)
     applies = np.logical_or.reduce(masks.surely & moment.clauses[:, None], axis=0)
-    covered = applies | (literal < Level.FULL)
+    covered = applies | (worst_otherwise < Level.FULL)
     if moment.notes is not None:
-        covered |= np.logical_or.reduce((worst | masks.harmless) & moment.notes[: len(worst), None], axis=0)
-    return LevelRange(applies=applies, covered=covered, worst=np.where(applies, open_, literal), best=failed)
+        covered |= np.logical_or.reduce(may_fail_or_harmless & moment.notes[: len(may_fail), None], axis=0)
+    return LevelRange(applies=applies, covered=covered, worst=np.where(applies, worst_if_applies, worst_otherwise), best=best)
 
 
 def states_of(ends: LevelRange) -> NDArray[np.uint8]:
     """Return the index of each row's state in `STATES`."""
-    states = np.where(~ends.applies & (ends.worst == Level.FULL), np.uint8(PERHAPS_FULL), _STATE_OF[ends.worst, ends.best])
+    is_perhaps_full = ~ends.applies & (ends.worst == Level.FULL)
+    states = np.where(is_perhaps_full, np.uint8(PERHAPS_FULL), _STATE_OF[ends.worst, ends.best])
     return np.where(ends.covered, states, np.uint8(SILENT))
 
 
@@ -120,9 +141,9 @@ class Patterns:
 
     def __init__(self, names: Sequence[str]) -> None:
         self.names = list(names)
-        self._parts: list[Any] = []
-        self._whole: Any = None
-        self._rows = 0
+        self._pending: list[Any] = []
+        self._totals: Any = None
+        self._pending_rows = 0
 
     def add(self, columns: Mapping[str, Any], keys: Any) -> None:
         """Count the rows of one batch."""
@@ -130,23 +151,23 @@ class Patterns:
         counted = rows.group_by(self.names, use_threads=False).aggregate([("row", "first"), ("row", "count")])
         first = keys.take(counted.column("row_first").combine_chunks())
         part = counted.select(self.names).append_column("count", counted.column("row_count")).append_column("key", first)
-        self._parts.append(part)
-        self._rows += part.num_rows
-        if self._rows > ROWS_AT_ONCE + (0 if self._whole is None else self._whole.num_rows):
-            self._fold()
+        self._pending.append(part)
+        self._pending_rows += part.num_rows
+        if self._pending_rows > ROWS_AT_ONCE + (0 if self._totals is None else self._totals.num_rows):
+            self._merge_pending()
 
-    def _fold(self) -> None:
-        parts = self._parts if self._whole is None else [self._whole, *self._parts]
+    def _merge_pending(self) -> None:
+        parts = self._pending if self._totals is None else [self._totals, *self._pending]
         joined = pa.concat_tables(parts, promote_options="permissive")
         counted = joined.group_by(self.names, use_threads=False).aggregate([("count", "sum"), ("key", "first")])
-        self._whole = counted.rename_columns([*self.names, "count", "key"])
-        self._parts, self._rows = [], 0
+        self._totals = counted.rename_columns([*self.names, "count", "key"])
+        self._pending, self._pending_rows = [], 0
 
     def table(self) -> Any:
         """Return the columns with `count` and `key`, in order of first appearance, or `None` if there were no rows."""
-        if self._parts:
-            self._fold()
-        return self._whole
+        if self._pending:
+            self._merge_pending()
+        return self._totals
 
 
 def mask_columns(masks: Masks, names: Sequence[str] = Masks._fields) -> dict[str, Words]:

@@ -1,7 +1,9 @@
-"""Compute answers in Spark's executors.
+"""Compute the answers (status, problems and fixes) of a fleet in Spark's executors, as `answer_processes.py` does on local cores.
 
-The rows of distinct configurations are sent in rounds, each of which occupies all executors once. Progress is reported between rounds, and
-only one round is in this process's memory at a time.
+Chunks of rows go in, and a list of answers comes out for each, in order. Both travel as compressed pickles, one chunk to a cell.
+
+The chunks are sent in rounds, each of which occupies all executors once. Progress is reported between rounds, and only one round is in this
+process's memory at a time.
 """
 
 from __future__ import annotations
@@ -36,27 +38,27 @@ def in_executors(
     session: SparkSession, place: str, answerer: RowAnswerer, chunks: Iterable[Rows], _rows: int
 ) -> Generator[list[Answer], None, None]:
     """Yield the answers of each chunk in order. `place` names the inventory in errors."""
-    setup, ours = _packed(answerer.portable()), version("supportable")
+    setup, driver_version = _pack(answerer.portable()), version("supportable")
 
     def answer(batches: Iterable[Any]) -> Iterator[Any]:
-        require_version(ours)
-        return _answered(setup, batches)
+        require_version(driver_version)
+        return _answer_batches(setup, batches)
 
     with explain_errors(place):
-        cores = _cores(session)
-    packed = map(_packed, chunks)
-    while some := list(islice(packed, cores * CHUNKS_PER_TASK_MAX)):
-        tasks = min(cores, math.ceil(len(some) / CHUNKS_PER_TASK_MIN))
-        frame = frame_of(session, pyarrow.table({"number": range(len(some)), "rows": some}))
+        cores = _count_cores(session)
+    packed_chunks = map(_pack, chunks)
+    while this_round := list(islice(packed_chunks, cores * CHUNKS_PER_TASK_MAX)):
+        tasks = min(cores, math.ceil(len(this_round) / CHUNKS_PER_TASK_MIN))
+        frame = frame_of(session, pyarrow.table({"number": range(len(this_round)), "rows": this_round}))
         with explain_errors(place):
             answered = frame.repartition(tasks).mapInArrow(answer, "number long, answers binary").toArrow()
-        if answered.num_rows != len(some):
-            raise EngineError("Spark returned only some of the answers", None, "use a newer Spark, or `--engine tables`")
+        if answered.num_rows != len(this_round):
+            raise EngineError("Spark returned only some of the answers", hint="use a newer Spark, or `--engine tables`")
         for answers in answered.sort_by("number").column("answers"):
             yield read_answers(answers.as_py())
 
 
-def _cores(session: SparkSession) -> int:
+def _count_cores(session: SparkSession) -> int:
     """Return how many tasks can run at once. Spark Connect does not tell, so there its number of shuffle partitions is used."""
     if hasattr(session, "_jvm"):
         return int(session.sparkContext.defaultParallelism)
@@ -64,28 +66,28 @@ def _cores(session: SparkSession) -> int:
     return int(partitions) if partitions.isdecimal() else 200
 
 
-def _answered(setup: bytes, batches: Iterable[Any]) -> Iterator[Any]:
+def _answer_batches(setup: bytes, batches: Iterable[Any]) -> Iterator[Any]:
     """Replace the packed rows of each chunk with their packed answers; this runs in an executor."""
-    portable, answerer = _opened(setup)
+    portable, answerer = _open_answerer(setup)
     # Another job may have used this Python process since.
     vocabulary.add(portable.vocabularies)
     for batch in batches:
-        answers = [_packed(answerer.answers(_unpacked(rows))) for rows in batch.column("rows").to_pylist()]
+        answers = [_pack(answerer.answers(_unpack(rows))) for rows in batch.column("rows").to_pylist()]
         yield pyarrow.record_batch({"number": batch.column("number"), "answers": pyarrow.array(answers, pyarrow.binary())})
 
 
 @lru_cache(maxsize=1)
-def _opened(setup: bytes) -> tuple[PortableAnswerer, RowAnswerer]:
+def _open_answerer(setup: bytes) -> tuple[PortableAnswerer, RowAnswerer]:
     """Compile the packs once for all tasks that Spark runs in this Python process."""
-    portable: PortableAnswerer = _unpacked(setup)
+    portable: PortableAnswerer = _unpack(setup)
     return portable, portable.opened()
 
 
-def _packed(value: object) -> bytes:
+def _pack(value: object) -> bytes:
     return zlib.compress(pickle.dumps(value), level=1)
 
 
-def _unpacked(data: bytes) -> Any:
+def _unpack(data: bytes) -> Any:
     return pickle.loads(zlib.decompress(data))  # noqa: S301 - sent by the driver over Spark's own channel, like the function
 
 
@@ -101,13 +103,13 @@ class _RecordReader(pickle.Unpickler):
     def find_class(self, module: str, name: str) -> Any:
         if (module, name) == ("builtins", "getattr"):
             # Python 3.11 pickles an enum's member as an attribute of its class.
-            return _member
+            return _enum_member
         if module.startswith("supportable.") and "." not in name:
             named_class = super().find_class(module, name)
             if isinstance(named_class, type) and issubclass(named_class, (tuple, Enum)):
                 return named_class
-        raise EngineError(f"an executor sent `{module}.{name}`, which is not part of an answer", None, "nothing was saved")
+        raise EngineError(f"an executor sent `{module}.{name}`, which is not part of an answer", hint="nothing was saved")
 
 
-def _member(kind: type[Enum], name: str) -> Enum:
+def _enum_member(kind: type[Enum], name: str) -> Enum:
     return kind.__members__[name]

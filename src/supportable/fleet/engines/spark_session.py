@@ -43,12 +43,12 @@ def session_of(
     `settings` are for a new session. `quiet` hides Spark's log from standard error for as long as its JVM runs.
     """
     if remote is not None and not remote.startswith(("sc://", "local")):
-        raise UsageError(f"`{remote}` is not the address of a Spark Connect server", None, "use the form sc://HOST:PORT")
+        raise UsageError(f"`{remote}` is not the address of a Spark Connect server", hint="use the form sc://HOST:PORT")
     if master is not None and not _MASTER.fullmatch(master):
-        raise UsageError(f"`{master}` is not a Spark master URL", None, "use one of local[*], spark://HOST:PORT, yarn, k8s://HOST:PORT")
-    here = remote is None or remote.startswith("local")
-    if here and shutil.which("java") is None and "JAVA_HOME" not in os.environ:
-        raise EngineError("Spark needs Java, which was not found", None, _NO_JAVA)
+        raise UsageError(f"`{master}` is not a Spark master URL", hint="use one of local[*], spark://HOST:PORT, yarn, k8s://HOST:PORT")
+    needs_java = remote is None or remote.startswith("local")
+    if needs_java and shutil.which("java") is None and "JAVA_HOME" not in os.environ:
+        raise EngineError("Spark needs Java, which was not found", hint=_NO_JAVA)
     where = remote or master or "local[*]"
     with explain_errors(where), _silence_stderr(quiet):
         _check_reachable(where)
@@ -75,7 +75,7 @@ def is_local(where: str) -> bool:
 
 
 def _check_reachable(where: str) -> None:
-    """Raise `EngineError` if nothing responds at an address with a host and port."""
+    """Raise `EngineError` if nothing responds at `sc://HOST:PORT`, or at any master of `spark://HOST:PORT,HOST:PORT`."""
     scheme, _, rest = where.partition("://")
     if scheme == "sc":
         server = rest.partition("/")[0]
@@ -83,14 +83,14 @@ def _check_reachable(where: str) -> None:
     else:
         addresses = rest.split(",")
     if scheme in ("sc", "spark"):
-        failed = [why for why in map(_refusal, addresses) if why is not None]
-        if len(failed) == len(addresses):
-            raise EngineError(f"cannot connect: {failed[0]}", Place(where), _UNREACHABLE_HINT)
+        failures = [why for why in map(_why_unreachable, addresses) if why is not None]
+        if len(failures) == len(addresses):
+            raise EngineError(f"cannot connect: {failures[0]}", Place(where), _UNREACHABLE_HINT)
     if scheme == "sc":
         _check_connect_server(where)
 
 
-def _refusal(address: str) -> str | None:
+def _why_unreachable(address: str) -> str | None:
     host, _, port = address.partition(":")
     if not port.isdigit():
         return f"`{address}` is not HOST:PORT"
@@ -142,13 +142,13 @@ def explain_errors(place: str) -> Iterator[None]:
             yield
     except ImportError as error:
         # This includes `PySparkImportError`.
-        raise EngineError(f"Spark Connect needs a library: {sentence_of(str(error))}", None, f"run `{install_command('spark')}`") from None
+        raise EngineError(f"Spark Connect needs a library: {sentence_of(str(error))}", hint=f"run `{install_command('spark')}`") from None
     except (PySparkException, Py4JError, ConnectionError) as error:
         if _has_lost_java(error):
             raise EngineError("Spark's Java process stopped, probably for lack of memory", Place(place), _MORE_MEMORY) from None
         text = str(error)
         sentence = sentence_of(text) or type(error).__name__
-        raise EngineError(f"Spark failed: {sentence}", Place(place), _hint(text)) from None
+        raise EngineError(f"Spark failed: {sentence}", Place(place), _hint_for(text)) from None
 
 
 def _has_lost_java(error: BaseException | None) -> bool:
@@ -160,7 +160,7 @@ def _has_lost_java(error: BaseException | None) -> bool:
     return False
 
 
-def _hint(text: str) -> str | None:
+def _hint_for(text: str) -> str | None:
     if "JAVA_GATEWAY_EXITED" in text:
         return _NO_JAVA
     if "No module named" in text:
@@ -173,7 +173,9 @@ def _hint(text: str) -> str | None:
 
 
 _PYTHON_ERROR = re.compile(r"^[A-Za-z_][\w.]*(?:Error|Exception|Interrupt)(?:: (.*))?$", re.M)
+"""The last line of a traceback, such as `ValueError: no key`."""
 _JAVA_CLASS = re.compile(r"^(?:Caused by: |: )?(?:[a-z]\w*\.)+[A-Z][\w$]*: ")
+"""What precedes the message of a Java exception, such as `Caused by: java.io.IOException: `."""
 
 
 def sentence_of(text: str) -> str:
@@ -191,8 +193,11 @@ def sentence_of(text: str) -> str:
         matches = list(_PYTHON_ERROR.finditer(text.rpartition("Traceback (most recent call last)")[2]))
         if matches:
             return matches[0].group(1) or matches[0].group(0)
-    caused = [line for line in lines if line.startswith("Caused by: ")]
-    line = caused[-1] if caused else next((line for line in lines if not line.startswith("An error occurred while calling")), "")
+    causes = [line for line in lines if line.startswith("Caused by: ")]
+    if causes:
+        line = causes[-1]
+    else:
+        line = next((line for line in lines if not line.startswith("An error occurred while calling")), "")
     while _JAVA_CLASS.match(line):
         line = _JAVA_CLASS.sub("", line, count=1)
     line = re.sub(r"^\[[A-Z0-9_.]+\] ", "", line.strip())

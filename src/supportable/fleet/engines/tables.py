@@ -1,8 +1,19 @@
-"""Compile a pack into lookup tables and run them over normalised Arrow batches.
+"""Compile a pack of a vendor's rules into lookup tables, and evaluate it for Arrow batches of a fleet.
 
-Each result row has the key, whether a requirement definitely applies, three tier ranks (as in `policy/compile.Outcomes`), and four clause
-masks (`failed`, `unknown`, `harmless`, `not-applicable`) in 64-bit words. Bits follow the order of `Tables.clauses`, which puts
-requirements first and so differs from pack order. `outcomes_of` and `clause_ids` expand the masks.
+`TableRunner(compile_tables(pack)).masks(batch)` gives the outcome of every clause (rule) for every row. A clause has two conditions,
+`applies` and `requires`, each of which is true, false or unknown:
+
+    applies   requires            outcome
+    true      true                it holds, and is in none of the masks below
+    true      false               `failed`
+    true      unknown             `unknown`
+    unknown   false or unknown    `unknown`
+    unknown   true                `harmless`
+    false     anything            `not-applicable`
+
+A *mask* has a bit for each clause, in 64-bit *words*. Bits follow the order of `Tables.clauses`, which puts requirements first and so
+differs from pack order. `outcomes_of` and `clause_ids` expand the masks. A *rank* says how far a failed requirement lowers the vendor's
+grade of support, its *tier*: 0 is the best tier, and higher is worse.
 
 Facts become class codes, and conditions become tables over the codes (`lookup.py`, `run_tables.py`). The result is exact in three-valued
 logic. It is tested against the compiled and the reference evaluator, and calls neither.
@@ -38,6 +49,7 @@ from supportable.policy.engine.clauses import Clause, Pack, conditions_read
 MASKS = ("failed", "unknown", "harmless", "not-applicable")
 _CODES = {"failed": 0, "unknown": 1, "harmless": 4, "not-applicable": 3}
 _HOLDS = 2
+"""With `_CODES`, the outcome codes of `policy/engine/compile.py`."""
 
 
 class Tables(NamedTuple):
@@ -54,13 +66,18 @@ class Tables(NamedTuple):
     classes: Mapping[str, Classes]
     layer: Layer
     below: Mapping[str, ItemLayer]
+    """The tables for the items of each listing, such as the nodes."""
     words: int
     judged_words: int
+    """How many of the `words` have a clause with `requires`."""
     negated: Words
+    """The bits of `layer` that hold the opposite of their condition."""
     judged: Words
+    """The clauses that have `requires`."""
     ranks: tuple[tuple[int, Words], ...]
     requirements: Words
     used: Words
+    """The bits that stand for a clause at all; the last word may have spare ones."""
 
 
 def compile_tables(pack: Pack) -> Tables:
@@ -74,6 +91,7 @@ def compile_tables(pack: Pack) -> Tables:
     formulas = _assign_formulas(clauses, words)
     layer = layer_of(top, formulas, words + judged_words)
     requirements = [bit for bit, clause in enumerate(clauses) if clause.kind == "requirement"]
+    negated = [bit for bit, formula in formulas.items() if formula.negated]
     return Tables(
         pack=pack,
         clauses=tuple(clause.id for clause in clauses),
@@ -84,7 +102,7 @@ def compile_tables(pack: Pack) -> Tables:
         below=below,
         words=words,
         judged_words=judged_words,
-        negated=mask_of((bit for bit, formula in formulas.items() if formula.negated), words + judged_words),
+        negated=mask_of(negated, words + judged_words),
         judged=mask_of(judged, judged_words),
         ranks=_mask_ranks(pack, clauses, judged_words),
         requirements=mask_of(requirements, words),
@@ -97,10 +115,10 @@ def _compile_scopes(pack: Pack, clauses: Sequence[Clause]) -> tuple[Scope, dict[
     matrices = {matrix.id: matrix for matrix in pack.matrices}
     read = list(dict.fromkeys(condition for clause in clauses for condition in conditions_read(clause, pack.matrices)))
     classes = classes_read(read, matrices)
-    slots = _slots(read)
-    top = Scope(classes, matrices, None, slots, _counts(read))
+    slots = _assign_slots(read)
+    top = Scope(classes, matrices, slots=slots, counts=_list_count_bounds(read))
     listings = dict.fromkeys(listing for listing, _ in slots.values())
-    return top, {listing: _below(listing, slots, classes, matrices, top) for listing in listings}
+    return top, {listing: _compile_item_layer(listing, slots, classes, matrices, top) for listing in listings}
 
 
 def _assign_formulas(clauses: Sequence[Clause], words: int) -> dict[int, Formula]:
@@ -123,9 +141,12 @@ def _mask_ranks(pack: Pack, clauses: Sequence[Clause], words: int) -> tuple[tupl
 def _in_bit_order(pack: Pack) -> list[int]:
     """Order requirements first, lowest cap first, then recommendations, so that `requires` needs few words."""
     kinds = {"requirement": 0, "recommendation": 1}
-    return sorted(
-        range(len(pack.clauses)), key=lambda index: (kinds.get(pack.clauses[index].kind, 2), -_rank(pack, pack.clauses[index]), index)
-    )
+
+    def kind_and_rank(index: int) -> tuple[int, int]:
+        clause = pack.clauses[index]
+        return kinds.get(clause.kind, 2), -_rank(pack, clause)
+
+    return sorted(range(len(pack.clauses)), key=kind_and_rank)
 
 
 def _rank(pack: Pack, clause: Clause) -> int:
@@ -139,7 +160,7 @@ def mask_of(bits: Iterable[int], words: int) -> Words:
     return np.packbits(flags, bitorder="little").view(np.uint64)
 
 
-def _slots(read: list[Condition]) -> dict[Condition, tuple[str, int]]:
+def _assign_slots(read: list[Condition]) -> dict[Condition, tuple[str, int]]:
     """Return the bit of every condition on a listing among the words of its listing."""
     slots: dict[Condition, tuple[str, int]] = {}
     numbers: dict[str, int] = {}
@@ -150,7 +171,8 @@ def _slots(read: list[Condition]) -> dict[Condition, tuple[str, int]]:
     return slots
 
 
-def _counts(read: list[Condition]) -> dict[str, tuple[int, ...]]:
+def _list_count_bounds(read: list[Condition]) -> dict[str, tuple[int, ...]]:
+    """Return the item counts at which a condition such as "at least 2 nodes" can change its truth, for each listing."""
     bounds: dict[str, set[int]] = {}
     for condition in read:
         if isinstance(condition, Count) and condition.operator in OPERATORS:
@@ -158,7 +180,7 @@ def _counts(read: list[Condition]) -> dict[str, tuple[int, ...]]:
     return {listing: tuple(sorted(numbers)) for listing, numbers in bounds.items()}
 
 
-def _below(
+def _compile_item_layer(
     listing: str, slots: Mapping[Condition, tuple[str, int]], classes: Mapping[str, Classes], matrices: Mapping[str, Anything], top: Scope
 ) -> ItemLayer:
     """Return the tables of the conditions on the items of a listing; "some" is kept as "not every ... not"."""
@@ -182,16 +204,15 @@ def _below(
 def _columns(pack: Pack) -> tuple[str, ...]:
     fields, listings = columns_read([pack])
     whole = [name for name in fields if FIELDS[name].listing is None]
-    return (
-        *(column for name in whole for column in (name, absent_column(name))),
-        *(column for name in listings for column in (name, complete_column(name))),
-    )
+    columns = [column for name in whole for column in (name, absent_column(name))]
+    columns += [column for name in listings for column in (name, complete_column(name))]
+    return tuple(columns)
 
 
 class Masks(NamedTuple):
     """The clause masks of all rows: arrays of 64-bit words of shape `[words, rows]`, with bits in the order of `Tables.clauses`.
 
-    `surely` marks the requirements that definitely apply; the others are the result masks.
+    `surely` marks the requirements that definitely apply, and `absent` the clauses that do not apply.
     """
 
     surely: Words
@@ -210,15 +231,15 @@ class TableRunner:
         self.schema = result_schema(tables)
 
     def judge(self, batch: Anything) -> Anything:
-        """Return the result of one batch, a row for each of its rows."""
+        """Return for each row its key, whether a requirement definitely applies, three ranks (as in `compile.Outcomes`) and its masks."""
         keys = batch.column(KEY).cast(pa.string()) if KEY in batch.schema.names else pa.nulls(batch.num_rows, pa.string())
-        return pa.record_batch([keys, *map(pa.array, _results(self.tables, self.masks(batch)))], schema=self.schema)
+        return pa.record_batch([keys, *map(pa.array, _result_columns(self.tables, self.masks(batch)))], schema=self.schema)
 
     def masks(self, batch: Anything) -> Masks:
         """Return the masks for the rows of one batch."""
         tables = self.tables
         columns = {name: batch.column(name) for name in tables.columns if name in batch.schema.names}
-        return _masks(tables, Run(columns, batch.num_rows, self.coders, tables.below).words(tables.layer))
+        return _to_masks(tables, Run(columns, batch.num_rows, self.coders, tables.below).words(tables.layer))
 
 
 def result_schema(tables: Tables) -> Anything:
@@ -234,25 +255,26 @@ def mask_column(mask: str, word: int) -> str:
     return f"{mask}|{word}"
 
 
-def _masks(tables: Tables, found: Words) -> Masks:
+def _to_masks(tables: Tables, row_words: Words) -> Masks:
+    """Combine the truths of `applies` and `requires` into outcomes, by the table at the top of this file."""
     total, words = tables.words + tables.judged_words, tables.words
-    rows = len(found)
+    rows = len(row_words)
     applies, failed, unknown, harmless, absent = (np.zeros((words, rows), np.uint64) for _ in Masks._fields)
     for word in range(words):
-        may, surely = _truth(tables, found, word, total)
-        np.bitwise_and(~may, tables.used[word], out=absent[word])
-        open_ = may & ~surely
+        may_apply, surely = _truth_bits(tables, row_words, word, total)
+        np.bitwise_and(~may_apply, tables.used[word], out=absent[word])
+        is_open = may_apply & ~surely
         if word < tables.judged_words:
-            holds_not_false, holds = _truth(tables, found, words + word, total)
-            np.bitwise_and(surely, ~holds_not_false, out=failed[word])
-            np.bitwise_and(open_ & holds, tables.judged[word], out=harmless[word])
-            open_ |= surely & holds_not_false & ~holds
-        np.bitwise_and(open_, ~harmless[word], out=unknown[word])
+            may_hold, holds = _truth_bits(tables, row_words, words + word, total)
+            np.bitwise_and(surely, ~may_hold, out=failed[word])
+            np.bitwise_and(is_open & holds, tables.judged[word], out=harmless[word])
+            is_open |= surely & may_hold & ~holds
+        np.bitwise_and(is_open, ~harmless[word], out=unknown[word])
         np.bitwise_and(surely, tables.requirements[word], out=applies[word])
     return Masks(surely=applies, failed=failed, unknown=unknown, harmless=harmless, absent=absent)
 
 
-def _results(tables: Tables, masks: Masks) -> Iterator[NDArray[Anything]]:
+def _result_columns(tables: Tables, masks: Masks) -> Iterator[NDArray[Anything]]:
     """Yield the columns of the result after the key."""
     worst = masks.failed | masks.unknown
     yield np.logical_or.reduce(masks.surely, axis=0)
@@ -262,14 +284,14 @@ def _results(tables: Tables, masks: Masks) -> Iterator[NDArray[Anything]]:
         yield from result_mask
 
 
-def _truth(tables: Tables, found: Words, word: int, total: int) -> tuple[Words, Words]:
+def _truth_bits(tables: Tables, row_words: Words, word: int, total: int) -> tuple[Words, Words]:
     """Return the "not false" and "true" bits of one word, inverting the formulas that were stored negated."""
-    not_false, true = np.ascontiguousarray(found[:, word]), np.ascontiguousarray(found[:, total + word])
-    turned = tables.negated[word]
-    if not turned:
+    not_false, true = np.ascontiguousarray(row_words[:, word]), np.ascontiguousarray(row_words[:, total + word])
+    negated_bits = tables.negated[word]
+    if not negated_bits:
         return not_false, true
     # True implies not false, so the two bits differ exactly where the value is unknown, which negation leaves unchanged.
-    swapped = ~(not_false ^ true) & turned
+    swapped = ~(not_false ^ true) & negated_bits
     return not_false ^ swapped, true ^ swapped
 
 
@@ -286,10 +308,10 @@ def highest(ranks: tuple[tuple[int, Words], ...], mask: Words) -> NDArray[np.uin
 
 
 def outcomes_of(tables: Tables, result: Anything) -> NDArray[np.uint8]:
-    """Expand a result into `policy/compile` outcome codes: one row per deployment, one column per clause in pack order."""
+    """Expand a result into outcome codes: one row per deployment, one column per clause in pack order."""
     outcomes = np.full((result.num_rows, len(tables.clauses)), _HOLDS, np.uint8)
     for mask, code in _CODES.items():
-        outcomes[_flags(tables, result, mask)] = code
+        outcomes[_unpack_mask(tables, result, mask)] = code
     in_order = np.empty_like(outcomes)
     in_order[:, list(tables.order)] = outcomes
     return in_order
@@ -297,14 +319,14 @@ def outcomes_of(tables: Tables, result: Anything) -> NDArray[np.uint8]:
 
 def clause_ids(tables: Tables, result: Anything, mask: str) -> Anything:
     """Return an Arrow array with each row's list of the clause ids in a mask."""
-    rows, bits = np.nonzero(_flags(tables, result, mask))
+    rows, bits = np.nonzero(_unpack_mask(tables, result, mask))
     offsets = np.zeros(result.num_rows + 1, np.int32)
     np.cumsum(np.bincount(rows, minlength=result.num_rows), out=offsets[1:])
     names = pa.DictionaryArray.from_arrays(pa.array(bits.astype(np.int32)), pa.array(tables.clauses, pa.string()))
     return pa.ListArray.from_arrays(pa.array(offsets), names)
 
 
-def _flags(tables: Tables, result: Anything, mask: str) -> NDArray[np.bool_]:
+def _unpack_mask(tables: Tables, result: Anything, mask: str) -> NDArray[np.bool_]:
     words = [result.column(mask_column(mask, word)).to_numpy(zero_copy_only=False) for word in range(tables.words)]
     octets = np.stack(words, axis=1).view(np.uint8).reshape(result.num_rows, 8 * tables.words)
     return np.unpackbits(octets, axis=1, bitorder="little")[:, : len(tables.clauses)].view(np.bool_)

@@ -1,4 +1,9 @@
-"""Applies topics to a batch as `facts/topic_fields.py` does to one deployment, identically for every engine."""
+"""Fill in the fields that a topic stands for, in a whole batch, as `facts/topic_fields.py` does for one deployment.
+
+A *topic* is a column for something that a system uses, such as `uses.vm-snapshots`. Some topics say the same as a field's value, and rules
+may test either, so a row that states the topic gets the field's value too. If the row's own fields contradict the topic, both become
+*disputed*: unknown, and never filled in again. A topic that a row neither states nor disputes counts as not used.
+"""
 
 from __future__ import annotations
 
@@ -37,30 +42,40 @@ def mark_unused(whole: Columns, more: Iterable[str]) -> None:
 
 
 def _add_fields(definition: Definition, rows: Rows) -> None:
+    """Apply one topic: first dispute what contradicts it, then fill the fields of the other rows."""
     topic, whole = definition.topic, rows.whole
     used = whole.test(topic, topic_test(topic))
     denied = (whole.known(topic) | whole.absent(topic)) & ~used
-    shown = [_have(case, rows) for case in definition.cases]
-    only_stated = used & ~rows.any_of(shown)
-    against = [(case[-1].test, denied & held) for case, held in zip(definition.cases, shown, strict=True)]
-    against += [(setting.contradiction, only_stated & rows.every(setting.field, setting.contradiction)) for setting in definition.says]
-    for test, where in against:
-        if (columns := rows.of(test.field)) is not None:
-            columns.dispute((test.field,), rows.spread(test.field, where) & columns.test(test.field, test))
-    contradicted = rows.any_of(where for _, where in against)
-    whole.dispute((topic,), contradicted)
-    for setting in definition.denies:
-        _add(setting, denied & ~contradicted, rows)
+    rows_by_case = [_has_all(case, rows) for case in definition.cases]
+    only_stated = used & ~rows.any_of(rows_by_case)
+
+    # Each entry is a test for the cells to dispute, and the rows in which to do so.
+    contradictions = []
+    for case, has_case in zip(definition.cases, rows_by_case, strict=True):
+        # The row denies the topic, but its fields show it. The last setting is the subject; those before it only limit the scope.
+        contradictions.append((case[-1].test, denied & has_case))
     for setting in definition.says:
-        _add(setting, only_stated & ~contradicted & ~rows.some(setting.field, setting.test), rows)
+        # The row states the topic, but a field says the opposite, on every node if it is a field of nodes.
+        contradictions.append((setting.contradiction, only_stated & rows.every(setting.field, setting.contradiction)))
+    for test, where in contradictions:
+        columns = rows.of(test.field)
+        if columns is not None:
+            columns.dispute((test.field,), rows.spread(test.field, where) & columns.test(test.field, test))
+    contradicted = rows.any_of(where for _, where in contradictions)
+    whole.dispute((topic,), contradicted)
+
+    for setting in definition.denies:
+        _fill_setting(setting, denied & ~contradicted, rows)
+    for setting in definition.says:
+        _fill_setting(setting, only_stated & ~contradicted & ~rows.some(setting.field, setting.test), rows)
 
 
-def _have(settings: Settings, rows: Rows) -> Flags:
+def _has_all(settings: Settings, rows: Rows) -> Flags:
     return reduce(np.logical_and, [rows.some(setting.field, setting.test) for setting in settings])
 
 
-def _add(setting: Setting, where: Flags, rows: Rows) -> None:
+def _fill_setting(setting: Setting, where: Flags, rows: Rows) -> None:
     columns = rows.of(setting.field)
-    # A derived fact copies a topic's own value.
+    # `Own` stands for the topic's own value, such as a number of instances. A rule in `derived.py` copies that.
     if columns is not None and not isinstance(setting.value, Own):
         columns.add(setting.field, setting.value, rows.spread(setting.field, where))

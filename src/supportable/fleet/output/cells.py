@@ -28,73 +28,89 @@ def csv_lines(rows: Any, *, harmless: bool = False) -> bytes:
     """Encode rows as CSV with minimal quoting. NULL is an empty cell; an empty string or list is `""`.
 
     Text that a spreadsheet could run gets a leading apostrophe; with `harmless`, so does any that starts like a formula.
+
+    >>> import pyarrow
+    >>> csv_lines(pyarrow.table({"key": ["a,b", "=1+1"], "failed": [["r1", "r2"], None]})).decode().splitlines()
+    ['"a,b",r1;r2', "'=1+1,"]
     """
     import pyarrow.compute as pc
     from pyarrow import types
 
-    columns = [(types.is_string(column.type) or types.is_list(column.type), _as_texts(joined(column))) for column in _columns(rows)]
     pattern = FORMULA_START if harmless else RUNNABLE_FORMULA
-    cells = [_csv_cells(_escape_formulas(texts, pattern) if written else texts) for written, texts in columns]
+    cells = []
+    for column in _columns(rows):
+        texts = _as_texts(joined(column))
+        if types.is_string(column.type) or types.is_list(column.type):
+            texts = _escape_formulas(texts, pattern)
+        cells.append(_csv_cells(texts))
     if len(cells) == 1:
         cells = [pc.fill_null(cells[0], '""')]  # readers skip empty lines, so a lone NULL would be lost
-    return _lines(cells, ",", "")
+    return _join_lines(cells, ",", "")
 
 
 def _escape_formulas(texts: Any, pattern: str) -> Any:
     """Prefix an apostrophe to the texts that match."""
     import pyarrow.compute as pc
 
-    if pattern == RUNNABLE_FORMULA and not _holds(texts, b"=(|"):
+    # A quick scan: a runnable formula has one of these characters.
+    if pattern == RUNNABLE_FORMULA and not _contains_any(texts, b"=(|"):
         return texts
     formula = pc.match_substring_regex(texts, pattern)
-    return _replaced(texts, formula, lambda found: pc.binary_join_element_wise("'", found, ""))
+    return _rewrite_where(texts, formula, lambda selected: pc.binary_join_element_wise("'", selected, ""))
 
 
 def _csv_cells(texts: Any) -> Any:
     import pyarrow.compute as pc
 
-    quote = pc.equal(pc.binary_length(texts), 0)
-    if _holds(texts, b'",\r\n'):
-        quote = pc.or_(quote, pc.match_substring_regex(texts, '[",\r\n]'))
-    return _replaced(texts, quote, lambda found: pc.binary_join_element_wise('"', pc.replace_substring(found, '"', '""'), '"', ""))
+    needs_quotes = pc.equal(pc.binary_length(texts), 0)
+    if _contains_any(texts, b'",\r\n'):
+        needs_quotes = pc.or_(needs_quotes, pc.match_substring_regex(texts, '[",\r\n]'))
+    return _rewrite_where(
+        texts, needs_quotes, lambda selected: pc.binary_join_element_wise('"', pc.replace_substring(selected, '"', '""'), '"', "")
+    )
 
 
 def copy_lines(rows: Any) -> bytes:
     """Return rows in the text format of COPY (PostgreSQL manual, "COPY", "File Formats"): lists are arrays, NULL is `\\N`."""
     from pyarrow import types
 
-    cells = (_arrays(column) if types.is_list(column.type) else _as_texts(column) for column in _columns(rows))
-    return _lines([_copy_cells(cell) for cell in cells], "\t", r"\N")
+    cells = (_as_postgresql_arrays(column) if types.is_list(column.type) else _as_texts(column) for column in _columns(rows))
+    return _join_lines([_copy_cells(cell) for cell in cells], "\t", r"\N")
 
 
 def _copy_cells(texts: Any) -> Any:
     import pyarrow.compute as pc
 
-    for character, written in (("\\", r"\\"), ("\t", r"\t"), ("\n", r"\n"), ("\r", r"\r")):
-        if _holds(texts, character.encode()):
-            texts = pc.replace_substring(texts, character, written)
+    for character, escaped in (("\\", r"\\"), ("\t", r"\t"), ("\n", r"\n"), ("\r", r"\r")):
+        if _contains_any(texts, character.encode()):
+            texts = pc.replace_substring(texts, character, escaped)
     return texts
 
 
-def _arrays(lists: Any) -> Any:
+def _as_postgresql_arrays(lists: Any) -> Any:
     """Return lists as PostgreSQL writes arrays; an item is quoted where it could be read as something else (manual, section 8.15.6)."""
     import pyarrow.compute as pc
 
     items = lists.flatten()
-    if not _plain(items):
+    if not _needs_no_quotes(items):
         # Quote everything that is not known to be safe, so that the server's definition of white space does not matter.
-        quote = pc.or_(pc.invert(pc.match_substring_regex(items, "^[-_.:/A-Za-z0-9]+$")), pc.match_substring_regex(items, "(?i)null"))
-        items = _replaced(items, quote, _quoted_items)
-    inside = pc.binary_join(_rebuilt(lists, pc.fill_null(items, "NULL")), ",")
+        needs_quotes = pc.or_(
+            pc.invert(pc.match_substring_regex(items, "^[-_.:/A-Za-z0-9]+$")), pc.match_substring_regex(items, "(?i)null")
+        )
+        items = _rewrite_where(items, needs_quotes, _quoted_items)
+    inside = pc.binary_join(_with_items(lists, pc.fill_null(items, "NULL")), ",")
     return pc.binary_join_element_wise("{", inside, "}", "")
 
 
-def _plain(items: Any) -> bool:
+def _needs_no_quotes(items: Any) -> bool:
     """Whether no array item needs quotes. It may return false unnecessarily."""
     import pyarrow.compute as pc
 
-    held = bytes(bytes_of(items))
-    return not held.translate(None, _SAFE) and b"null" not in held.lower() and pc.min(pc.binary_length(items)).as_py() != 0
+    all_bytes = bytes(bytes_of(items))
+    if all_bytes.translate(None, _SAFE) or b"null" in all_bytes.lower():
+        return False
+    has_empty_item: bool = pc.min(pc.binary_length(items)).as_py() == 0
+    return not has_empty_item
 
 
 def _quoted_items(items: Any) -> Any:
@@ -111,7 +127,7 @@ def joined(column: Any) -> Any:
     if not types.is_list(column.type):
         return column
     items = column.flatten()
-    lists = _rebuilt(column, pc.fill_null(items, "")) if items.null_count else column
+    lists = _with_items(column, pc.fill_null(items, "")) if items.null_count else column
     return pc.binary_join(lists, SEPARATOR)
 
 
@@ -119,6 +135,7 @@ def bytes_of(texts: Any) -> Any:
     """Return the concatenated bytes of an array of strings, none of which may be NULL."""
     if not len(texts):
         return b""
+    # Arrow keeps all strings in one buffer, and where each begins in another.
     _, ends, characters = texts.buffers()
     if characters is None:
         return b""
@@ -139,23 +156,23 @@ def _as_texts(column: Any) -> Any:
     return column if pyarrow.types.is_string(column.type) else column.cast(pyarrow.string())
 
 
-def _holds(texts: Any, characters: bytes) -> bool:
+def _contains_any(texts: Any, characters: bytes) -> bool:
     """Whether any text holds one of these characters of ASCII."""
-    held = bytes(bytes_of(texts))
-    return any(held.find(character) >= 0 for character in characters)
+    all_bytes = bytes(bytes_of(texts))
+    return any(all_bytes.find(character) >= 0 for character in characters)
 
 
-def _replaced(texts: Any, where: Any, written: Any) -> Any:
-    """Apply `written` to the texts selected by `where`."""
+def _rewrite_where(texts: Any, where: Any, rewrite: Any) -> Any:
+    """Apply `rewrite` to the texts selected by `where`."""
     import pyarrow.compute as pc
 
     where = pc.fill_null(where, False)
     if not pc.any(where).as_py():
         return texts
-    return pc.replace_with_mask(texts, where, written(texts.filter(where)))
+    return pc.replace_with_mask(texts, where, rewrite(texts.filter(where)))
 
 
-def _rebuilt(lists: Any, items: Any) -> Any:
+def _with_items(lists: Any, items: Any) -> Any:
     """Return lists of the same lengths with other items."""
     import pyarrow
     import pyarrow.compute as pc
@@ -165,9 +182,11 @@ def _rebuilt(lists: Any, items: Any) -> Any:
     return pyarrow.ListArray.from_arrays(places, items, mask=lists.is_null())
 
 
-def _lines(cells: list[Any], between: str, null: str) -> bytes:
+def _join_lines(cells: list[Any], separator: str, null: str) -> bytes:
+    """Join columns of encoded cells into lines. `null` is what is written for NULL."""
     import pyarrow.compute as pc
 
-    treated = {"null_handling": "replace", "null_replacement": null}
-    last = pc.binary_join_element_wise(cells[-1], "\n", "", **treated)
-    return bytes(bytes_of(pc.binary_join_element_wise(*cells[:-1], last, between, **treated) if len(cells) > 1 else last))
+    null_options = {"null_handling": "replace", "null_replacement": null}
+    last = pc.binary_join_element_wise(cells[-1], "\n", "", **null_options)
+    lines = pc.binary_join_element_wise(*cells[:-1], last, separator, **null_options) if len(cells) > 1 else last
+    return bytes(bytes_of(lines))

@@ -1,7 +1,7 @@
-"""Write rows to a new or empty table in DuckDB, SQLite or PostgreSQL.
+"""Write rows to a new or empty table in DuckDB, SQLite or PostgreSQL, given as `sqlite:fleet.db#results`, for example.
 
 Rows are buffered in a temporary file and inserted in one transaction at the end, so nothing is locked while a fleet is checked. Whether the
-table can be created is tested up front.
+table can be created is tested up front. Throughout, `parts` is the table's name split at its dot: `[TABLE]` or `[SCHEMA, TABLE]`.
 """
 
 from __future__ import annotations
@@ -29,11 +29,13 @@ if TYPE_CHECKING:
     from supportable.fleet.output.writer import Writer
 
 BUSY_S = 10.0
+"""How many seconds to wait for another program's lock."""
 _BATCH_ROWS = 16_384
-_INTEGERS = {"int8": 0, "uint8": 1, "int16": 1, "uint16": 2, "int32": 2, "uint32": 3, "int64": 3}
-_DUCKDB = ("TINYINT", "SMALLINT", "INTEGER", "BIGINT")
-_POSTGRESQL = ("smallint", "smallint", "integer", "bigint")
-"""Integer column types, indexed by the values of `_INTEGERS`."""
+_INTEGER_SIZES = {"int8": 0, "uint8": 1, "int16": 1, "uint16": 2, "int32": 2, "uint32": 3, "int64": 3}
+"""The size of the signed type that holds each Arrow type: 0 is one byte, and 3 is eight."""
+_DUCKDB_INTEGERS = ("TINYINT", "SMALLINT", "INTEGER", "BIGINT")
+_POSTGRESQL_INTEGERS = ("smallint", "smallint", "integer", "bigint")
+"""Integer column types, indexed by the values of `_INTEGER_SIZES`."""
 _EXISTS_HINT = "specify another table, or drop this one yourself; it was not changed"
 
 
@@ -48,16 +50,18 @@ def open_table(where: str, schema: pyarrow.Schema, optional: str = "") -> Iterat
     kind, head, table = table_named(where)
     parts = table.split(".")
     if len(parts) > 2 or not all(parts):
-        raise UsageError(f"`{table}` is not a valid table name", None, "write TABLE, or SCHEMA.TABLE")
+        raise UsageError(f"`{table}` is not a valid table name", hint="write TABLE, or SCHEMA.TABLE")
     database: _Database
     if kind.startswith("postgres"):
         database = _Postgresql(head, parts, schema, optional)
     else:
-        database = (_Duckdb if kind == "duckdb" else _Sqlite)(Path(head.partition(":")[2]), parts, schema, optional)
+        _, _, file = head.partition(":")
+        file_class = _Duckdb if kind == "duckdb" else _Sqlite
+        database = file_class(Path(file), parts, schema, optional)
     database.check()
-    with closing(_RowBuffer(schema)) as waiting:
-        yield waiting
-        database.take(waiting.batches())
+    with closing(_RowBuffer(schema)) as buffer:
+        yield buffer
+        database.take(buffer.batches())
 
 
 class _RowBuffer:
@@ -95,6 +99,8 @@ class _File(ABC):
     """A database file, created if it does not exist. Subclasses define how to open it and insert rows."""
 
     errors: tuple[type[Exception], ...]
+    has_schemas = False
+    begin = "BEGIN"
 
     def __init__(self, path: Path, parts: Sequence[str], schema: Any, optional: str) -> None:
         self.place = Place(f"{path}#{'.'.join(parts)}")
@@ -102,23 +108,27 @@ class _File(ABC):
         self.columns = {column.name: self.type_of(column.type) for column in schema}
         with explain_errors(self.place):
             self.path = real_target(path)
-        if len(parts) == 2 and parts[0].lower() != "main" and (not self.path.exists() or not self.has_schemas):
+        # A new file, and any SQLite file, has only the schema `main`.
+        names_other_schema = len(parts) == 2 and parts[0].lower() != "main"
+        if names_other_schema and not (self.path.exists() and self.has_schemas):
             raise UsageError(f"schema `{parts[0]}` does not exist", self.place, f"write `#{parts[1]}`")
-        self.name = quoted(parts[-1]) if len(parts) == 1 else ".".join(map(quoted, parts))
-
-    has_schemas = False
+        self.name = ".".join(map(quoted, parts))
 
     @abstractmethod
-    def type_of(self, kind: Any) -> str: ...
+    def type_of(self, kind: Any) -> str:
+        """Return the SQL type for an Arrow type."""
 
     @abstractmethod
-    def open(self, path: Path) -> Any: ...
+    def open(self, path: Path) -> Any:
+        """Return a context manager for a connection to the file."""
 
     @abstractmethod
-    def prepare(self, connection: Any) -> None: ...
+    def prepare(self, connection: Any) -> None:
+        """Create the table, or check that the existing one fits and is empty. This narrows `columns` to those that it has."""
 
     @abstractmethod
-    def insert(self, connection: Any, batches: Iterator[Any]) -> None: ...
+    def insert(self, connection: Any, batches: Iterator[Any]) -> None:
+        """Insert the rows into the prepared table."""
 
     def check(self) -> None:
         """Test whether the table can be created, without leaving anything behind."""
@@ -130,18 +140,16 @@ class _File(ABC):
             self.prepare(connection)
             connection.execute("ROLLBACK")
 
-    begin = "BEGIN"
-
     def take(self, batches: Iterator[Any]) -> None:
         """Write all rows in one transaction, or to a new file that is moved into place when complete."""
         if self.path.exists():
             with self.explain_errors():
-                self._written(self.path, batches)
+                self._write_in_transaction(self.path, batches)
             return
         with self.explain_errors(), write_atomically(self.path, replace=False) as temporary:
-            self._written(temporary, batches)
+            self._write_in_transaction(temporary, batches)
 
-    def _written(self, path: Path, batches: Iterator[Any]) -> None:
+    def _write_in_transaction(self, path: Path, batches: Iterator[Any]) -> None:
         with self.open(path) as connection:
             connection.execute(self.begin)
             try:
@@ -159,7 +167,7 @@ class _File(ABC):
             with explain_errors(self.place):
                 yield
         except sqlite3.Error as error:
-            code = getattr(error, "sqlite_errorcode", sqlite3.SQLITE_ERROR) & 0xFF
+            code = getattr(error, "sqlite_errorcode", sqlite3.SQLITE_ERROR) & 0xFF  # The primary code, without its extension.
             raise OutputError(
                 f"cannot be written: {_SQLITE_MESSAGES.get(code) or first_line(error)}", self.place, NOTHING_WRITTEN
             ) from None
@@ -182,7 +190,7 @@ class _Duckdb(_File):
         if types.is_list(kind):
             return "VARCHAR[]"
         if types.is_integer(kind):
-            return _DUCKDB[_INTEGERS[str(kind)]]
+            return _DUCKDB_INTEGERS[_INTEGER_SIZES[str(kind)]]
         if types.is_boolean(kind):
             return "BOOLEAN"
         return "DATE" if types.is_date(kind) else "VARCHAR"
@@ -200,10 +208,10 @@ class _Duckdb(_File):
 
     @contextmanager
     def open(self, path: Path) -> Iterator[Any]:
-        new = not path.exists()
+        is_new = not path.exists()
         with Workspace() as workspace, workspace.connect(str(path)) as connection:
             yield connection
-            if new:  # closing would also checkpoint, but would not report a full disk
+            if is_new:  # closing would also checkpoint, but would not report a full disk
                 connection.execute("CHECKPOINT")
 
     def prepare(self, connection: Any) -> None:
@@ -213,11 +221,11 @@ class _Duckdb(_File):
         )
         existing = connection.execute(query, [self.parts[0] if len(self.parts) == 2 else "main", self.parts[-1]]).fetchone()
         if existing is None:
-            connection.execute(_create(self.name, self.columns))
+            connection.execute(_create_table_sql(self.name, self.columns))
             return
-        there = {row[0]: row[1] for row in connection.execute(f"DESCRIBE {self.name}").fetchall()}
-        self.columns = _match_columns(there, self.columns, self.optional, existing == ("BASE TABLE",), self.place)
-        _check_empty(connection.execute(_any_row(self.name)).fetchone(), self.place)
+        existing_columns = {row[0]: row[1] for row in connection.execute(f"DESCRIBE {self.name}").fetchall()}
+        self.columns = _match_columns(existing_columns, self.columns, self.optional, existing == ("BASE TABLE",), self.place)
+        _check_empty(connection.execute(_any_row_sql(self.name)).fetchone(), self.place)
 
     def insert(self, connection: Any, batches: Iterator[Any]) -> None:
         with registered_batches(connection, "rows_to_write", self.schema, batches):
@@ -243,11 +251,11 @@ class _Sqlite(_File):
 
     @contextmanager
     def open(self, path: Path) -> Iterator[Any]:
-        new = not path.exists()
-        address = f"file:{quote(str(path.absolute()))}?mode={'rwc' if new else 'rw'}"
+        is_new = not path.exists()
+        address = f"file:{quote(str(path.absolute()))}?mode={'rwc' if is_new else 'rw'}"
         # Unlike when reading, only this thread uses the connection.
         with closing(sqlite3.connect(address, uri=True, timeout=BUSY_S, isolation_level=None)) as connection:
-            if new:  # the file is still private, and is flushed as a whole later
+            if is_new:  # the file is still private, and is flushed as a whole later
                 connection.execute("PRAGMA journal_mode = OFF")
                 connection.execute("PRAGMA synchronous = OFF")
             yield connection
@@ -255,11 +263,11 @@ class _Sqlite(_File):
     def prepare(self, connection: Any) -> None:
         existing = connection.execute("SELECT type FROM sqlite_master WHERE lower(name) = lower(?)", (self.parts[-1],)).fetchone()
         if existing is None:
-            connection.execute(_create(self.name, self.columns))
+            connection.execute(_create_table_sql(self.name, self.columns))
             return
-        there = dict(connection.execute("SELECT name, upper(type) FROM pragma_table_info(?)", (self.parts[-1],)).fetchall())
-        self.columns = _match_columns(there, self.columns, self.optional, existing == ("table",), self.place)
-        _check_empty(connection.execute(_any_row(self.name)).fetchone(), self.place)
+        existing_columns = dict(connection.execute("SELECT name, upper(type) FROM pragma_table_info(?)", (self.parts[-1],)).fetchall())
+        self.columns = _match_columns(existing_columns, self.columns, self.optional, existing == ("table",), self.place)
+        _check_empty(connection.execute(_any_row_sql(self.name)).fetchone(), self.place)
 
     def insert(self, connection: Any, batches: Iterator[Any]) -> None:
         from pyarrow import string, types
@@ -286,8 +294,9 @@ class _Postgresql:
 
     def __init__(self, url: str, parts: Sequence[str], schema: Any, optional: str) -> None:
         self.url, self.parts, self.optional = url, parts, optional
+        self._committing = False
         if any(len(part.encode()) > 63 for part in parts):
-            raise UsageError("PostgreSQL names are limited to 63 bytes", None, "use a shorter name")
+            raise UsageError("PostgreSQL names are limited to 63 bytes", hint="use a shorter name")
         self.columns = {column.name: self.type_of(column.type) for column in schema}
         self.name = ".".join(map(quoted, parts))
 
@@ -297,7 +306,7 @@ class _Postgresql:
         if types.is_list(kind):
             return "text[]"
         if types.is_integer(kind):
-            return _POSTGRESQL[_INTEGERS[str(kind)]]
+            return _POSTGRESQL_INTEGERS[_INTEGER_SIZES[str(kind)]]
         if types.is_boolean(kind):
             return "boolean"
         return "date" if types.is_date(kind) else "text"
@@ -318,22 +327,22 @@ class _Postgresql:
             self._committing = True
             connection.execute("COMMIT")
 
-    _committing = False
-
     def _prepare(self, connection: Any) -> None:
         existing = connection.execute("SELECT c.oid, c.relkind FROM pg_class c WHERE c.oid = to_regclass(%s)", (self.name,)).fetchone()
         if existing is None:
-            connection.execute(_create(self.name, self.columns).encode())
+            connection.execute(_create_table_sql(self.name, self.columns).encode())
             return
         query = (
             "SELECT attname, format_type(atttypid, atttypmod) FROM pg_attribute "
             "WHERE attrelid = %s AND attnum > 0 AND NOT attisdropped ORDER BY attnum"
         )
-        there = dict(connection.execute(query, (existing[0],)).fetchall())
-        self.columns = _match_columns(there, self.columns, self.optional, existing[1] in ("r", "p", b"r", b"p"), self.place)
+        oid, relation_kind = existing
+        existing_columns = dict(connection.execute(query, (oid,)).fetchall())
+        is_table = relation_kind in ("r", "p", b"r", b"p")  # An ordinary or a partitioned table.
+        self.columns = _match_columns(existing_columns, self.columns, self.optional, is_table, self.place)
         # Prevent other sessions from adding rows between the check and the copy.
         connection.execute(f"LOCK TABLE {self.name} IN SHARE ROW EXCLUSIVE MODE".encode())
-        _check_empty(connection.execute(_any_row(self.name).encode()).fetchone(), self.place)
+        _check_empty(connection.execute(_any_row_sql(self.name).encode()).fetchone(), self.place)
 
     @contextmanager
     def _transaction(self) -> Iterator[Any]:
@@ -349,9 +358,10 @@ class _Postgresql:
             except psycopg.Error as error:
                 raise self._error_of(error, connection.broken) from None
 
-    def _error_of(self, error: Any, gone: bool) -> OutputError:
+    def _error_of(self, error: Any, is_disconnected: bool) -> OutputError:
         """Wrap the server's message about the statement, which contains no secrets."""
-        if gone or (error.sqlstate or "57P")[:3] == "57P":
+        # The codes 57P.. mean that the server ended the session. An error without a code did not come from the server.
+        if is_disconnected or (error.sqlstate or "57P")[:3] == "57P":
             unsure = "check the table: it either contains all rows or is unchanged"
             return OutputError("the connection to the server was lost", self.place, unsure if self._committing else NOTHING_WRITTEN)
         what, hint = _POSTGRESQL_MESSAGES.get(error.sqlstate, ("", ""))
@@ -369,20 +379,24 @@ _POSTGRESQL_MESSAGES = {
 """By SQLSTATE (PostgreSQL manual, appendix A)."""
 
 
-def _create(name: str, columns: Mapping[str, str]) -> str:
+def _create_table_sql(name: str, columns: Mapping[str, str]) -> str:
     return f"CREATE TABLE {name} ({', '.join(f'{quoted(column)} {kind}' for column, kind in columns.items())})"
 
 
-def _any_row(name: str) -> str:
+def _any_row_sql(name: str) -> str:
     return f"SELECT 1 FROM {name} LIMIT 1"  # noqa: S608 - quoted
 
 
-def _match_columns(there: Mapping[str, str], wanted: Mapping[str, str], optional: str, table: bool, place: Place) -> dict[str, str]:
+def _match_columns(
+    existing_columns: Mapping[str, str], wanted: Mapping[str, str], optional: str, is_table: bool, place: Place
+) -> dict[str, str]:
     """Return the columns to fill; raise `OutputError` if the existing object is not a table or has different columns."""
-    if not table:
+    if not is_table:
         raise OutputError("an object with that name already exists and is not a table", place, _EXISTS_HINT)
-    columns = {name: kind for name, kind in wanted.items() if name != optional or name in there}
-    if list(there.items()) != list(columns.items()):
+    columns = dict(wanted)
+    if optional not in existing_columns:
+        columns.pop(optional, None)
+    if list(existing_columns.items()) != list(columns.items()):
         raise OutputError("the table already exists with different columns", place, _EXISTS_HINT)
     return columns
 

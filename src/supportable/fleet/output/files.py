@@ -1,4 +1,7 @@
-"""Write rows atomically to a Parquet, CSV or JSON Lines file."""
+"""Write rows atomically to a Parquet, CSV or JSON Lines file; `results.csv.gz`, for example, gives compressed CSV.
+
+The rows go to a temporary file, which replaces the target at the end. A failure, such as a full disk, becomes a one-sentence `OutputError`.
+"""
 
 from __future__ import annotations
 
@@ -41,14 +44,15 @@ class _FileWriter(Protocol):
 def open_file(path: Path, schema: pyarrow.Schema, *, spreadsheet: bool = False) -> Iterator[Writer]:
     """Yield a writer for the format that the extension selects. The file appears if the block succeeds."""
     place = Place(str(path))
+    # Only our own steps are inside `explain_errors`, so that an error in the caller's block is not blamed on the file.
     with ExitStack() as stack:
         with explain_errors(place):
             temporary = stack.enter_context(write_atomically(real_target(path)))
-        with closing(_ExplainingWriter(_writer(path, temporary, schema, place, spreadsheet), place)) as writer:
+        with closing(_ExplainingWriter(_open_writer(path, temporary, schema, place, spreadsheet), place)) as writer:
             yield writer
             writer.finish()
         with explain_errors(place):
-            stack.close()
+            stack.close()  # Moves the file into place.
 
 
 class _ExplainingWriter:
@@ -73,17 +77,17 @@ class _ExplainingWriter:
                 self._writer.close()
 
 
-def _writer(path: Path, temporary: Path, schema: Any, place: Place, spreadsheet: bool) -> _FileWriter:
+def _open_writer(path: Path, temporary: Path, schema: Any, place: Place, spreadsheet: bool) -> _FileWriter:
     name = path.name.lower()
     with explain_errors(place):
         if spreadsheet:
-            return CsvRows(temporary, False, schema, spreadsheet=True)
+            return CsvRows(temporary, is_gzip=False, schema=schema, spreadsheet=True)
         if name.endswith(".parquet"):
             return ParquetRows(temporary, schema)
-        packed = name.endswith(".gz")
-        return (
-            CsvRows(temporary, packed, schema) if ".csv" in Path(name.removesuffix(".gz")).suffix else JsonRows(temporary, packed, schema)
-        )
+        is_gzip = name.endswith(".gz")
+        if ".csv" in Path(name.removesuffix(".gz")).suffix:
+            return CsvRows(temporary, is_gzip, schema)
+        return JsonRows(temporary, is_gzip, schema)
 
 
 class ParquetRows:
@@ -106,15 +110,15 @@ class ParquetRows:
 class _TextRows:
     """Writes lines to an optionally compressed file. The gzip header has no name or time, so the output is reproducible."""
 
-    def __init__(self, path: Path, packed: bool) -> None:
+    def __init__(self, path: Path, is_gzip: bool) -> None:
         self._file: BinaryIO = path.open("wb")
-        self._packed = gzip.GzipFile("", "wb", GZIP_LEVEL, self._file, mtime=0) if packed else None
-        self._stream: Any = self._packed or self._file
+        self._gzip = gzip.GzipFile("", "wb", GZIP_LEVEL, self._file, mtime=0) if is_gzip else None
+        self._stream: Any = self._gzip or self._file
 
     def close(self) -> None:
         try:
-            if self._packed is not None:
-                self._packed.close()
+            if self._gzip is not None:
+                self._gzip.close()
         finally:
             self._file.close()
 
@@ -125,25 +129,25 @@ class CsvRows(_TextRows):
     For a spreadsheet, the file starts with a byte order mark so that UTF-8 is detected, and more cells count as formulas.
     """
 
-    def __init__(self, path: Path, packed: bool, schema: pyarrow.Schema, *, spreadsheet: bool = False) -> None:
-        super().__init__(path, packed)
-        self._harmless = spreadsheet
+    def __init__(self, path: Path, is_gzip: bool, schema: pyarrow.Schema, *, spreadsheet: bool = False) -> None:
+        super().__init__(path, is_gzip)
+        self._is_for_spreadsheet = spreadsheet
         self._stream.write((codecs.BOM_UTF8 if spreadsheet else b"") + csv_header(schema.names))
 
     def write(self, rows: pyarrow.Table) -> None:
         """Write lines."""
-        self._stream.write(csv_lines(rows, harmless=self._harmless))
+        self._stream.write(csv_lines(rows, harmless=self._is_for_spreadsheet))
 
 
 class JsonRows(_TextRows):
     """Rows as JSON lines, by DuckDB, which escapes texts five times as fast as Python's own library."""
 
-    def __init__(self, path: Path, packed: bool, schema: pyarrow.Schema) -> None:
+    def __init__(self, path: Path, is_gzip: bool, schema: pyarrow.Schema) -> None:
         self._workspace = Workspace()
         pairs = ", ".join(f"{literal(name)}, {quoted(name)}" for name in schema.names)
-        self._lines = f"SELECT json_object({pairs}) || chr(10) FROM rows_to_write"  # noqa: S608 - quoted
+        self._query = f"SELECT json_object({pairs}) || chr(10) FROM rows_to_write"  # noqa: S608 - quoted
         try:
-            super().__init__(path, packed)
+            super().__init__(path, is_gzip)
         except BaseException:
             self._workspace.close()
             raise
@@ -152,7 +156,7 @@ class JsonRows(_TextRows):
         """Write lines."""
         connection = self._workspace.connection
         connection.register("rows_to_write", rows)
-        for lines in connection.sql(self._lines).to_arrow_table().column(0).chunks:
+        for lines in connection.sql(self._query).to_arrow_table().column(0).chunks:
             self._stream.write(bytes_of(lines))
         connection.unregister("rows_to_write")
 
@@ -195,8 +199,10 @@ def explain_errors(place: Place, what: str = "cannot be written") -> Iterator[No
 
 def reason(error: BaseException) -> str:
     """Return why something could not be written, in a few words."""
-    number, message = getattr(error, "errno", None), getattr(error, "strerror", None) or first_line(error)
+    number = getattr(error, "errno", None)
+    message = getattr(error, "strerror", None) or first_line(error)
     for code, words in _REASONS.items():
         if number == code or os.strerror(code) in str(error):
             return words
-    return str(message).lower() if isinstance(error, OSError) and number is not None and message == os.strerror(number) else str(message)
+    is_system_message = isinstance(error, OSError) and number is not None and message == os.strerror(number)
+    return str(message).lower() if is_system_message else str(message)

@@ -1,4 +1,8 @@
-"""Buffer result rows on disk, because their deciding facts are known only after the whole fleet has been evaluated."""
+"""Buffer the result rows of a fleet on disk until they can be completed.
+
+A result row names the unknown facts that would decide its level of support, and those are found only after the whole fleet has been
+evaluated. The rows of each issuer (vendor) can have different columns, so each issuer gets an Arrow file of its own: `PATH.0`, `PATH.1`.
+"""
 
 from __future__ import annotations
 
@@ -13,17 +17,20 @@ class JudgedRows:
     def __init__(self, path: Path) -> None:
         self.path = path
         self.order: list[int] = []
+        """The issuer of each batch that was written."""
         self.files: dict[int, Any] = {}
 
-    def write(self, number: int, rows: Any) -> None:
+    def write(self, issuer_index: int, rows: Any) -> None:
         """Add rows for one issuer."""
         import pyarrow as pa
 
-        if number not in self.files:
-            self.files[number] = pa.ipc.new_file(f"{self.path}.{number}", rows.schema, options=pa.ipc.IpcWriteOptions(compression="lz4"))
+        if issuer_index not in self.files:
+            self.files[issuer_index] = pa.ipc.new_file(
+                f"{self.path}.{issuer_index}", rows.schema, options=pa.ipc.IpcWriteOptions(compression="lz4")
+            )
         for batch in rows.combine_chunks().to_batches():
-            self.files[number].write_batch(batch)
-            self.order.append(number)
+            self.files[issuer_index].write_batch(batch)
+            self.order.append(issuer_index)
 
     def read(self) -> Iterator[tuple[int, Any]]:
         """Yield all rows in the order written."""
@@ -31,8 +38,8 @@ class JudgedRows:
 
         for file in self.files.values():
             file.close()
-        readers = {number: pa.ipc.open_file(f"{self.path}.{number}") for number in self.files}
-        place = dict.fromkeys(self.files, 0)
-        for number in self.order:
-            yield number, pa.Table.from_batches([readers[number].get_batch(place[number])])
-            place[number] += 1
+        readers = {issuer_index: pa.ipc.open_file(f"{self.path}.{issuer_index}") for issuer_index in self.files}
+        next_batch = dict.fromkeys(self.files, 0)
+        for issuer_index in self.order:
+            yield issuer_index, pa.Table.from_batches([readers[issuer_index].get_batch(next_batch[issuer_index])])
+            next_batch[issuer_index] += 1

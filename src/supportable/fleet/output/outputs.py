@@ -1,4 +1,4 @@
-"""Write rows atomically to a file or a database table.
+"""Write rows atomically to a file or a database table, such as `results.parquet` or `sqlite:fleet.db#results`.
 
 If the `with` block succeeds, everything is written; if it raises, existing data is unchanged. Close the input inside the block, especially
 if the rows go to the database that they come from.
@@ -32,26 +32,26 @@ class Output:
     def __init__(self, writer: Writer, schema: pyarrow.Schema) -> None:
         self._writer, self._schema = writer, schema
         self._waiting: list[pyarrow.Table] = []
-        self._rows = 0
+        self._waiting_rows = 0
 
     def write(self, table: pyarrow.Table) -> None:
         """Write rows; their columns must be those of the schema."""
         self._waiting.append(table if table.schema.equals(self._schema) else table.cast(self._schema))
-        self._rows += table.num_rows
-        if self._rows < GROUP_ROWS:
+        self._waiting_rows += table.num_rows
+        if self._waiting_rows < GROUP_ROWS:
             return
-        rows = self._taken()
-        whole = rows.num_rows - rows.num_rows % GROUP_ROWS
-        for start in range(0, whole, GROUP_ROWS):
+        rows = self._take_waiting()
+        in_full_groups = rows.num_rows - rows.num_rows % GROUP_ROWS
+        for start in range(0, in_full_groups, GROUP_ROWS):
             self._writer.write(rows.slice(start, GROUP_ROWS).combine_chunks())
-        self._waiting, self._rows = [rows.slice(whole)], rows.num_rows - whole
+        self._waiting, self._waiting_rows = [rows.slice(in_full_groups)], rows.num_rows - in_full_groups
 
     def finish(self) -> None:
         """Write the remaining rows; called once, by `open_output`."""
-        if self._rows:
-            self._writer.write(self._taken().combine_chunks())
+        if self._waiting_rows:
+            self._writer.write(self._take_waiting().combine_chunks())
 
-    def _taken(self) -> Any:
+    def _take_waiting(self) -> Any:
         import pyarrow
 
         rows, self._waiting = pyarrow.concat_tables(self._waiting), []
@@ -69,15 +69,15 @@ def open_output(where: str, schema: pyarrow.Schema, *, optional: str = "") -> It
 
     Raise `UsageError` if `where` is not a valid destination, and `OutputError` if it cannot be written.
     """
-    named, spreadsheet = where.startswith(DATABASES), where.startswith(SPREADSHEET)
+    is_database, spreadsheet = where.startswith(DATABASES), where.startswith(SPREADSHEET)
     endings = (".csv",) if spreadsheet else ENDINGS
     if is_workbook(where):
         raise UsageError(f"these rows cannot be written to the workbook `{where}`", hint=f"use `--answers {where}`, or {FORMS}")
-    if not named and not Path(where).name.lower().endswith(endings):
-        raise UsageError(f"cannot tell the format of `{where}` from its extension", None, f"specify {FORMS}")
+    if not is_database and not Path(where).name.lower().endswith(endings):
+        raise UsageError(f"cannot tell the format of `{where}` from its extension", hint=f"specify {FORMS}")
     require_libraries()
     _check_types(schema)
-    if named:
+    if is_database:
         from supportable.fleet.output.databases import open_table
 
         opened = open_table(where, schema, optional)
@@ -96,7 +96,12 @@ def _check_types(schema: Any) -> None:
     from pyarrow import types
 
     for column in schema:
-        kind = column.type.value_type if types.is_list(column.type) else column.type
-        single = kind is column.type and (types.is_boolean(kind) or types.is_date32(kind) or (types.is_integer(kind) and kind != "uint64"))
-        if not (types.is_string(kind) or single):
+        kind = column.type
+        if types.is_list(kind):
+            is_supported = types.is_string(kind.value_type)
+        elif types.is_integer(kind):
+            is_supported = kind != "uint64"
+        else:
+            is_supported = types.is_string(kind) or types.is_boolean(kind) or types.is_date32(kind)
+        if not is_supported:
             raise TypeError(f"column {column.name}: {column.type} is not a supported output type")

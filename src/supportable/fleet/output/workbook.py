@@ -1,4 +1,8 @@
-"""Write an Excel workbook for people, atomically: one row for each system, the most urgent first."""
+"""Write an Excel workbook for people, atomically: one row for each system, the most urgent first.
+
+The caller fills the `Sheets` that `open_workbook` yields. Each row shows a system's group (its status, as a coloured cell), the cause, the
+deadline and the fix. A plan that upgrades the hosts of virtual machines gets a second sheet for them.
+"""
 
 from __future__ import annotations
 
@@ -34,10 +38,12 @@ _COLUMNS_OF_HOSTS = {"Release": 22, "Guests": 10, "Cause": 60, "Deadline": 13, "
 _CHECKLIST = {"Checklist": 130}
 _LABEL_WIDTH = 18
 _HEADER, _TEXT, _DATE = "Header", "Text", "Day"
+"""The names of cell styles. Each group also has a style, named by its label."""
 _FILLS = {"unsupported": "F8CBCB", "limited": "FFE9A8", "open": "D6E0F0", "full": "CDEBD0"}
 """The colour of each tone of a group."""
 _HEADER_FILL = "E2E2E2"
 _LINE_POINTS, _ROW_POINTS_MAX = 15, 409
+"""The height of a line of text, and of the tallest row that Excel allows."""
 
 _Content = Group | date | int | Sequence[str] | None
 """What a cell shows. A text is given as its lines."""
@@ -128,16 +134,20 @@ def _write(sheets: Sheets, as_of: str, path: Path) -> None:
 
 
 def _choose_columns(sheets: Sheets) -> dict[str, int]:
+    """Return the headers and widths of the first sheet. A label with a taken header, such as "Owner", becomes "Owner (inventory)"."""
     columns = dict(_COLUMNS)
     for label in sheets.labels:
         header = label
         while header.casefold() in map(str.casefold, (*columns, *_CHECKLIST)):
             header += " (inventory)"
         columns[header] = _LABEL_WIDTH
-    return columns | _CHECKLIST if any(system.checklist for system in sheets.systems) else columns
+    if any(system.checklist for system in sheets.systems):
+        columns |= _CHECKLIST
+    return columns
 
 
 def _list_contents(system: SheetRow) -> list[_Content]:
+    """Return what each cell of a system's row shows, in the order of `_choose_columns`."""
     row = system.row
     contents: list[_Content] = [
         row.group,
@@ -240,7 +250,7 @@ def _save_without_times(book: Any, path: Path) -> None:
     from openpyxl.writer.excel import ExcelWriter
 
     book.properties.creator = "supportable"
-    book.properties.created = book.properties.modified = datetime(*ZipInfo().date_time)
+    book.properties.created = book.properties.modified = datetime(*ZipInfo().date_time)  # 1 January 1980
     with tempfile.TemporaryFile(dir=path.parent) as draft:
         with ZipFile(draft, "w") as archive:
             ExcelWriter(book, archive).write_data()
