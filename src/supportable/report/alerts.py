@@ -29,7 +29,10 @@ _LEVELS = {NOT_SUPPORTED: "unsupported", LIMITED: "limited"}
 
 
 class Alert(NamedTuple):
-    """One thing to act on. `level` is the remaining support level, empty if undecided; `about` distinguishes alerts of one rule."""
+    """One thing to act on. `level` is the remaining support level, empty if undecided; `about` distinguishes alerts of one rule.
+
+    If a vendor's rule failed, `problem` is how the answer words that, and `finding` is the rule's result with the facts that it read.
+    """
 
     rule: str
     text: str
@@ -50,10 +53,14 @@ def alerts_of(judgement: Judgement) -> list[Alert]:
     answer = judgement.answer
     if answer is None:
         return [Alert(NO_ANSWER, f"{NO_FACT}.", ("Specify a deployment file, or evidence that `supportable facts` can read.",))]
-    verdicts = [verdict for verdict in judgement.verdicts if any(problem.issuer == verdict.issuer for problem in answer.findings)]
+    vendors = {problem.issuer for problem in answer.findings}
+    verdicts = [verdict for verdict in judgement.verdicts if verdict.issuer in vendors]
     findings = {finding.clause.id: finding for verdict in verdicts for finding in verdict.opened_findings}
-    alerts = [*(_of_problem(problem, findings.get(problem.clause)) for problem in answer.findings), *_unanswered(answer)]
-    return alerts if alerts or answer.status == SUPPORTED else [Alert(NO_ANSWER, answer.headline)]
+    alerts = [_alert_for_problem(problem, findings.get(problem.clause)) for problem in answer.findings]
+    alerts += _alerts_for_open_points(answer)
+    if not alerts and answer.status != SUPPORTED:
+        return [Alert(NO_ANSWER, answer.headline)]
+    return alerts
 
 
 def of_involved(judgement: Judgement) -> Judgement:
@@ -86,25 +93,30 @@ def unaccepted(judgement: Judgement, outcome: GateResult | None) -> str:
     return f"The answer depends on assumptions: state them as facts, or pass `--accept-assumptions`. Assumed: {assumed}."
 
 
-def _of_problem(problem: Problem, finding: Finding | None) -> Alert:
-    text = f"{problem.text.rstrip('.')}, unless {problem.unless}." if problem.unless else problem.text
+def _alert_for_problem(problem: Problem, finding: Finding | None) -> Alert:
     verdict = verdict_on([problem])
-    details = (
-        f"Without that: {verdict[0].lower()}{verdict[1:]}." if problem.unless else f"{verdict}.",
-        *([f"Fix: {problem.fix}"] if problem.fix else []),
-        f"Source: {problem.document} ({problem.source_age()})" + (f": “{problem.words}”." if problem.words else "."),
-        problem.about_the_source,
-    )
-    level = "" if problem.unless else _LEVELS[problem.status]
-    return Alert(rule=problem.clause, text=text, details=details, level=level, problem=problem, finding=finding)
+    if problem.unless:
+        # Something can still lift the problem, such as extended support, so the level is undecided.
+        text, level = f"{problem.text.rstrip('.')}, unless {problem.unless}.", ""
+        details = [f"Without that: {verdict[0].lower()}{verdict[1:]}."]
+    else:
+        text, level = problem.text, _LEVELS[problem.status]
+        details = [f"{verdict}."]
+    if problem.fix:
+        details.append(f"Fix: {problem.fix}")
+    quotation = f": “{problem.words}”" if problem.words else ""
+    details += [f"Source: {problem.document} ({problem.source_age()}){quotation}.", problem.about_the_source]
+    return Alert(rule=problem.clause, text=text, details=tuple(details), level=level, problem=problem, finding=finding)
 
 
-def _unanswered(answer: Answer) -> Iterator[Alert]:
+def _alerts_for_open_points(answer: Answer) -> Iterator[Alert]:
     for text in answer.not_covered:
         if text in answer.newer:
             yield Alert(NOT_COVERED, text, (), about=text)
         else:
             yield Alert(NOT_COVERED, f"{NO_RULE}: {text}", ("Ask the vendor.",), about=text)
-    for question in answer.questions if answer.status == OPEN else ():
+    if answer.status != OPEN:
+        return
+    for question in answer.questions:
         how = (f"To find out: {question.how}",) if question.how else ()
         yield Alert(QUESTION, question.text, how, about=", ".join(question.fields))

@@ -1,6 +1,8 @@
-"""The content of a detailed report as plain values, which the text, Markdown and HTML formats only lay out.
+"""Turns the check of a system (a `Judgement`) into a `Report` of plain texts, which the text, Markdown and HTML formats only lay out.
 
-A fact that many nodes share is one line.
+Start at `outline`. Most of a report is one section for each vendor ("issuer"), made from its verdict: the result when nothing is assumed.
+A verdict has one finding for each of the vendor's rules ("clauses"), whose outcome is "true" (met), "false" (failed), "unknown" or
+"not-applicable". A `Read` is one fact that a rule looked at. `content_parts.py` explains the records that come out.
 """
 
 from __future__ import annotations
@@ -53,6 +55,7 @@ from supportable.verdict.words import (
     without_waivers,
 )
 
+# Matches `2019-10-01`, `2019-10-01Z` and `2019-10-01+02:00`, but not the date in `note-2019-10-01`.
 _ISO_DATE = re.compile(r"(?<![\w/.@-])(\d{4}-(?:0[1-9]|1[0-2])-\d\d)(Z|[+-]\d\d:\d\d)?(?![\w/-])")
 _LEFT_OPEN_MAX = 3
 SCOPE_FACTS_MAX = 2
@@ -66,7 +69,7 @@ def outline(judgement: Judgement, every_clause: bool = True, *, by_vendor: bool 
     Without `every_clause`, skipped packs are not loaded: `rows` and `documents` stay empty, as does `because` unless no vendor applies. A
     deployment without facts has no vendor sections, nor has a report without `by_vendor`.
     """
-    waivers = tuple(_waived(waiver, judgement) for waiver in judgement.waivers)
+    waivers = tuple(_describe_waiver(waiver, judgement) for waiver in judgement.waivers)
     if not by_vendor:
         judgement = judgement._replace(verdicts=())
     sections, left_out = [], []
@@ -83,7 +86,7 @@ def outline(judgement: Judgement, every_clause: bool = True, *, by_vendor: bool 
         unread=_printable_pairs(judgement.unread),
         read=_printable_pairs(judgement.read),
         waivers=waivers,
-        attested=tuple(map(_attested, attested)),
+        attested=tuple(map(_describe_attestation, attested)),
         silent=judgement.silent,
         empty=judgement.empty,
         answer=judgement.answer,
@@ -97,12 +100,14 @@ def _printable_pairs(pairs: Iterable[tuple[str, str]]) -> tuple[tuple[str, str],
 
 def _issuer_reports(judgement: Judgement, *, every_clause: bool) -> list[IssuerReport]:
     answer = judgement.answer
-    involved = [verdict for verdict in judgement.verdicts if answer is None or verdict.issuer in answer.involved]
-    every_because = every_clause or not any(verdict.applies for verdict in involved)
-    return [_issuer_report(verdict, every_clause, every_because, deciding=answer is None) for verdict in involved]
+    involved = list(judgement.verdicts)
+    if answer is not None:
+        involved = [verdict for verdict in involved if verdict.issuer in answer.involved]
+    with_excluding_facts = every_clause or not any(verdict.applies for verdict in involved)
+    return [_issuer_report(verdict, every_clause, with_excluding_facts, deciding=answer is None) for verdict in involved]
 
 
-def _attested(age: Age) -> str:
+def _describe_attestation(age: Age) -> str:
     offset = f"{counted(abs(age.days), 'day')} {'before' if age.days >= 0 else 'after'} the date of the check"
     return f"{age.field} = {age.value} was attested on {_long_dates(age.made_on)}, {offset}"
 
@@ -123,7 +128,7 @@ def _long_dates(text: str) -> str:
     return _ISO_DATE.sub(in_words, text)
 
 
-def _waived(waiver_status: WaiverStatus, judgement: Judgement) -> Waived:
+def _describe_waiver(waiver_status: WaiverStatus, judgement: Judgement) -> Waived:
     waiver = waiver_status.waiver
     details = f"{issuer_name(waiver.issuer)}, {waiver.reference}, " + _long_dates(f"granted {waiver.granted} until {waiver.until}")
     details += f", approved by {waiver.approver}: {waiver.reason}"
@@ -137,22 +142,25 @@ def _waived(waiver_status: WaiverStatus, judgement: Judgement) -> Waived:
     )
 
 
-def _issuer_report(verdict: Verdict, every_clause: bool, every_because: bool, deciding: bool) -> IssuerReport:
+def _issuer_report(verdict: Verdict, every_clause: bool, with_excluding_facts: bool, deciding: bool) -> IssuerReport:
     """Return one vendor's section. The deciding facts are searched for only if there is no answer, which asks better questions."""
+    worst = verdict.worst.word if verdict.worst is not None else ""
+    best = verdict.best.word if verdict.best is not None else ""
+    is_vendors_wording = verdict.decided and verdict.applies and verdict.without_waivers is None
     return IssuerReport(
         issuer=printable(issuer_name(verdict.issuer)),
         answer=describe_status(verdict),
         tone=tone_of(verdict),
         label=printable(verdict.label),
-        own_words=verdict.decided and verdict.applies and verdict.without_waivers is None,
+        own_words=is_vendors_wording,
         applies=verdict.surely_applies,
-        worst=verdict.worst.word if verdict.worst is not None else "",
-        best=verdict.best.word if verdict.best is not None else "",
-        why=_why(verdict),
-        because=_because(verdict) if every_because else (),
+        worst=worst,
+        best=best,
+        why=_list_reasons(verdict),
+        because=_list_excluding_facts(verdict) if with_excluding_facts else (),
         contradictions=tuple(_disagreements(verdict)),
         deciding_sentence=deciding_sentence(verdict) if deciding else "",
-        deciding=_deciding(verdict) if deciding else (),
+        deciding=_list_deciding_facts(verdict) if deciding else (),
         open=tuple(_reason(finding, can_fail=True) for finding in verdict.open),
         recommended=tuple(_recommendations(verdict)),
         parties=_parties(verdict),
@@ -197,7 +205,8 @@ def tone_of(verdict: Verdict) -> str:
     return verdict.level.word if verdict.level is not None else "open"
 
 
-def _why(verdict: Verdict) -> tuple[Reason, ...]:
+def _list_reasons(verdict: Verdict) -> tuple[Reason, ...]:
+    """Return the failed rules. If there are none and the verdict is decided, return the requirements that are met."""
     if verdict.failed:
         return tuple(_reason(finding, can_fail=True) for finding in verdict.failed)
     if not verdict.applies or not verdict.decided:
@@ -213,21 +222,24 @@ def _reason(finding: Finding, *, can_fail: bool) -> Reason:
     if finding.outcome == "false" and not finding.error:
         says = describe_failure(finding.clause, finding.pack, finding.explainer.deployment)
     is_unknown = finding.outcome == "unknown"
-    contrary = against(finding) if is_unknown else ()
-    beside = rows_beside(finding, if_it_applies=bool(contrary))
+    failing_facts = against(finding) if is_unknown else ()
+    beside = rows_beside(finding, if_it_applies=bool(failing_facts))
+    level = label = status = ""
+    if can_fail:
+        level, label, status = tier.level.word, printable(tier.label), tier_in_words(tier)
     return Reason(
         facts=() if is_unknown else fact_lines(finding.facts),
         missing=gaps(finding.missing),
         beside=tuple(map(_long_dates, beside)),
-        against=contrary,
+        against=failing_facts,
         clause=printable(finding.clause.id),
         says=printable(says),
-        leaves=tier.level.word if can_fail else "",
-        label=printable(tier.label) if can_fail else "",
+        leaves=level,
+        label=label,
         quote=printable(quote),
         place=printable(_long_dates(place)),
         error=printable(finding.error),
-        status=tier_in_words(tier) if can_fail else "",
+        status=status,
     )
 
 
@@ -241,7 +253,7 @@ def against(finding: Finding) -> tuple[FactLine, ...]:
     return fact_lines(read for read in requires.reads if not isinstance(read.fact, Unknown))
 
 
-def _because(verdict: Verdict) -> tuple[FactLine, ...]:
+def _list_excluding_facts(verdict: Verdict) -> tuple[FactLine, ...]:
     """Return the facts that keep every requirement from applying."""
     if verdict.applies:
         return ()
@@ -252,20 +264,22 @@ def _because(verdict: Verdict) -> tuple[FactLine, ...]:
     return fact_lines(dict.fromkeys(reads))
 
 
-def _deciding(verdict: Verdict) -> tuple[Gap, ...]:
-    """Return the deciding facts, starting with those that most requirements need.
-
-    If no requirement certainly applies, the facts that determine this come first, followed by those with the lowest tier at stake.
-    """
+def _list_deciding_facts(verdict: Verdict) -> tuple[Gap, ...]:
+    """Return the missing facts that would decide a verdict, starting with those that most requirements need."""
     missing = [Read(field, item, Unknown("")) for field, item in verdict.deciding.slots]
-    waiting: Counter[str] = Counter()
+    rules_waiting: Counter[str] = Counter()
     for finding in verdict.open:
-        waiting.update({read.field for read in finding.missing})
-    deciding = sorted(gaps(missing), key=lambda gap: -waiting[gap.name])
+        rules_waiting.update({read.field for read in finding.missing})
+    deciding = sorted(gaps(missing), key=lambda gap: -rules_waiting[gap.name])
     if verdict.surely_applies:
         return tuple(deciding)
+    return _put_scope_first(deciding, verdict)
+
+
+def _put_scope_first(deciding: list[Gap], verdict: Verdict) -> tuple[Gap, ...]:
+    """Begin with the facts that tell whether the vendor's rules apply at all. Then come those that could lower support the most."""
     scope_reads: Counter[str] = Counter()
-    at_stake: dict[str, int] = {}
+    worst_rank: dict[str, int] = {}
     for finding in verdict.open:
         if finding.error:
             continue
@@ -273,10 +287,10 @@ def _deciding(verdict: Verdict) -> tuple[Gap, ...]:
         applies, requires = finding.evaluations()
         scope_reads.update({read.field for read in applies.missing})
         for read in requires.missing:
-            at_stake[read.field] = max(rank, at_stake.get(read.field, 0))
+            worst_rank[read.field] = max(rank, worst_rank.get(read.field, 0))
     first = sorted(deciding, key=lambda gap: -scope_reads[gap.name])[:SCOPE_FACTS_MAX]
     rest = [gap for gap in deciding if gap not in first]
-    rest.sort(key=lambda gap: -at_stake.get(gap.name, 0))
+    rest.sort(key=lambda gap: -worst_rank.get(gap.name, 0))
     return (*first, *rest)
 
 
@@ -335,23 +349,25 @@ def advice_state(finding: Finding) -> str:
 
 
 def deciding_sentence(verdict: Verdict) -> str:
-    """Return the sentence that introduces the deciding set; empty where the verdict is decided or there is none."""
+    """Return the sentence above the missing facts, such as "one more fact decides the result"; empty if the verdict is decided."""
     if verdict.decided:
         return ""
     deciding = verdict.deciding
     count = len(deciding.slots)
     clauses = shortened(list(map(printable, deciding.left_open)), _LEFT_OPEN_MAX)
-    named = joined(clauses)
+    open_rules = joined(clauses)
     leave = "leaves" if len(clauses) == 1 else "leave"
     issuer = printable(issuer_name(verdict.issuer))
     if not count:
-        return f"no further fact can decide this: {named} {leave} it open; ask {issuer}"
-    settles = "one more fact decides the result" if count == 1 else f"these {count} facts decide the result"
-    return f"{settles}, unless {issuer} itself leaves it open ({named}): then ask {issuer}" if clauses else settles
+        return f"no further fact can decide this: {open_rules} {leave} it open; ask {issuer}"
+    opening = "one more fact decides the result" if count == 1 else f"these {count} facts decide the result"
+    if not clauses:
+        return opening
+    return f"{opening}, unless {issuer} itself leaves it open ({open_rules}): then ask {issuer}"
 
 
 def subject_of(finding: Finding) -> str:
-    """Return a finding's rule text; for a failed topic rule the problem instead, because its parent clause covers more."""
+    """Return a finding's rule text. For a failed rule that is `part_of` a wider clause, return the problem, as that text covers more."""
     failed_topic = finding.clause.part_of and finding.outcome == "false"
     return describe_failure(finding.clause, finding.pack, finding.explainer.deployment) if failed_topic else finding.clause.says
 

@@ -1,13 +1,15 @@
-"""The records of a detailed report. Their texts have control characters escaped, but are not yet escaped for any format."""
+"""The records of a detailed report, which `content.py` fills and the text, Markdown and HTML formats lay out.
+
+A `Report` has one `IssuerReport` for each vendor ("issuer"). A clause is one of a vendor's rules; the fields named `clause` hold its id.
+All texts have control characters escaped, but are not yet escaped for any format.
+"""
 
 from __future__ import annotations
 
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.verdict.words import (
-    Tally,
-)
+from supportable.verdict.words import Tally
 
 
 class FactSource(NamedTuple):
@@ -35,21 +37,21 @@ class Gap(NamedTuple):
 
 
 class Reason(NamedTuple):
-    """A clause that affects the verdict, or could, with the facts it used or lacks.
-
-    `says` is the problem if it fails, otherwise the rule. `leaves` and `label` are the level and tier that remain on failure, empty if it
-    is met. `beside` describes expired and nearly matching table rows. `against` are the facts that would fail a clause if it turns out to
-    apply.
-    """
+    """A clause that affects the vendor's verdict, or could, with the facts that it used or lacks."""
 
     facts: tuple[FactLine, ...]
     missing: tuple[Gap, ...]
     beside: tuple[str, ...]
+    """Describes the rows of the vendor's tables that have expired or nearly match."""
     against: tuple[FactLine, ...]
+    """The facts that would fail the clause if it turns out to apply."""
     clause: str
     says: str
+    """The problem if the clause fails, otherwise the rule."""
     leaves: str
+    """The level of support that remains on failure, such as `limited`; empty if the clause is met."""
     label: str
+    """The vendor's own name for that level."""
     quote: str
     place: str
     error: str
@@ -58,7 +60,7 @@ class Reason(NamedTuple):
 
 
 class Waived(NamedTuple):
-    """One waiver: the clause, its status, and the vendor's details."""
+    """A vendor's written exception to a clause. `counts` is whether it is valid for this check."""
 
     clause: str
     state: str
@@ -90,7 +92,7 @@ class Party(NamedTuple):
 
 
 class Disagreement(NamedTuple):
-    """Two clauses that contradict each other, and the rule that chose."""
+    """Two clauses that contradict each other. `rule` says why the `prevailing` one takes precedence."""
 
     prevailing: str
     yielding: str
@@ -121,28 +123,34 @@ class Text(NamedTuple):
 
 
 class IssuerReport(NamedTuple):
-    """One vendor's part of the report; `applies` is false until one of its rules certainly applies.
-
-    `tone` is full, limited, unsupported, open or silent; `worst` and `best` are empty if it is silent.
-    """
+    """One vendor's part of the report: its verdict when nothing is assumed, with the reasons."""
 
     issuer: str
     answer: str
     tone: str
+    """Chooses the colour: full, limited, unsupported, open (undecided) or silent (no rule applies)."""
     label: str
     own_words: bool
+    """Whether `label` can be quoted as what the vendor says."""
     applies: bool
+    """Whether one of the vendor's rules certainly applies."""
     worst: str
     best: str
+    """With `worst`, the range of levels that missing facts leave possible; both are empty if no rule applies."""
     why: tuple[Reason, ...]
+    """The failed rules, or else those that are met."""
     because: tuple[FactLine, ...]
+    """The facts because of which no rule applies."""
     contradictions: tuple[Disagreement, ...]
     deciding_sentence: str
     deciding: tuple[Gap, ...]
+    """The missing facts that would decide the verdict."""
     open: tuple[Reason, ...]
+    """The undecided rules."""
     recommended: tuple[Recommendation, ...]
     parties: tuple[Party, ...]
     not_claimed: tuple[Sentence, ...]
+    """The section "Vendor notes": statements that require nothing."""
     rows: tuple[Row, ...]
     documents: tuple[Text, ...]
     documents_judged: int
@@ -151,7 +159,7 @@ class IssuerReport(NamedTuple):
 
 
 class Report(NamedTuple):
-    """The content of a report; `silent` are the files that were read but held no facts."""
+    """The content of a report. `known` is the day after which documents are ignored; `silent` are the files that held no facts."""
 
     deployment: str
     as_of: str

@@ -1,4 +1,8 @@
-"""Finds the example for a number in a reply: a version or update that the product really has, or a value that the rules allow."""
+"""Finds a realistic number for the reply that an answer suggests, such as the 26 in "cumulative update: 26".
+
+The number is a version or update that the product really has (`find_example_number`), or else a value that the vendors' rules allow
+(`find_allowed_number`). `known` holds the system's values by field.
+"""
 
 from collections.abc import Sequence
 
@@ -24,7 +28,8 @@ def find_example_number(field: str, known: Known, day: str) -> Value | None:
     """Return a value of a field that is current on a day; `None` if the packs list none for this system."""
     table = builds_by_release().get(str(known.get(RELEASE)))
     if table is not None and field in table.levels:
-        levels = [table.level(field, build) for build in table.builds if (build.out or table.as_of) <= day]
+        released = [build for build in table.builds if (build.out or table.as_of) <= day]
+        levels = [table.level(field, build) for build in released]
         return next((level for level in reversed(levels) if level is not None), None)
     if numbered := releases_for(field, known):
         return _choose_release(numbered, day)
@@ -34,8 +39,9 @@ def find_example_number(field: str, known: Known, day: str) -> Value | None:
 def find_allowed_number(field: str, judgement: Judgement) -> Value | None:
     """Return the value that meets most rules on a field and breaks none; `None` if they name no such value."""
     context = context_of(judgement)
-    rules = [rule for rule in context.run(context.known) if rule.code == CODE_UNKNOWN and field in rule.tests]
-    candidates = _list_named(field, rules)
+    undecided = [rule for rule in context.run(context.known) if rule.code == CODE_UNKNOWN]
+    rules = [rule for rule in undecided if field in rule.tests]
+    candidates = _list_values_in_rules(field, rules)
     if is_one_for_each_node(field):
         candidates.insert(0, max(len(context.known.nodes), 2))
     codes_of = context.runner([rule for rule in rules if rule.can_lower_status])
@@ -47,7 +53,7 @@ def find_allowed_number(field: str, judgement: Judgement) -> Value | None:
     return max(rules_met, key=lambda value: rules_met[value], default=None)
 
 
-def _list_named(field: str, rules: Sequence[ClauseOutcome]) -> list[Value]:
+def _list_values_in_rules(field: str, rules: Sequence[ClauseOutcome]) -> list[Value]:
     """Return the values that rules list or give as a minimum, the highest first. A maximum is no typical value."""
     # The bound of `below` is the first value that a rule no longer excludes. As a version, it may never have existed.
     minimums = ("at_least", "below") if FIELDS[field].kind == "integer" else ("at_least",)
@@ -62,6 +68,7 @@ def _list_named(field: str, rules: Sequence[ClauseOutcome]) -> list[Value]:
 
 
 def _choose_release(numbered: NumberedReleases, day: str) -> Value | None:
+    """Return the newest release that is out. For hypervisor hosts, prefer the oldest one that is still supported."""
     released = [release for release in numbered.releases if release.out <= day]
     if numbered.hosts:
         # Of those in support, the vendors of the guests are most likely to list the oldest.
@@ -86,4 +93,6 @@ def _choose_dated_update(field: str, known: Known, day: str) -> int | None:
 def _is_current(release: DatedRelease, day: str) -> bool:
     """Return whether a release is out, and has reached none of its ends."""
     ends = [dates[-1].until for dates in release.ends.values() if dates]
-    return release.out <= day and bool(ends) and all(end is None or end >= day for end in ends)
+    if release.out > day or not ends:
+        return False
+    return all(end is None or end >= day for end in ends)

@@ -27,11 +27,18 @@ def fact_label(field: str, *, in_group: bool = False) -> str:
     ('application, edition', 'edition', 'fencing')
     """
     field_label, group = label(field), field.rpartition(".")[0]
-    plain = field not in FIELDS or group in ("cluster", "nodes", "uses") or (in_group and "." not in group)
-    return field_label if plain or label(group).casefold() in field_label.casefold() else f"{label(group)}, {field_label}"
+    if field not in FIELDS or group in ("cluster", "nodes", "uses"):
+        return field_label
+    is_under_heading = in_group and "." not in group
+    if is_under_heading or label(group).casefold() in field_label.casefold():
+        return field_label
+    return f"{label(group)}, {field_label}"
 
 
 def is_derived(fact: Fact | None) -> bool:
     """Whether a fact was inferred from other facts."""
     reasons = reasons_for()
-    return fact is not None and any((source.place or "").endswith(reasons) for source in fact.sources)
+    if fact is None:
+        return False
+    # The source of an inferred fact has the reason at the end of its `place`.
+    return any((source.place or "").endswith(reasons) for source in fact.sources)

@@ -1,4 +1,7 @@
-"""Renders a judgement as a self-contained HTML page, without scripts or external resources, for screen and print."""
+"""Renders the check of a system as a self-contained HTML page, without scripts or external resources, for screen and print.
+
+The layout is in `page.html.jinja`. `scale` places a small drawing of the support levels that a vendor's rules leave possible.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +18,7 @@ from supportable.report.replies import follow_up_for
 
 _SCALE = tuple(level.word for level in sorted(Level))
 _LEFT, _STEP = 42, 108
+"""In the drawing of the scale, the x of the first level and the distance between levels."""
 FEW = 6
 """Longer lists of locations are collapsed into a `<details>` element."""
 

@@ -1,4 +1,8 @@
-"""Renders a judgement as JSON (`supportable/verdict/1`, see `schema.json`). The output is deterministic."""
+"""Renders the check of a system as JSON (`supportable/verdict/1`; `schema.json` describes the keys). The output is deterministic.
+
+The document has the answer that a person reads, and each vendor's ("issuer's") strict verdict, which assumes nothing. A verdict has one
+finding for each of the vendor's rules ("clauses"), with the facts that the rule used or lacked.
+"""
 
 from __future__ import annotations
 
@@ -30,20 +34,22 @@ def render(judgement: Judgement) -> str:
 
 def plain_judgement(judgement: Judgement) -> dict[str, Any]:
     """Return the judgement as plain values."""
+    answer = plain_of(judgement.answer) if judgement.answer is not None else None
+    attestations = [
+        {"field": age.field, "value": age.value, "made_on": age.made_on, "age_days": age.days}
+        for age in ages(judgement.deployment.facts, judgement.as_of)
+    ]
     return {
         "schema": SCHEMA,
         "deployment": judgement.deployment.name,
         "as_of": judgement.as_of,
         "known": judgement.known,
-        "answer": plain_of(judgement.answer) if judgement.answer is not None else None,
-        "verdicts": [verdict_of(verdict, search=_is_asked(verdict, judgement)) for verdict in judgement.verdicts],
+        "answer": answer,
+        "verdicts": [verdict_of(verdict, search=_is_involved(verdict, judgement)) for verdict in judgement.verdicts],
         "read": [{"file": file, "reader": reader} for file, reader in judgement.read],
         "unread": [{"file": unread.file, "reason": unread.reason} for unread in judgement.unread],
         "not_judged": [{"what": what, "reason": reason} for what, reason in not_judged(judgement)],
-        "attestations": [
-            {"field": age.field, "value": age.value, "made_on": age.made_on, "age_days": age.days}
-            for age in ages(judgement.deployment.facts, judgement.as_of)
-        ],
+        "attestations": attestations,
         "waivers": [_waiver_of(waiver) for waiver in judgement.waivers],
     }
 
@@ -58,15 +64,12 @@ def _waiver_of(waiver_status: WaiverStatus) -> dict[str, Any]:
 
 
 def _levels_of(verdict: Verdict) -> dict[str, Any]:
-    return {
-        "level": verdict.level.word if verdict.level is not None else None,
-        "worst": verdict.worst.word if verdict.worst is not None else None,
-        "best": verdict.best.word if verdict.best is not None else None,
-        "label": verdict.label,
-    }
+    levels = {"level": verdict.level, "worst": verdict.worst, "best": verdict.best}
+    words = {key: None if level is None else level.word for key, level in levels.items()}
+    return {**words, "label": verdict.label}
 
 
-def _is_asked(verdict: Verdict, judgement: Judgement) -> bool:
+def _is_involved(verdict: Verdict, judgement: Judgement) -> bool:
     """Return whether to search for a verdict's deciding facts; vendors that are not involved are skipped."""
     return judgement.answer is None or verdict.issuer in judgement.answer.involved
 
@@ -74,27 +77,29 @@ def _is_asked(verdict: Verdict, judgement: Judgement) -> bool:
 def verdict_of(verdict: Verdict, *, search: bool = True) -> dict[str, Any]:
     """Return one verdict as plain values; without `search` no facts are named that would decide it."""
     deciding = verdict.deciding if search or verdict.decided else DecidingFacts((), False)
+    without_waivers = _levels_of(verdict.without_waivers) if verdict.without_waivers is not None else None
+    contradictions = [
+        {
+            "prevailing": contradiction.prevailing.id,
+            "yielding": contradiction.yielding.id,
+            "yielding_says": contradiction.yielding.says,
+            "rule": contradiction.rule,
+            "why": contradiction.why,
+        }
+        for contradiction in verdict.contradictions
+    ]
     return {
         "issuer": verdict.issuer,
         "applies": verdict.applies,
         **_levels_of(verdict),
         "by_waiver": verdict.without_waivers is not None,
-        "without_waivers": _levels_of(verdict.without_waivers) if verdict.without_waivers is not None else None,
+        "without_waivers": without_waivers,
         "deciding": list(dict.fromkeys(field for field, _ in deciding.slots)),
         "deciding_facts": [{"field": field, "item": item, "collect": collect(field)} for field, item in deciding.slots],
         "deciding_is_smallest": deciding.smallest,
         "decidable": deciding.decides,
         "left_open": list(deciding.left_open),
-        "contradictions": [
-            {
-                "prevailing": contradiction.prevailing.id,
-                "yielding": contradiction.yielding.id,
-                "yielding_says": contradiction.yielding.says,
-                "rule": contradiction.rule,
-                "why": contradiction.why,
-            }
-            for contradiction in verdict.contradictions
-        ],
+        "contradictions": contradictions,
         "documents": [_document_of(document) for document in _documents(verdict)],
         "findings": [finding_of(finding) for finding in verdict.findings],
     }
@@ -134,15 +139,7 @@ def finding_of(finding: Finding) -> dict[str, Any]:
     if finding.error:
         values["error"] = finding.error
     elif finding.outcome == "false":
-        rows = endings(clause, finding.pack.matrices, finding.explainer.deployment)
-        if rows:
-            values["ended"] = [{"matrix": row.matrix, "row": row.row, "until": row.until, "item": row.item} for row in rows]
-        near = near_rows(clause, finding.pack.matrices, finding.explainer.deployment)
-        if near:
-            values["near_rows"] = [
-                {"matrix": row.matrix, "row": row.row, "field": row.field, "asks": condition_lines(row.cell)[0], "item": row.item}
-                for row in near
-            ]
+        values |= _table_rows_of(finding)
     values["facts"] = [_fact_of(read) for read in finding.facts]
     values["missing"] = [
         {**_place_of(read), "reason": getattr(read.fact, "reason", ""), "collect": collect(read.field)} for read in finding.missing
@@ -152,12 +149,28 @@ def finding_of(finding: Finding) -> dict[str, Any]:
     return values
 
 
+def _table_rows_of(finding: Finding) -> dict[str, Any]:
+    """Return the rows of the vendor's tables that explain a failure: those that have expired, and those that nearly match."""
+    values: dict[str, Any] = {}
+    ended = endings(finding.clause, finding.pack.matrices, finding.explainer.deployment)
+    if ended:
+        values["ended"] = [{"matrix": row.matrix, "row": row.row, "until": row.until, "item": row.item} for row in ended]
+    near = near_rows(finding.clause, finding.pack.matrices, finding.explainer.deployment)
+    if near:
+        values["near_rows"] = [
+            {"matrix": row.matrix, "row": row.row, "field": row.field, "asks": condition_lines(row.cell)[0], "item": row.item}
+            for row in near
+        ]
+    return values
+
+
 def _fact_of(read: Read) -> dict[str, Any]:
     sources = [{"file": source.file, "line": source.line, "place": source.place} for source in read.fact.sources]
     return {**_place_of(read), "value": read.fact.value if isinstance(read.fact, Known) else None, "sources": sources}
 
 
 def _place_of(read: Read) -> dict[str, Any]:
+    """Return the field of a fact, and the node or other list item that it belongs to."""
     of_node = read.field.startswith("nodes.")
     place: dict[str, Any] = {"field": read.field, "node": read.item if of_node else None}
     if read.item is not None and not of_node and read.field not in LISTINGS:

@@ -1,8 +1,12 @@
-"""Renders a judgement as JUnit XML: the answer is the first test case, followed by the findings of each vendor.
+"""Renders the check of a system (a `Judgement`) as JUnit XML, which CI servers show as test results.
 
-A case fails only if the exit code is not 0, and then the first case always does. With `full`, or for selected documents, each requirement
-and recommendation is a case. JUnit has no "unknown" result, so an undecided rule is a failure of type `unknown`. There is no timestamp, so
-the output is deterministic.
+Usually the first suite has the test case `answer`, for the system as a whole, and one case for each open question. Then each vendor has
+a suite with its problems and passed checks. A case fails only if the exit code is not 0, and then `answer` always does.
+
+With `full`, or for selected documents, the suites are the vendors' strict verdicts, which assume nothing. Each finding (the outcome of
+one requirement or recommendation) is then a case. JUnit has no "unknown" result, so an undecided rule is a failure of type `unknown`.
+
+There is no timestamp, so the output is deterministic.
 """
 
 from __future__ import annotations
@@ -23,7 +27,8 @@ from supportable.facts.fact import Source
 from supportable.pages.words import printable
 from supportable.report.alerts import NO_FACT, Alert, alerts_of, default_result, is_answered, not_checked, of_involved, unaccepted
 from supportable.report.content import advice_state, subject_of
-from supportable.report.sarif import JUDGED, locate_error, locate_finding
+from supportable.report.sarif import JUDGED
+from supportable.report.sarif_locations import locate_error, locate_finding
 from supportable.report.system_rows import make_row
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.words import answer_for_programs, cited, named, rows_beside, waiver_needed
@@ -40,6 +45,9 @@ class Result(NamedTuple):
     message: str
 
 
+_PASSED = Result("", "", "")
+
+
 def render(judgement: Judgement, full: bool = False, outcome: GateResult | None = None, places: Mapping[str, str] | None = None) -> str:
     """Return the XML document. `outcome` is the result behind the exit code, and `places` has the files' paths in the repository."""
     return render_suites(judgement.deployment.name, _list_suites(judgement, full, outcome, places or {}))
@@ -51,7 +59,7 @@ def _list_suites(judgement: Judgement, full: bool, outcome: GateResult | None, p
         suites = list(_suites_of_answer(judgement, outcome or default_result(judgement), locate))
     else:
         suites = [_strict_suite(verdict, judgement, locate) for verdict in judgement.verdicts]
-    return suites or [_suite("supportable", {}, (), ["no policy pack was selected", *_not_read(judgement, not_judged(judgement))])]
+    return suites or [_suite("supportable", {}, (), ["no policy pack was selected", *_list_notes(judgement, not_judged(judgement))])]
 
 
 def make_system_suite(
@@ -97,24 +105,32 @@ def _suites_of_answer(judgement: Judgement, outcome: GateResult, locate: Locate)
     headline = answer.headline if answer is not None else NO_FACT
     properties = _properties(judgement, answer.status if answer is not None else "nothing", headline)
     worst = next((alert.level for alert in alerts if alert.level), "unknown")
-    whole = _PASSED if outcome == GateResult.MET else Result("failure", worst, headline)
+    overall_result = _PASSED if outcome == GateResult.MET else Result("failure", worst, headline)
     reasons = [alert.text for alert in alerts] or [unaccepted(judgement, outcome)]
     first_finding = alerts[0].finding if alerts else None
-    cases = [_case("supportable", "answer", whole, reasons, locate(first_finding))]
+    cases = [_case("supportable", "answer", overall_result, reasons, locate(first_finding))]
     cases += [_alert_case(alert, outcome, locate) for alert in alerts if alert.problem is None]
-    notes = [headline, *(_below_headline(answer) if answer else ()), *_not_read(of_involved(judgement), not_checked(judgement))]
+    details = _below_headline(answer) if answer else []
+    notes = [headline, *details, *_list_notes(of_involved(judgement), not_checked(judgement))]
     yield _suite("supportable", properties, cases, notes)
-    for verdict in judgement.verdicts if answer is not None else ():
-        cases = [_alert_case(alert, outcome, locate) for alert in alerts if alert.problem and alert.problem.issuer == verdict.issuer]
-        if answer is not None and (cases := cases + list(_passed_cases(answer, verdict))):
-            yield _suite(verdict.issuer, properties, cases, [headline])
+    if answer is None:
+        return
+    for verdict in judgement.verdicts:
+        vendor_cases = []
+        for alert in alerts:
+            if alert.problem and alert.problem.issuer == verdict.issuer:
+                vendor_cases.append(_alert_case(alert, outcome, locate))
+        vendor_cases += _passed_cases(answer, verdict)
+        if vendor_cases:
+            yield _suite(verdict.issuer, properties, vendor_cases, [headline])
 
 
 def _alert_case(alert: Alert, outcome: GateResult, locate: Locate) -> ElementTree.Element:
     result = Result("skipped" if outcome == GateResult.MET else "failure", alert.level or "unknown", alert.text)
     if alert.problem is None:
         return _case("supportable", f"{alert.rule}: {alert.about}" if alert.about else alert.rule, result, alert.details, locate(None))
-    places = [f"{place.file}:{place.line}" if place.line else place.file for place in alert.problem.where if place.file]
+    in_files = [place for place in alert.problem.where if place.file]
+    places = [f"{place.file}:{place.line}" if place.line else place.file for place in in_files]
     classname = _class_of(alert.finding) if alert.finding else alert.problem.issuer
     return _case(classname, alert.rule, result, [*alert.details, *places], locate(alert.finding))
 
@@ -127,22 +143,30 @@ def _below_headline(answer: Answer) -> list[str]:
 def _passed_cases(answer: Answer, verdict: Verdict) -> Iterator[ElementTree.Element]:
     """Yield a case for each passed or waived check."""
     failed = {problem.clause for problem in answer.findings}
-    passed = {entry.clause: entry for entry in answer.fine if entry.issuer == verdict.issuer and entry.clause not in failed}
-    for finding in verdict.opened_findings if passed else ():
+    of_vendor = [entry for entry in answer.fine if entry.issuer == verdict.issuer]
+    passed = {entry.clause: entry for entry in of_vendor if entry.clause not in failed}
+    if not passed:
+        return
+    for finding in verdict.opened_findings:
         if entry := passed.get(finding.clause.id):
-            yield _case(_class_of(finding), entry.clause, Result("skipped", "waiver", entry.text) if entry.by_waiver else _PASSED)
+            result = Result("skipped", "waiver", entry.text) if entry.by_waiver else _PASSED
+            yield _case(_class_of(finding), entry.clause, result)
 
 
 def _strict_suite(verdict: Verdict, judgement: Judgement, locate: Locate) -> ElementTree.Element:
-    excepted = {waiver.waiver.clause: waiver.waiver for waiver in judgement.waivers if waiver.counts and not waiver.waiver.leaves}
-    judged = [(finding, _result(finding, excepted.get(finding.clause.id))) for finding in verdict.findings if finding.clause.kind in JUDGED]
+    # A waiver is a vendor's written exception to a rule. One that `leaves` a lower level of support does not excuse the failure.
+    valid_waivers = [status.waiver for status in judgement.waivers if status.counts]
+    excusing_waivers = {waiver.clause: waiver for waiver in valid_waivers if not waiver.leaves}
     cases = []
-    for finding, result in judged:
+    for finding in verdict.findings:
+        if finding.clause.kind not in JUDGED:
+            continue
+        result = _result_of_finding(finding, excusing_waivers.get(finding.clause.id))
         if result.tag in ("failure", "error"):
-            cases.append(_case(_class_of(finding), finding.clause.id, result, _basis(finding), locate(finding)))
+            cases.append(_case(_class_of(finding), finding.clause.id, result, _explain_finding(finding), locate(finding)))
         else:
             cases.append(_case(_class_of(finding), finding.clause.id, result))
-    notes = _not_read(judgement, not_judged(judgement))
+    notes = _list_notes(judgement, not_judged(judgement))
     return _suite(verdict.issuer, _properties(judgement, answer_for_programs(verdict), verdict.label), cases, notes)
 
 
@@ -169,15 +193,17 @@ def _case(classname: str, name: str, result: Result, details: Sequence[str] = ()
     if result.tag == "skipped":
         case.append(_element("skipped", message=result.message))
     elif result.tag:
-        case.append(_element(result.tag, type=result.kind, message=result.message))
-        # GitLab shows only the text.
-        case[0].text = "\n".join(map(_clean, [result.message, *(line for line in details if line.rstrip(".") not in result.message)]))
+        failure = _element(result.tag, type=result.kind, message=result.message)
+        # GitLab shows only the text, so that repeats the message.
+        new_details = [line for line in details if line.rstrip(".") not in result.message]
+        failure.text = "\n".join(map(_clean, [result.message, *new_details]))
+        case.append(failure)
         if source is not None:
             case.attrib.update(file=_clean(source.file), line=str(source.line))
     return case
 
 
-def _result(finding: Finding, waiver: Waiver | None) -> Result:
+def _result_of_finding(finding: Finding, waiver: Waiver | None) -> Result:
     clause = finding.clause
     if waiver is not None and finding.outcome in ("false", "unknown") and not finding.error:
         state = "failed" if finding.outcome == "false" else "not checked"
@@ -188,11 +214,9 @@ def _result(finding: Finding, waiver: Waiver | None) -> Result:
         return Result("skipped", "not-applicable", "does not apply")
     if clause.kind == "recommendation":
         # A recommendation never lowers a level, so it does not fail a build either.
-        return (
-            _PASSED
-            if finding.outcome == "true"
-            else Result("skipped", finding.outcome, f"recommended, {advice_state(finding)}: {clause.says}")
-        )
+        if finding.outcome == "true":
+            return _PASSED
+        return Result("skipped", finding.outcome, f"recommended, {advice_state(finding)}: {clause.says}")
     tier = finding.pack.tier(clause.caps or "")
     if finding.outcome == "false":
         return Result("failure", tier.level.word, f"failed, support level {tier.level.word} ({tier.label}): {subject_of(finding)}")
@@ -203,10 +227,8 @@ def _result(finding: Finding, waiver: Waiver | None) -> Result:
     return _PASSED
 
 
-_PASSED = Result("", "", "")
-
-
-def _basis(finding: Finding) -> list[str]:
+def _explain_finding(finding: Finding) -> list[str]:
+    """Return the lines below a failure: the vendor's words, the facts with their sources, and what is missing."""
     quote, place = cited(finding.clause, finding.pack)
     lines = [f'"{quote}"' if quote else finding.clause.says, place, *rows_beside(finding)]
     for read in finding.facts:
@@ -218,7 +240,8 @@ def _basis(finding: Finding) -> list[str]:
     return lines
 
 
-def _not_read(judgement: Judgement, unchecked: Sequence[tuple[str, str]]) -> list[str]:
+def _list_notes(judgement: Judgement, unchecked: Sequence[tuple[str, str]]) -> list[str]:
+    """Return the notes of a suite: unread files, what was not checked, and the state of each waiver."""
     lines = [f"not read: {unread.file}: {unread.reason}" for unread in judgement.unread]
     lines += [f"not checked: {what}: {reason}" for what, reason in unchecked]
     lines += [

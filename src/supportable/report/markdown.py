@@ -1,6 +1,7 @@
-"""Renders a judgement as GitHub Markdown, with the answer and the result of every rule.
+"""Renders the check of a system as GitHub Markdown: first the answer that a person reads, then each vendor's rules in detail.
 
-Prose is escaped, and text from evidence goes into code spans, where GitHub creates no links, mentions or issue references.
+`content.outline` provides the texts, and `content_parts.py` explains its records. Prose is escaped (`prose`), and text from the user's
+files goes into code spans (`code`), where GitHub creates no links, mentions or issue references.
 """
 
 from __future__ import annotations
@@ -28,6 +29,7 @@ from supportable.report.system_rows import SystemRow, describe_urgency
 _MARKUP = re.compile(r"([\\`*_{}\[\]<>#~!$&])")
 # What GitHub links by itself: addresses, mentions, issue numbers.
 _LINKED = re.compile(r"\S*(?:@|://|www\.|#\d)\S*", re.IGNORECASE)
+# What could begin a list or underline a heading: `-`, `+`, `1.`, `2)`, `=`.
 _LINE_START = re.compile(r"\A(\d*)([-+.)=])")
 
 
@@ -38,23 +40,20 @@ def render(judgement: Judgement) -> str:
         # The rules for a whole system were not asked about.
         addresses = [problem.address for problem in page.answer.findings] + [end.address for end in page.answer.end_pages]
         sources = [f"Source: {prose(address)}\n" for address in dict.fromkeys(addresses)]
-        return "\n".join([*_summary(page.answer), *sources])
-    lines = [*_answer(page)]
+        return "\n".join([*_write_answer(page.answer), *sources])
+    lines = [*_write_opening(page)]
+    waivers = [
+        f"- {code(waiver.clause)} {prose(waiver.state)}\n  - {prose(waiver.description)} ({code(waiver.place)})" for waiver in page.waivers
+    ]
     for title, body in (
-        ("Reasons", _by_issuer(page, _why)),
-        ("Not checked", _by_issuer(page, _open)),
-        ("Recommended", _by_issuer(page, _recommended)),
-        ("Responsibilities", _by_issuer(page, _duties)),
-        ("Vendor notes", _by_issuer(page, _statements)),
-        (
-            "Waivers",
-            [
-                f"- {code(waiver.clause)} {prose(waiver.state)}\n  - {prose(waiver.description)} ({code(waiver.place)})"
-                for waiver in page.waivers
-            ],
-        ),
+        ("Reasons", _for_each_vendor(page, _write_reasons)),
+        ("Not checked", _for_each_vendor(page, _write_unchecked)),
+        ("Recommended", _for_each_vendor(page, _write_recommendations)),
+        ("Responsibilities", _for_each_vendor(page, _write_duties)),
+        ("Vendor notes", _for_each_vendor(page, _write_vendor_notes)),
+        ("Waivers", waivers),
         ("Skipped", [f"- {code(what)}: {prose(reason)}" for what, reason in page.skipped]),
-        ("Checked", [*_judged(page)]),
+        ("Checked", [*_write_totals(page)]),
     ):
         if body:
             lines += ["", f"## {title}", "", *body]
@@ -81,23 +80,28 @@ def prose(text: str) -> str:
     'a \\\\<b\\\\> of `x|y`, see `https://example.org`'
     """
     parts: list[Piece] = []
-    for piece in (part for given in pieces(text) for part in ([given] if given.code else _linked(given.text))):
+    for piece in _split_code(text):
         # Two adjacent code spans would be parsed as a different one.
         if piece.code and parts and parts[-1].code:
             parts[-1] = Piece(parts[-1].text + piece.text, True)
         elif piece.text:
             parts.append(piece)
-    return _LINE_START.sub(r"\1\\\2", "".join(code(part) if is_code else _MARKUP.sub(r"\\\1", part) for part, is_code in parts))
+    escaped = "".join(code(part) if is_code else _MARKUP.sub(r"\\\1", part) for part, is_code in parts)
+    return _LINE_START.sub(r"\1\\\2", escaped)
 
 
-def _linked(text: str) -> Iterator[Piece]:
-    """Split prose at what GitHub would link."""
-    end = 0
-    for match in _LINKED.finditer(text):
-        yield Piece(text[end : match.start()], False)
-        yield Piece(match.group(), True)
-        end = match.end()
-    yield Piece(text[end:], False)
+def _split_code(text: str) -> Iterator[Piece]:
+    """Split a text into prose and code. Code is what stands between backticks, and what GitHub would link."""
+    for piece in pieces(text):
+        if piece.code:
+            yield piece
+            continue
+        end = 0
+        for match in _LINKED.finditer(piece.text):
+            yield Piece(piece.text[end : match.start()], False)
+            yield Piece(match.group(), True)
+            end = match.end()
+        yield Piece(piece.text[end:], False)
 
 
 def code(text: str) -> str:
@@ -108,7 +112,8 @@ def code(text: str) -> str:
     """
     longest = max((len(run) for run in re.findall("`+", text)), default=0)
     fence = "`" * (longest + 1)
-    pad = " " if text.startswith(("`", " ")) or text.endswith(("`", " ")) or not text else ""
+    needs_padding = not text or text.startswith(("`", " ")) or text.endswith(("`", " "))
+    pad = " " if needs_padding else ""
     return f"{fence}{pad}{text}{pad}{fence}"
 
 
@@ -117,13 +122,13 @@ def _cell(markdown: str) -> str:
     return markdown.replace("|", "\\|")
 
 
-def _answer(page: Report) -> Iterator[str]:
+def _write_opening(page: Report) -> Iterator[str]:
     yield f"# {prose(page.deployment)}"
     yield ""
     yield f"{page.day[:1].upper()}{page.day[1:]}."
     yield ""
     if page.answer is not None:
-        yield from _summary(page.answer)
+        yield from _write_answer(page.answer)
     if not page.opinions:
         yield "Nothing to check: no facts were found." if page.empty else "No rule applies."
         if page.empty and page.unread:
@@ -132,28 +137,34 @@ def _answer(page: Report) -> Iterator[str]:
         return
     yield "| Vendor | Status | Vendor's wording |"
     yield "| --- | --- | --- |"
-    for opinion in page.opinions:
-        without = f" ({prose(opinion.without_waivers)})" if opinion.without_waivers else ""
-        yield f"| {_cell(prose(opinion.issuer))} | **{prose(opinion.answer)}**{_cell(without)} | {_cell(prose(opinion.label))} |"
+    for vendor in page.opinions:
+        without = f" ({prose(vendor.without_waivers)})" if vendor.without_waivers else ""
+        yield f"| {_cell(prose(vendor.issuer))} | **{prose(vendor.answer)}**{_cell(without)} | {_cell(prose(vendor.label))} |"
 
 
 def _found_rules(answer: Answer) -> Iterator[str]:
+    """Yield the rules that a search found for a question."""
     for number, rule in enumerate(answer.passages, 1):
         yield f"{number}. **{STANCES[rule.stance]}:** {prose(printable(rule.text))}"
         conditions, quotation = rule.conditions and f"Applies {rule.conditions}.", rule.words and f"“{rule.words}”"
         details = (*rule.rows, conditions, quotation, scope_of(rule), f"{source_of(rule)} {rule.address}")
         yield from (f"   - {prose(printable(detail))}" for detail in details if detail)
-    yield from ("", "Other rules in the document:", "") if answer.more_rules else ()
+    if answer.more_rules:
+        yield from ("", "Other rules in the document:", "")
     yield from (f"- {prose(printable(rule.text))}" for rule in answer.more_rules)
     yield ""
 
 
 def _problems(answer: Answer) -> Iterator[str]:
-    for alike in answer.problems:
-        yield f"- {prose(printable(alike[0].text))}" + (f" Unless {prose(alike[0].unless)}." if alike[0].unless else "")
-        fix = next((problem.fix for problem in alike if problem.fix), None)
-        yield from ([f"  - Fix: {prose(printable(fix))}"] if fix else [])
-        for problem in alike:
+    """Yield each problem once, with its fix and a quotation from every rule that finds it."""
+    for same_problem in answer.problems:
+        first = same_problem[0]
+        unless = f" Unless {prose(first.unless)}." if first.unless else ""
+        yield f"- {prose(printable(first.text))}{unless}"
+        fix = next((problem.fix for problem in same_problem if problem.fix), None)
+        if fix:
+            yield f"  - Fix: {prose(printable(fix))}"
+        for problem in same_problem:
             quotation = f"“{prose(problem.words)}” — " if problem.words else ""
             author = problem.author if problem.words else ""
             yield f"  - {quotation}{prose(author or issuer_name(problem.issuer))}: {prose(problem.document)} ({problem.source_age()})"
@@ -173,7 +184,7 @@ def _rules_and_problems(answer: Answer) -> list[str]:
 
 
 def stack_table(rows: Sequence[RowText]) -> Iterator[str]:
-    """Yield the stack as a table and an empty line; nothing if there are no rows."""
+    """Yield the system's products (its "stack") as a table, and an empty line; nothing if there are no rows."""
     if not rows:
         return
     yield "| Part | Product | Vendor | Status |"
@@ -184,14 +195,18 @@ def stack_table(rows: Sequence[RowText]) -> Iterator[str]:
     yield ""
 
 
-def _summary(answer: Answer) -> Iterator[str]:
+def _write_answer(answer: Answer) -> Iterator[str]:
     """Yield the answer: headline, stack, problems, questions, passed checks and assumptions."""
     yield f"**{prose(printable(answer.headline))}**"
     yield ""
     yield from (line for detail in answer.details for line in (prose(printable(detail)), ""))
-    # A component that "Unchecked" names keeps its row only to show where it was found.
-    rows = [text for row, text in zip(answer.stack, describe_stack(answer), strict=True) if text.found or not is_unchecked_component(row)]
-    yield from stack_table(rows) if answer.kind == VERDICT and not answer.in_headline.asked_date else ()
+    rows = []
+    for row, row_text in zip(answer.stack, describe_stack(answer), strict=True):
+        # A component that "Unchecked" names keeps its row only to show where it was found.
+        if row_text.found or not is_unchecked_component(row):
+            rows.append(row_text)
+    if answer.kind == VERDICT and not answer.in_headline.asked_date:
+        yield from stack_table(rows)
     steps = {label: f"- {label}: {prose(printable(text))}" for label, text in next_entries(answer) if answer.kind == VERDICT}
     if "Now" in steps:
         yield steps.pop("Now")
@@ -216,31 +231,34 @@ def _summary(answer: Answer) -> Iterator[str]:
     yield ""
 
 
-def _by_issuer(page: Report, part: Callable[[IssuerReport], Iterator[str]]) -> list[str]:
+def _for_each_vendor(page: Report, part: Callable[[IssuerReport], Iterator[str]]) -> list[str]:
     lines: list[str] = []
-    for opinion in page.opinions:
-        body = list(part(opinion))
+    for vendor in page.opinions:
+        body = list(part(vendor))
         if body and len(page.opinions) > 1:
-            lines += ["", f"### {prose(opinion.issuer)}", ""] if lines else [f"### {prose(opinion.issuer)}", ""]
+            if lines:
+                lines.append("")
+            lines += [f"### {prose(vendor.issuer)}", ""]
         lines += body
     return lines
 
 
-def _why(opinion: IssuerReport) -> Iterator[str]:
-    for reason in opinion.why:
+def _write_reasons(vendor: IssuerReport) -> Iterator[str]:
+    for reason in vendor.why:
         state = f"{prose(reason.says)} **{reason.status}** ({prose(reason.label)})" if reason.leaves else "met"
         yield f"- {code(reason.clause)} {state}"
-        yield from _basis(reason)
-    if opinion.tone == "silent":
-        yield "- no rule applies" + (", because of" if opinion.because else "")
-        yield from (f"  - {_fact(line)}" for line in opinion.because)
-    for contradiction in opinion.contradictions:
+        yield from _cite_rule_and_facts(reason)
+    if vendor.tone == "silent":
+        yield "- no rule applies" + (", because of" if vendor.because else "")
+        yield from (f"  - {_fact(line)}" for line in vendor.because)
+    for contradiction in vendor.contradictions:
         yield f"- two documents disagree; {code(contradiction.yielding)} says otherwise: {prose(contradiction.yielding_says)}"
         yield f"  - {code(contradiction.prevailing)} takes precedence ({prose(contradiction.rule)}): {prose(contradiction.why)}"
 
 
-def _basis(reason: Reason) -> Iterator[str]:
-    yield f"  - {'“' + prose(reason.quote) + '”' if reason.quote else prose(reason.says)} — {prose(reason.place)}"
+def _cite_rule_and_facts(reason: Reason) -> Iterator[str]:
+    rule = f"“{prose(reason.quote)}”" if reason.quote else prose(reason.says)
+    yield f"  - {rule} — {prose(reason.place)}"
     yield from (f"  - {prose(row)}" for row in reason.beside)
     if reason.error:
         yield f"  - the rule could not be evaluated: {code(reason.error)}"
@@ -264,47 +282,47 @@ def _gap(gap: Gap) -> str:
     return name + "".join(f"; {prose(reason)}" for reason in gap.reasons)
 
 
-def _open(opinion: IssuerReport) -> Iterator[str]:
-    if opinion.deciding_sentence:
-        yield f"{prose(opinion.deciding_sentence[0].upper() + opinion.deciding_sentence[1:])}{':' if opinion.deciding else '.'}"
+def _write_unchecked(vendor: IssuerReport) -> Iterator[str]:
+    if vendor.deciding_sentence:
+        yield f"{prose(vendor.deciding_sentence[0].upper() + vendor.deciding_sentence[1:])}{':' if vendor.deciding else '.'}"
         yield ""
-    for number, gap in enumerate(opinion.deciding, 1):
+    for number, gap in enumerate(vendor.deciding, 1):
         yield f"{number}. {_gap(gap)}"
         yield f"   - to find out: {prose(gap.collect)}"
-    if opinion.deciding and opinion.open:
+    if vendor.deciding and vendor.open:
         yield ""
-    for reason in opinion.open:
+    for reason in vendor.open:
         state = "would fail if it applies" if reason.against else "not checked; if it fails"
         yield f"- {code(reason.clause)} {state}: **{reason.status}** ({prose(reason.label)})"
-        yield from _basis(reason)
+        yield from _cite_rule_and_facts(reason)
 
 
-def _recommended(opinion: IssuerReport) -> Iterator[str]:
-    return (f"- {prose(advice.says)} ({prose(advice.state)}; {code(advice.clause)})" for advice in opinion.recommended)
+def _write_recommendations(vendor: IssuerReport) -> Iterator[str]:
+    return (f"- {prose(advice.says)} ({prose(advice.state)}; {code(advice.clause)})" for advice in vendor.recommended)
 
 
-def _duties(opinion: IssuerReport) -> Iterator[str]:
-    for party in opinion.parties:
+def _write_duties(vendor: IssuerReport) -> Iterator[str]:
+    for party in vendor.parties:
         yield f"- **{prose(party.name)}**"
         yield from (f"  - {prose(act.text)} ({code(act.clause)})" for act in party.acts)
 
 
-def _statements(opinion: IssuerReport) -> Iterator[str]:
-    return (f"- {prose(statement.text)} ({code(statement.clause)})" for statement in opinion.not_claimed)
+def _write_vendor_notes(vendor: IssuerReport) -> Iterator[str]:
+    return (f"- {prose(statement.text)} ({code(statement.clause)})" for statement in vendor.not_claimed)
 
 
-def _judged(page: Report) -> Iterator[str]:
-    for opinion in page.opinions:
-        counts = opinion.tally
-        clauses, documents = counted(len(opinion.rows), "rule"), counted(len(opinion.documents), "document")
+def _write_totals(page: Report) -> Iterator[str]:
+    for vendor in page.opinions:
+        counts = vendor.tally
+        clauses, documents = counted(len(vendor.rows), "rule"), counted(len(vendor.documents), "document")
         yield (
-            f"- {prose(opinion.issuer)}: {clauses} of {documents} checked: {counts.true} met or in effect, {counts.false} failed, "
+            f"- {prose(vendor.issuer)}: {clauses} of {documents} checked: {counts.true} met or in effect, {counts.false} failed, "
             f"{counts.unknown} undecided, {counts.not_applicable} do not apply"
         )
         yield from (
             f"  - {prose(document.id)}: {prose(document.title)} "
             f"({prose(document.date)}; retrieved {document.retrieved}; {code(document.address)})"
-            for document in opinion.documents
+            for document in vendor.documents
         )
     yield from (f"- {prose(attested)}" for attested in page.attested)
     for file, reader in page.read:

@@ -1,4 +1,16 @@
-"""What makes a report a record: what was read, each fact with its file, the waivers and the sources."""
+"""Collects what follows the answer in a long report, so that it can be filed as a record: the input, the facts, waivers and sources.
+
+The text and HTML reports only lay it out. For `examples/web.yaml`, the text has:
+
+    What was read
+      - web.yaml (deployment-file)
+
+    Facts used
+      Nodes: web1 and web2
+      web.yaml:
+        - Application, product: another application
+        - Fencing device: yes
+"""
 
 from __future__ import annotations
 
@@ -26,7 +38,7 @@ _FILES_MAX = 6
 
 
 class StatedFact(NamedTuple):
-    """A fact in words. `of` names the items that have it, unless those are all nodes."""
+    """A fact in words. `of` names the nodes or other list items that have it; it is empty if all nodes or the whole system do."""
 
     label: str
     value: str
@@ -59,17 +71,18 @@ class Record(NamedTuple):
 
 
 def build_record(judgement: Judgement, answer: Answer, page: Report) -> Record:
-    """Return the record of an answer. A reply that is no verdict has judged no facts."""
+    """Return the record of an answer. It lists facts only if a system was judged: not for a search of rules, or a question for a date."""
     packs = (compiled.pack for verdict in judgement.verdicts for compiled in verdict.packs)
     rules = rules_behind(answer)
     for row in answer.stack:
         rules += row.clauses
     sources = documents_of(rules, packs)
     waivers = [Item(f"{waiver.clause}: {waiver.state}", f"{waiver.description} ({waiver.place})") for waiver in page.waivers]
+    has_judged_facts = answer.kind == VERDICT and not answer.in_headline.asked_date
     return Record(
-        nodes=_nodes(judgement.deployment),
+        nodes=_name_nodes(judgement.deployment),
         reading=list_texts("What was read", _describe_reading(answer, page)),
-        facts=_group_facts(judgement.deployment, answer) if answer.kind == VERDICT and not answer.in_headline.asked_date else (),
+        facts=_group_facts(judgement.deployment, answer) if has_judged_facts else (),
         waivers=ListSection("Waivers", waivers),
         sources=sources,
         other_sources=_find_other_sources(answer, sources),
@@ -77,13 +90,16 @@ def build_record(judgement: Judgement, answer: Answer, page: Report) -> Record:
 
 
 def _describe_reading(answer: Answer, page: Report) -> Iterator[str]:
+    """Yield the files that were read or not, how the words of a question were understood, and the facts that a person attested."""
     if page.read:
         yield summarise_files_read(page.read, page.silent)
     for file, reason in page.unread:
         yield f"{file}: {reason}"
-    if typed := [f"`{part.words}` is {part.text}" for part in answer.understood if not part.implied]:
+    typed = [f"`{part.words}` is {part.text}" for part in answer.understood if not part.implied]
+    if typed:
         yield f"Recognised: {'; '.join(typed)}."
-    if inferred := [f"{part.text} ({part.words})" for part in answer.understood if part.implied]:
+    inferred = [f"{part.text} ({part.words})" for part in answer.understood if part.implied]
+    if inferred:
         yield f"Inferred: {'; '.join(inferred)}."
     unread = dict.fromkeys((*answer.not_understood, *(item.words for item in answer.not_checked)))
     searched = [f"`{words}`" for words in unread if f"`{words}`" not in answer.unchecked_items]
@@ -102,7 +118,10 @@ def _find_other_sources(answer: Answer, sources: Sequence[Cited]) -> list[NamedS
             parts += section.items
     parts += answer.more_rules
     listed = {cited.document.address for cited in sources}
-    titles = {part.address: part.document for part in parts if part.address and part.address not in listed}
+    titles: dict[str, str] = {}  # By address.
+    for part in parts:
+        if part.address and part.address not in listed:
+            titles[part.address] = part.document
     for problem in answer.findings:
         if problem.links_to_release and problem.address in titles:
             titles[problem.address] = problem.text
@@ -113,7 +132,7 @@ def _find_other_sources(answer: Answer, sources: Sequence[Cited]) -> list[NamedS
 def _group_facts(deployment: Deployment, answer: Answer) -> list[FactGroup]:
     by_files: dict[tuple[str, ...], list[StatedFact]] = {}
     for fact, sources in _stated_facts(deployment):
-        by_files.setdefault(_files(sources), []).append(fact)
+        by_files.setdefault(_list_files(sources), []).append(fact)
     return [FactGroup(_name_origin(files, answer), facts) for files, facts in by_files.items()]
 
 
@@ -128,7 +147,7 @@ def _name_origin(files: Sequence[str], answer: Answer) -> str:
     return origin
 
 
-def _nodes(deployment: Deployment) -> str:
+def _name_nodes(deployment: Deployment) -> str:
     names = [node.name for node in deployment.nodes if node.is_named]
     if not names or deployment.from_question:
         return ""
@@ -141,24 +160,33 @@ def _stated_facts(deployment: Deployment) -> Iterator[tuple[StatedFact, Sequence
         fact = deployment.facts[field]
         if _is_stated(fact):
             yield StatedFact(fact_label(field), value_in_words(field, fact)), fact.sources
-    for name, listing in deployment.listings.items():
-        fields = {field for item in listing.items for field in item.facts} if name != THIRD_PARTY else set()
-        for field in in_order(fields):
-            alike: dict[str, dict[str, Fact]] = {}
-            for item in listing.items:
-                if _is_stated(item.fact(field)):
-                    alike.setdefault(value_in_words(field, item.fact(field)), {})[item.name] = item.fact(field)
-            for value, facts in alike.items():
-                of = "" if name == NODES and len(facts) == len(listing.items) else joined(list(facts))
-                yield StatedFact(fact_label(field), value, of), [fact.sources[0] for fact in facts.values()]
+    for name in deployment.listings:
+        if name != THIRD_PARTY:
+            yield from _facts_of_items(deployment, name)
     for seen in deployment.unattributed:
         yield StatedFact(fact_label(seen.field), name_of(seen.field, seen.value), "a machine without a name"), [seen.source]
 
 
+def _facts_of_items(deployment: Deployment, listing: str) -> Iterator[tuple[StatedFact, Sequence[Source]]]:
+    """Yield the facts of the items in one list, such as the nodes: one for each field and value."""
+    items = deployment.listings[listing].items
+    for field in in_order({field for item in items for field in item.facts}):
+        by_value: dict[str, dict[str, Fact]] = {}
+        for item in items:
+            fact = item.fact(field)
+            if _is_stated(fact):
+                by_value.setdefault(value_in_words(field, fact), {})[item.name] = fact
+        for value, by_item in by_value.items():
+            is_of_all_nodes = listing == NODES and len(by_item) == len(items)
+            of = "" if is_of_all_nodes else joined(list(by_item))
+            yield StatedFact(fact_label(field), value, of), [fact.sources[0] for fact in by_item.values()]
+
+
 def _is_stated(fact: Fact) -> bool:
+    """Return whether the input itself gives the fact, even if its sources disagree."""
     is_open = isinstance(fact, Unknown) and not fact.disputed
     return bool(fact.sources) and not is_open and not is_derived(fact)
 
 
-def _files(sources: Sequence[Source]) -> tuple[str, ...]:
+def _list_files(sources: Sequence[Source]) -> tuple[str, ...]:
     return tuple(sorted({source.file for source in sources} - {USER_INPUT}))

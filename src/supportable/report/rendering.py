@@ -1,4 +1,7 @@
-"""Renders a judgement in any format. Each format is imported when it is used, for fast startup."""
+"""Renders a judgement (the checked system, its answer and each vendor's verdict) in any format.
+
+Each format is imported when it is used, for fast startup.
+"""
 
 from __future__ import annotations
 
@@ -26,11 +29,13 @@ def render(
 
     `places` has the path of each file of evidence in a repository, for SARIF and JUnit. Only text uses the `invocation`.
     """
-    short = judgement.answer or judgement.by_documents
-    if form == "text" and not full and short is not None:
+    short_answer = judgement.answer or judgement.by_documents
+    if form == "text" and not full and short_answer is not None:
         from supportable.answer.output import text as answer_text
 
-        return answer_text.render(short, judgement.deployment.name, judgement.as_of, width, colour, follow_up_for(judgement, invocation))
+        return answer_text.render(
+            short_answer, judgement.deployment.name, judgement.as_of, width, colour, follow_up_for(judgement, invocation)
+        )
     if form == "text":
         from supportable.report import text
 

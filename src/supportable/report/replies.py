@@ -1,4 +1,7 @@
-"""Chooses how an answer's reader replies, by the way that the system came in, and spells the lines for a deployment file.
+"""Tells the reader of an answer how to reply to its open points, which are its questions and assumptions.
+
+That depends on the input. A typed question gets more words (`reply_words.py`). A deployment file, the YAML that describes a system, gets
+a line such as `nodes.os.release: Windows Server 2025`. Evidence (files from the machines) gets a command to run, or a new YAML file.
 
 A line has the field's full name. Such a key is valid at the top of any file, however its groups and nodes are written.
 """
@@ -26,6 +29,7 @@ _BESIDE_EVIDENCE = "to a new YAML file, and check it with the evidence"
 _COMMANDS_MAX = 2
 _REPEATED_MAX = 200
 """A longer question is not repeated in a command."""
+# Matches the `.tar.gz/` of `report.tar.gz/web.yaml`.
 _IN_ARCHIVE = lazy_pattern(r"(?i)\.(?:zip|tgz|tbz2?|txz|tar(?:\.\w+)?)/")
 
 
@@ -42,10 +46,7 @@ def follow_up_for(judgement: Judgement, invocation: Invocation | None = None) ->
     """Return how to go on. Without an `invocation` it has no path, so that a stored report is the same everywhere."""
     if judgement.answer is not None and judgement.answer.only_rule:
         return NO_FOLLOW_UP
-    written = [file for file, reader in judgement.read if reader == "deployment-file" and not file.endswith(".json")]
-    # Nobody adds a line to a packed file.
-    written = [file for file in written if not _IN_ARCHIVE.search(file)]
-    file = (invocation.file if invocation else "") or next(iter(written), "")
+    file = (invocation.file if invocation else "") or _find_editable_file(judgement)
     if judgement.asked and not file:
         return _follow_question(judgement, invocation or Invocation(plan=""))
     # A file that was read in part gives facts, and is listed as unread.
@@ -53,13 +54,21 @@ def follow_up_for(judgement: Judgement, invocation: Invocation | None = None) ->
     has_suggestion = judgement.answer is not None and any(question.suggested for question in judgement.answer.questions)
     if not file and not has_facts and not has_suggestion:
         return NO_FOLLOW_UP
-    is_all_written = bool(file) and len(judgement.read) <= 1
-    spell = partial(_spell_lines, judgement, file if is_all_written else "")
+    is_only_input = bool(file) and len(judgement.read) <= 1
+    spell = partial(_spell_lines, judgement, file if is_only_input else "")
     place = f"at the end of {file}" if file else _BESIDE_EVIDENCE
-    path = shell_word(file) if is_all_written else "PATH"
+    path = shell_word(file) if is_only_input else "PATH"
     plan = invocation.plan if invocation else f"supportable plan {path}"
     follow_up = FollowUp(spell, place, plan)
     return follow_up._replace(advise_on_unread=partial(_advise_on_unread, judgement, file)) if file else follow_up
+
+
+def _find_editable_file(judgement: Judgement) -> str:
+    """Return the first deployment file to which a line of YAML can be added: not JSON, and not inside an archive."""
+    for file, reader in judgement.read:
+        if reader == "deployment-file" and not file.endswith(".json") and not _IN_ARCHIVE.search(file):
+            return file
+    return ""
 
 
 def _follow_question(judgement: Judgement, invocation: Invocation) -> FollowUp:
@@ -105,8 +114,9 @@ def _spell_lines(judgement: Judgement, file: str, point: OpenPoint) -> Sequence[
 
 
 def _find_command(point: OpenPoint) -> str:
-    """Return the commands, any of which shows a missing release to a reader. An example would invent that release."""
-    if point.value or point.assumption or not point.fields or point.fields[0] not in (SYSTEM, RELEASE, NODE_RELEASE):
+    """Return the commands whose output shows a missing release; empty for other points. An example line would invent that release."""
+    asks_for_release = bool(point.fields) and point.fields[0] in (SYSTEM, RELEASE, NODE_RELEASE)
+    if point.value or point.assumption or not asks_for_release:
         return ""
     # Imported lazily for fast startup: most evidence shows its releases.
     from supportable.ask.follow_up.command_replies import list_commands, takes_output
@@ -123,6 +133,7 @@ def _describe_other_nodes(deployment: Deployment, file: str) -> Iterator[Additio
 
 
 def _spell_line(stated: Stated, deployment: Deployment, file: str) -> Addition | None:
+    """Return the line that states a fact, and where it goes; `None` if that means editing a file and there is none."""
     field = stated.field
     value = stated.placeholder or _spell_value(field, stated.value)
     if field not in FIELDS:

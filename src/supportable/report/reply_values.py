@@ -1,4 +1,9 @@
-"""Chooses the facts that a printed reply states: those that were assumed, or else an example."""
+"""Chooses the facts for the reply that an answer suggests to its reader.
+
+An answer has open points: questions, and assumptions to confirm. For each, it prints what to add to the input, such as
+`cumulative update: 26`. The value is the one that was assumed, or else a realistic example. `replies.py` spells it as a line of
+a deployment file, and `reply_words.py` as words of a question.
+"""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -72,6 +77,7 @@ def choose_values(point: OpenPoint, judgement: Judgement) -> Iterator[Stated]:
     elif field == NODES:
         yield Stated(field, max(len(deployment.nodes), 2), is_example=True)
     elif field not in FIELDS:
+        # The name of a whole list, which the example says is empty.
         yield Stated(field, ABSENT, is_example=True)
     elif point.assumption is not None and point.assumption.is_from_line:
         shown = deployment.node_views()[0]
@@ -92,18 +98,20 @@ def find_assumed(point: OpenPoint, deployment: Deployment) -> Value | Absence | 
     for value in (point.assumption.value, point.assumption.example):
         if value is not None:
             return value
-    inferred = {field: value for words in deployment.words if words.implied for field, value in words.fields}
+    inferred_phrases = [words for words in deployment.words if words.implied]
+    inferred = {field: value for words in inferred_phrases for field, value in words.fields}
     return inferred.get(point.fields[0])
 
 
 def _choose_example(field: str, judgement: Judgement) -> Stated:
+    """Return a value that fits the system: a real number if one is known, else a placeholder; for a field with choices, the first."""
     # Imported lazily for fast startup: most replies confirm an assumption.
     from supportable.ask.follow_up.choices import choices_for
     from supportable.report.example_numbers import find_allowed_number, find_example_number
 
     deployment, as_of = judgement.deployment, judgement.as_of
     if field == NODE_RELEASE and RELEASE in deployment.values:
-        return Stated(field, deployment.values[RELEASE], True)
+        return Stated(field, deployment.values[RELEASE], is_example=True)
     # A report that names no machine still shows which operating system the example must fit.
     known = {observation.field: observation.value for observation in deployment.unattributed}
     for view in reversed(deployment.node_views()):
@@ -119,18 +127,26 @@ def _choose_example(field: str, judgement: Judgement) -> Stated:
         if number is not None:
             return Stated(field, number, is_example=True)
         placeholder, value = PLACEHOLDERS[kind]
-        return Stated(field, value, True, placeholder)
+        return Stated(field, value, is_example=True, placeholder=placeholder)
     values = [choice.facts[field] for choice in choices_for(field, known) if field in choice.facts]
     if field == SYSTEM and find_system_without_release(deployment):
         # For `AIX 7.2`, one of its levels.
         values = list(list_possible_releases(SYSTEM, deployment)) or values
     out_later = _list_out_later(field, as_of)
-    existing = sorted(values, key=lambda value: value in out_later)
-    example = next((value for value in existing if value != "none"), ABSENT)
+    released_first = sorted(values, key=lambda value: value in out_later)
+    example = next((value for value in released_first if value != "none"), ABSENT)
     return Stated(field, example, is_example=example != IN_PROGRESS)
 
 
 def _list_out_later(field: str, day: str) -> set[Value]:
     """Return the releases of a field that first came out after a day."""
-    dated = [release for release in dated_releases() if release.field == field and release.out]
-    return {release.value for release in dated} - {release.value for release in dated if release.out <= day}
+    earlier: set[Value] = set()
+    later: set[Value] = set()
+    for release in dated_releases():
+        if release.field != field or not release.out:
+            continue
+        if release.out <= day:
+            earlier.add(release.value)
+        else:
+            later.add(release.value)
+    return later - earlier

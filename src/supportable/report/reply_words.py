@@ -1,4 +1,12 @@
-"""Spells a reply as words to add to a question. Each wording is tried on the question itself, and `--answer` is the last resort."""
+"""Spells the reply that an answer suggests as words to add to a typed question.
+
+For "SQL Server 2022 on RHEL 9", the answer wants to know the update, and suggests adding "cumulative update: 26". Each wording is tested
+by parsing the question with it. The first that gives the wanted fact is used, in this order:
+
+1. the words of the assumption that the reply confirms (`_list_own_words`);
+2. a usual way to state the field (`_list_forms`);
+3. the option `--answer FIELD=VALUE`, which needs no test.
+"""
 
 from __future__ import annotations
 
@@ -18,12 +26,12 @@ from supportable.report.reply_values import Stated, choose_values, find_assumed
 
 _WORDS_MAX = 50
 """Nobody types a longer condition again."""
-_PRODUCT_OF = {HYPERVISOR_VERSION: HYPERVISOR, "cluster.version": SERVICE}
+_PRODUCT_OF_VERSION = {HYPERVISOR_VERSION: HYPERVISOR, "cluster.version": SERVICE}
 """People write these versions after the name of a product."""
 
 
 def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[Addition]:
-    """Return the words that settle a point, or else options."""
+    """Return the words or options that settle a point, which is an open question or an assumption."""
     facts = list(choose_values(point, judgement))
     if not facts:
         return []
@@ -33,7 +41,9 @@ def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[Addition]:
 
     def states(words: str, wanted: Sequence[Stated]) -> bool:
         after = parse(f"{judgement.asked}, {words}", today)
-        return after.day == before.day and reads_as_well(after, before) and all(_is_stated(fact, after) for fact in wanted)
+        if after.day != before.day or not reads_as_well(after, before):
+            return False
+        return all(_is_stated(fact, after) for fact in wanted)
 
     for words in _list_own_words(point, facts[0], judgement.deployment):
         if states(words, facts):
@@ -42,7 +52,8 @@ def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[Addition]:
     for fact in facts:
         value = _spell_value(fact)
         shown = fact.placeholder or value
-        form = next((form for form in _list_forms(fact, judgement.deployment) if states(form.replace("{}", value), [fact])), None)
+        forms = _list_forms(fact, judgement.deployment)
+        form = next((form for form in forms if states(form.replace("{}", value), [fact])), None)
         if form is None:
             additions.append(fact.as_addition(f"--answer {shell_word(f'{fact.field}={shown}')}", "to the command"))
         else:
@@ -70,6 +81,7 @@ def _list_own_words(point: OpenPoint, fact: Stated, deployment: Deployment) -> l
 
 
 def _is_stated(fact: Stated, parsed: Parsed) -> bool:
+    """Return whether a parsed question says the fact outright, for every node. It is not enough that the parser inferred it."""
     deployment = parsed.deployment
     if fact.field == NODES:
         return deployment.node_list.complete and len(deployment.nodes) == fact.value
@@ -96,9 +108,9 @@ def _list_forms(fact: Stated, deployment: Deployment) -> Iterator[str]:
         yield "{} nodes"
     if fact.field not in FIELDS:
         return
-    product = deployment.node_views()[0].get(_PRODUCT_OF.get(fact.field, ""))
+    product = deployment.node_views()[0].get(_PRODUCT_OF_VERSION.get(fact.field, ""))
     if isinstance(product, str):
-        yield f"{name_of(_PRODUCT_OF[fact.field], product)} {{}}"
+        yield f"{name_of(_PRODUCT_OF_VERSION[fact.field], product)} {{}}"
     if FIELDS[fact.field].kind == "name" and fact.value != IN_PROGRESS:
         yield "{}"
     if fact.value is False:

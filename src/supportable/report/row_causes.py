@@ -1,4 +1,9 @@
-"""Finds what could be the cause in a system's row. None of it depends on how near an end is, so the console can store it."""
+"""Collects from a system's answer the texts that could explain its row in a list of systems.
+
+In `Ends soon  sql-a  Windows Server 2016 ends on 12 January 2027`, the last part is the cause. This module finds all candidates: the
+worst problem, a doubt, warnings and coming ends of support. `system_rows.choose_cause` picks among them for a given day. No candidate
+depends on how near an end is, so the web console can store them.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +25,7 @@ from supportable.policy.tables.procedures import host_fields
 
 
 class ComingEnd(NamedTuple):
-    """A last day in words, and how many days ahead it counts as soon."""
+    """A coming last day of support: its ISO date, its sentence, and how many days ahead it counts as soon."""
 
     day: str = ""
     text: str = ""
@@ -34,14 +39,18 @@ class Causes(NamedTuple):
 
     problem: str = ""
     ended_on: str = ""
+    """The last day of support, if the problem has one."""
     more_problems: int = 0
     doubt: str = ""
+    """What keeps a system without problems from being certainly supported."""
     warnings: tuple[str, ...] = ()
     ends: tuple[ComingEnd, ...] = ()
     condition: str = ""
     """The headline's condition; without any end or warning, the whole headline."""
     accepted: str = ""
+    """Names what the user agreed to leave unchecked."""
     has_only_dates: bool = False
+    """Whether only end dates were checked, and no cluster rules."""
 
 
 def find_causes(answer: Answer) -> Causes:
@@ -57,7 +66,9 @@ def find_causes(answer: Answer) -> Causes:
     if problem := worst_finding(answer):
         more = len(answer.problems) - 1
         return causes._replace(problem=_describe_problem(problem), ended_on=problem.last_day, more_problems=more, warnings=alarms)
-    doubt = (_describe_doubt(answer) or alarm or _describe_gap(answer)) if answer.has_doubt else ""
+    doubt = ""
+    if answer.has_doubt:
+        doubt = _describe_doubt(answer) or alarm or _describe_gap(answer)
     return causes._replace(
         doubt=doubt,
         warnings=(*_remark_on_software(answer, doubt), *alarms, *answer.row_warnings),
@@ -66,7 +77,7 @@ def find_causes(answer: Answer) -> Causes:
 
 
 def worst_finding(answer: Answer) -> Problem | None:
-    """Return the finding that a system is counted under, which is that of its headline."""
+    """Return the problem that a system is counted under, which is that of its headline."""
     return next(iter(answer.findings), None)
 
 
@@ -75,7 +86,7 @@ def _describe_problem(problem: Problem) -> str:
 
 
 def _describe_doubt(answer: Answer) -> str:
-    """Return the doubt, if the headline does not lead with it."""
+    """Return the first of the doubts that a row words differently from the answer's headline; empty if there is none."""
     if answer.half_upgraded and answer.in_headline.upgrade:
         # Without the names of nodes, many systems share this cause.
         return say_supported_meanwhile(answer.half_upgraded)
@@ -95,17 +106,23 @@ def _describe_doubt(answer: Answer) -> str:
 
 
 def _describe_gap(answer: Answer) -> str:
-    """Return the headline. Software without dates has one wording in all rows, so return what the headline says apart from that."""
+    """Return what is missing for an answer, which is usually its headline.
+
+    Software without known end dates gets the same remark in every row ("no dates for Intranet"). So if the headline names such
+    software, prefer whatever else is missing.
+    """
     software = answer.undated_software
     if answer.is_unknown_only_for_software:
         return describe_undated(software)
     if not any(name in answer.headline for name in software):
         return answer.headline
-    if unchecked := [name for name in answer.unchecked if name not in software]:
+    unchecked = [name for name in answer.unchecked if name not in software]
+    if unchecked:
         return f"No rule here covers {joined(unchecked, 'or')}"
-    # The question is about the ambiguous words.
-    if unread := [words for words in answer.not_understood if words not in (*software, *answer.ambiguous)]:
-        return f"not recognised: {joined(unread)}"
+    # Ambiguous words are left to the question below, which is about them.
+    unrecognised = [words for words in answer.not_understood if words not in (*software, *answer.ambiguous)]
+    if unrecognised:
+        return f"not recognised: {joined(unrecognised)}"
     if answer.status == OPEN and answer.questions:
         return f"{LABELS[OPEN]}: {answer.questions[0].text}"
     return answer.headline
@@ -115,7 +132,9 @@ def _remark_on_software(answer: Answer, doubt: str) -> tuple[str, ...]:
     remark = describe_undated(answer.undated_software)
     if not remark:
         return ()
-    return (sentence(remark) if doubt.endswith("?") else remark,)
+    if doubt.endswith("?"):
+        return (sentence(remark),)  # After a question, the remark starts a new sentence.
+    return (remark,)
 
 
 def _describe_condition(answer: Answer) -> str:
@@ -125,8 +144,11 @@ def _describe_condition(answer: Answer) -> str:
 
 
 def _list_ends(answer: Answer) -> tuple[ComingEnd, ...]:
-    """Return the ends that can decide the group, the earliest first."""
-    ends = [end for end in answer.deadlines if end.ends_support or end.day == answer.until]
+    """Return the ends that can make a system "Ends soon", the earliest first. `answer.until` is the last day on which the answer holds."""
+    ends = []
+    for deadline in answer.deadlines:
+        if deadline.ends_support or deadline.day == answer.until:
+            ends.append(deadline)
     if answer.until and all(answer.until < end.day for end in ends):
         return (ComingEnd(answer.until, f"On {day_in_words(answer.until)}, {answer.ends}"),)
     of_hosts = host_fields() if any(end.field == SYSTEM for end in ends) else frozenset()

@@ -1,6 +1,10 @@
-"""SARIF 2.1.0 for GitHub code scanning: one result for each alert of the answer.
+"""Renders the check of a system (a `Judgement`) as SARIF 2.1.0, which GitHub code scanning shows as alerts on files.
 
-With only some documents selected, the results are the failed and undecided rules; with `full`, all rules.
+The results come from one of two places:
+
+- Usually from the answer, which is what a person reads: one result for each problem or open question (see `alerts.py`).
+- With `full`, or if only some documents were checked, from the vendors' strict verdicts, which assume nothing: one result for each
+  finding, the outcome of one vendor rule (a "clause").
 
 Code scanning rejects a whole upload if one result has no file, shows results of every kind as alerts, and ignores suppressions
 (github/codeql-action issues 1738 and 2459). So every result has a location, and passed, inapplicable and waived rules appear only with
@@ -10,7 +14,7 @@ Code scanning rejects a whole upload if one result has no file, shows results of
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from hashlib import sha256
 from importlib.metadata import PackageNotFoundError, version
 from typing import Any
@@ -22,25 +26,22 @@ from supportable.answer.judgement import Judgement, not_judged
 from supportable.answer.output.json import plain_stack
 from supportable.errors import SupportableError
 from supportable.evidence.output.formatting import collect, shown
-from supportable.facts.fact import USER_INPUT, Source
 from supportable.pages.json_text import indented
 from supportable.pages.words import printable
 from supportable.policy.engine.clauses import Clause, Level, Pack
-from supportable.policy.engine.evaluate import Read
 from supportable.report.alerts import NO_ANSWER, NO_FACT, OWN_RULES, Alert, alerts_of, is_answered, not_checked, of_involved, unaccepted
 from supportable.report.content import advice_state, subject_of
+from supportable.report.sarif_locations import ROOT, SystemFiles, artifact_location, locate_error, location_keys
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.waivers import WaiverStatus
 from supportable.verdict.words import answer_for_programs, cited, named, rows_beside
 
 JUDGED = ("requirement", "recommendation")
+"""The kinds of clause that a system can meet or fail."""
 _SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
-_BASE = "%SRCROOT%"
-"""What GitHub calls the root of a repository (docs.github.com, SARIF support for code scanning)."""
 
-RESULTS_MAX, LOCATIONS_MAX = 5000, 100
-"""Code scanning shows no more than these, and rejects a run with 25,000 results or a result with 1,000 locations (docs.github.com,
-"SARIF results exceed one or more limits")."""
+RESULTS_MAX = 5000
+"""Code scanning shows no more, and rejects a run with 25,000 (docs.github.com, "SARIF results exceed one or more limits")."""
 
 _SEVERITY = ("error", "warning", "note", "none")
 _LEVELS = {Level.UNSUPPORTED: "error", Level.LIMITED: "warning", Level.FULL: "note"}
@@ -56,7 +57,7 @@ def render(
     judgement: Judgement, full: bool = False, places: Mapping[str, str] | None = None, outcome: GateResult | None = None, path: str = ""
 ) -> str:
     """Return the SARIF log of one deployment; the arguments are those of `run_of`."""
-    return _log(run_of(judgement, full, places or {}, outcome, path))
+    return _write_log(run_of(judgement, full, places or {}, outcome, path))
 
 
 def run_of(judgement: Judgement, full: bool, places: Mapping[str, str], outcome: GateResult | None, path: str) -> dict[str, Any]:
@@ -65,38 +66,34 @@ def run_of(judgement: Judgement, full: bool, places: Mapping[str, str], outcome:
     `places` maps evidence files to their paths in the repository, and `outcome` is the status behind the exit code. `path` is the
     deployment's own path there, if any: it identifies the deployment, because names need not be unique.
     """
-    where, answer = _Locations(judgement, places, path), judgement.answer
-    answered = is_answered(judgement) and not full
-    rules, results = _of_answer(judgement, where) if answered else _of_clauses(judgement, where, full=full)
-    unchecked = not_checked(judgement) if answered else not_judged(judgement)
-    notifications = list(_notifications(of_involved(judgement) if answered else judgement, unchecked, where, outcome))
+    files, answer = SystemFiles(judgement, places, path), judgement.answer
+    if is_answered(judgement) and not full:
+        rules, results = _convert_answer(judgement, files)
+        notifications = list(_notifications(of_involved(judgement), not_checked(judgement), files, outcome))
+    else:
+        rules, results = _convert_verdicts(judgement, files, full=full)
+        notifications = list(_notifications(judgement, not_judged(judgement), files, outcome))
     if answer is not None:
         headline = answer.headline
     elif judgement.empty:
         headline = NO_FACT
     else:
         headline = ""
-    summary = answer and _answer_summary(answer)
-    category = path if path not in ("", ".") else judgement.deployment.name.replace("/", "-")
-    return {
-        "properties": {
-            "answer": summary,
-            "deployment": judgement.deployment.name,
-            "path": path or None,
-            "asOf": judgement.as_of,
-            "known": judgement.known,
-            "verdicts": [_summary(verdict) for verdict in judgement.verdicts],
-        },
-        # Code scanning treats runs of one category as versions of one analysis, so each deployment needs its own.
-        "automationDetails": {"id": f"supportable/{printable(category)}/", **({"description": _message(headline)} if headline else {})},
-        **_run(rules, results, notifications, successful=all(entry["level"] != "error" for entry in notifications)),
+    properties = {
+        "answer": _answer_summary(answer) if answer else None,
+        "deployment": judgement.deployment.name,
+        "path": path or None,
+        "asOf": judgement.as_of,
+        "known": judgement.known,
+        "verdicts": [_verdict_summary(verdict) for verdict in judgement.verdicts],
     }
-
-
-def locate_error(path: str, error: SupportableError) -> Source:
-    """Return the line of the first mistake if that is in the file itself, or else the first line."""
-    line = error.place.line if error.place is not None and error.place.file == path.rpartition("/")[2] else None
-    return Source(path, line or 1)
+    # Code scanning treats runs of one category as versions of one analysis, so each deployment needs its own.
+    category = path if path not in ("", ".") else judgement.deployment.name.replace("/", "-")
+    automation: dict[str, Any] = {"id": f"supportable/{printable(category)}/"}
+    if headline:
+        automation["description"] = _message(headline)
+    successful = all(entry["level"] != "error" for entry in notifications)
+    return {"properties": properties, "automationDetails": automation, **_make_run(rules, results, notifications, successful=successful)}
 
 
 def failed_run(path: str, error: SupportableError) -> dict[str, Any]:
@@ -107,14 +104,17 @@ def failed_run(path: str, error: SupportableError) -> dict[str, Any]:
         "kind": "fail",
         "level": "error",
         "message": _message(f"Could not be checked: {'; '.join(str(error).splitlines())}"),
-        "locations": [{"physicalLocation": {"artifactLocation": _artifact(path), "region": {"startLine": line}}}],
+        "locations": [{"physicalLocation": {"artifactLocation": artifact_location(path), "region": {"startLine": line}}}],
     }
-    return {"properties": {"answer": None, "path": path}, **_run([_rule_of(Alert(NO_ANSWER, ""))], [result], [], successful=False)}
+    return {
+        "properties": {"answer": None, "path": path},
+        **_make_run([_rule_of_alert(Alert(NO_ANSWER, ""))], [result], [], successful=False),
+    }
 
 
 def render_failure(path: str, error: SupportableError) -> str:
     """Return the log of a check that ended with an error."""
-    return _log({"automationDetails": {"id": f"supportable/{printable(path)}/"}, **failed_run(path, error)})
+    return _write_log({"automationDetails": {"id": f"supportable/{printable(path)}/"}, **failed_run(path, error)})
 
 
 def render_together(runs: Sequence[Mapping[str, Any]]) -> str:
@@ -123,40 +123,49 @@ def render_together(runs: Sequence[Mapping[str, Any]]) -> str:
     The run has no category, so the uploader sets it. It is always marked successful: code scanning discards the results of any other.
     """
     rules = {rule["id"]: rule for run in runs for rule in run["tool"]["driver"]["rules"]}
-    results = sorted((result for run in runs for result in run["results"]), key=lambda result: _SEVERITY.index(result["level"]))
+    results = [result for run in runs for result in run["results"]]
+    results.sort(key=lambda result: _SEVERITY.index(result["level"]))
     notifications = [entry for run in runs for entry in run["invocations"][0]["toolExecutionNotifications"]]
     if len(results) > RESULTS_MAX:
         text = f"Only the {RESULTS_MAX} most severe of {len(results)} results are included."
         notifications.insert(0, _notification("not-judged", "warning", text))
     positions = {rule: position for position, rule in enumerate(rules)}
     results = [{**result, "ruleIndex": positions[result["ruleId"]]} for result in results[:RESULTS_MAX]]
-    deployments = [{key: value for key, value in run["properties"].items() if key != "verdicts"} for run in runs]
-    merged = _run(list(rules.values()), results, notifications[:RESULTS_MAX], successful=True)
-    return _log({"properties": {"deployments": deployments}, **merged})
+    deployments = []
+    for run in runs:
+        deployments.append({key: value for key, value in run["properties"].items() if key != "verdicts"})
+    merged = _make_run(list(rules.values()), results, notifications[:RESULTS_MAX], successful=True)
+    return _write_log({"properties": {"deployments": deployments}, **merged})
 
 
-def _run(
+def _make_run(
     rules: list[dict[str, Any]], results: list[dict[str, Any]], notifications: list[dict[str, Any]], *, successful: bool
 ) -> dict[str, Any]:
     return {
         "tool": {"driver": _driver(rules)},
-        "originalUriBaseIds": {_BASE: {"description": _message("The root of the repository, or the folder in which the command ran.")}},
+        "originalUriBaseIds": {ROOT: {"description": _message("The root of the repository, or the folder in which the command ran.")}},
         "invocations": [{"executionSuccessful": successful, "toolExecutionNotifications": notifications}],
         "results": results,
     }
 
 
-def _log(run: Mapping[str, Any]) -> str:
+def _write_log(run: Mapping[str, Any]) -> str:
     return indented({"$schema": _SCHEMA, "version": "2.1.0", "runs": [run]})
 
 
-def _of_clauses(judgement: Judgement, where: _Locations, *, full: bool) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
+def _convert_verdicts(judgement: Judgement, files: SystemFiles, *, full: bool) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
     """Return the rules and results of the strict verdicts."""
-    every = [(verdict, finding) for verdict in judgement.verdicts for finding in verdict.findings if finding.clause.kind in JUDGED]
     waived = {status.waiver.clause for status in judgement.waivers if status.counts}
-    findings = [pair for pair in every if full or (_kind(pair[1]) in ("fail", "open") and pair[1].clause.id not in waived)]
-    results = [_result(judgement, verdict, finding, index, where) for index, (verdict, finding) in enumerate(findings)]
-    return [_rule(finding.clause, finding.pack) for _, finding in findings], results
+    rules: list[dict[str, Any]] = []
+    results: list[dict[str, Any]] = []
+    for verdict in judgement.verdicts:
+        for finding in verdict.findings:
+            if finding.clause.kind not in JUDGED:
+                continue
+            if full or (_kind(finding) in ("fail", "open") and finding.clause.id not in waived):
+                results.append(_result_of_finding(judgement, verdict, finding, len(rules), files))
+                rules.append(_rule_of_clause(finding.clause, finding.pack))
+    return rules, results
 
 
 def _answer_summary(answer: Answer) -> dict[str, Any]:
@@ -170,71 +179,44 @@ def _answer_summary(answer: Answer) -> dict[str, Any]:
     }
 
 
-def _of_answer(judgement: Judgement, where: _Locations) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
+def _convert_answer(judgement: Judgement, files: SystemFiles) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
     """Return the rules and results of the answer."""
     alerts = alerts_of(judgement)
-    rules = {alert.rule: _rule_of(alert) for alert in alerts}
+    rules = {alert.rule: _rule_of_alert(alert) for alert in alerts}
     results = []
     seen: Counter[str] = Counter()
     for alert in alerts:
-        finding = alert.finding
-        within: tuple[str, ...] = (alert.about,)
-        if finding:
-            # A rule fails once for each group of nodes. Code scanning would merge results with one fingerprint.
-            within = (finding.pack.issuer, finding.pack.id, *([str(seen[alert.rule])] if seen[alert.rule] else []))
+        identity: tuple[str, ...] = (alert.about,)
+        if alert.finding:
+            identity = (alert.finding.pack.issuer, alert.finding.pack.id)
+            # A rule fails once for each group of nodes. Code scanning would merge results with one fingerprint, so repeats are numbered.
+            if seen[alert.rule]:
+                identity += (str(seen[alert.rule]),)
             seen[alert.rule] += 1
+        if alert.level:
+            kind, level = "fail", _LEVELS[Level[alert.level.upper()]]
+        else:
+            kind, level = "open", "none"
         result = {
             "ruleId": alert.rule,
             "ruleIndex": list(rules).index(alert.rule),
-            "kind": "fail" if alert.level else "open",
-            "level": _LEVELS[Level[alert.level.upper()]] if alert.level else "none",
+            "kind": kind,
+            "level": level,
             "message": _message(" ".join((alert.text, *alert.details))),
-            "partialFingerprints": _fingerprints(where, within, alert.rule),
+            "partialFingerprints": _fingerprints(files, identity, alert.rule),
             "properties": {"issuer": alert.problem.issuer, "outcome": "false"} if alert.problem else {"issuer": "", "outcome": "unknown"},
         }
-        results.append(result | _located(_reads(finding) if finding else (), where))
+        results.append(result | location_keys(alert.finding, files))
     return list(rules.values()), results
 
 
-def locate_finding(judgement: Judgement, finding: Finding | None, places: Mapping[str, str]) -> Source | None:
-    """Return the file and line at which a result is shown: its first fact, or else the start of the first file."""
-    first = _Locations(judgement, places, "").first
-    sources = (source for read in (_reads(finding) if finding else ()) for source in read.fact.sources if source.file != USER_INPUT)
-    source = next(sources, Source(first) if first else None)
-    return Source(places.get(source.file, source.file), source.line or 1) if source else None
-
-
-def _rule_of(alert: Alert) -> dict[str, Any]:
+def _rule_of_alert(alert: Alert) -> dict[str, Any]:
     if alert.finding is not None:
         # Code scanning uses the short description as the title of the alert.
         clause = alert.finding.clause
-        return _rule(clause, alert.finding.pack) | {"shortDescription": _message(f"Not met: {clause.says}")}
+        return _rule_of_clause(clause, alert.finding.pack) | {"shortDescription": _message(f"Not met: {clause.says}")}
     text = _message(OWN_RULES.get(alert.rule, alert.text))
     return {"id": alert.rule, "shortDescription": text, "fullDescription": text, "help": text, "defaultConfiguration": {"level": "note"}}
-
-
-class _Locations:
-    """The paths of a deployment's files. A fact without a source is reported at `first`: the deployment file, else the first file."""
-
-    def __init__(self, judgement: Judgement, places: Mapping[str, str], path: str) -> None:
-        self._places = places
-        self.identity = path or judgement.deployment.name
-        written = [file for file, reader in judgement.read if reader == "deployment-file"]
-        files = [*written, *(file for file, _ in judgement.read), *(unread.file for unread in judgement.unread)]
-        self.first = files[0] if files else path or None
-
-    def artifact(self, file: str) -> dict[str, Any]:
-        """Return the location of an evidence file."""
-        return _artifact(self._places.get(file, file))
-
-    def physical(self, source: Source) -> dict[str, Any]:
-        """Return the location of a line; line 1 if it is unknown, because viewers show only results that have one."""
-        return {"artifactLocation": self.artifact(source.file), "region": {"startLine": max(1, source.line or 1)}}
-
-
-def _artifact(path: str) -> dict[str, Any]:
-    """Return a path as a URI reference below the root; a colon must not look like a scheme."""
-    return {"uri": quote(path.replace("\\", "/").lstrip("/").encode("utf-8", "surrogatepass"), safe="/"), "uriBaseId": _BASE}
 
 
 def _driver(rules: list[dict[str, Any]]) -> dict[str, Any]:
@@ -248,10 +230,10 @@ def _driver(rules: list[dict[str, Any]]) -> dict[str, Any]:
     return driver
 
 
-def _rule(clause: Clause, pack: Pack) -> dict[str, Any]:
+def _rule_of_clause(clause: Clause, pack: Pack) -> dict[str, Any]:
     document = pack.document(clause.citation.document)
-    quote_, place = cited(clause, pack)
-    help_text = f"{clause.says} Source: {place}; {document.title}." + (f" It says: “{quote_}”." if quote_ else "")
+    quotation, place = cited(clause, pack)
+    help_text = f"{clause.says} Source: {place}; {document.title}." + (f" It says: “{quotation}”." if quotation else "")
     rule: dict[str, Any] = {
         "id": clause.id,
         "shortDescription": _message(clause.says),
@@ -272,45 +254,39 @@ def _rule(clause: Clause, pack: Pack) -> dict[str, Any]:
 
 
 def _level(clause: Clause, pack: Pack) -> str:
+    """Return the SARIF level of a failure. `caps` names the vendor's grade of support that remains after it, if the rule lowers that."""
     return "note" if clause.caps is None else _LEVELS[pack.tier(clause.caps).level]
 
 
 def _kind(finding: Finding) -> str:
-    """`open`: evaluated without enough facts; `informational`: unknown, but it cannot fail."""
+    """Return the SARIF kind: `open` if facts are missing, but `informational` if the rule cannot fail whatever they are."""
     if finding.harmless:
         return "informational"
     return {"false": "fail", "true": "pass", "unknown": "open", "not-applicable": "notApplicable"}[finding.outcome]
 
 
-def _result(judgement: Judgement, verdict: Verdict, finding: Finding, index: int, where: _Locations) -> dict[str, Any]:
+def _result_of_finding(judgement: Judgement, verdict: Verdict, finding: Finding, index: int, files: SystemFiles) -> dict[str, Any]:
     kind = _kind(finding)
     result: dict[str, Any] = {
         "ruleId": finding.clause.id,
         "ruleIndex": index,
         "kind": kind,
         "level": _level(finding.clause, finding.pack) if kind == "fail" else "none",
-        "message": _message(_describe(finding)),
-        "partialFingerprints": _fingerprints(where, (verdict.issuer, finding.pack.id), finding.clause.id),
+        "message": _message(_describe_finding(finding)),
+        "partialFingerprints": _fingerprints(files, (verdict.issuer, finding.pack.id), finding.clause.id),
         "properties": {"issuer": verdict.issuer, "outcome": finding.outcome},
     }
     if judgement.waivers:
         # SARIF 3.27.23: where one result says whether it is suppressed, all do.
-        result["suppressions"] = [
-            _suppression(status) for status in judgement.waivers if status.counts and status.waiver.clause == finding.clause.id
-        ]
-    return result | _located(_reads(finding), where)
+        valid_waivers = [status for status in judgement.waivers if status.counts]
+        result["suppressions"] = [_suppression(status) for status in valid_waivers if status.waiver.clause == finding.clause.id]
+    return result | location_keys(finding, files)
 
 
-def _fingerprints(where: _Locations, within: tuple[str, ...], rule: str) -> dict[str, str]:
-    mark = "\0".join((where.identity, *within, rule))
+def _fingerprints(files: SystemFiles, within: tuple[str, ...], rule: str) -> dict[str, str]:
+    """Return the hash by which code scanning recognises the same alert in a later run."""
+    mark = "\0".join((files.identity, *within, rule))
     return {"supportableClause/v1": sha256(mark.encode("utf-8", "surrogatepass")).hexdigest()}
-
-
-def _located(reads: Iterable[Read], where: _Locations) -> dict[str, Any]:
-    # SARIF: more than one location only when all must change at once; the others are related.
-    locations = [*_locations(reads, where)][:LOCATIONS_MAX]
-    related = [{"id": number, **location} for number, location in enumerate(locations[1:], 1)]
-    return {key: places for key, places in (("locations", locations[:1]), ("relatedLocations", related)) if places}
 
 
 def _suppression(status: WaiverStatus) -> dict[str, Any]:
@@ -319,7 +295,7 @@ def _suppression(status: WaiverStatus) -> dict[str, Any]:
     return {"kind": "external", "status": "accepted", "justification": printable(text)}
 
 
-def _describe(finding: Finding) -> str:
+def _describe_finding(finding: Finding) -> str:
     """Return the message. Its first sentence states the outcome, because viewers may show nothing else."""
     clause = finding.clause
     state = {"true": "met", "false": "failed", "unknown": "not checked", "not-applicable": "does not apply"}[finding.outcome]
@@ -335,51 +311,24 @@ def _describe(finding: Finding) -> str:
     rows = rows_beside(finding) if clause.kind == "requirement" else ()
     sentences += [f"{row[0].upper()}{row[1:]}." for row in rows]
     facts = [f"{named(read)} = {shown(read.fact)}" for read in finding.facts]
-    sentences += [f"Facts: {'; '.join(facts)}."] if facts else []
     missing = [named(read) for read in finding.missing]
-    sentences += [f"Missing: {'; '.join(missing)}."] if missing else []
     hints = list(dict.fromkeys(collect(read.field) for read in finding.missing))
-    sentences += [f"How to get it: {'; '.join(hints)}."] if hints else []
+    for title, entries in (("Facts", facts), ("Missing", missing), ("How to get it", hints)):
+        if entries:
+            sentences.append(f"{title}: {'; '.join(entries)}.")
     return " ".join(sentences)
 
 
-def _reads(finding: Finding) -> list[Read]:
-    """Return the facts of a finding, most relevant first: those of the requirement, then those of its scope."""
-    used = dict.fromkeys([*finding.missing, *finding.facts])
-    if not finding.error and finding.outcome != "not-applicable":
-        applies, requires = finding.evaluations()
-        used = dict.fromkeys(read for read in (*requires.reads, *applies.reads) if read in used)
-    return sorted(used, key=lambda read: not read.fact.sources)
-
-
-def _locations(reads: Iterable[Read], where: _Locations) -> Iterator[dict[str, Any]]:
-    """Yield the locations of facts, each file and line once. Facts without a source are listed at the first file."""
-    seen: set[tuple[str, int | None]] = set()
-    names: list[dict[str, str]] = []
-    for read in reads:
-        logical = {"fullyQualifiedName": printable(named(read))}
-        # An inferred fact is in no file. Only a question, which has no file at all, keeps that place.
-        sources = [source for source in read.fact.sources if source.file != USER_INPUT or where.first is None]
-        for source in sources:
-            if (source.file, source.line) not in seen:
-                seen.add((source.file, source.line))
-                yield {"physicalLocation": where.physical(source), "logicalLocations": [logical]}
-        if not sources:
-            names.append(logical)
-    if (names or not seen) and where.first is not None:
-        place: dict[str, Any] = {"physicalLocation": where.physical(Source(where.first))}
-        yield {**place, "logicalLocations": names} if names else place
-
-
 def _notifications(
-    judgement: Judgement, unchecked: Sequence[tuple[str, str]], where: _Locations, outcome: GateResult | None
+    judgement: Judgement, unchecked: Sequence[tuple[str, str]], files: SystemFiles, outcome: GateResult | None
 ) -> Iterator[dict[str, Any]]:
+    """Yield what the user should know beside the results: unaccepted assumptions, unread files, void waivers, gaps and broken rules."""
     if reason := unaccepted(judgement, outcome):
         yield _notification("assumptions", "warning", reason)
     for unread in judgement.unread:
         yield {
             **_notification("unread-file", "warning", f"Not read: {unread.file}: {unread.reason}"),
-            "locations": [{"physicalLocation": {"artifactLocation": where.artifact(unread.file)}}],
+            "locations": [{"physicalLocation": {"artifactLocation": files.artifact(unread.file)}}],
         }
     for status in judgement.waivers:
         if not status.counts:
@@ -406,7 +355,7 @@ def _message(text: str) -> dict[str, str]:
     return {"text": plain.replace("[", "\\[").replace("]", "\\]") if "](" in plain else plain}
 
 
-def _summary(verdict: Verdict) -> dict[str, Any]:
+def _verdict_summary(verdict: Verdict) -> dict[str, Any]:
     return {
         "issuer": verdict.issuer,
         "applies": verdict.applies,

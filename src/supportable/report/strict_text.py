@@ -1,4 +1,9 @@
-"""Renders strict verdicts as text: whole for single documents, and in brief below an answer."""
+"""Renders strict verdicts as terminal text. A strict verdict is one vendor's result when nothing is assumed about missing facts.
+
+`render` writes the whole report, for a check of selected documents. `summarise_verdicts` writes the short form that ends `check --full`.
+Both only lay out a `Report`, whose parts `content_parts.py` explains. The numbers after `width` in `wrap_lines` are the indents of
+the first line and of the following ones.
+"""
 
 from __future__ import annotations
 
@@ -15,142 +20,152 @@ from supportable.report.content_parts import FactLine, Gap, IssuerReport, Reason
 _PLACES_MAX = 4
 _OPEN_MAX = _DECIDING_MAX = 12
 _AGAINST_MAX = 4
-_DEPTH = {"full": 0, "limited": 1, "unsupported": 2}
+_BOLD = "1"
+_SEVERITY = {"full": 0, "limited": 1, "unsupported": 2}
 
 
 def render(page: Report, width: int, paint: Paint) -> str:
     """Return each vendor's level, failures, unchecked rules and responsibilities."""
-    lines = [*_answer(page, width, paint)]
-    for title, part in (
-        ("Reasons", _why),
-        ("Not checked", _open),
-        ("Recommended", _recommended),
-        ("Responsibilities", _duties),
-        ("Vendor notes", _not_claimed),
+    lines = list(_write_opening(page, width, paint))
+    shown, certain = _shown_vendors(page), _certain_vendors(page)
+    for title, write_section, vendors in (
+        ("Reasons", _write_reasons, shown),
+        ("Not checked", _write_unchecked, shown),
+        ("Recommended", _write_recommendations, certain),
+        ("Responsibilities", _write_duties, certain),
+        ("Vendor notes", _write_vendor_notes, certain),
     ):
-        vendors = _sure(page) if part in _LATER else _shown(page)
-        bodies = [(opinion.issuer, list(part(opinion, width))) for opinion in vendors]
-        bodies = [(issuer, body) for issuer, body in bodies if body]
-        if bodies:
-            lines += ["", paint(title, "1")]
-        for issuer, body in bodies:
-            lines += [*([f" {issuer}"] if len(_shown(page)) > 1 else []), *body]
+        section = []
+        for vendor in vendors:
+            body = list(write_section(vendor, width))
+            if body and len(shown) > 1:
+                section.append(f" {vendor.issuer}")
+            section += body
+        if section:
+            lines += ["", paint(title, _BOLD), *section]
     if page.waivers:
-        lines += ["", paint("Waivers", "1"), *(line for waiver in page.waivers for line in _waived(waiver, width))]
+        lines += ["", paint("Waivers", _BOLD), *(line for waiver in page.waivers for line in _describe_waiver(waiver, width))]
     left_out = [line for what, reason in page.skipped for line in wrap_lines(f"{what}: {reason}", width, 2, 4)]
     if left_out:
-        lines += ["", paint("Skipped", "1"), *left_out]
-    return "\n".join([*lines, "", *_judged(page, width)]) + "\n"
+        lines += ["", paint("Skipped", _BOLD), *left_out]
+    return "\n".join([*lines, "", *_write_totals(page, width)]) + "\n"
 
 
 def summarise_verdicts(page: Report, width: int, paint: Paint) -> Iterator[str]:
     """Yield each vendor's level, its failed rules, and what the evidence left in doubt."""
     problems = {problem.clause for problem in page.answer.findings} if page.answer else set()
-    for opinion in page.opinions:
-        if opinion.tone == "silent":
-            yield from wrap_lines(f"{opinion.issuer}: none of its requirements applies", width, 2, 4)
+    for vendor in page.opinions:
+        if vendor.tone == "silent":
+            yield from wrap_lines(f"{vendor.issuer}: none of its requirements applies", width, 2, 4)
             continue
-        yield from ("  " + line for line in _state_level(opinion, width - 2, paint))
-        yield from ("  " + line for line in _summarise_reasons(opinion, problems, width - 2))
+        yield from ("  " + line for line in _state_level(vendor, width - 2, paint))
+        yield from ("  " + line for line in _summarise_reasons(vendor, problems, width - 2))
     if page.opinions:
         yield from wrap_lines("Every rule's result, with its facts: `--format markdown`.", width, 2, 4)
 
 
-def _summarise_reasons(opinion: IssuerReport, problems: Collection[str], width: int) -> Iterator[str]:
-    failures = [reason for reason in opinion.why if reason.leaves]
+def _summarise_reasons(vendor: IssuerReport, problems: Collection[str], width: int) -> Iterator[str]:
+    failures = [reason for reason in vendor.why if reason.leaves]
     # The answer can have a problem, such as an end of support, whose rule may not apply in the strict view.
-    possible = [reason for reason in opinion.open if reason.against and reason.clause in problems]
+    would_fail = [reason for reason in vendor.open if reason.against]
+    possible = [reason for reason in would_fail if reason.clause in problems]
     for reason in (*failures, *possible):
         condition = ", if it applies" if reason.against else ""
-        yield from wrap_lines(f"{reason.clause}{condition}: {_left(reason)}", width, 2, 6)
+        yield from wrap_lines(f"{reason.clause}{condition}: {_remaining_level(reason)}", width, 2, 6)
         for row in reason.beside:
             yield from wrap_lines(row, width, 4, 6)
-    for reason in opinion.open:
+    for reason in vendor.open:
         if reason.error:
             yield from wrap_lines(f"{reason.clause} could not be evaluated: {reason.error}", width, 2, 4)
-    if doubts := _find_doubts(opinion):
+    if doubts := _find_doubts(vendor):
         yield "  The evidence does not settle:"
-        yield from _missing(doubts, width)
+        yield from _list_gaps(doubts, width)
 
 
-def _find_doubts(opinion: IssuerReport) -> tuple[Gap, ...]:
+def _find_doubts(vendor: IssuerReport) -> tuple[Gap, ...]:
     """Return the missing facts that the evidence mentioned but did not settle."""
-    return tuple(dict.fromkeys(gap for reason in opinion.open for gap in reason.missing if gap.reasons))
+    gaps = [gap for reason in vendor.open for gap in reason.missing]
+    return tuple(dict.fromkeys(gap for gap in gaps if gap.reasons))
 
 
-def _shown(page: Report) -> tuple[IssuerReport, ...]:
+def _shown_vendors(page: Report) -> tuple[IssuerReport, ...]:
     """Return the vendors whose rules may apply, or all vendors if there are none."""
-    return tuple(opinion for opinion in page.opinions if opinion.tone != "silent") or page.opinions
+    involved = tuple(vendor for vendor in page.opinions if vendor.tone != "silent")
+    return involved or page.opinions
 
 
-def _sure(page: Report) -> tuple[IssuerReport, ...]:
+def _certain_vendors(page: Report) -> tuple[IssuerReport, ...]:
     """Return the vendors whose advice and duties are shown: of several, only those whose rules certainly apply."""
-    shown = _shown(page)
-    return shown if len(shown) == 1 else tuple(opinion for opinion in shown if opinion.applies)
+    shown = _shown_vendors(page)
+    if len(shown) == 1:
+        return shown
+    return tuple(vendor for vendor in shown if vendor.applies)
 
 
-def _silent(page: Report) -> tuple[IssuerReport, ...]:
+def _uninvolved_vendors(page: Report) -> tuple[IssuerReport, ...]:
     """Return the vendors that are only listed by name."""
-    shown = _shown(page)
-    return tuple(opinion for opinion in page.opinions if opinion not in shown)
+    shown = _shown_vendors(page)
+    return tuple(vendor for vendor in page.opinions if vendor not in shown)
 
 
-def _answer(page: Report, width: int, paint: Paint) -> Iterator[str]:
+def _write_opening(page: Report, width: int, paint: Paint) -> Iterator[str]:
     yield from wrap_lines(f"{page.deployment}, {page.day}", width, 0, 2)
     yield ""
     if page.empty:
         yield from wrap_lines("NOTHING TO CHECK: no facts were found", width, 0, 2)
         yield from (line for file, reason in page.unread for line in wrap_lines(f"{file}: {reason}", width, 2, 4))
-        yield from [""] if page.unread else []
+        if page.unread:
+            yield ""
         advice = "Run `supportable collect` on a node (`supportable collect --script list` shows the products it queries)"
         yield from wrap_lines(f"{advice}. For other products, `supportable init` creates a file to fill in.", width, 2, 2)
         return
     if not page.opinions:
         yield "no rule applies"
-    for opinion in _shown(page):
-        yield from _state_level(opinion, width, paint)
-    others = [opinion.issuer for opinion in _silent(page)]
+    for vendor in _shown_vendors(page):
+        yield from _state_level(vendor, width, paint)
+    others = [vendor.issuer for vendor in _uninvolved_vendors(page)]
     if others:
         yield from wrap_lines(f"Not involved: {', '.join(others)}", width, 0, 2)
 
 
-def _state_level(opinion: IssuerReport, width: int, paint: Paint) -> Iterator[str]:
-    level = f"{opinion.issuer}: {opinion.answer}"
-    if opinion.own_words:
-        level += f" - {opinion.issuer} says: {opinion.label}"
-    elif opinion.applies:
-        level += f" - {opinion.label}"
+def _state_level(vendor: IssuerReport, width: int, paint: Paint) -> Iterator[str]:
+    level = f"{vendor.issuer}: {vendor.answer}"
+    if vendor.own_words:
+        level += f" - {vendor.issuer} says: {vendor.label}"
+    elif vendor.applies:
+        level += f" - {vendor.label}"
     first, *rest = wrap_lines(level, width, 0, 2)
-    yield first.replace(opinion.answer, paint(opinion.answer, f"1;{COLOURS[opinion.tone]}"), 1)
+    yield first.replace(vendor.answer, paint(vendor.answer, f"1;{COLOURS[vendor.tone]}"), 1)
     yield from rest
-    yield from wrap_lines(opinion.without_waivers, width, 2, 2)
+    yield from wrap_lines(vendor.without_waivers, width, 2, 2)
 
 
-def _why(opinion: IssuerReport, width: int) -> Iterator[str]:
-    for reason in opinion.why:
+def _write_reasons(vendor: IssuerReport, width: int) -> Iterator[str]:
+    """Yield the failed rules, or else those that are met; why no rule applies, if so; and contradictions between documents."""
+    for reason in vendor.why:
         if reason.leaves:
             yield from wrap_lines(f"FAIL {reason.says}", width, 2, 7)
-            yield from wrap_lines(f"{reason.clause}: {_left(reason)}", width, 4, 6)
+            yield from wrap_lines(f"{reason.clause}: {_remaining_level(reason)}", width, 4, 6)
         else:
             yield from wrap_lines(f"ok   {reason.clause}", width, 2, 7)
-        yield from _cited(reason, width)
-        yield from _facts(reason.facts, width)
-    if opinion.because:
-        yield from wrap_lines(f"no rule of {opinion.issuer} applies, because of", width, 2, 4)
-        yield from _facts(opinion.because, width)
-    for contradiction in opinion.contradictions:
+        yield from _cite_rule(reason, width)
+        yield from _list_facts(reason.facts, width)
+    if vendor.because:
+        yield from wrap_lines(f"no rule of {vendor.issuer} applies, because of", width, 2, 4)
+        yield from _list_facts(vendor.because, width)
+    for contradiction in vendor.contradictions:
         yield from wrap_lines(
             f"two documents disagree; {contradiction.yielding} says otherwise: {contradiction.yielding_says}", width, 2, 4
         )
         yield from wrap_lines(f"{contradiction.prevailing} takes precedence ({contradiction.rule}): {contradiction.why}", width, 4, 4)
 
 
-def _left(reason: Reason) -> str:
+def _remaining_level(reason: Reason) -> str:
     """Return the level that remains after a failure, with the vendor's wording for it."""
     return f"{reason.status} ({reason.label})"
 
 
-def _cited(reason: Reason, width: int) -> Iterator[str]:
+def _cite_rule(reason: Reason, width: int) -> Iterator[str]:
     if reason.quote or not reason.leaves:
         yield from wrap_lines(f'"{reason.quote}"' if reason.quote else reason.says, width, 4, 5)
     yield from wrap_lines(reason.place, width, 4, 4)
@@ -160,56 +175,65 @@ def _cited(reason: Reason, width: int) -> Iterator[str]:
         yield from wrap_lines(f"the rule could not be evaluated: {reason.error}", width, 4, 4)
 
 
-def _facts(facts: tuple[FactLine, ...], width: int) -> Iterator[str]:
+def _list_facts(facts: tuple[FactLine, ...], width: int) -> Iterator[str]:
     for fact in facts:
         items = [place.item for place in fact.places if place.item]
-        yield from wrap_lines(f"{fact.name}{_of(items)} = {fact.value}", width, 4, 6)
+        yield from wrap_lines(f"{fact.name}{_name_items(items)} = {fact.value}", width, 4, 6)
         sources = list(dict.fromkeys(source for place in fact.places for source in place.sources))
         yield from (f"      {source}" for source in sources[:_PLACES_MAX])
         if len(sources) > _PLACES_MAX:
             yield f"      and {len(sources) - _PLACES_MAX} more locations"
 
 
-def _of(items: list[str]) -> str:
+def _name_items(items: list[str]) -> str:
     if not items:
         return ""
     more = and_more(items, _PLACES_MAX)
     return " of " + ", ".join(items[:_PLACES_MAX]) + more
 
 
-def _open(opinion: IssuerReport, width: int) -> Iterator[str]:
-    facts_max, open_max = (_DECIDING_MAX, _OPEN_MAX) if opinion.applies else (SCOPE_FACTS_MAX, SCOPE_FACTS_MAX)
-    if opinion.deciding_sentence:
-        yield from wrap_lines(sentence(opinion.deciding_sentence) + (":" if opinion.deciding else ""), width, 2, 2)
-    for gap in opinion.deciding[:facts_max]:
-        yield from wrap_lines(f"{gap.name}{_of([*gap.items])}", width, 4, 6)
+def _write_unchecked(vendor: IssuerReport, width: int) -> Iterator[str]:
+    """Yield the section "Not checked": the facts to find out, then the undecided rules. It is shorter if the rules may not apply at all."""
+    yield from _list_deciding_facts(vendor, width)
+    yield from _list_undecided_rules(vendor, width)
+
+
+def _list_deciding_facts(vendor: IssuerReport, width: int) -> Iterator[str]:
+    facts_max = _DECIDING_MAX if vendor.applies else SCOPE_FACTS_MAX
+    if vendor.deciding_sentence:
+        yield from wrap_lines(sentence(vendor.deciding_sentence) + (":" if vendor.deciding else ""), width, 2, 2)
+    for gap in vendor.deciding[:facts_max]:
+        yield from wrap_lines(f"{gap.name}{_name_items([*gap.items])}", width, 4, 6)
         yield from wrap_lines(f"to find out: {gap.collect}", width, 6, 6)
-    if len(opinion.deciding) > facts_max:
-        names = [gap.name for gap in opinion.deciding[facts_max:]]
+    if len(vendor.deciding) > facts_max:
+        names = [gap.name for gap in vendor.deciding[facts_max:]]
         then = f"less urgent: {', '.join(names)}"
-        if not opinion.applies:
+        if not vendor.applies:
             then = f"then, if the rules apply: {', '.join(names[:_OPEN_MAX])}{and_more(names, _OPEN_MAX)}"
         yield from wrap_lines(then, width, 4, 6)
-    # Most severe first, then those that need the fewest facts.
-    against = sorted(
-        (reason for reason in opinion.open if reason.against), key=lambda reason: (-_DEPTH.get(reason.leaves, 0), len(reason.missing))
-    )
-    if len(opinion.open) > open_max:
-        names = [reason.clause for reason in opinion.open]
-        listed = ", ".join(names) if opinion.applies else f"{', '.join(names[:SCOPE_FACTS_MAX])}{and_more(names, SCOPE_FACTS_MAX)}"
+
+
+def _list_undecided_rules(vendor: IssuerReport, width: int) -> Iterator[str]:
+    rules_max = _OPEN_MAX if vendor.applies else SCOPE_FACTS_MAX
+    if len(vendor.open) > rules_max:
+        names = [reason.clause for reason in vendor.open]
+        listed = ", ".join(names) if vendor.applies else f"{', '.join(names[:SCOPE_FACTS_MAX])}{and_more(names, SCOPE_FACTS_MAX)}"
         yield from wrap_lines(f"{len(names)} rules not checked (`--format markdown` has what each needs): {listed}", width, 2, 4)
-        yield from _missing(_find_doubts(opinion), width)
-        yield from _against(against, width)
+        yield from _list_gaps(_find_doubts(vendor), width)
+        would_fail = [reason for reason in vendor.open if reason.against]
+        # Most severe first, then those that need the fewest facts.
+        would_fail.sort(key=lambda reason: (-_SEVERITY.get(reason.leaves, 0), len(reason.missing)))
+        yield from _list_possible_failures(would_fail, width)
         return
-    for reason in opinion.open:
+    for reason in vendor.open:
         state = "would fail if it applies" if reason.against else "not checked; if it fails"
         yield from wrap_lines(f"{reason.clause} {state}: {reason.status}", width, 2, 4)
-        yield from _cited(reason, width)
-        yield from _facts(reason.against, width)
-        yield from _missing(reason.missing, width)
+        yield from _cite_rule(reason, width)
+        yield from _list_facts(reason.against, width)
+        yield from _list_gaps(reason.missing, width)
 
 
-def _against(reasons: list[Reason], width: int) -> Iterator[str]:
+def _list_possible_failures(reasons: list[Reason], width: int) -> Iterator[str]:
     """Yield the rules that known facts would fail if the rules turn out to apply."""
     if not reasons:
         return
@@ -221,41 +245,41 @@ def _against(reasons: list[Reason], width: int) -> Iterator[str]:
         yield from wrap_lines(f"and {len(reasons) - _AGAINST_MAX} more", width, 4, 6)
 
 
-def _missing(gaps: tuple[Gap, ...], width: int) -> Iterator[str]:
+def _list_gaps(gaps: tuple[Gap, ...], width: int) -> Iterator[str]:
     for gap in gaps:
-        yield from wrap_lines(f"missing: {gap.name}{_of([*gap.items])}", width, 4, 6)
+        yield from wrap_lines(f"missing: {gap.name}{_name_items([*gap.items])}", width, 4, 6)
         for reason in gap.reasons:
             yield from wrap_lines(reason, width, 6, 6)
 
 
-def _waived(waiver: Waived, width: int) -> Iterator[str]:
+def _describe_waiver(waiver: Waived, width: int) -> Iterator[str]:
     yield from wrap_lines(f"{waiver.clause}: {waiver.state}", width, 2, 4)
     yield from wrap_lines(waiver.description, width, 4, 4)
     yield from wrap_lines(waiver.place, width, 4, 4)
 
 
-def _recommended(opinion: IssuerReport, width: int) -> Iterator[str]:
-    for advice in opinion.recommended:
+def _write_recommendations(vendor: IssuerReport, width: int) -> Iterator[str]:
+    for advice in vendor.recommended:
         yield from wrap_lines(f"{advice.says} ({advice.state}; {advice.clause})", width, 2, 4)
 
 
-def _duties(opinion: IssuerReport, width: int) -> Iterator[str]:
-    for party in opinion.parties:
+def _write_duties(vendor: IssuerReport, width: int) -> Iterator[str]:
+    for party in vendor.parties:
         yield f"  {party.name}"
         for act in party.acts:
             yield from wrap_lines(f"- {act.text} ({act.clause})", width, 4, 6)
 
 
-def _not_claimed(opinion: IssuerReport, width: int) -> Iterator[str]:
-    for statement in opinion.not_claimed:
+def _write_vendor_notes(vendor: IssuerReport, width: int) -> Iterator[str]:
+    for statement in vendor.not_claimed:
         yield from wrap_lines(f"{statement.text} ({statement.clause})", width, 2, 4)
 
 
-def _judged(page: Report, width: int) -> Iterator[str]:
-    for opinion in _shown(page):
-        tally = opinion.tally
+def _write_totals(page: Report, width: int) -> Iterator[str]:
+    for vendor in _shown_vendors(page):
+        tally = vendor.tally
         yield from wrap_lines(
-            f"{opinion.issuer}: {counted(sum(tally), 'rule')} of {counted(opinion.documents_judged, 'document')} checked: "
+            f"{vendor.issuer}: {counted(sum(tally), 'rule')} of {counted(vendor.documents_judged, 'document')} checked: "
             f"{tally.true} met or in effect, {tally.false} failed, {tally.unknown} undecided, {tally.not_applicable} do not apply",
             width,
             0,
@@ -265,7 +289,3 @@ def _judged(page: Report, width: int) -> Iterator[str]:
         yield from wrap_lines(attested, width, 0, 2)
     if page.read:
         yield from wrap_lines(f"read: {summarise_files_read(page.read, page.silent)}", width, 0, 2)
-
-
-# With several vendors, these sections are shown only for those whose rules certainly apply.
-_LATER = (_recommended, _duties, _not_claimed)

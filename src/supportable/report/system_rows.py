@@ -1,4 +1,10 @@
-"""Lists many systems, the most urgent first, each with one group and one cause for every interface."""
+"""Words and lays out a list of many systems, the same in every interface. A row has a group, which is its urgency, and one cause:
+
+    Act now    old    Fabrikam  Windows Server 2008 R2 ended on 14 January 2020
+    Ends soon  sql-a  Contoso   Windows Server 2016 ends on 12 January 2027
+
+`make_row` chooses the cause, `write_headline` and `describe_urgency` sum up the groups, and the `render_` functions lay out the rows.
+"""
 
 from __future__ import annotations
 
@@ -60,22 +66,22 @@ def make_row(answer: Answer) -> SystemRow:
 def choose_cause(causes: Causes, group: Group, as_of: str) -> SystemRow:
     """Return the row on a day. Its cause is the first of: the worst problem, a near end, a doubt, a warning, the next end."""
     # A routine update may be due first, and not count as soon yet.
-    near = [end for end in causes.ends if is_soon(end.day, as_of, end.soon_days)]
-    end = next(iter(near or causes.ends), ComingEnd())
-    of_hosts = ""
-    if end.is_of_hosts and not near:
+    near_ends = [end for end in causes.ends if is_soon(end.day, as_of, end.soon_days)]
+    end = next(iter(near_ends or causes.ends), ComingEnd())
+    end_of_hosts = ""
+    if end.is_of_hosts and not near_ends:
         # All guests share their hosts' date, which says nothing about this one.
-        end, of_hosts = next(own for own in causes.ends if not own.is_of_hosts), end.text
+        end, end_of_hosts = next(own for own in causes.ends if not own.is_of_hosts), end.text
     day = end.day
     if causes.problem:
         more = many(causes.more_problems, "more problem") if causes.more_problems else ""
-        day, texts = causes.ended_on, [causes.problem, end.text if near else "", more, *causes.warnings]
+        day, texts = causes.ended_on, [causes.problem, end.text if near_ends else "", more, *causes.warnings]
     elif group is Group.ENDS_SOON:
         texts = [end.text, *causes.warnings, causes.condition]
     elif causes.doubt:
-        texts = [_capitalise(causes.doubt), *causes.warnings, end.text, of_hosts]
+        texts = [_capitalise(causes.doubt), *causes.warnings, end.text, end_of_hosts]
     else:
-        texts = [*map(_capitalise, causes.warnings[:1]), *causes.warnings[1:], end.text, of_hosts, causes.condition]
+        texts = [*map(_capitalise, causes.warnings[:1]), *causes.warnings[1:], end.text, end_of_hosts, causes.condition]
     cause, *remarks = _drop_repeats([*texts, causes.accepted]) or [""]
     return SystemRow(group, cause, day, tuple(remarks), causes.has_only_dates)
 
@@ -140,7 +146,8 @@ def _summarise_groups(counts: Mapping[Group, int], accepted: int, undated: int) 
     if unknown := counts.get(Group.UNKNOWN):
         software = f" ({number(undated)} only for software without dates)" if undated else ""
         parts.append(f"the status of {number(unknown) if parts else of_all(unknown)} is unknown{software}")
-    sentence = ", and ".join(filter(None, (", ".join(parts[:-1]), parts[-1])))
+    earlier, last = parts[:-1], parts[-1]
+    sentence = f"{', '.join(earlier)}, and {last}" if earlier else last
     return f"{_capitalise(sentence)}."
 
 
@@ -178,7 +185,10 @@ def render_paths(rows: Sequence[SystemRow], *, colour: bool) -> Iterator[str]:
 
 
 def render_table(rows: Sequence[SystemRow], width: int, *, colour: bool = False, full: bool = False) -> Iterator[str]:
-    """Yield the sorted rows of a fleet. Of a large one, only `full` shows the rare causes too, unless they are few and urgent."""
+    """Yield the lines for sorted rows. Up to `ROWS_MAX` systems have a row each; in a larger fleet, a row is a cause with its count.
+
+    Rare causes are then summed up in one row, except with `full`, or in the urgent groups if these have few systems.
+    """
     if sum(row.systems for row in rows) <= ROWS_MAX:
         yield from _system_lines(rows, width, colour)
         return
@@ -187,9 +197,9 @@ def render_table(rows: Sequence[SystemRow], width: int, *, colour: bool = False,
     for row in rows:
         counts[row.group] += row.systems
     for group in Group:
-        is_whole = full or (group in URGENT and names_all_urgent(counts))
+        shows_every_cause = full or (group in URGENT and names_all_urgent(counts))
         of_group = [row for row in rows if row.group is group]
-        for count, lines in _choose_causes(of_group, width - _GROUP_WIDTH - room - 4, is_whole):
+        for count, lines in _choose_causes(of_group, width - _GROUP_WIDTH - room - 4, shows_every_cause):
             yield f"{_label(group, colour)}  {number(count):>{room}}  {lines[0]}".rstrip()
             yield from (" " * (_GROUP_WIDTH + room + 4) + line for line in lines[1:])
 
@@ -229,7 +239,8 @@ def _choose_causes(rows: Sequence[SystemRow], width: int, full: bool) -> Iterato
             break
         shown[row] = lines or [""]
     yield from ((row.systems, shown[row]) for row in rows if row in shown)
-    if others := [row.systems for row in rows if row not in shown]:
+    others = [row.systems for row in rows if row not in shown]
+    if others:
         yield sum(others), [f"{many(len(others), 'other cause')}: see `--full`"]
 
 

@@ -1,4 +1,7 @@
-"""Renders the text of `--full`: the sections of the HTML report, then the strict verdicts in brief."""
+"""Renders the text of `check --full`: the long answer, what was read, the facts, waivers and sources, and then the strict verdicts.
+
+A strict verdict is one vendor's result when nothing is assumed about missing facts.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The catalogue of topics as text or JSON: id, name, kind, and the vendors that have rules about each."""
+"""Lists the topics as text or JSON, with the vendors that have rules about each. A topic is something a system uses, such as BitLocker."""
 
 from __future__ import annotations
 
@@ -18,17 +18,18 @@ def topic_values(words: Sequence[str], packs: Iterable[Pack]) -> list[dict[str, 
     """Return the topics that have all these words in their id or name, as plain values; raise `UsageError` where none has."""
     issuers: dict[str, set[str]] = {}
     for pack in packs:
-        for topic in (topic for rule in pack.topic_rules for topic in rule.uses):
-            issuers.setdefault(topic, set()).add(pack.issuer)
+        for rule in pack.topic_rules:
+            for field in rule.uses:
+                issuers.setdefault(field, set()).add(pack.issuer)
     wanted = [joined(word) for word in words]
-    topics = [
-        {"id": topic_id, "name": topic.meaning, "kind": topic.kind, "like": topic.like or None, "issuers": sorted(issuers.get(name, ()))}
-        for name, topic in sorted(TOPICS.items())
-        for topic_id in [name.removeprefix(USES)]
-        if all(word in joined(topic_id) or word in joined(topic.meaning) for word in wanted)
-    ]
+    topics: list[dict[str, Any]] = []
+    for field, topic in sorted(TOPICS.items()):
+        topic_id = field.removeprefix(USES)
+        if all(word in joined(topic_id) or word in joined(topic.meaning) for word in wanted):
+            vendors = sorted(issuers.get(field, ()))
+            topics.append({"id": topic_id, "name": topic.meaning, "kind": topic.kind, "like": topic.like or None, "issuers": vendors})
     if words and not topics:
-        raise UsageError(f"no topic has `{' '.join(words)}` in its id or name", None, "`supportable facts --topics` lists all")
+        raise UsageError(f"no topic has `{' '.join(words)}` in its id or name", hint="`supportable facts --topics` lists all")
     return topics
 
 

@@ -1,4 +1,8 @@
-"""Words the reply to what a deployment file states in vain: one line that accepts it, or else the values to write."""
+"""Tells the user what to do about words in a deployment file (the YAML that describes a system) that were not recognised.
+
+Some can be accepted as unchecked: `offer_acceptance` gives the line to paste. For the others, `advise_on_values` says what to write
+instead, such as "write the number of nodes, or a list of their names".
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -11,8 +15,8 @@ from supportable.facts.field_names import NODES, PRODUCT
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LOOSE_VERSION, TOPICS
 from supportable.pages.words import counted, joined
 
-_RESPELL = "check the name in the deployment file; `supportable facts --fields` lists the known products"
-_OR_OTHER = "write `other` in its place if it has no support rules of its own, like a web server. Otherwise " + _RESPELL
+_CHECK_THE_NAME = "check the name in the deployment file; `supportable facts --fields` lists the known products"
+_OR_OTHER = "write `other` in its place if it has no support rules of its own, like a web server. Otherwise " + _CHECK_THE_NAME
 _FORMS = {"boolean": "`yes` or `no`", "integer": "a whole number", "version": "a version number", "date": "a date such as 2026-01-31"}
 
 
@@ -33,7 +37,8 @@ def advise_on_values(unknown: Sequence[str], deployment: Deployment) -> Iterator
     by_advice: dict[str, list[str]] = {}
     for words in deployment.words:
         written = complete_word(words, deployment)
-        if (words.shown in unknown or written in unknown) and not words.fields and not can_accept(words, deployment):
+        is_unknown = words.shown in unknown or written in unknown
+        if is_unknown and not words.fields and not can_accept(words, deployment):
             by_advice.setdefault(_advise(words.field, deployment), []).append(f"`{written}`")
     for advice, quoted in by_advice.items():
         yield f"For {joined(quoted)}, {advice}."
@@ -45,7 +50,7 @@ def _advise(field: str, deployment: Deployment) -> str:
     if field == FURTHER_APPLICATION:
         return "add its service pack or update to the name"
     if field in PRODUCT_FIELDS:
-        return _RESPELL
+        return _CHECK_THE_NAME
     if field == LOOSE_VERSION:
         return "write it after the name of its product, as in `os: RHEL 9.6` or `application: SQL Server 2022 CU20`"
     if field == NODES:
