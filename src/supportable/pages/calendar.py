@@ -50,7 +50,7 @@ def write_calendar(calendar: Calendar, events: Sequence[Entry], *, if_empty: Ent
     try:
         import icalendar
     except ImportError:
-        raise SupportableError("a calendar needs `icalendar`", None, f"run `{install_command('fleet')}`") from None
+        raise SupportableError("a calendar needs `icalendar`", hint=f"run `{install_command('fleet')}`") from None
     root = icalendar.Calendar()
     root.add("prodid", f"-//supportable//{calendar.product}//EN")
     root.add("version", "2.0")

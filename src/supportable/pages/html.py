@@ -31,7 +31,7 @@ def page(template: str, filters: Mapping[str, Callable[..., Any]] | None = None,
         lstrip_blocks=True,
         keep_trailing_newline=True,
         finalize=shown_safely,
-        bytecode_cache=_compiled(),
+        bytecode_cache=_template_cache(),
     )
     environment.filters |= {"pieces": pieces, "csp_hash": csp_hash, "sentence": sentence, "counted": counted, **(filters or {})}
     environment.globals |= {"program_version": program_version, "day_in_words": day_in_words}
@@ -50,7 +50,7 @@ def program_version() -> str:
 
 
 @cache
-def _compiled() -> BytecodeCache:
+def _template_cache() -> BytecodeCache:
     """Return the shared cache of compiled templates. Environments cannot be shared, because each page has its own filters."""
     from jinja2 import BytecodeCache
     from jinja2.bccache import Bucket

@@ -1,4 +1,4 @@
-"""Deployment counts by support level: their order, their labels and the largest groups."""
+"""Orders, labels and sums counts of systems ("deployments") by level of support, such as `{"full": 1200, "limited": 3}`."""
 
 from __future__ import annotations
 

@@ -12,7 +12,7 @@ from collections.abc import Iterable
 from supportable.pages.words import printable
 
 _LONGEST = 1000
-_SAFE = re.compile(r"[^\w .,()/:;-]")
+_UNSAFE = re.compile(r"[^\w .,()/:;-]")
 COLOURS = {
     "full": "fill:#edf5f0,stroke:#1a6638,color:#1a6638",
     "conditional": "fill:#f8f8e2,stroke:#5f6300,color:#5f6300",
@@ -29,11 +29,14 @@ def label(lines: Iterable[str]) -> str:
     >>> label(['a "b"', "100%"])
     '"a #34;b#34;<br/>#8203;100#37;"'
     """
-    return '"' + "<br/>".join(_line(line) for line in lines) + '"'
+    return '"' + "<br/>".join(_escape_line(line) for line in lines) + '"'
 
 
-def _line(text: str) -> str:
+def _escape_line(text: str) -> str:
     """Escape everything that Mermaid or Markdown would interpret, including a leading list marker."""
     shown = printable(text) if len(text) <= _LONGEST else printable(text[:_LONGEST]) + " ..."
-    safe = _SAFE.sub(lambda match: f"#{ord(match.group())};", shown.replace(";", "\0")).replace("#0;", "#59;")
-    return safe if safe[:1].isalpha() or safe[:1] == "#" else f"#8203;{safe}"
+    # A NUL stands in for `;`, which also ends each entity. `printable` has left no other NUL.
+    safe = _UNSAFE.sub(lambda match: f"#{ord(match.group())};", shown.replace(";", "\0")).replace("#0;", "#59;")
+    if safe[:1].isalpha() or safe[:1] == "#":
+        return safe
+    return f"#8203;{safe}"  # After a zero-width space, `1.` or `-` starts no list.

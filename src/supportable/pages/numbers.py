@@ -41,16 +41,17 @@ def tenths(parts: Sequence[Fraction]) -> tuple[str, ...]:
     >>> tenths((Fraction(1200), Fraction(1, 2), Fraction(-1, 2)))
     ('1 200', '0.5', '-0.5')
     """
-    floors = [(10 * part).__floor__() for part in parts]
-    lacking = round(10 * sum(parts, Fraction(0))) - sum(floors)
-    by_need = sorted(range(len(parts)), key=lambda at: (floors[at] - 10 * parts[at], at))
-    for at in by_need[:lacking]:
-        floors[at] += 1
-    return tuple(_tenth(rounded, part) for rounded, part in zip(floors, parts, strict=True))
+    # Round every part down, and give the tenths that are then lacking to the parts that lost most.
+    in_tenths = [(10 * part).__floor__() for part in parts]
+    lacking = round(10 * sum(parts, Fraction(0))) - sum(in_tenths)
+    by_loss = sorted(range(len(parts)), key=lambda index: (in_tenths[index] - 10 * parts[index], index))
+    for index in by_loss[:lacking]:
+        in_tenths[index] += 1
+    return tuple(_format_tenths(rounded, part) for rounded, part in zip(in_tenths, parts, strict=True))
 
 
-def _tenth(found: int, part: Fraction) -> str:
+def _format_tenths(in_tenths: int, part: Fraction) -> str:
     if part.denominator == 1:
         return number(int(part))
-    sign = "-" if found < 0 else ""
-    return f"{sign}{number(abs(found) // 10)}.{abs(found) % 10}"
+    sign = "-" if in_tenths < 0 else ""
+    return f"{sign}{number(abs(in_tenths) // 10)}.{abs(in_tenths) % 10}"

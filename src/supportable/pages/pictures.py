@@ -1,11 +1,24 @@
-"""Lay out stacked bars and time axes."""
+"""Lays out stacked bars and time axes for SVG charts.
+
+Positions are percentages, so a chart scales with the page. They are computed as integers, in thousandths of a per cent, and `written`
+formats them.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping
 from datetime import date
 from fractions import Fraction
+from math import ceil
 from typing import NamedTuple
+
+WHOLE = 100_000
+"""The full width or height of a chart."""
+
+AXIS_MOST = 9
+"""The most labels on a time axis."""
+_DAY_STEPS = (1, 2, 7, 14)
+_MONTH_STEPS = (1, 2, 3, 6, 12, 24, 60, 120, 240, 600, 1200, 2400, 6000, 12000, 24000)
 
 
 class Part(NamedTuple):
@@ -22,7 +35,7 @@ def percent(part: Fraction | int, whole: Fraction | int) -> int:
     >>> percent(1, 3), percent(5, 0)
     (33333, 0)
     """
-    return min(100_000, max(0, round(Fraction(100_000) * part / whole))) if whole else 0
+    return min(WHOLE, max(0, round(Fraction(WHOLE) * part / whole))) if whole else 0
 
 
 def written(thousandths: int) -> str:
@@ -48,7 +61,7 @@ def bar(parts: Iterable[tuple[str, Fraction | int]], whole: Fraction | int) -> t
 
 
 class Label(NamedTuple):
-    """A chart label. `rare` controls its visibility: 0 always, 1 only on wide screens, 2 never."""
+    """A chart label, `at` from the top and `across` from the left. `rare` says when it shows: 0 always, 1 only on wide screens, 2 never."""
 
     text: str
     at: str
@@ -57,46 +70,52 @@ class Label(NamedTuple):
 
 
 def axis(first: str, until: str) -> tuple[Label, ...]:
-    """Return the labels of the time axis between two dates."""
+    """Return the labels of the time axis between two dates: days, months or years, in the smallest step that fits `AXIS_MOST`.
+
+    >>> [label.text for label in axis("2026-12-18", "2031-12-18")]
+    ['2027', '2028', '2029', '2030', '2031']
+    """
     start, end = date.fromisoformat(first), date.fromisoformat(until)
-    return _days(start, end, max(1, (end - start).days))
+    span = max(1, (end - start).days)
+    if span < _DAY_STEPS[-1] * AXIS_MOST:
+        step = next(step for step in _DAY_STEPS if span // step < AXIS_MOST)
+        days = [date.fromordinal(day) for day in range(start.toordinal(), end.toordinal() + 1, step)]
+        return _place_labels({day: day.isoformat() for day in days}, start, span, narrow_gap=36_000, wide_gap=11_000)
+    # Months are counted from January of the year 0, so a multiple of 12 is a January. That year itself is no valid date.
+    first_month, last_month = 12 * start.year + start.month - 1, 12 * end.year + end.month - 1
+    step = next(step for step in _MONTH_STEPS if (last_month - first_month) // step < AXIS_MOST)
+    months = range(ceil(first_month / step) * step, last_month + 1, step)
+    month_starts = [date(month // 12, month % 12 + 1, 1) for month in months if month >= 12]
+    days = [day for day in month_starts if start <= day <= end]
+    if step >= 12:
+        return _place_labels({day: str(day.year) for day in days}, start, span, narrow_gap=17_000, wide_gap=5_000)
+    return _place_labels({day: day.isoformat()[:7] for day in days}, start, span, narrow_gap=27_000, wide_gap=7_000)
 
 
-_MONTHS = (1, 2, 3, 6, 12, 24, 60, 120, 240, 600, 1200, 2400, 6000, 12000, 24000)
+def _place_labels(texts: Mapping[date, str], start: date, span: int, *, narrow_gap: int, wide_gap: int) -> tuple[Label, ...]:
+    positions = [percent((day - start).days, span) for day in texts]
+    rarities = thin_out(positions, narrow_gap=narrow_gap, wide_gap=wide_gap)
+    return tuple(
+        Label(text=text, at="0%", across=written(position), rare=rare)
+        for text, position, rare in zip(texts.values(), positions, rarities, strict=True)
+    )
 
 
-_DAYS = (1, 2, 7, 14)
+def thin_out(positions: Iterable[int], *, narrow_gap: int, wide_gap: int) -> list[int]:
+    """Return `Label.rare` for each position, so that the visible labels keep the given gaps on narrow and on wide screens.
 
-
-AXIS_MOST = 9
-
-
-def _days(start: date, end: date, span: int) -> tuple[Label, ...]:
-    """Return labels for days, months or years, using the smallest step that fits `AXIS_MOST`."""
-    ticks: list[date] = []
-    if span < _DAYS[-1] * AXIS_MOST:
-        step = next(step for step in _DAYS if span // step < AXIS_MOST)
-        ticks = [date.fromordinal(day) for day in range(start.toordinal(), end.toordinal() + 1, step)]
-        return _labelled(ticks, [day.isoformat() for day in ticks], start, span, 36_000, 11_000)
-    first, last = 12 * start.year + start.month - 1, 12 * end.year + end.month - 1
-    step = next(step for step in _MONTHS if (last - first) // step < AXIS_MOST)
-    months = range(-(-first // step) * step, last + 1, step)
-    ticks = [day for day in (date(month // 12, month % 12 + 1, 1) for month in months if month >= 12) if start <= day <= end]
-    years = step >= 12
-    texts = [str(day.year) if years else day.isoformat()[:7] for day in ticks]
-    return _labelled(ticks, texts, start, span, 17_000 if years else 27_000, 5_000 if years else 7_000)
-
-
-def _labelled(days: Sequence[date], texts: Sequence[str], start: date, span: int, narrow: int, wide: int) -> tuple[Label, ...]:
-    """Return labels, hiding those that are too close to the previous one on narrow screens or on all screens."""
-    labels = []
-    last, last_narrow = -100_000, -100_000
-    for day, text in zip(days, texts, strict=True):
-        at = percent((day - start).days, span)
-        rare = 2
-        if at - last_narrow >= narrow and at - last >= wide:
-            rare, last, last_narrow = 0, at, at
-        elif at - last >= wide:
-            rare, last = 1, at
-        labels.append(Label(text=text, at="0%", across=written(at), rare=rare))
-    return tuple(labels)
+    >>> thin_out([0, 1_000, 5_000, 20_000], narrow_gap=13_000, wide_gap=3_000)
+    [0, 2, 1, 0]
+    """
+    rarities = []
+    last_on_wide = last_on_narrow = -WHOLE
+    for position in positions:
+        if position - last_on_wide < wide_gap:
+            rarities.append(2)
+        elif position - last_on_narrow < narrow_gap:
+            rarities.append(1)
+            last_on_wide = position
+        else:
+            rarities.append(0)
+            last_on_wide = last_on_narrow = position
+    return rarities

@@ -1,6 +1,7 @@
 """The label and colour of each status, the same in every list, badge, chart and report.
 
-An answer with conditions is shown as a status of its own, although programs get `supported` for it.
+The "shown" status of an answer is its status, except that `supported` with conditions is shown as `supported-if`. Programs still get
+`supported` for it.
 """
 
 from __future__ import annotations
@@ -58,11 +59,16 @@ class HasBasis(Protocol):
 
 
 def label_of(shown: str, findings: Iterable[HasBasis]) -> str:
-    """Return a shown status in words. "Limited support" needs a finding whose vendor describes such a grade."""
+    """Return a shown status in words, given the problems ("findings") behind it.
+
+    `limited` reads "Limited support" only if a vendor itself describes such a grade, and otherwise "Requirements not met".
+    """
     limiting = [finding for finding in findings if finding.status == "limited"]
-    deciding = [finding for finding in limiting if finding.unless is None] or limiting
-    if shown != "limited" or not deciding:
+    if shown != "limited" or not limiting:
         return LABELS[shown]
+    # A problem with `unless` can be lifted, for example by extended support, so it counts only if there is no other.
+    certain = [finding for finding in limiting if finding.unless is None]
+    deciding = certain or limiting
     return "Limited support" if any(finding.basis == "grade" for finding in deciding) else "Requirements not met"
 
 

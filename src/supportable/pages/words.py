@@ -8,7 +8,7 @@ from typing import NamedTuple
 from supportable.facts.dates import MONTHS
 
 _IN_NAMES = frozenset("\xa0\u202f\u205f\u3000\u200c\u200d") | frozenset(map(chr, range(0x2000, 0x200B)))
-"""No-break, narrow and wide spaces, and the joiners of Persian and Indic scripts."""
+"""No-break, narrow and wide spaces, and the joiners of Persian and Indic scripts. Names have them, so they are not escaped."""
 
 
 def printable(text: str) -> str:
@@ -69,7 +69,9 @@ def day_in_words(day: str) -> str:
     ('31 May 2032', 'November 2007', '2009')
     """
     year, *rest = day.split("-")
-    return " ".join([*(str(int(number)) for number in rest[1:]), *(MONTHS[int(month) - 1] for month in rest[:1]), year])
+    month = [MONTHS[int(number) - 1] for number in rest[:1]]
+    day_of_month = [str(int(number)) for number in rest[1:]]
+    return " ".join([*day_of_month, *month, year])
 
 
 def source_age_in_words(last_current: str, final: bool = False) -> str:
@@ -150,6 +152,7 @@ def unbroken_code(text: str, room: int) -> str:
 
 def wrap_lines(text: str, width: int, first: int = 0, rest: int = 0) -> list[str]:
     """Wrap a text, indenting the first line by `first` and the others by `rest`. Long words stay whole so that keys can be copied."""
+    # A NUL stands for a space at which no line may break, here and in `unbroken_code`.
     held = _GROUPED.sub("\0", text)
     lines = wrap(held, width, initial_indent=" " * first, subsequent_indent=" " * rest, break_long_words=False, break_on_hyphens=False)
     return [line.replace("\0", " ") for line in lines]

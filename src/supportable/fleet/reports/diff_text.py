@@ -1,4 +1,9 @@
-"""Render a fleet comparison as terminal text."""
+"""Renders `fleet diff` as terminal text: a summary, and then a row for each system that changed between two inventories or dates.
+
+    Better  sql-b  Ends soon to Fine  Windows Server 2022 ends on 14 October 2031
+
+`diff_words.py` has the wording. The details add, for each vendor ("issuer"), how many systems changed their level of support, and why.
+"""
 
 from __future__ import annotations
 
@@ -26,25 +31,25 @@ from supportable.report.system_rows import ROWS_MAX
 _CAUSE_WIDTH_MIN = 34
 
 
-def render_diff(found: FleetDiff, width: int = 80, full: bool = False, *, colour: bool = False) -> str:
+def render_diff(diff: FleetDiff, width: int = 80, full: bool = False, *, colour: bool = False) -> str:
     """Render the systems that changed. The vendors' levels appear only with `full`, or if there are no answers."""
-    has_details = full or found.changed is None
-    lines = _paragraphs([*_describe_sides(found, has_details), *open_diff(found)], width)
-    each = full or len(found.systems) <= ROWS_MAX
-    rows = list_rows(found.systems, each=each)
+    has_details = full or diff.changed is None
+    lines = _paragraphs([*_describe_sides(diff, has_details), *open_diff(diff)], width)
+    each = full or len(diff.systems) <= ROWS_MAX
+    rows = list_rows(diff.systems, each=each)
     if rows:
         lines += ["", *_table(rows if each else shorten_rows(rows), width, each=each, colour=colour)]
-    closing = list(list_remarks(found))
+    closing = list(list_remarks(diff))
     if not has_details:
         closing.append("Levels by vendor: `--full`." if each else "Every system, and levels by vendor: `--full`.")
     if closing:
         lines += ["", *_paragraphs(closing, width)]
     if has_details:
-        lines += _details(found, width)
-    if not found.issuers:
+        lines += _details(diff, width)
+    if not diff.issuers:
         lines += ["", "No policy pack was selected."]
-    if found.fail_on:
-        lines += ["", *_paragraphs(describe_gate(found), width)]
+    if diff.fail_on:
+        lines += ["", *_paragraphs(describe_gate(diff), width)]
     return "\n".join(lines) + "\n"
 
 
@@ -52,9 +57,9 @@ def _paragraphs(sentences: Iterable[str], width: int) -> list[str]:
     return [line for sentence in sentences for line in wrap_lines(printable(sentence), width, 0, 2)]
 
 
-def _describe_sides(found: FleetDiff, has_details: bool) -> Iterator[str]:
-    has_two_policies = (found.before.packs, found.before.known) != (found.after.packs, found.after.known)
-    for name, side, report in (("Before", found.before, found.reports[0]), ("After", found.after, found.reports[-1])):
+def _describe_sides(diff: FleetDiff, has_details: bool) -> Iterator[str]:
+    has_two_policies = (diff.before.packs, diff.before.known) != (diff.after.packs, diff.after.known)
+    for name, side, report in (("Before", diff.before, diff.reports[0]), ("After", diff.after, diff.reports[-1])):
         text = f"{name}: {side.where}, {many(report.deployments)}, {day_in_words(side.as_of)}"
         if has_two_policies or has_details:
             text += f", checked against {side.packs}, ignoring documents later than {day_in_words(side.known)}"
@@ -62,15 +67,18 @@ def _describe_sides(found: FleetDiff, has_details: bool) -> Iterator[str]:
 
 
 def _table(rows: Sequence[ChangeRow], width: int, *, each: bool, colour: bool) -> Iterator[str]:
-    """Yield the change, the system or the number of systems, the groups and the cause of each row."""
+    """Yield the change, the system (or without `each`, their number), the groups and the cause of each row.
+
+    The cause stands beside the other columns if there is room, and otherwise below them.
+    """
     subjects = [printable(row.names) if each else number(len(row.keys)) for row in rows]
     label_room = max(len(row.label) for row in rows)
     subject_room = max(map(len, subjects))
     groups_room = max(len(row.groups) for row in rows)
     indent = label_room + subject_room + groups_room + 6
     # Names are never cut, because other commands take them.
-    is_beside = width - indent >= _CAUSE_WIDTH_MIN
-    if not is_beside:
+    is_cause_beside = width - indent >= _CAUSE_WIDTH_MIN
+    if not is_cause_beside:
         indent = label_room + 4
     for row, subject in zip(rows, subjects, strict=True):
         below = wrap_lines(printable(row.cause), width, indent, indent) + wrap_lines(printable(row.note), width, indent, indent)
@@ -78,29 +86,30 @@ def _table(rows: Sequence[ChangeRow], width: int, *, each: bool, colour: bool) -
             names_indent = indent + 2 if below else indent
             below += wrap_lines(printable(row.names), width, names_indent, names_indent)
         groups = painter(colour)(row.groups, f"1;{COLOURS[row.group.tone]}")
-        if is_beside:
+        if is_cause_beside:
             subject = subject.ljust(subject_room) if each else subject.rjust(subject_room)
-            gap = " " * (groups_room - len(row.groups) + 2)
-            groups += gap + below.pop(0).lstrip() if below else ""
+            if below:
+                gap = " " * (groups_room - len(row.groups) + 2)
+                groups += gap + below.pop(0).lstrip()
         yield f"{row.label:<{label_room}}  {subject}  {groups}".rstrip()
         yield from below
 
 
-def _details(found: FleetDiff, width: int) -> Iterator[str]:
-    if found.issuers:
+def _details(diff: FleetDiff, width: int) -> Iterator[str]:
+    if diff.issuers:
         yield from ("", "By vendor, without assumptions")
-    for difference in found.issuers:
-        yield from ("", *_issuer(difference, found.says, width))
-    places = [""] if len(found.reports) == 1 else [f": {printable(side.where)}" for side in (found.before, found.after)]
-    for place, report in zip(places, found.reports, strict=False):
+    for difference in diff.issuers:
+        yield from ("", *_describe_vendor(difference, diff.says, width))
+    places = [""] if len(diff.reports) == 1 else [f": {printable(side.where)}" for side in (diff.before, diff.after)]
+    for place, report in zip(places, diff.reports, strict=False):
         yield from ("", *wrap_lines(f"Inventory data quality{place}", width, 0, 2), *data_quality_lines(report, width))
 
 
-def _issuer(issuer_diff: IssuerDiff, says: Mapping[str, str], width: int) -> Iterator[str]:
+def _describe_vendor(issuer_diff: IssuerDiff, says: Mapping[str, str], width: int) -> Iterator[str]:
     yield printable(issuer_name(issuer_diff.issuer))
     moved = sum(change.move.deployments for change in issuer_diff.changes)
     yield f"  {many(moved)} changed" if moved else "  nothing changed"
-    yield from _levels(issuer_diff)
+    yield from _compare_levels(issuer_diff)
     if issuer_diff.changes:
         yield from wrap_lines(f"caused by {_describe_causes(total_causes(issuer_diff.changes))}", width, 2, 4)
         yield "Level changes"
@@ -117,7 +126,7 @@ def _describe_causes(shares: Shares) -> str:
     return ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in causes_of(shares))
 
 
-def _levels(issuer_diff: IssuerDiff) -> Iterator[str]:
+def _compare_levels(issuer_diff: IssuerDiff) -> Iterator[str]:
     """Yield a table with each level's count before and after, and the difference."""
     names = [level for level, _ in by_level(sum_levels((issuer_diff.before, issuer_diff.after)))]
     if names:

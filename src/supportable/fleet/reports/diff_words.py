@@ -1,4 +1,13 @@
-"""The sentences and rows of a fleet comparison, shared by text and HTML."""
+"""Words the result of `fleet diff`, which compares a list of systems (an inventory) before and after, for both text and HTML.
+
+    1 system is new, 1 improved.
+    Act now: 2. Ends soon: 1 (was 2). Unknown: 1 (was 0). Fine: 1 (was 0).
+
+    Better  sql-b  Ends soon to Fine  Windows Server 2022 ends on 14 October 2031
+
+`open_diff` gives the sentences and `list_rows` the rows. A group is a system's urgency, such as Ends soon, and a key is its name.
+`FleetDiff.reports` says how each inventory was read; it has one entry if both sides use the same inventory.
+"""
 
 from __future__ import annotations
 
@@ -55,7 +64,7 @@ def _name_first(keys: Sequence[str]) -> str:
 
 
 def list_rows(changes: Sequence[SystemChange], *, each: bool) -> list[ChangeRow]:
-    """Return a row for `each` system, or else for each cause. Systems that are Fine or were removed are then only counted."""
+    """With `each`, return a row for each system. Otherwise merge those that changed alike, and give no cause for Fine or removed ones."""
     if each:
         return [_make_row(change, change.row.text, change.note)._replace(keys=(change.key,)) for change in changes]
     keys_by_row: dict[ChangeRow, list[str]] = {}
@@ -82,38 +91,40 @@ def _make_row(change: SystemChange, cause: str, note: str) -> ChangeRow:
 def shorten_rows(rows: Sequence[ChangeRow]) -> list[ChangeRow]:
     """Keep the most urgent and common causes, and one of each kind of change. A row without groups sums up the others of a kind."""
     ranked = sorted(rows, key=lambda row: (list(Group).index(row.group), -len(row.keys)))
-    of_kind = {words.label: [row for row in ranked if row.label == words.label] for words in _WORDS.values()}
-    shown = [alike[0] for alike in of_kind.values() if alike]
+    by_label: dict[str, list[ChangeRow]] = {words.label: [] for words in _WORDS.values()}
+    for row in ranked:
+        by_label[row.label].append(row)
+    shown = [of_label[0] for of_label in by_label.values() if of_label]
     # Bad news gets the remaining room first.
-    for row in sorted(ranked, key=lambda row: row.label in (_WORDS["better"].label, _WORDS["gone"].label)):
+    good_news = (_WORDS["better"].label, _WORDS["gone"].label)
+    for row in sorted(ranked, key=lambda row: row.label in good_news):
         if len(shown) < _CAUSES_SHOWN and row not in shown:
             shown.append(row)
     shortened = [row for row in rows if row in shown]
-    for label, alike in of_kind.items():
-        if others := [row for row in alike if row not in shown]:
+    for label, of_label in by_label.items():
+        others = [row for row in of_label if row not in shown]
+        if others:
             keys = [key for row in others for key in row.keys]
             shortened.append(ChangeRow(label, others[0].group, groups="", cause=many(len(others), "other cause"), keys=keys))
     return shortened
 
 
-def open_diff(found: FleetDiff) -> Iterator[str]:
+def open_diff(diff: FleetDiff) -> Iterator[str]:
     """Yield the later side's headline, what changed, the counts by group, and what these leave out."""
-    if found.after.urgency:
-        yield write_headline(
-            found.after.urgency, is_partial=bool(found.reports[-1].left_out), undated=found.after.unknown_only_for_software
-        )
-    yield _summarise_changes(found)
-    yield from _qualify(found)
+    if diff.after.urgency:
+        yield write_headline(diff.after.urgency, is_partial=bool(diff.reports[-1].left_out), undated=diff.after.unknown_only_for_software)
+    yield _summarise_changes(diff)
+    yield from _describe_counts(diff)
 
 
-def _summarise_changes(found: FleetDiff) -> str:
+def _summarise_changes(diff: FleetDiff) -> str:
     """Summarise a comparison in one sentence."""
-    if found.changed is None:
-        moved = max((sum(change.move.deployments for change in issuer.changes) for issuer in found.issuers), default=0)
+    if diff.changed is None:
+        moved = max((sum(change.move.deployments for change in issuer.changes) for issuer in diff.issuers), default=0)
         return f"At least {many(moved)} changed." if moved else "Nothing changed."
-    if not found.systems:
+    if not diff.systems:
         return "No system changed its group, status or problems."
-    counts = Counter(change.kind for change in found.systems)
+    counts = Counter(change.kind for change in diff.systems)
     phrases: list[str] = []
     for kind, words in _WORDS.items():
         if count := counts[kind]:
@@ -122,16 +133,16 @@ def _summarise_changes(found: FleetDiff) -> str:
     return f"{', '.join(phrases)}."
 
 
-def _qualify(found: FleetDiff) -> Iterator[str]:
+def _describe_counts(diff: FleetDiff) -> Iterator[str]:
     """Yield the counts by group, and what they leave out. A system that is reported as removed may be in a skipped row."""
-    if found.before.urgency is None or found.after.urgency is None:
+    if diff.before.urgency is None or diff.after.urgency is None:
         yield STRICT_VERDICTS
     else:
-        yield " ".join(_count_group(group, found.before.urgency.get(group, 0), found.after.urgency.get(group, 0)) for group in Group)
-    yield from age_warnings(found.after.as_of)
-    yield from found.reports[-1].omissions
-    sides = [""] if len(found.reports) == 1 else ["Before: ", "After: "]
-    for side, report in zip(sides, found.reports, strict=False):
+        yield " ".join(_count_group(group, diff.before.urgency.get(group, 0), diff.after.urgency.get(group, 0)) for group in Group)
+    yield from age_warnings(diff.after.as_of)
+    yield from diff.reports[-1].omissions
+    sides = [""] if len(diff.reports) == 1 else ["Before: ", "After: "]
+    for side, report in zip(sides, diff.reports, strict=False):
         if report.rows_set_aside:
             yield f"{side}{skipped_rows(report)}."
 
@@ -141,15 +152,17 @@ def _count_group(group: Group, before: int, after: int) -> str:
     return f"{group.label}: {number(after)}{earlier}."
 
 
-def list_remarks(found: FleetDiff) -> Iterator[str]:
+def list_remarks(diff: FleetDiff) -> Iterator[str]:
     """Yield what may have hidden a change, or made one up."""
-    yield from describe_time(found)
-    new, gone = ([change.row for change in found.systems if change.kind == kind] for kind in ("new", "gone"))
-    if gone and new and len(new) == found.reports[-1].deployments:
+    yield from describe_time(diff)
+    new = [change.row for change in diff.systems if change.kind == "new"]
+    gone = [change.row for change in diff.systems if change.kind == "gone"]
+    if gone and new and len(new) == diff.reports[-1].deployments:
         yield "No name is in both inventories. If they list the same systems, give both the same `key` with `--mapping`."
     elif not set(new).isdisjoint(gone):
         yield "Systems are matched by name, so one that was renamed is both removed and new."
-    first, last = found.reports[0].proposal[:1], found.reports[-1].proposal[:1]
+    # The first sentence of `proposal` says how the columns were interpreted, if they had to be guessed.
+    first, last = diff.reports[0].proposal[:1], diff.reports[-1].proposal[:1]
     if first == last:
         yield from last
     else:
@@ -157,35 +170,36 @@ def list_remarks(found: FleetDiff) -> Iterator[str]:
         yield from (f"After: {columns}" for columns in last)
 
 
-def describe_time(found: FleetDiff) -> Iterator[str]:
-    """Yield a warning if both sides have one date."""
-    if found.before.as_of == found.after.as_of:
+def describe_time(diff: FleetDiff) -> Iterator[str]:
+    """Yield a warning if both sides were checked for the same date."""
+    if diff.before.as_of == diff.after.as_of:
         yield (
             "Time was not compared, so an end that passed or came near in between is not shown. "
-            f"Use `--as-of LAST..{found.after.as_of}`, where LAST is the date of the last check."
+            f"Use `--as-of LAST..{diff.after.as_of}`, where LAST is the date of the last check."
         )
 
 
-def describe_gate(found: FleetDiff) -> Iterator[str]:
-    """Yield why the gate failed or passed, if there is one."""
-    if found.fail_on is None:
+def describe_gate(diff: FleetDiff) -> Iterator[str]:
+    """Yield why `--fail-on GROUP` failed or passed, if it was given. It covers that group and the more urgent ones."""
+    if diff.fail_on is None:
         return
-    gate, failing = f"`--fail-on {found.fail_on}`", found.failing
-    groups = list(Group)[: list(Group).index(found.fail_on) + 1]
+    gate, failing = f"`--fail-on {diff.fail_on}`", diff.failing
+    groups = list(Group)[: list(Group).index(diff.fail_on) + 1]
     if failing:
         keys_by_reason: dict[str, list[str]] = {}
         for change in failing:
             keys_by_reason.setdefault(_explain_failure(change), []).append(change.key)
         reasons = " ".join(f"{reason}: {_name_first(keys)}." for reason, keys in keys_by_reason.items())
         yield f"{gate} failed for {many(len(failing))}. {reasons}"
-    elif found.standing is GateResult.NOT_MET:
+    elif diff.standing is GateResult.NOT_MET:
         yield f"{gate} failed, because part of the later inventory was not checked."
-    elif found.standing is GateResult.NOTHING:
+    elif diff.standing is GateResult.NOTHING:
         yield f"{gate} had nothing to check: the later side has no system that a rule applies to."
     else:
         passed = f"{gate} passed: no system in {' or '.join(group.label for group in groups)} is new or worse."
-        old = sum((found.after.urgency or {}).get(group, 0) for group in groups)
-        yield f"{passed} No worse than before, and so accepted: {many(old)}." if old else passed
+        urgency = diff.after.urgency or {}
+        accepted = sum(urgency.get(group, 0) for group in groups)
+        yield f"{passed} No worse than before, and so accepted: {many(accepted)}." if accepted else passed
 
 
 def _explain_failure(change: SystemChange) -> str:

@@ -1,4 +1,11 @@
-"""Render a fleet forecast as terminal text."""
+"""Renders `fleet forecast` as terminal text: which systems lose support when, if nothing is changed.
+
+    Upcoming deadlines
+            1 system  12 January 2027: Windows Server 2016 reaches end of support.
+
+A "loss" is such an end of support. The details add, for each vendor ("issuer"), the systems by level of support over time, and each
+"turn": a date on which those levels change.
+"""
 
 from __future__ import annotations
 
@@ -21,34 +28,34 @@ from supportable.pages.words import day_in_words, printable, wrap_lines
 _REPORTS = "To pass it on: `-o FILE.html`, or `-o FILE.ics` for a calendar."
 
 
-def render_forecast(found: FleetForecast, width: int = 80, full: bool = False) -> str:
+def render_forecast(fleet: FleetForecast, width: int = 80, full: bool = False) -> str:
     """Render the forecast. The levels by issuer appear only with `full`, or if there is nothing else to report."""
-    first, until, known = map(day_in_words, (found.first, found.until, found.known))
+    first, until, known = map(day_in_words, (fleet.first, fleet.until, fleet.known))
     dates = f"from {first} to {until} if nothing is changed"
-    if found.known != found.first:
+    if fleet.known != fleet.first:
         dates += f", ignoring documents later than {known}"
-    lines = wrap_lines(f"{printable(found.where)}: {many(found.report.deployments)}, {dates}", width, 0, 2)
-    for sentence in open_forecast(found):
+    lines = wrap_lines(f"{printable(fleet.where)}: {many(fleet.report.deployments)}, {dates}", width, 0, 2)
+    for sentence in open_forecast(fleet):
         lines += wrap_lines(printable(sentence), width, 0, 2)
     # If there are answers, the levels by issuer are only details.
-    brief = bool(found.losses) or found.answers is not None
-    if found.losses or (brief and drops_without_end_of_support(found)):
-        lines += ["", "Upcoming deadlines", *loss_lines(found.losses, width)]
-        for issuer, turn in drops_without_end_of_support(found):
-            lines += [*wrap_lines(printable(fall_words(issuer, turn)), width, 0, 2), *reason_lines(turn.falls_because, found.says, width)]
-    if full or not (brief or no_release(found.report)):
+    has_summary = bool(fleet.losses) or fleet.answers is not None
+    if fleet.losses or (has_summary and drops_without_end_of_support(fleet)):
+        lines += ["", "Upcoming deadlines", *loss_lines(fleet.losses, width)]
+        for issuer, turn in drops_without_end_of_support(fleet):
+            lines += [*wrap_lines(printable(fall_words(issuer, turn)), width, 0, 2), *reason_lines(turn.falls_because, fleet.says, width)]
+    if full or not (has_summary or no_release(fleet.report)):
         lines += ["", "By vendor, without assumptions"]
-        for forecast in found.issuers:
-            lines += ["", *_issuer(forecast, found, width)]
-    if not found.issuers:
+        for forecast in fleet.issuers:
+            lines += ["", *_describe_vendor(forecast, fleet, width)]
+    if not fleet.issuers:
         lines += ["", "No policy pack was selected."]
     if full:
-        lines += ["", "Inventory data quality", *data_quality_lines(found.report, width)]
-    lines += ["", *closing_lines(found.report, found.answers, _REPORTS if full else f"Details by vendor: `--full`. {_REPORTS}", width)]
+        lines += ["", "Inventory data quality", *data_quality_lines(fleet.report, width)]
+    lines += ["", *closing_lines(fleet.report, fleet.answers, _REPORTS if full else f"Details by vendor: `--full`. {_REPORTS}", width)]
     return "\n".join(lines) + "\n"
 
 
-def _issuer(issuer_forecast: IssuerForecast, found: FleetForecast, width: int) -> Iterator[str]:
+def _describe_vendor(issuer_forecast: IssuerForecast, fleet: FleetForecast, width: int) -> Iterator[str]:
     yield printable(issuer_name(issuer_forecast.issuer))
     drop = next_drop(issuer_forecast)
     if drop is not None:
@@ -56,25 +63,28 @@ def _issuer(issuer_forecast: IssuerForecast, found: FleetForecast, width: int) -
     else:
         judged = any(count for _, levels in issuer_forecast.steps for count in levels.values())
         outlook = "no system drops to a lower level" if issuer_forecast.turns else "no changes"
-        yield f"  {outlook} up to {day_in_words(found.until)}" if judged else "  no system was checked"
-    yield from _steps(issuer_forecast)
+        yield f"  {outlook} up to {day_in_words(fleet.until)}" if judged else "  no system was checked"
+    yield from _tabulate_levels(issuer_forecast)
     for turn in issuer_forecast.turns:
-        yield from _turn(turn, found.says, width)
+        yield from _describe_turn(turn, fleet.says, width)
 
 
-def _steps(issuer_forecast: IssuerForecast) -> Iterator[str]:
+def _tabulate_levels(issuer_forecast: IssuerForecast) -> Iterator[str]:
     """Yield a table with one row per date and one column per level that occurs."""
     names = [level for level, _ in by_level(sum_levels(levels for _, levels in issuer_forecast.steps))]
     if not names:
         return
-    wide = [max(len(level_words(name)), *(len(number(levels.get(name, 0))) for _, levels in issuer_forecast.steps)) for name in names]
-    yield "  " + "  ".join([f"{'from':<17}", *(f"{level_words(name):>{room}}" for name, room in zip(names, wide, strict=True))])
+    column_widths = []
+    for name in names:
+        counts = [number(levels.get(name, 0)) for _, levels in issuer_forecast.steps]
+        column_widths.append(max(len(level_words(name)), *map(len, counts)))
+    yield "  " + "  ".join([f"{'from':<17}", *(f"{level_words(name):>{room}}" for name, room in zip(names, column_widths, strict=True))])
     for day, levels in issuer_forecast.steps:
-        cells = (f"{number(levels.get(name, 0)):>{room}}" for name, room in zip(names, wide, strict=True))
+        cells = (f"{number(levels.get(name, 0)):>{room}}" for name, room in zip(names, column_widths, strict=True))
         yield "  " + "  ".join([f"{day_in_words(day):<17}", *cells])
 
 
-def _turn(turn: ChangeDate, says: Mapping[str, str], width: int) -> Iterator[str]:
+def _describe_turn(turn: ChangeDate, says: Mapping[str, str], width: int) -> Iterator[str]:
     yield from wrap_lines(f"{day_in_words(turn.day)}: {turn_words(turn)}", width, 0, 2)
     for move in turn.moves:
         words = f"{change_in_words(move)}; for example `{printable(move.key)}`"

@@ -1,6 +1,11 @@
-"""The opening sentences of fleet reports, shared by text and HTML.
+"""Words the opening sentences of the reports on a fleet (the systems of one inventory), and other phrases that text and HTML share.
 
-Counts are only as reliable as the data that was read, so skipped rows and their causes are reported next to them.
+    2 of 5 systems need action now, 1 more has a support deadline within 90 days, and the status of 1 is unknown.
+    Windows Server 2016 reaches end of support on 12 January 2027, affecting 1 system of Contoso.
+
+`answers` counts the systems ("deployments") by status. Where it is `None`, there are only the levels of support by vendor ("issuer").
+`report` says how the inventory was read: counts are only as reliable as that, so skipped rows are reported next to them.
+`Groups` are pairs of a name, usually an owner's, and a number of systems.
 """
 
 from __future__ import annotations
@@ -37,8 +42,9 @@ def check_headline(found: FleetCheck) -> str:
     """Summarise the status of a fleet in one sentence."""
     if not found.report.deployments:
         return "No system could be read."
-    if (unread := no_release(found.report)) is not None and not _any_fails(found.answers):
-        return unread
+    no_release_note = no_release(found.report)
+    if no_release_note is not None and not _has_problems(found.answers):
+        return no_release_note
     if found.answers is None:
         return f"{_strict_headline(found)} {PARTLY_CHECKED}" if found.report.left_out else _strict_headline(found)
     return _headline_of_groups(found.answers, found.report)
@@ -52,7 +58,8 @@ def _strict_headline(found: FleetCheck) -> str:
     """Count for each vendor. There is no total, because one system can fail the rules of several."""
     whole = many(found.report.deployments)
     counts = {issuer_name(issuer.issuer): issuer.levels.get("unsupported", 0) for issuer in found.issuers}
-    failing = sorted((vendor for vendor in counts if counts[vendor]), key=lambda vendor: -counts[vendor])
+    failing = [vendor for vendor in counts if counts[vendor]]
+    failing.sort(key=lambda vendor: -counts[vendor])
     if not failing:
         return f"No vendor's policies list any of the {whole} as unsupported."
     first, *others = failing
@@ -63,7 +70,7 @@ def _strict_headline(found: FleetCheck) -> str:
 
 def answers_in_words(answers: FleetAnswers | None, report: Any) -> list[str]:
     """Return the fleet's headline and the count of its systems by group, unless nothing is known about them."""
-    if answers is None or (no_release(report) is not None and not _any_fails(answers)):
+    if answers is None or (no_release(report) is not None and not _has_problems(answers)):
         return []
     return [_headline_of_groups(answers, report), describe_urgency(answers.urgency, undated=answers.unknown_only_for_software)]
 
@@ -84,7 +91,7 @@ def without_release(report: Any) -> Iterator[str]:
         yield f"No release was found for {many(report.without_release)}."
 
 
-def _any_fails(answers: FleetAnswers | None) -> bool:
+def _has_problems(answers: FleetAnswers | None) -> bool:
     return answers is not None and bool(answers.problems)
 
 
@@ -112,11 +119,14 @@ def _list_forecast_caveats(found: FleetForecast) -> Iterator[str]:
 
 def drops_without_end_of_support(found: FleetForecast) -> list[tuple[str, ChangeDate]]:
     """Return the issuers and dates on which support drops although no release ends, for example because a new rule applies."""
-    ends = {loss.day for loss in found.losses}
-    falls = [
-        (issuer.issuer, turn) for issuer in found.issuers for turn in issuer.turns if turn.falling and add_days(turn.day, -1) not in ends
-    ]
-    return sorted(falls, key=lambda fall: (fall[1].day, fall[0]))
+    last_days = {loss.day for loss in found.losses}
+    drops = []
+    for issuer in found.issuers:
+        for turn in issuer.turns:
+            # An end of support lowers the level on the day after its last day.
+            if turn.falling and add_days(turn.day, -1) not in last_days:
+                drops.append((issuer.issuer, turn))
+    return sorted(drops, key=lambda drop: (drop[1].day, drop[0]))
 
 
 def fall_words(issuer: str, turn: ChangeDate) -> str:
@@ -179,6 +189,19 @@ def groups_words(groups: Groups, shown: int = _GROUPS_SHOWN) -> str:
     return f"{listed}, and {many(len(groups) - shown, 'other')}" if len(groups) > shown else listed
 
 
+def name_owners(owners: Groups, systems: int) -> str:
+    """Name the owner of all these systems, or else list the largest owners with their counts.
+
+    >>> name_owners((("Contoso", 2),), 2), name_owners((("Contoso", 2),), 3)
+    ('Contoso', 'Contoso (2)')
+    """
+    if owners:
+        name, count = owners[0]
+        if count == systems:
+            return name
+    return groups_words(owners)
+
+
 def describe_affected(counted: EndOfSupport | ProblemCount, owners_shown: int = _GROUPS_SHOWN) -> str:
     """Name the systems, and then their owners."""
     names = list_names(counted.keys, counted.deployments)
@@ -187,7 +210,7 @@ def describe_affected(counted: EndOfSupport | ProblemCount, owners_shown: int = 
 
 
 def describe_hosts(share: HostsShare) -> list[str]:
-    """Return a sentence on the hosts and guests that share an upgrade, if there are guests."""
+    """Return a sentence on the hypervisor hosts and virtual machines (guests) that share an upgrade, if there are guests."""
     return [f"One task for all hosts on {share.release}, with {many(share.guests, 'guest')}."] if share.guests else []
 
 
@@ -223,9 +246,9 @@ def skipped_rows(report: Any) -> str | None:
 
 def data_caveats(report: Any) -> Iterator[str]:
     """Yield caveats about the data: skipped rows, missing releases, unrecognised cells and machines without a cluster."""
-    lost = skipped_rows(report)
-    if lost is not None:
-        yield f"{lost}."
+    skipped = skipped_rows(report)
+    if skipped is not None:
+        yield f"{skipped}."
     yield from without_release(report)
     if report.configured_only:
         yield f"For {many(report.configured_only)}, the release comes only from the virtual machine's settings, which are often outdated."
@@ -242,8 +265,9 @@ def after_headline(found: FleetCheck) -> Iterator[str]:
     """Yield the sentences that follow the headline: what its counts leave out."""
     yield from found.report.omissions
     yield from life_cycle_warnings(found.answers, found.as_of)
-    if (unread := no_release(found.report)) is not None and _any_fails(found.answers):
-        yield unread
+    no_release_note = no_release(found.report)
+    if no_release_note is not None and _has_problems(found.answers):
+        yield no_release_note
     if found.unanswered is not None:
         yield found.unanswered
 

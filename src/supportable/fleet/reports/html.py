@@ -1,4 +1,7 @@
-"""Render fleet checks, forecasts and comparisons as self-contained HTML pages.
+"""Renders `fleet check`, `fleet forecast` and `fleet diff` as self-contained HTML pages.
+
+Each `render_` function passes its result (as `found`), ready sentences and helper functions to the Jinja template of that name in this
+folder. An issuer is a vendor, a level is its grade of support (full, limited, ...), and a clause is one of its rules.
 
 Every chart has its figures next to it as text, and levels differ in pattern as well as colour. The Content Security Policy forbids inline
 styles, so charts are positioned with element attributes.
@@ -70,6 +73,10 @@ def _causes(shares: Shares) -> list[tuple[str, str]]:
     return [(name, text.replace("-", "−")) for name, text in causes_of(shares)]
 
 
+def _describe_causes(shares: Shares) -> str:
+    return "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _causes(shares))
+
+
 _FILTERS: Mapping[str, Callable[..., Any]] = {
     **FILTERS,
     "kind_of_move": lambda count, kind: kind_of(kind, count),
@@ -78,7 +85,7 @@ _FILTERS: Mapping[str, Callable[..., Any]] = {
     "how_to_get": how_to_get,
     "causes": _causes,
     "total_causes": total_causes,
-    "causes_alt_text": lambda shares: "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _causes(shares)),
+    "causes_alt_text": _describe_causes,
     "turn_words": turn_words,
     "next_drop": next_drop,
     "vendor": issuer_name,
@@ -88,13 +95,18 @@ _FILTERS: Mapping[str, Callable[..., Any]] = {
 
 def render_check(found: FleetCheck) -> str:
     """Render `fleet check`: a first page with one chart and three actions, then the systems, problems, owners and data quality."""
-    answers, unread = found.answers, no_release(found.report)
+    answers, no_release_note = found.answers, no_release(found.report)
     caveats = list(data_caveats(found.report))
     # Notes on the data go below the chart, unless they explain why there is no result.
-    above, below = (caveats, []) if unread or answers is None else ([], caveats)
-    # The first page is for managers, so what to write in the mapping comes later too.
+    above, below = (caveats, []) if no_release_note or answers is None else ([], caveats)
+    # The first page is for managers. Of a note with advice on the inventory's mapping, it has only the fact; the advice comes later.
     opening = [text.fact if isinstance(text, Advised) else text for text in after_headline(found)]
     advised = [text for text in found.report.omissions if isinstance(text, Advised)]
+    missing = list(summary.missing(found.report)) if below else []
+    has_problems = bool(answers and answers.problems)
+    unfolded_groups = URGENT if answers and names_all_urgent(answers.urgency) else ()
+    whole_fleet = summary.whole_row(answers) if answers is not None else None
+    owners = summary.owner_rows(answers) if answers is not None else []
     return _page(
         "fleet/reports/check.html.jinja",
         found,
@@ -104,16 +116,16 @@ def render_check(found: FleetCheck) -> str:
         reports=(("", found.report),),
         summary=summary,
         by_cause=found.report.deployments > ROWS_MAX,
-        unfolded=URGENT if answers and names_all_urgent(answers.urgency) else (),
-        all=summary.whole_row(answers) if answers is not None else None,
-        owners=summary.owner_rows(answers) if answers is not None else [],
-        unread=unread is not None and not (answers and answers.problems),
+        unfolded=unfolded_groups,
+        all=whole_fleet,
+        owners=owners,
+        unread=no_release_note is not None and not has_problems,
         describe_problem=describe_problem,
         describe_fixes=describe_fixes,
         open_points=open_points,
         headline=check_headline(found),
         beside=[*opening, *above, *describe_next_end(found)],
-        missing=list(summary.missing(found.report)) if below else [],
+        missing=missing,
         below=[*advised, *below],
         days=days_in_words(found.as_of, found.known),
     )
@@ -122,6 +134,7 @@ def render_check(found: FleetCheck) -> str:
 def render_forecast(found: FleetForecast) -> str:
     """Render `fleet forecast`: the levels over time, and the dates on which they change."""
     headline, *beside = open_forecast(found)
+    drops = [(fall_words(issuer, turn), turn) for issuer, turn in drops_without_end_of_support(found)]
     return _page(
         "fleet/reports/forecast.html.jinja",
         found,
@@ -131,7 +144,7 @@ def render_forecast(found: FleetForecast) -> str:
         headline=headline,
         dates_as_of=found.answers.dates_as_of if found.answers else "",
         beside=[*beside, *data_caveats(found.report)],
-        falls=[(fall_words(issuer, turn), turn) for issuer, turn in drops_without_end_of_support(found)],
+        falls=drops,
         lasting=lambda loss: _support_period_bar(found, loss.day),
     )
 
@@ -148,11 +161,11 @@ def render_diff(found: FleetDiff) -> str:
         beside=[*beside, *diff_words.list_remarks(found), *diff_words.describe_gate(found)],
         rows=diff_words.list_rows(found.systems, each=len(found.systems) <= LISTED_AT_MOST),
         reports=reports,
-        because=_because,
-        shares=_shares,
+        because=_clauses_by_kind,
+        shares=_bar_of_causes,
         wholes=_larger_total,
-        levels_of=lambda difference: [level for level, _ in by_level(sum_levels((difference.before, difference.after)))],
-        some_below=lambda difference: any(part < 0 for change in difference.changes for part in change.shares),
+        levels_of=_levels_compared,
+        some_below=_has_negative_share,
         cause_descriptions={"evidence": "changed inventory", "policy": "changed or new rules", "calendar": "different date"},
     )
 
@@ -160,10 +173,10 @@ def render_diff(found: FleetDiff) -> str:
 def _page(template: str, found: Any, **values: Any) -> str:
     words = {**_FILTERS, "many": many}
     values |= {"time_left": time_left, "list_names": list_names}
-    return page(template, words, found=found, bar=_bar, folded_after=FOLDED_AFTER, listed=LISTED_AT_MOST, **values)
+    return page(template, words, found=found, bar=_bar_of_levels, folded_after=FOLDED_AFTER, listed=LISTED_AT_MOST, **values)
 
 
-def _bar(levels: Mapping[str, int], whole: int | None = None) -> tuple[Part, ...]:
+def _bar_of_levels(levels: Mapping[str, int], whole: int | None = None) -> tuple[Part, ...]:
     counted = by_level(levels)
     return bar(counted, sum(count for _, count in counted) if whole is None else whole)
 
@@ -177,7 +190,10 @@ def _support_period_bar(found: FleetForecast, day: str) -> tuple[Part, ...]:
 def _tone(issuer_summary: IssuerSummary) -> str:
     """Return the colour class of the most common level."""
     counted = by_level(issuer_summary.levels)
-    return _TONES.get(max(counted, key=lambda entry: entry[1])[0], "silent") if counted else "silent"
+    if not counted:
+        return "silent"
+    most_common, _ = max(counted, key=lambda entry: entry[1])
+    return _TONES.get(most_common, "silent")
 
 
 def _levels_shown(issuer_forecast: IssuerForecast) -> list[str]:
@@ -185,18 +201,27 @@ def _levels_shown(issuer_forecast: IssuerForecast) -> list[str]:
     return [level for level, _ in by_level(sum_levels(levels for _, levels in issuer_forecast.steps))]
 
 
+def _levels_compared(issuer_diff: IssuerDiff) -> list[str]:
+    """Return the levels that occur before or after."""
+    return [level for level, _ in by_level(sum_levels((issuer_diff.before, issuer_diff.after)))]
+
+
+def _has_negative_share(issuer_diff: IssuerDiff) -> bool:
+    return any(part < 0 for change in issuer_diff.changes for part in change.shares)
+
+
 def _larger_total(issuer_diff: IssuerDiff) -> int:
     """Return the larger of the two totals, so that both bars use the same scale."""
     return max(sum(issuer_diff.before.values()), sum(issuer_diff.after.values()))
 
 
-def _shares(shares: Shares) -> tuple[Part, ...]:
+def _bar_of_causes(shares: Shares) -> tuple[Part, ...]:
     """Return the bar of causes. Negative shares are omitted, and the others fill the bar."""
     parts = [max(Fraction(0), part) for part in shares]
     return bar(zip(CAUSES, parts, strict=True), sum(parts, Fraction(0)))
 
 
-def _because(issuer_diff: IssuerDiff) -> Sequence[tuple[str, Any]]:
+def _clauses_by_kind(issuer_diff: IssuerDiff) -> Sequence[tuple[str, Any]]:
     """Return the clauses responsible for each kind of change, worst first."""
     kinds = (*KINDS, *(kind for kind in issuer_diff.because if kind not in KINDS))
     return [(kind, issuer_diff.because[kind]) for kind in kinds if issuer_diff.because.get(kind)]

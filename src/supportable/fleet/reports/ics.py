@@ -1,4 +1,8 @@
-"""Renders a fleet forecast as a calendar with one event per date. An event is identified by the inventory and its date."""
+"""Renders `fleet forecast` as an iCalendar file with one event per date, identified by the inventory and that date.
+
+An event shows the ends of support ("losses") of its day, or a "turn": a date on which systems change their level of support with
+a vendor ("issuer").
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,8 @@ def render_forecast(forecast: FleetForecast) -> str:
     inventory = printable(forecast.where)
     ends = {loss.day for loss in forecast.losses}
     # An end of support is shown on its last day, so the level drop on the next day gets no second event.
-    change_days = {turn.day for issuer in forecast.issuers for turn in issuer.turns if add_days(turn.day, -1) not in ends}
+    turn_days = {turn.day for issuer in forecast.issuers for turn in issuer.turns}
+    change_days = {day for day in turn_days if add_days(day, -1) not in ends}
     events = [_event(forecast, day, with_turns=day in change_days) for day in sorted(ends | change_days)]
     note = Entry(
         identity=_identity(forecast, forecast.first),
@@ -47,7 +52,9 @@ def _event(forecast: FleetForecast, day: str, *, with_turns: bool) -> Entry:
             titles.append(title)
             lines.append(printable(f"{title}, {affected}"))
     if with_turns:
-        turns = [(issuer.issuer, turn) for issuer in forecast.issuers for turn in issuer.turns if turn.day == day]
+        turns: list[tuple[str, ChangeDate]] = []
+        for issuer in forecast.issuers:
+            turns += [(issuer.issuer, turn) for turn in issuer.turns if turn.day == day]
         titles = titles or [_summary(turns)]
         lines.append(_description(turns, forecast.says))
     return Entry(_identity(forecast, day), day, printable("; ".join(titles)), "\n".join(lines))
@@ -70,12 +77,12 @@ def _description(turns: Sequence[tuple[str, ChangeDate]], says: Mapping[str, str
         lines.append(f"{printable(issuer_name(issuer))}, from {day_in_words(turn.day)}: {turn_words(turn)}")
         for move in turn.moves:
             lines.append(f"  {number(move.deployments)} {change_in_words(move)}, for example {printable(move.key)}")
-        lines += _because("Reasons for the drop", turn.falls_because, says)
-        lines += _because("Reasons for the other changes" if turn.falling else "Reasons for the changes", turn.others_because, says)
+        lines += _list_reasons("Reasons for the drop", turn.falls_because, says)
+        lines += _list_reasons("Reasons for the other changes" if turn.falling else "Reasons for the changes", turn.others_because, says)
     return "\n".join(lines)
 
 
-def _because(title: str, reasons: Sequence[Reason], says: Mapping[str, str]) -> Iterator[str]:
+def _list_reasons(title: str, reasons: Sequence[Reason], says: Mapping[str, str]) -> Iterator[str]:
     if reasons:
         yield f"  {title}"
     for reason in reasons[:CLAUSES_SHOWN]:

@@ -1,6 +1,8 @@
-"""Render fleet checks, forecasts and comparisons as deterministic JSON.
+"""Renders the results of `fleet check`, `fleet forecast` and `fleet diff` as deterministic JSON.
 
-Shares are written as numerator and denominator, because rounded decimals need not add up.
+A fleet is the systems ("deployments") of one inventory; a system's `key` is its name there. Each document counts them twice: `answers`
+by the status that a person reads, and `issuers` by each vendor's level of support when nothing is assumed. A clause is one of a vendor's
+rules, and `says` maps its id to its text.
 """
 
 from __future__ import annotations
@@ -15,7 +17,20 @@ from supportable.answer.groups import Group
 from supportable.fleet.answered import KEYS_MAX, EndOfSupport, FleetAnswers, ProblemCount
 from supportable.fleet.answers_compared import SystemChange
 from supportable.fleet.reports.words import CAUSES, total_causes
-from supportable.fleet.results import FleetCheck, FleetDiff, FleetForecast, LevelChange, Ranked, Reason, Shares, Side
+from supportable.fleet.results import (
+    ChangeDate,
+    FleetCheck,
+    FleetDiff,
+    FleetForecast,
+    IssuerDiff,
+    IssuerForecast,
+    IssuerSummary,
+    LevelChange,
+    Ranked,
+    Reason,
+    Shares,
+    Side,
+)
 
 SCHEMA = "supportable/fleet/1"
 FORECAST_SCHEMA = "supportable/fleet-forecast/1"
@@ -24,6 +39,8 @@ DIFF_SCHEMA = "supportable/fleet-diff/1"
 
 def render_check(fleet: FleetCheck) -> str:
     """Return the summary of `fleet check` as one JSON document."""
+    answers = _answers(fleet.answers) if fleet.answers is not None else None
+    issuers = [_issuer_summary(issuer, fleet.says) for issuer in fleet.issuers]
     return document(
         {
             "schema": SCHEMA,
@@ -31,53 +48,59 @@ def render_check(fleet: FleetCheck) -> str:
             "as_of": fleet.as_of,
             "known": fleet.known,
             "deployments": fleet.report.deployments,
-            "answers": _answers(fleet.answers) if fleet.answers is not None else None,
+            "answers": answers,
             "ended": [_with_groups(problem) for problem in fleet.ended],
             "losses": [_with_groups(loss) for loss in fleet.losses],
-            "issuers": [
-                {
-                    "issuer": issuer.issuer,
-                    "levels": dict(issuer.levels),
-                    "failed": _clauses(issuer.failed, fleet.says),
-                    "unknown": _clauses(issuer.unknown, fleet.says),
-                    "decides_alone": [{"field": field, "deployments": count} for field, count in issuer.deciding],
-                    "undecided_searched": issuer.searched,
-                    "groups": [
-                        {
-                            "by": name,
-                            "values": [
-                                {"value": group.value, "deployments": group.deployments, "levels": dict(group.levels)} for group in groups
-                            ],
-                        }
-                        for name, groups in issuer.groups.items()
-                    ],
-                }
-                for issuer in fleet.issuers
-            ],
+            "issuers": issuers,
             **data_quality(fleet.report),
         }
     )
 
 
+def _issuer_summary(issuer: IssuerSummary, says: Mapping[str, str]) -> dict[str, Any]:
+    groupings = []
+    for name, groups in issuer.groups.items():
+        values = [{"value": group.value, "deployments": group.deployments, "levels": dict(group.levels)} for group in groups]
+        groupings.append({"by": name, "values": values})
+    return {
+        "issuer": issuer.issuer,
+        "levels": dict(issuer.levels),
+        "failed": _clauses(issuer.failed, says),
+        "unknown": _clauses(issuer.unknown, says),
+        "decides_alone": [{"field": field, "deployments": count} for field, count in issuer.deciding],
+        "undecided_searched": issuer.searched,
+        "groups": groupings,
+    }
+
+
 def _answers(answers: FleetAnswers) -> dict[str, Any]:
     """Return the answers of a fleet, counted, as plain values."""
+    by_urgency = {str(group): count for group, count in answers.urgency.items()}
+    groups = [
+        {"value": name, "statuses": dict(counts), "conditional": answers.conditional_by_group.get(name, 0)}
+        for name, counts in answers.groups
+    ]
+    problems = [_with_groups(problem) for problem in answers.problems]
+    each = [answered._asdict() for answered in answers.each]
     return {
         **statuses(answers),
-        "by_group": {str(group): count for group, count in answers.urgency.items()},
+        "by_group": by_urgency,
         "dates_as_of": answers.dates_as_of or None,
         "unknown_only_for_software": answers.unknown_only_for_software,
         "in_support": answers.in_support,
         "ended_unless_bought": answers.ended,
-        "matters": [_with_groups(problem) for problem in answers.problems],
-        "questions": [{"text": text, "deployments": count} for text, count in answers.questions],
-        "groups": [
-            {"value": name, "statuses": dict(counts), "conditional": answers.conditional_by_group.get(name, 0)}
-            for name, counts in answers.groups
-        ],
-        "not_covered": [{"text": text, "deployments": count} for text, count in answers.not_covered],
-        "assumed": [{"text": text, "deployments": count} for text, count in answers.assumed],
-        "each": [answered._asdict() for answered in answers.each] or None,
+        "matters": problems,
+        "questions": counted_texts(answers.questions),
+        "groups": groups,
+        "not_covered": counted_texts(answers.not_covered),
+        "assumed": counted_texts(answers.assumed),
+        "each": each or None,
     }
+
+
+def counted_texts(texts: Iterable[tuple[str, int]]) -> list[dict[str, Any]]:
+    """Return each text with the number of deployments that it concerns."""
+    return [{"text": text, "deployments": count} for text, count in texts]
 
 
 def statuses(answers: FleetAnswers) -> dict[str, Any]:
@@ -92,64 +115,77 @@ def _with_groups(item: ProblemCount | EndOfSupport) -> dict[str, Any]:
     return {**plain, "keys": list(item.keys[:KEYS_MAX]), "groups": groups}
 
 
-def render_forecast(found: FleetForecast) -> str:
+def render_forecast(forecast: FleetForecast) -> str:
     """Return the forecast of `fleet forecast` as one JSON document."""
+    answers = statuses(forecast.answers) if forecast.answers is not None else None
+    issuers = [_issuer_forecast(issuer, forecast.says) for issuer in forecast.issuers]
     return document(
         {
             "schema": FORECAST_SCHEMA,
-            "inventory": found.where,
-            "first": found.first,
-            "until": found.until,
-            "known": found.known,
-            "deployments": found.report.deployments,
-            "answers": statuses(found.answers) if found.answers is not None else None,
-            "losses": [_with_groups(loss) for loss in found.losses],
-            "issuers": [
-                {
-                    "issuer": issuer.issuer,
-                    "steps": [{"from": day, "levels": dict(levels)} for day, levels in issuer.steps],
-                    "turns": [
-                        {
-                            "day": turn.day,
-                            "falling": turn.falling,
-                            "moves": [_move(move) for move in turn.moves],
-                            "falls_because": _reasons(turn.falls_because, found.says),
-                            "others_because": _reasons(turn.others_because, found.says),
-                        }
-                        for turn in issuer.turns
-                    ],
-                }
-                for issuer in found.issuers
-            ],
-            **data_quality(found.report),
+            "inventory": forecast.where,
+            "first": forecast.first,
+            "until": forecast.until,
+            "known": forecast.known,
+            "deployments": forecast.report.deployments,
+            "answers": answers,
+            "losses": [_with_groups(loss) for loss in forecast.losses],
+            "issuers": issuers,
+            **data_quality(forecast.report),
         }
     )
 
 
-def render_diff(found: FleetDiff) -> str:
+def _issuer_forecast(issuer: IssuerForecast, says: Mapping[str, str]) -> dict[str, Any]:
+    return {
+        "issuer": issuer.issuer,
+        "steps": [{"from": day, "levels": dict(levels)} for day, levels in issuer.steps],
+        "turns": [_change_date(turn, says) for turn in issuer.turns],
+    }
+
+
+def _change_date(turn: ChangeDate, says: Mapping[str, str]) -> dict[str, Any]:
+    return {
+        "day": turn.day,
+        "falling": turn.falling,
+        "moves": [_move(move) for move in turn.moves],
+        "falls_because": _reasons(turn.falls_because, says),
+        "others_because": _reasons(turn.others_because, says),
+    }
+
+
+def render_diff(diff: FleetDiff) -> str:
     """Return the comparison of `fleet diff` as one JSON document."""
+    # Both stay `None` if only the vendors' levels were compared.
+    changed = None
+    systems = None
+    if diff.changed is not None:
+        changed = [{**change._asdict(), "keys": list(change.keys)} for change in diff.changed]
+        systems = [_system_change(change) for change in diff.systems]
+    gate = _gate(diff) if diff.fail_on else None
+    inventories = [{"deployments": report.deployments, **data_quality(report)} for report in diff.reports]
     return document(
         {
             "schema": DIFF_SCHEMA,
-            "before": _side(found.before),
-            "after": _side(found.after),
-            "changed": None if found.changed is None else [{**change._asdict(), "keys": list(change.keys)} for change in found.changed],
-            "systems": None if found.changed is None else [_system_change(change) for change in found.systems],
-            "gate": _gate(found) if found.fail_on else None,
-            "issuers": [
-                {
-                    "issuer": issuer.issuer,
-                    "before": dict(issuer.before),
-                    "after": dict(issuer.after),
-                    "changes": [{**_move(move), "owed_to": _shares(shares)} for move, shares in issuer.changes],
-                    "owed_to": _shares(total_causes(issuer.changes)),
-                    "because": [{"kind": kind, "clauses": _reasons(reasons, found.says)} for kind, reasons in issuer.because.items()],
-                }
-                for issuer in found.issuers
-            ],
-            "inventories": [{"deployments": report.deployments, **data_quality(report)} for report in found.reports],
+            "before": _side(diff.before),
+            "after": _side(diff.after),
+            "changed": changed,
+            "systems": systems,
+            "gate": gate,
+            "issuers": [_issuer_diff(issuer, diff.says) for issuer in diff.issuers],
+            "inventories": inventories,
         }
     )
+
+
+def _issuer_diff(issuer: IssuerDiff, says: Mapping[str, str]) -> dict[str, Any]:
+    return {
+        "issuer": issuer.issuer,
+        "before": dict(issuer.before),
+        "after": dict(issuer.after),
+        "changes": [{**_move(move), "owed_to": _shares(shares)} for move, shares in issuer.changes],
+        "owed_to": _shares(total_causes(issuer.changes)),
+        "because": [{"kind": kind, "clauses": _reasons(reasons, says)} for kind, reasons in issuer.because.items()],
+    }
 
 
 def _system_change(change: SystemChange) -> dict[str, Any]:
@@ -164,18 +200,21 @@ def _system_change(change: SystemChange) -> dict[str, Any]:
     }
 
 
-def _gate(found: FleetDiff) -> dict[str, Any]:
-    return {"fail_on": found.fail_on, "passed": found.standing is GateResult.MET, "failing": [change.key for change in found.failing]}
+def _gate(diff: FleetDiff) -> dict[str, Any]:
+    """Return the result of `--fail-on`."""
+    return {"fail_on": diff.fail_on, "passed": diff.standing is GateResult.MET, "failing": [change.key for change in diff.failing]}
 
 
 def document(tree: Mapping[str, Any]) -> str:
     """Serialise a tree as JSON, escaping control characters."""
     written = json.dumps(tree, indent=2, ensure_ascii=False)
-    if not written.replace("\n", "").isprintable():
-        written = "".join(
-            character if character == "\n" or character.isprintable() else json.dumps(character)[1:-1] for character in written
-        )
-    return written + "\n"
+    if written.replace("\n", "").isprintable():
+        return written + "\n"
+    characters = []
+    for character in written:
+        is_safe = character == "\n" or character.isprintable()
+        characters.append(character if is_safe else json.dumps(character)[1:-1])
+    return "".join(characters) + "\n"
 
 
 def _clauses(ranked: Ranked, says: Mapping[str, str]) -> list[dict[str, Any]]:
@@ -205,6 +244,7 @@ def _side(side: Side) -> dict[str, Any]:
 
 
 def _shares(shares: Shares) -> dict[str, dict[str, Any]]:
+    """Return how much of a change each cause explains. Shares are exact fractions, because rounded decimals need not add up."""
     parts: Sequence[Fraction] = shares
     return {
         name: {"numerator": part.numerator, "denominator": part.denominator, "decimal": round(float(part), 6)}
@@ -214,12 +254,14 @@ def _shares(shares: Shares) -> dict[str, dict[str, Any]]:
 
 def data_quality(report: Any) -> dict[str, Any]:
     """Return the data-quality report of an inventory: skipped rows, unrecognised values and notes."""
+    skipped_rows = [{"place": str(skipped.place), "reason": skipped.reason} for skipped in report.set_aside]
+    unknown_names = [{"column": name.column, "text": name.text, "rows": name.rows} for name in report.unknown_names]
     return {
         "rows": report.rows,
         "rows_set_aside": report.rows_set_aside,
-        "set_aside": [{"place": str(skipped.place), "reason": skipped.reason} for skipped in report.set_aside],
+        "set_aside": skipped_rows,
         "reasons": [{"reason": reason, "rows": count} for reason, count in report.reasons],
-        "unknown_names": [{"column": name.column, "text": name.text, "rows": name.rows} for name in report.unknown_names],
+        "unknown_names": unknown_names,
         "unknown_cells": report.unknown_cells,
         "duplicates": report.duplicates,
         "columns_not_mapped": list(report.columns_not_mapped),

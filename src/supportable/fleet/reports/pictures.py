@@ -1,6 +1,7 @@
-"""Lay out the step chart of a forecast.
+"""Lays out the chart of a forecast: time runs to the right, and the systems are stacked in one band for each level of support.
 
-Positions are percentages, so a chart scales with the page while its labels keep their size. Widths are differences of rounded edges,
+Positions are percentages, so a chart scales with the page while its labels keep their size. They are computed as integers, in
+thousandths of a per cent (`WHOLE` is the full width or height), and `written` formats them. Widths are differences of rounded edges,
 because rounding each width separately leaves gaps.
 """
 
@@ -13,10 +14,15 @@ from typing import NamedTuple
 from supportable.fleet.results import IssuerForecast
 from supportable.pages.levels import LEVELS, by_level
 from supportable.pages.numbers import number
-from supportable.pages.pictures import Label, axis, percent, written
+from supportable.pages.pictures import WHOLE, Label, axis, percent, thin_out, written
 
 APART = 7
 """The minimum distance between two labels beside the chart, in per cent of its height."""
+
+# The room that a label needs inside a band.
+_LABEL_HEIGHT = 8_000
+_LABEL_WIDTH = 10_000
+_LABEL_WIDTH_ON_NARROW_SCREENS = 45_000
 
 
 _Step = tuple[int, Mapping[str, int]]
@@ -40,6 +46,7 @@ class Mark(NamedTuple):
     at: str
     falls: bool
     rare: int
+    """When it is hidden for lack of room, as in `Label`."""
 
 
 class Curve(NamedTuple):
@@ -68,17 +75,17 @@ def curve(issuer_forecast: IssuerForecast, first: str, until: str) -> Curve:
 
     steps = [(across(day), levels) for day, levels in issuer_forecast.steps]
     whole = max((sum(levels.values()) for _, levels in steps), default=0)
-    edges = [*(at for at, _ in steps[1:]), 100_000]
+    edges = [*(at for at, _ in steps[1:]), WHOLE]
     blocks = tuple(block for (at, levels), until_at in zip(steps, edges, strict=False) for block in _column(levels, whole, at, until_at))
     marks = _marks([(across(turn.day), turn.falling > 0) for turn in issuer_forecast.turns])
-    lasting = steps[-1][1] if steps else {}
+    final_levels = steps[-1][1] if steps else {}
     return Curve(
         blocks=blocks,
         marks=marks,
         days=axis(first, until),
-        counts=_counts(whole),
-        beside=_beside(lasting, whole),
-        within=tuple(_within(steps, edges, whole, lasting)),
+        counts=_count_axis(whole),
+        beside=_labels_beside(final_levels, whole),
+        within=tuple(_labels_within(steps, edges, whole, final_levels)),
     )
 
 
@@ -96,25 +103,19 @@ def _column(levels: Mapping[str, int], whole: int, at: int, until: int) -> Itera
     if until > at:
         for level, foot, top in _heights(levels, whole):
             if top > foot:
-                yield Block(level=level, x=written(at), y=written(100_000 - top), width=written(until - at), height=written(top - foot))
+                yield Block(level=level, x=written(at), y=written(WHOLE - top), width=written(until - at), height=written(top - foot))
 
 
 def _marks(turns: Sequence[tuple[int, bool]]) -> tuple[Mark, ...]:
-    marks = []
-    last_wide, last_narrow = -100_000, -100_000
-    for place, (at, falls) in enumerate(turns, 1):
-        rare = 2
-        if at - last_narrow >= 13_000 and at - last_wide >= 3_000:
-            rare, last_narrow, last_wide = 0, at, at
-        elif at - last_wide >= 3_000:
-            rare, last_wide = 1, at
-        marks.append(Mark(number=place, at=written(at), falls=falls, rare=rare))
-    return tuple(marks)
+    """Return the marks for the dates of change, each given by its position and whether a level drops."""
+    rarities = thin_out([at for at, _ in turns], narrow_gap=13_000, wide_gap=3_000)
+    return tuple(Mark(number=index + 1, at=written(at), falls=falls, rare=rarities[index]) for index, (at, falls) in enumerate(turns))
 
 
-def _beside(levels: Mapping[str, int], whole: int) -> tuple[Label, ...]:
+def _labels_beside(levels: Mapping[str, int], whole: int) -> tuple[Label, ...]:
     """Return a label for each band at the end of a curve, moved apart where bands are thin."""
-    bands = [(level, 100_000 - (foot + top) // 2) for level, foot, top in _heights(levels, whole)][::-1]
+    bands = [(level, WHOLE - (foot + top) // 2) for level, foot, top in _heights(levels, whole)][::-1]
+    # From the top, push each label below the previous one. Then, from the bottom, push back what has left the chart.
     places: list[int] = []
     for _, wanted in bands:
         places.append(max(wanted, places[-1] + 1000 * APART if places else 3_000))
@@ -125,33 +126,42 @@ def _beside(levels: Mapping[str, int], whole: int) -> tuple[Label, ...]:
     return tuple(Label(level, written(place)) for (level, _), place in zip(bands, places, strict=True))
 
 
-def _within(steps: Sequence[_Step], edges: Sequence[int], whole: int, lasting: Mapping[str, int]) -> Iterable[Label]:
+def _labels_within(steps: Sequence[_Step], edges: Sequence[int], whole: int, final_levels: Mapping[str, int]) -> Iterable[Label]:
     """Yield a label for each level that no longer occurs at the end, if there is room."""
     bands = [{level: (foot, top) for level, foot, top in _heights(levels, whole)} for _, levels in steps]
-    for level in (level for level in LEVELS if not lasting.get(level)):
-        best, label = 0, None
-        for first, (at, _) in enumerate(steps):
-            foot, top = 0, 100_000
-            for band, until in zip(bands[first:], edges[first:], strict=False):
-                foot, top = max(foot, band.get(level, (0, 0))[0]), min(top, band.get(level, (0, 0))[1])
-                if top - foot < 8_000:
-                    break
-                area = (until - at) * (top - foot)
-                if until - at >= 10_000 and area > best:
-                    best = area
-                    label = Label(
-                        text=level,
-                        at=written(100_000 - (foot + top) // 2),
-                        across=written((at + until) // 2),
-                        rare=int(until - at < 45_000),
-                    )
+    for level in LEVELS:
+        if final_levels.get(level):
+            continue
+        label = _label_in_band(level, [band.get(level, (0, 0)) for band in bands], steps, edges)
         if label is not None:
             yield label
 
 
-def _counts(whole: int) -> tuple[Label, ...]:
+def _label_in_band(level: str, band: Sequence[tuple[int, int]], steps: Sequence[_Step], edges: Sequence[int]) -> Label | None:
+    """Centre a label in the largest rectangle inside a band. For each step, `band` has its foot and top, and `edges` its right edge."""
+    largest_area, label = 0, None
+    for first, (left, _) in enumerate(steps):
+        foot, top = 0, WHOLE
+        for (step_foot, step_top), right in zip(band[first:], edges[first:], strict=False):
+            foot, top = max(foot, step_foot), min(top, step_top)
+            width, height = right - left, top - foot
+            if height < _LABEL_HEIGHT:
+                break
+            if width >= _LABEL_WIDTH and width * height > largest_area:
+                largest_area = width * height
+                label = Label(
+                    text=level,
+                    at=written(WHOLE - (foot + top) // 2),
+                    across=written((left + right) // 2),
+                    rare=int(width < _LABEL_WIDTH_ON_NARROW_SCREENS),
+                )
+    return label
+
+
+def _count_axis(whole: int) -> tuple[Label, ...]:
     """Return round numbers up to `whole`, at most six of them."""
     if not whole:
         return (Label("0", "100%"),)
-    step = next(base * 10**power for power in range(40) for base in (1, 2, 5) if base * 10**power * 5 >= whole)
-    return tuple(Label(number(count), written(100_000 - percent(count, whole))) for count in range(0, whole + 1, step))
+    round_steps = (base * 10**power for power in range(40) for base in (1, 2, 5))
+    step = next(step for step in round_steps if step * 5 >= whole)
+    return tuple(Label(number(count), written(WHOLE - percent(count, whole))) for count in range(0, whole + 1, step))

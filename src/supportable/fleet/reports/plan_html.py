@@ -1,4 +1,4 @@
-"""Render a fleet plan as a self-contained HTML page, with the wording shared by all formats."""
+"""Renders `fleet plan` as a self-contained HTML page, by passing the sentences of `plan_words.py` to `plan.html.jinja`."""
 
 from __future__ import annotations
 
@@ -29,6 +29,10 @@ SHOWN = 30
 def render(planned: FleetPlan) -> str:
     """Return the page."""
     headline, *answers = open_plan(planned)
+    # Unlike the text, the page names every system of a job.
+    jobs = [job._replace(keys=job.all_keys or job.keys) for job in planned.work]
+    steps = [step for plan in planned.plans for task in plan.tasks for step in task.steps]
+    procedures = {source for step in steps for source in step.cited}
     return page(
         "fleet/reports/plan.html.jinja",
         {**FILTERS, "why": why, "relate_to_hosts": relate_to_hosts, "takes": takes, "which": which, "how_long": how_long},
@@ -37,9 +41,9 @@ def render(planned: FleetPlan) -> str:
         headline=headline,
         answers=answers,
         beside=[*life_cycle_warnings(planned.answers, planned.as_of), *beside(planned), *describe_missing_data(planned)],
-        days=by_day([job._replace(keys=job.all_keys or job.keys) for job in planned.work]),
+        days=by_day(jobs),
         dates_as_of=planned.answers.dates_as_of if planned.answers else "",
-        procedures=sorted({source for plan in planned.plans for task in plan.tasks for step in task.steps for source in step.cited}),
+        procedures=sorted(procedures),
         lists=lists(planned),
         closing=f"{CAUTION} {EVERY_SYSTEM}",
         shown=SHOWN,

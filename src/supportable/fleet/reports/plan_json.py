@@ -1,15 +1,18 @@
-"""Render a fleet plan as deterministic JSON (`supportable/fleet-plan/1`). An absent value is `null`."""
+"""Renders `fleet plan` as deterministic JSON (`supportable/fleet-plan/1`; `plan_schema.json` describes the keys).
+
+`schedule` has the tasks by due date. `order` ranks changes by how many systems ("deployments") they "lift" to the target level of
+support, and `not_lifted` has the vendor rules ("clauses") that block the others. An absent value is `null`.
+"""
 
 from __future__ import annotations
 
 from typing import Any
 
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.fleet.answered import Groups
 from supportable.fleet.impact import Change
 from supportable.fleet.plan_results import OUTCOMES, ChangeReport, FleetPlan, Lift, ValueCounts
 from supportable.fleet.plan_schedule import Job
-from supportable.fleet.reports.json import data_quality, document, statuses
+from supportable.fleet.reports.json import counted_texts, data_quality, document, statuses
 from supportable.fleet.reports.plan_words import change_words
 
 SCHEMA = "supportable/fleet-plan/1"
@@ -17,6 +20,15 @@ SCHEMA = "supportable/fleet-plan/1"
 
 def render(planned: FleetPlan) -> str:
     """Return the plan as one JSON document."""
+    outcomes = [
+        {"outcome": outcome, "configurations": planned.outcomes[outcome], "deployments": planned.deployments[outcome]}
+        for outcome in OUTCOMES
+    ]
+    alone = [{"changes": list(map(_change, way_set.changes)), "deployments": way_set.deployments} for way_set in planned.alone]
+    not_lifted = []
+    for blocker in planned.blocked:
+        clauses = [{"clause": clause, "says": planned.says.get(clause, "")} for clause in blocker.clauses]
+        not_lifted.append({"clauses": clauses, "deployments": blocker.deployments, "key": blocker.key})
     return document(
         {
             "schema": SCHEMA,
@@ -32,31 +44,18 @@ def render(planned: FleetPlan) -> str:
             "planned": {
                 "deployments": planned.planned,
                 "configurations": sum(planned.outcomes.values()),
-                "outcomes": [
-                    {"outcome": outcome, "configurations": planned.outcomes[outcome], "deployments": planned.deployments[outcome]}
-                    for outcome in OUTCOMES
-                ],
+                "outcomes": outcomes,
             },
             "until": planned.until,
             "nothing_to_change": planned.lasting,
             "schedule": [_job(job) for job in planned.jobs],
-            "ends_early": _counted(planned.short),
-            "offers": _counted(planned.offers),
-            "questions": _counted(planned.asks),
+            "ends_early": counted_texts(planned.short),
+            "offers": counted_texts(planned.offers),
+            "questions": counted_texts(planned.asks),
             "find_out_first": [{"field": field, "deployments": count} for field, count in planned.first],
             "order": {"by": "greedy", "rounds": [_lift(lift) for lift in planned.lifts]},
-            "alone": [
-                {"changes": [_change(change) for change in way_set.changes], "deployments": way_set.deployments}
-                for way_set in planned.alone
-            ],
-            "not_lifted": [
-                {
-                    "clauses": [{"clause": clause, "says": planned.says.get(clause, "")} for clause in blocker.clauses],
-                    "deployments": blocker.deployments,
-                    "key": blocker.key,
-                }
-                for blocker in planned.blocked
-            ],
+            "alone": alone,
+            "not_lifted": not_lifted,
             **data_quality(planned.report),
         }
     )
@@ -65,22 +64,21 @@ def render(planned: FleetPlan) -> str:
 def _job(job: Job) -> dict[str, Any]:
     plain = {name: value for name, value in job._asdict().items() if name not in ("all_keys", "checks", "hosts", "waiting", "short")}
     checklists = [{"heading": step.heading, "checklist": step.checklist._asdict(), "guide": step.guide} for step in job.checklists]
-    return {**plain, "why": _counted(job.why), "groups": _counted(job.groups), "checklists": checklists}
-
-
-def _counted(texts: Groups) -> list[dict[str, Any]]:
-    return [{"text": text, "deployments": count} for text, count in texts]
+    return {**plain, "why": counted_texts(job.why), "groups": counted_texts(job.groups), "checklists": checklists}
 
 
 def _lift(lift: Lift) -> dict[str, Any]:
     step = lift.round
+    best = None
+    if step.most is not None:
+        best = {"lifts": step.most, "changes": [_change(change) for change in step.best]}
     return {
         "changes": [_change_report(report) for report in lift.changes],
         "lifts": step.lifts,
         "lifted_so_far": step.in_all,
         "points": step.points,
         "changes_so_far": step.steps,
-        "best_of_so_many": {"lifts": step.most, "changes": [_change(change) for change in step.best]} if step.most is not None else None,
+        "best_of_so_many": best,
     }
 
 
@@ -96,7 +94,10 @@ def _change_report(report: ChangeReport) -> dict[str, Any]:
 
 
 def _change(change: Change) -> dict[str, Any]:
-    return {"kind": change.kind, "field": change.field, **({"value": _value(change.value)} if change.kind == "change" else {})}
+    plain: dict[str, Any] = {"kind": change.kind, "field": change.field}
+    if change.kind == "change":
+        plain["value"] = _value(change.value)
+    return plain
 
 
 def _values(values: ValueCounts) -> list[dict[str, Any]]:

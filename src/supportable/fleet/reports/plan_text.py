@@ -24,7 +24,7 @@ from supportable.pages.numbers import many, number
 from supportable.pages.words import printable, wrap_lines
 
 SHOWN = 8
-_COUNT = 14
+_COUNT_WIDTH = 14
 """The width of the column of counts."""
 
 
@@ -40,20 +40,24 @@ def render(planned: FleetPlan, width: int = 80) -> str:
     for title, jobs in by_day(planned.work):
         lines += ["", title]
         for job in jobs[:SHOWN]:
-            lines += _counted(job.deployments, " ".join(f"{step}." for step in job.steps), width)
-            for text in filter(None, (why(job), relate_to_hosts(job), takes(job) if planned.has_own_prices else "", which(job))):
-                lines += wrap_lines(printable(text), width, _COUNT + 4, _COUNT + 6)
-        lines += _more(len(jobs))
+            lines += _wrap_with_count(job.deployments, " ".join(f"{step}." for step in job.steps), width)
+            effort = takes(job) if planned.has_own_prices else ""
+            for text in filter(None, (why(job), relate_to_hosts(job), effort, which(job))):
+                lines += wrap_lines(printable(text), width, _COUNT_WIDTH + 4, _COUNT_WIDTH + 6)
+        lines += _mention_the_rest(len(jobs))
     for title, texts in lists(planned):
-        lines += ["", title, *(line for text, count in texts[:SHOWN] for line in _counted(count, text, width)), *_more(len(texts))]
+        lines += ["", title]
+        for text, count in texts[:SHOWN]:
+            lines += _wrap_with_count(count, text, width)
+        lines += _mention_the_rest(len(texts))
     lines += ["", *wrap_lines(CAUTION, width, 0, 2), *closing_lines(planned.report, planned.answers, EVERY_SYSTEM, width)]
     return "\n".join(lines) + "\n"
 
 
-def _counted(count: int, text: str, width: int) -> list[str]:
-    return wrap_lines(f"{many(count):>{_COUNT}}  {text}", width, 0, _COUNT + 2)
+def _wrap_with_count(count: int, text: str, width: int) -> list[str]:
+    return wrap_lines(f"{many(count):>{_COUNT_WIDTH}}  {text}", width, 0, _COUNT_WIDTH + 2)
 
 
-def _more(count: int) -> Iterator[str]:
+def _mention_the_rest(count: int) -> Iterator[str]:
     if count > SHOWN:
-        yield f"{'':>{_COUNT}}  and {number(count - SHOWN)} more: `--report FILE.html` lists all of them"
+        yield f"{'':>{_COUNT_WIDTH}}  and {number(count - SHOWN)} more: `--report FILE.html` lists all of them"

@@ -1,4 +1,14 @@
-"""Wording shared by all fleet plan reports. The strings are not escaped for any format."""
+"""Words the result of `fleet plan` for all formats. The strings are not escaped for any format.
+
+A `Job` (a "task" to the reader) is work that several systems need by one date. In this one, the second line is from `why` and the
+third from `which`:
+
+    2 systems  Build a new cluster on Windows Server 2025, and migrate.
+                 Support for Windows Server 2008 R2 ended on 14 January 2020 (1). ...
+                 files and old (Fabrikam)
+
+Systems ("deployments") with the same facts share one configuration, which is planned once. Its outcome says how that went.
+"""
 
 from __future__ import annotations
 
@@ -18,8 +28,8 @@ from supportable.fleet.reports.headline import (
     answers_in_words,
     describe_hosts,
     describe_waiting,
-    groups_words,
     name_hosts_and_guests,
+    name_owners,
     no_release,
     say_to_wait,
     skipped_rows,
@@ -52,18 +62,17 @@ _WHY_MAX = 3
 
 
 def row_words(way: PlannedChanges, called: Mapping[str, Sequence[str]]) -> list[str]:
-    """Describe the changes for one deployment, using the names of its own items."""
+    """Describe the changes for one system. `called` has that system's own names for its nodes and other list items, by list."""
     return [_row_change(change, slots, way, called) for change, slots in way.changes.items()]
 
 
 def _row_change(change: Change, slots: Sequence[FactRef], way: PlannedChanges, called: Mapping[str, Sequence[str]]) -> str:
     if change.field in LISTINGS:
         return f"check that the list of {change.field} is complete"
-    items = [
-        own_name(owner, called.get(FIELDS[change.field].listing or "", ()))
-        for _, owner in slots
-        if owner is not None and owner not in PLACEHOLDER_NODES
-    ]
+    items = []
+    for _, owner in slots:
+        if owner is not None and owner not in PLACEHOLDER_NODES:
+            items.append(own_name(owner, called.get(FIELDS[change.field].listing or "", ())))
     of = f" of {', '.join(items)}" if items else ""
     if change.kind == "change" and change.value is not None:
         return f"{change.field}={value_words(change.value)}{of}"
@@ -72,7 +81,11 @@ def _row_change(change: Change, slots: Sequence[FactRef], way: PlannedChanges, c
 
 
 def own_name(owner: str, names: Sequence[str]) -> str:
-    """Return a deployment's name for the item at a position in its configuration; a placeholder item keeps its name."""
+    """Return a system's own name for an item that its shared configuration knows by number. Other items keep their names.
+
+    >>> own_name("node 2", ["web1", "web2"]), own_name("node 3", ["web1", "web2"])
+    ('web2', 'node 3')
+    """
     place = owner.rpartition(" ")[2].strip("()")
     return names[int(place) - 1] if place.isdigit() and int(place) <= len(names) else owner
 
@@ -106,21 +119,26 @@ class Work(NamedTuple):
     scheduled: int
 
 
-def _work(planned: FleetPlan) -> Work:
+def _sum_up_work(planned: FleetPlan) -> Work:
     outcomes = {**planned.deployments, NOTHING_TO_DO: planned.lasting, **planned.without_search}
     return Work(
-        planned.report.deployments, outcomes, planned.jobs, sum(count for _, count, _ in planned.waiting), planned.until, planned.scheduled
+        systems=planned.report.deployments,
+        outcomes=outcomes,
+        jobs=planned.jobs,
+        waiting=sum(count for _, count, _ in planned.waiting),
+        until=planned.until,
+        scheduled=planned.scheduled,
     )
 
 
 def open_plan(planned: FleetPlan) -> list[str]:
     """Return the first sentences of a plan, beginning with the fleet's headline."""
     has_findings = planned.jobs or planned.waiting or planned.deployments["no way"]
-    if not has_findings and (unread := no_release(planned.report)):
-        return [printable(unread)]
-    if standing := answers_in_words(planned.answers, planned.report):
-        return [*standing, *count_tasks(planned.work)]
-    return [_write_work_headline(_work(planned))]
+    if not has_findings and (no_release_note := no_release(planned.report)):
+        return [printable(no_release_note)]
+    if opening := answers_in_words(planned.answers, planned.report):
+        return [*opening, *count_tasks(planned.work)]
+    return [_write_work_headline(_sum_up_work(planned))]
 
 
 def count_tasks(work: Sequence[Job]) -> list[str]:
@@ -145,16 +163,19 @@ def _write_work_headline(work: Work) -> str:
             return f"No available change can fix {number(outcomes['no way'])} of {whole}."
         if outcomes[ENDS_EARLY]:
             return f"Support ends before {day_in_words(work.until)} for {number(outcomes[ENDS_EARLY])} of {whole}."
-        if _uncovered(work) < work.systems:
+        if _count_uncovered(work) < work.systems:
             return f"No change is known to be needed for {whole}."
         return "No policy covers these systems." if work.systems else "No system could be read."
-    needs = f"{number(now or later)} of {whole} need{'s' if (now or later) == 1 else ''} a change"
+    count = now or later
+    verb = "needs" if count == 1 else "need"
+    needs = f"{number(count)} of {whole} {verb} a change"
     if now:
         return f"{needs} now" + (f", {number(later)} more later." if later else ".")
     return f"{needs}, the first by {day_in_words(work.jobs[0].by or work.until)}."
 
 
-def _uncovered(work: Work) -> int:
+def _count_uncovered(work: Work) -> int:
+    """Return the number of systems without any outcome, which are those that no selected policy covers."""
     return work.systems - sum(work.outcomes.get(outcome, 0) for outcome in (*OUTCOMES, NOTHING_TO_DO, ENDS_EARLY, TOO_OLD))
 
 
@@ -163,7 +184,7 @@ def other_systems(work: Work) -> Iterator[str]:
     for outcome, words in {NOTHING_TO_DO: "No change is needed for {}.", **_OUTCOME_SENTENCES}.items():
         if count := work.outcomes.get(outcome):
             yield words.format(many(count))
-    if uncovered := _uncovered(work):
+    if uncovered := _count_uncovered(work):
         yield f"The selected policies do not cover {many(uncovered)}."
 
 
@@ -172,7 +193,7 @@ def beside(planned: FleetPlan) -> Iterator[str]:
     yield from map(printable, planned.report.omissions)
     if planned.answers is None and planned.report.deployments:
         yield "Today's statuses were not counted. The plans take extended support into account."
-    yield from other_systems(_work(planned))
+    yield from other_systems(_sum_up_work(planned))
 
 
 def describe_missing_data(planned: FleetPlan) -> Iterator[str]:
@@ -185,13 +206,19 @@ def describe_missing_data(planned: FleetPlan) -> Iterator[str]:
 
 def by_day(jobs: Sequence[Job]) -> list[tuple[str, list[Job]]]:
     """Group jobs under headings with their due dates."""
-    return [(f"By {day_in_words(day)}" if day else "Now", list(due)) for day, due in groupby(jobs, key=lambda job: job.by)]
+    sections = []
+    for day, due in groupby(jobs, key=lambda job: job.by):
+        heading = f"By {day_in_words(day)}" if day else "Now"
+        sections.append((heading, list(due)))
+    return sections
 
 
 def why(job: Job) -> str:
     """Describe the reasons for a job, with counts for those that apply to only some of its clusters."""
     reasons = [text if count == job.deployments else f"{text.rstrip('.')} ({number(count)})." for text, count in job.why[:_WHY_MAX]]
-    return " ".join(reasons) + (f" And {number(len(job.why) - _WHY_MAX)} more." if len(job.why) > _WHY_MAX else "")
+    if len(job.why) > _WHY_MAX:
+        reasons.append(f"And {number(len(job.why) - _WHY_MAX)} more.")
+    return " ".join(reasons)
 
 
 def relate_to_hosts(job: Job) -> str:
@@ -213,7 +240,7 @@ def which(job: Job) -> str:
     if job.hosts is not None and job.hosts.guests:
         return name_hosts_and_guests(job.hosts, job.groups)
     more = [f"{number(job.deployments - len(job.keys))} more"] if job.deployments > len(job.keys) else []
-    owners = job.groups[0][0] if job.groups and job.groups[0][1] == job.deployments else groups_words(job.groups)
+    owners = name_owners(job.groups, job.deployments)
     return joined([*job.keys, *more]) + (f" ({owners})" if owners else "")
 
 

@@ -1,4 +1,7 @@
-"""Renders the check of a rollout as text or JSON."""
+"""Renders a rollout as text or JSON. A rollout is `fleet check --change`: the effect that one change would have on each system.
+
+Systems with the same outcome (effect, headline and reasons) are listed together, by their keys, which are their names in the inventory.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +34,9 @@ def as_text(rollout: Rollout, width: int) -> str:
     lines += [line for warning in (*rollout.notes, *age_warnings(rollout.as_of)) for line in wrapped(warning, 0)]
     groups = sorted(rollout.systems.items(), key=lambda group: -len(group[1]))
     for effect in (Effect.WORSE, Effect.UNKNOWN):
-        for outcome, keys in (group for group in groups if group[0].effect is effect):
+        for outcome, keys in groups:
+            if outcome.effect is not effect:
+                continue
             more = f", and {len(keys) - KEYS_MAX} more (`--format json` lists all)" if len(keys) > KEYS_MAX else ""
             lines += ["", *wrapped(outcome.headline, 0)]
             lines += [line for reason in outcome.reasons for line in wrapped(f"- {reason}", 2)]
@@ -43,11 +48,10 @@ def as_text(rollout: Rollout, width: int) -> str:
 
 def as_json(rollout: Rollout) -> str:
     """Return every system with its effect."""
-    systems = [
-        {"key": key, "effect": str(outcome.effect or NOT_CONCERNED), "headline": outcome.headline, "reasons": list(outcome.reasons)}
-        for outcome, keys in rollout.systems.items()
-        for key in keys
-    ]
+    systems = []
+    for outcome, keys in rollout.systems.items():
+        effect_name = str(outcome.effect or NOT_CONCERNED)
+        systems += [{"key": key, "effect": effect_name, "headline": outcome.headline, "reasons": list(outcome.reasons)} for key in keys]
     counts = {str(effect or NOT_CONCERNED): rollout.number_with(effect) for effect in _EFFECTS}
     about = {"changes": list(rollout.changes), "as_of": rollout.as_of, "rows_skipped": rollout.rows_skipped}
     return indented({**about, "notes": list(rollout.notes), "effects": counts, "systems": systems})

@@ -1,4 +1,8 @@
-"""The first page of the HTML report: the rows of the chart and the wording of the top actions."""
+"""Prepares the first page of the HTML report of `fleet check`, which is for managers. `summary.html.jinja` calls most of these functions.
+
+The page has a chart of the systems ("deployments") by group, which is their urgency: Act now, Ends soon, Unknown or Fine. Below it are
+the top actions, each a piece of work with its reasons, due date and systems.
+"""
 
 from __future__ import annotations
 
@@ -12,8 +16,8 @@ from supportable.fleet.answered import Action, Actions, FleetAnswers
 from supportable.fleet.reports.headline import (
     describe_hosts,
     describe_waiting,
-    groups_words,
     name_hosts_and_guests,
+    name_owners,
     say_to_wait,
     without_release,
 )
@@ -63,7 +67,9 @@ def whole_row(answers: FleetAnswers) -> Row:
 def owner_rows(answers: FleetAnswers) -> list[Row]:
     """Return one row per owner, most problems first; empty if there are fewer than two."""
     rows = [_row(name, counts) for name, counts in answers.urgency_by_owner.items()]
-    return sorted(rows, key=lambda row: (-row.failing, -row.whole, row.name or "")) if len(rows) > 1 else []
+    if len(rows) < 2:
+        return []
+    return sorted(rows, key=lambda row: (-row.failing, -row.whole, row.name or ""))
 
 
 def cut(rows: list[Row], shown: int) -> list[Row]:
@@ -76,7 +82,7 @@ def cut(rows: list[Row], shown: int) -> list[Row]:
 
 
 def unbroken(prose: str) -> str:
-    """Prevent line breaks inside numbers. Using `replace` preserves the template's marking of escaped text."""
+    """Prevent line breaks inside numbers such as `1 200`. Unlike `re.sub`, `replace` keeps Jinja's mark on text that is already escaped."""
     for digits in re.findall(r"\b\d{1,3}(?: \d{3})+\b", prose):
         prose = prose.replace(digits, digits.replace(" ", "\N{NO-BREAK SPACE}"), 1)
     return prose
@@ -97,10 +103,13 @@ def reasons(action: Action) -> str:
 
 def _list_reasons(action: Action) -> str:
     if len(action.why) == 1:
-        return action.why[0][0]
+        reason, _ = action.why[0]
+        return reason
     listed = [f"{text.rstrip('.')} ({number(count)})." for text, count in action.why[:_REASONS_SHOWN]]
     others = sum(count for _, count in action.why[_REASONS_SHOWN:])
-    return " ".join([*listed, *([f"Other reasons ({number(others)})."] if others else [])])
+    if others:
+        listed.append(f"Other reasons ({number(others)}).")
+    return " ".join(listed)
 
 
 def terms(action: Action) -> Iterator[str]:
@@ -120,7 +129,7 @@ def terms(action: Action) -> Iterator[str]:
     names = list_names(action.keys, action.deployments)
     yield f"{names} ({many(action.machines, 'machine')})" if action.machines > action.deployments else names
     if action.groups:
-        yield action.groups[0][0] if action.groups[0][1] == action.deployments else groups_words(action.groups)
+        yield name_owners(action.groups, action.deployments)
 
 
 def checks(actions: Actions) -> list[str]:

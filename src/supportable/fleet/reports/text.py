@@ -1,4 +1,14 @@
-"""Render a fleet check as terminal text, with helpers shared by the other text reports."""
+"""Renders `fleet check` as terminal text, and has helpers that the fleet's other text reports share.
+
+The report is a headline, a row for each system ("deployment"), and what to do next:
+
+    Act now: 2. Ends soon: 1. Unknown: 1. Fine: 1.
+
+    Act now    old    Fabrikam  Windows Server 2008 R2 ended on 14 January 2020
+
+The details add each vendor's ("issuer's") levels of support when nothing is assumed. A clause is one of a vendor's rules, and `says` maps
+its id to its text. A loss is a coming end of support.
+"""
 
 from __future__ import annotations
 
@@ -57,14 +67,16 @@ def _closing(fleet: FleetCheck, answers: FleetAnswers, plan: str, width: int) ->
     """Yield what to do next, and how the inventory was read."""
     is_large = fleet.report.deployments > ROWS_MAX
     for loss in fleet.losses[:1]:
-        # A system's row shows only its most urgent date.
+        # A system's row shows only its most urgent date. So name the next end, unless the rows show it for all whom it affects.
         if is_large or sum(row.day == loss.day for row in answers.rows) < loss.deployments:
             yield from _paragraphs(describe_next_end(fleet), width)
     if plan and fleet.actions and fleet.actions.needing:
         yield f"Steps: {printable(plan)}"
     if is_large and answers.in_support:
         yield from _paragraphs([f"For {many(answers.in_support)} without a known cluster, only end dates were checked."], width)
-    more = "Fixes and assumptions: `--full`." + (" Every system: `--answers FILE.xlsx`. A page: `--report FILE.html`." if is_large else "")
+    more = "Fixes and assumptions: `--full`."
+    if is_large:
+        more += " Every system: `--answers FILE.xlsx`. A page: `--report FILE.html`."
     yield from closing_lines(fleet.report, answers, more, width)
 
 
@@ -99,7 +111,8 @@ def _details(fleet: FleetCheck, width: int) -> Iterator[str]:
         yield from counted_line(problem.deployments, printable(f"{describe_problem(problem)} Affects {describe_affected(problem)}."), width)
         for fix in describe_fixes(problem, shown=len(problem.fixes)):
             yield from wrap_lines(printable(fix), width, COUNT_WIDTH + 4, COUNT_WIDTH + 6)
-    for title, points in open_points(fleet.answers) if fleet.answers else ():
+    sections = open_points(fleet.answers) if fleet.answers else []
+    for title, points in sections:
         yield from ("", title)
         for text, count in points:
             yield from counted_line(count, printable(text), width)
@@ -109,7 +122,7 @@ def _details(fleet: FleetCheck, width: int) -> Iterator[str]:
         yield from ("", "By vendor, without assumptions")
     # The vendors whose rules fail come first.
     for issuer in sorted(fleet.involved_issuers, key=lambda issuer: not issuer.failed):
-        yield from ("", *_issuer(issuer, fleet.says, width))
+        yield from ("", *_describe_vendor(issuer, fleet.says, width))
     yield from ("", "Inventory data quality", *data_quality_lines(fleet.report, width))
 
 
@@ -136,7 +149,7 @@ def reason_lines(reasons: Sequence[Reason], says: Mapping[str, str], width: int)
     for reason in reasons[:SHOWN]:
         words = printable(reason.finding) if reason.finding else clause_words(reason.clause, says)
         yield from counted_line(reason.deployments, f"{words.rstrip('.')}; for example `{printable(reason.key)}`", width)
-    yield from _more(reasons)
+    yield from _mention_more_rules(reasons)
 
 
 def level_lines(levels: Iterable[tuple[str, int]], whole: int) -> Iterator[str]:
@@ -146,7 +159,7 @@ def level_lines(levels: Iterable[tuple[str, int]], whole: int) -> Iterator[str]:
             yield f"  {many(count):>{COUNT_WIDTH}}  {share(count, whole):>7}  {level_words(level)}"
 
 
-def _issuer(issuer_summary: IssuerSummary, says: Mapping[str, str], width: int) -> Iterator[str]:
+def _describe_vendor(issuer_summary: IssuerSummary, says: Mapping[str, str], width: int) -> Iterator[str]:
     whole = sum(issuer_summary.levels.values())
     yield printable(issuer_name(issuer_summary.issuer))
     if not whole:
@@ -157,29 +170,34 @@ def _issuer(issuer_summary: IssuerSummary, says: Mapping[str, str], width: int) 
         for clause, count in issuer_summary.failed[:SHOWN]:
             rule_text = printable(says.get(clause, ""))
             yield from counted_line(count, f"{printable(clause)} not met{': ' if rule_text else ''}{rule_text}", width)
-        yield from _more(issuer_summary.failed)
+        yield from _mention_more_rules(issuer_summary.failed)
     undecided = issuer_summary.levels.get("undecided", 0)
     if undecided:
         yield "Requirements that could not be checked"
         for clause, count in issuer_summary.unknown[:SHOWN]:
             yield from counted_line(count, f"{printable(clause)} not checked", width)
-        yield from _more(issuer_summary.unknown)
+        yield from _mention_more_rules(issuer_summary.unknown)
     if undecided and issuer_summary.searched:
-        yield "Facts to collect next"
-        for field, count in issuer_summary.deciding[:SHOWN]:
-            text = f"{printable(field)} alone would decide {share(count, issuer_summary.searched)} of the undecided results"
-            yield from counted_line(count, text, width)
-        if not issuer_summary.deciding:
-            yield from wrap_lines("no single fact decides any of them; `-o` lists the facts needed for each system", width, 2, 4)
-        if issuer_summary.searched < undecided:
-            share_searched = f"{number(issuer_summary.searched)} of {number(undecided)}"
-            text = f"computed for {share_searched} undecided; the rest have too many distinct configurations"
-            yield from wrap_lines(text, width, 2, 4)
+        yield from _list_deciding_facts(issuer_summary, undecided, width)
     for name, groups in issuer_summary.groups.items():
-        yield from _groups(name, groups, width)
+        yield from _list_groups(name, groups, width)
 
 
-def _groups(name: str, groups: Sequence[Group], width: int) -> Iterator[str]:
+def _list_deciding_facts(issuer_summary: IssuerSummary, undecided: int, width: int) -> Iterator[str]:
+    """Yield the missing facts that alone would decide some systems. They were looked for in `searched` of the `undecided` systems."""
+    yield "Facts to collect next"
+    for field, count in issuer_summary.deciding[:SHOWN]:
+        text = f"{printable(field)} alone would decide {share(count, issuer_summary.searched)} of the undecided results"
+        yield from counted_line(count, text, width)
+    if not issuer_summary.deciding:
+        yield from wrap_lines("no single fact decides any of them; `-o` lists the facts needed for each system", width, 2, 4)
+    if issuer_summary.searched < undecided:
+        share_searched = f"{number(issuer_summary.searched)} of {number(undecided)}"
+        text = f"computed for {share_searched} undecided; the rest have too many distinct configurations"
+        yield from wrap_lines(text, width, 2, 4)
+
+
+def _list_groups(name: str, groups: Sequence[Group], width: int) -> Iterator[str]:
     """Yield the largest groups. A single group without a value is omitted, because it only repeats the totals."""
     if not groups or [group.value for group in groups] == [None]:
         return
@@ -193,7 +211,7 @@ def _groups(name: str, groups: Sequence[Group], width: int) -> Iterator[str]:
         yield from counted_line(cut.rest_deployments, text, width)
 
 
-def _more(ranked: Sequence[object]) -> Iterator[str]:
+def _mention_more_rules(ranked: Sequence[object]) -> Iterator[str]:
     if len(ranked) > SHOWN:
         yield f"  {'':>{COUNT_WIDTH}}  and {many(len(ranked) - SHOWN, 'more rule')}"
 

@@ -1,4 +1,8 @@
-"""Wording for level changes and their causes, shared by all fleet report formats."""
+"""Words the changes in a vendor's level of support, for forecasts and comparisons of a fleet in every format.
+
+A "move" is the systems that go from one level to another, and a "turn" is a date with its moves. A comparison splits each move into
+`Shares` by its three possible causes: the inventory, the vendors' policies or the date changed.
+"""
 
 from __future__ import annotations
 
