@@ -1,4 +1,9 @@
-"""Adds the builds of a source to a vocabulary file that has only `builds`. No row is removed, and no level or date is changed."""
+"""Adds the builds of a source to a pack's file of builds, which says what update a version number stands for.
+
+The file has a table for each release, with rows such as `{build: "9.0.1406", update: "RTM + patch"}`. A build's "levels" are the
+numbers in its name: its service pack (SP), cumulative update (CU) and rollup (RU). RTM is the original release.
+No row is removed, and no level or date is changed.
+"""
 
 from __future__ import annotations
 
@@ -19,6 +24,7 @@ from supportable.policy.parsing.parse_builds import parse_builds
 
 BUILDS_KEY = re.compile(rf"^{BUILDS}:", re.M)
 _SECURITY_BRANCH = "GDR"
+"""Microsoft's name for the line of SQL Server builds that has only security fixes."""
 
 
 class MergedBuilds(NamedTuple):
@@ -31,7 +37,7 @@ class MergedBuilds(NamedTuple):
 
 def merge_builds(name: str, text: str, source: Sequence[SourceBuild], day: str) -> MergedBuilds:
     """Merge a source that was current on `day` into a file. The comments at its top stay."""
-    tables = {table.release: table for table in _tables(name, text)} if source else {}
+    tables = {table.release: table for table in _parse_tables(name, text)} if source else {}
     products = sorted({table.product for table in tables.values()} & {entry.product for entry in source})
     if not products:
         return MergedBuilds(text, [], [])
@@ -43,14 +49,15 @@ def merge_builds(name: str, text: str, source: Sequence[SourceBuild], day: str) 
     added = []
     for release, builds in offered.items():
         known = {build.numbers for build in tables[release].builds}
-        table = tables[release] = _merged(tables[release], builds, day)
+        table = tables[release] = _merge_table(tables[release], builds, day)
         added += [SourceBuild(table.product, release, build) for build in table.builds if build.numbers not in known]
-    lines = [line for table in sorted(tables.values(), key=lambda table: table.builds[0]) for line in _lines(table)]
+    oldest_first = sorted(tables.values(), key=lambda table: table.builds[0])
+    lines = [line for table in oldest_first for line in _table_lines(table)]
     comments = BUILDS_KEY.split(text)[0]
     return MergedBuilds("\n".join([f"{comments}{BUILDS}:", *lines, ""]), products, added)
 
 
-def _tables(name: str, text: str) -> list[ReleaseBuilds]:
+def _parse_tables(name: str, text: str) -> list[ReleaseBuilds]:
     """Return the tables of a file, unless it has other keys, which rewriting it would lose."""
     tree, yaml_problems = read_marked(text.encode(), name)
     problems = Problems()
@@ -61,10 +68,10 @@ def _tables(name: str, text: str) -> list[ReleaseBuilds]:
     return tables
 
 
-def _merged(table: ReleaseBuilds, offered: Sequence[Build], day: str) -> ReleaseBuilds:
+def _merge_table(table: ReleaseBuilds, offered: Sequence[Build], day: str) -> ReleaseBuilds:
     rows = {build.numbers: build for build in table.builds}
     for build in offered:
-        ours = rows.get(build.numbers) or _continued(table, build)
+        ours = rows.get(build.numbers) or _make_new_row(table, build)
         rows[build.numbers] = ours._replace(update=_better_name(ours, build), out=ours.out or build.out)
     builds = sorted(rows.values())
     if table.product == SQL_SERVER:
@@ -75,21 +82,36 @@ def _merged(table: ReleaseBuilds, offered: Sequence[Build], day: str) -> Release
 
 
 def _better_name(ours: Build, theirs: Build) -> str:
+    """Return our name for a build, unless we have none, or theirs says which patch it is.
+
+    >>> _better_name(Build((), "CU25 + patch"), Build((), "CU25 + GDR")), _better_name(Build((), "CU25 + patch"), Build((), "CU25"))
+    ('CU25 + GDR', 'CU25 + patch')
+    """
+    if not ours.update:
+        return theirs.update
     is_same_level = all(ours.named_level(field) == theirs.named_level(field) for field in LEVELS)
-    says_more = bool(theirs.update) and ours.update.endswith(PATCH) and is_same_level and " " in theirs.update
-    return theirs.update if says_more or not ours.update else ours.update
+    names_the_patch = ours.update.endswith(PATCH) and " " in theirs.update
+    return theirs.update if is_same_level and names_the_patch else ours.update
 
 
-def _continued(table: ReleaseBuilds, build: Build) -> Build:
-    """Return a new row with the branch of the row before it. One without a name is named by the update that its number shows."""
-    before = max((row for row in table.builds if row.numbers < build.numbers), default=None)
-    if before is None or (build.update and not build.update.endswith(PATCH)):
+def _make_new_row(table: ReleaseBuilds, build: Build) -> Build:
+    """Return the row for a build that the table lacks. A patch gets the branch of the row before it, and a name if it has none."""
+    previous = max((row for row in table.builds if row.numbers < build.numbers), default=None)
+    has_own_name = build.update and not build.update.endswith(PATCH)
+    if previous is None or has_own_name:
         return build
+    # Cumulative updates are on the main branch, which has no name.
+    branch = "" if build.named_level(CUMULATIVE_UPDATE) else previous.branch
+    return build._replace(update=build.update or _name_patch(table, build), branch=branch)
+
+
+def _name_patch(table: ReleaseBuilds, build: Build) -> str:
+    """Return a name such as `SP2 CU7 + patch`, from the rows around a build; empty if they do not show all its levels."""
     levels = {field: table.value(field, build.numbers) for field in table.levels}
-    name = build.update
-    if not name and None not in levels.values():
-        name = (" ".join(f"{LEVELS[field]}{number}" for field, number in levels.items() if number) or ORIGINAL) + PATCH
-    return build._replace(update=name, branch="" if build.named_level(CUMULATIVE_UPDATE) else before.branch)
+    if None in levels.values():
+        return ""
+    update = " ".join(f"{LEVELS[field]}{number}" for field, number in levels.items() if number)
+    return (update or ORIGINAL) + PATCH
 
 
 def _with_security_branches(builds: Sequence[Build]) -> list[Build]:
@@ -103,7 +125,7 @@ def _with_security_branches(builds: Sequence[Build]) -> list[Build]:
     return marked
 
 
-def _lines(table: ReleaseBuilds) -> Iterator[str]:
+def _table_lines(table: ReleaseBuilds) -> Iterator[str]:
     yield f"  - product: {table.product}"
     yield f'    release: "{table.release}"'
     yield f'    as_of: "{table.as_of}"'

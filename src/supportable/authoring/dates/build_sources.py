@@ -1,5 +1,8 @@
 """Reads builds of SQL Server and Exchange from the lists of dbatools and Microsoft, and from endoflife.date's latest versions.
 
+Microsoft's line `Exchange SE CU9 (2030H1),15.02.9000.004,1/2/2030,KB1` gives the build 15.2.9000.4 of `subscription-edition`, named
+`CU9`, of 2030-01-02. In names, RTM is the original release, SP a service pack and CU a cumulative update.
+
 Only numbers, names and release dates are taken. A list that is cut off or malformed raises `ValueError`.
 """
 
@@ -27,6 +30,7 @@ _EXCHANGE_HEADER = "Product Name,Build Number,Date"
 _EXCHANGE_NAME = re.compile(r"Exchange (\w+) ([\w ()+.-]{1,60})", re.ASCII)
 _EXCHANGE_RELEASES = {"SE": "subscription-edition"}
 _LATEST_UPDATE = re.compile(r" (CU[0-9]{1,3})(?:\+([A-Z]{3}))?$")
+"""The end of `16.0.4262.2 CU25+GDR`."""
 _UPDATE_IN_LABEL = re.compile(r"\bCU[0-9]{1,3}(?: [SH]U[0-9]{1,3})?")
 
 
@@ -56,7 +60,7 @@ def read_build_list(text: str) -> BuildList | None:
         return None
     try:
         index = json.loads(text)
-        return BuildList(list(_dbatools_builds(index["Data"])), "dbatools", _day(index["LastUpdated"]))
+        return BuildList(list(_dbatools_builds(index["Data"])), "dbatools", _parse_day(index["LastUpdated"]))
     except (LookupError, TypeError, AttributeError, RecursionError) as error:
         raise ValueError(error) from None
 
@@ -65,7 +69,9 @@ def latest_builds(product: str, cycle: Mapping[str, Any]) -> Iterator[SourceBuil
     """Yield the builds that a release at endoflife.date names, as in `16.0.4262.2 CU25+GDR`, if we have a table for them."""
     if product not in _AT_ENDOFLIFE:
         return
-    for written, out in ((str(cycle.get("latest")), str(cycle.get("latestReleaseDate"))), (str(cycle.get("latestGdr")), "")):
+    latest = str(cycle.get("latest")), str(cycle.get("latestReleaseDate"))
+    latest_security_only = str(cycle.get("latestGdr")), ""
+    for written, out in (latest, latest_security_only):
         numbers = numbers_of(written)
         table = release_with(_AT_ENDOFLIFE[product], numbers)
         # For the old releases with service packs, its names contradict the full lists.
@@ -91,7 +97,7 @@ def _dbatools_builds(rows: list[dict[str, Any]]) -> Iterator[SourceBuild]:
         if not service_pack:
             # A preview.
             continue
-        numbers = _numbers(row["Version"])[:3]
+        numbers = _require_numbers(row["Version"])[:3]
         # An update that was withdrawn and released again has its name only on the second build.
         was_replaced = row.get("Retired") and numbers_of(following.get("Version")) == (*numbers[:2], numbers[2] + 1)
         own_update = row.get("CU") or (following.get("CU") if was_replaced else None)
@@ -101,7 +107,7 @@ def _dbatools_builds(rows: list[dict[str, Any]]) -> Iterator[SourceBuild]:
         name = update if update and service_pack == ORIGINAL else f"{service_pack} {update}".strip()
         if not own_update and "SP" not in row:
             name += PATCH
-        yield SourceBuild(SQL_SERVER, release, Build(numbers, name, _day(row["ReleaseDate"]) if row.get("ReleaseDate") else ""))
+        yield SourceBuild(SQL_SERVER, release, Build(numbers, name, _parse_day(row["ReleaseDate"]) if row.get("ReleaseDate") else ""))
 
 
 def _exchange_builds(text: str) -> Iterator[SourceBuild]:
@@ -114,20 +120,21 @@ def _exchange_builds(text: str) -> Iterator[SourceBuild]:
         if named is None:
             raise ValueError(title)
         release = _EXCHANGE_RELEASES.get(named[1], named[1])
+        # `CU9 (2030H1)` is `CU9`, and `SP1 RTM` is `SP1`.
         name = re.sub(rf" \(\w+\)|(?<=SP[0-9]) {ORIGINAL}", "", named[2])
         if release == "2013":
             # Its only service pack is one of its cumulative updates.
             name = name.replace("SP1", "CU4")
         month, day, year = map(int, written_day.split("/"))
         if "Preview" not in name:
-            yield SourceBuild(EXCHANGE, release, Build(_numbers(build.strip()), name, _day(f"{year}-{month:02}-{day:02}")))
+            yield SourceBuild(EXCHANGE, release, Build(_require_numbers(build.strip()), name, _parse_day(f"{year}-{month:02}-{day:02}")))
 
 
-def _numbers(build: str) -> tuple[int, ...]:
+def _require_numbers(build: str) -> tuple[int, ...]:
     if not numbers_of(build):
         raise ValueError(build)
     return numbers_of(build)
 
 
-def _day(time: str) -> str:
+def _parse_day(time: str) -> str:
     return date.fromisoformat(time[:10]).isoformat()

@@ -1,4 +1,9 @@
-"""Installs dates, writes them into a folder of packs, or removes them. Nothing is written unless all packs load with the new dates."""
+"""`policy update --dates`: takes newer release dates and builds from a source such as endoflife.date, and reports what changed.
+
+A pack (a folder of rules) has its dates in vocabulary files. `merged` computes the new text of each such file, as a `Replacement`.
+`install_dates` saves these in one file of the user's, which is laid over the packs when they load; `undo_dates` removes that file.
+`write_dates` edits the packs themselves. Nothing is written unless all packs load with the new dates.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +32,7 @@ from supportable.facts.dates import next_date
 from supportable.files.cache import fingerprint
 from supportable.files.save import save_files
 from supportable.pages.words import counted, day_in_words, joined
-from supportable.policy.folders.date_overrides import read_overrides
+from supportable.policy.folders.date_overrides import Override, read_overrides
 from supportable.policy.folders.entry_files import EntryFile
 from supportable.policy.folders.installed_dates import DATES_VARIABLE, Replacement, apply_corrections, read_replacements, serialised
 from supportable.policy.folders.pack_files import VOCABULARY_PARTS, pack_folders, pack_folders_in, read_files
@@ -39,12 +44,14 @@ _IMPORTED = re.compile(rb"^(?:dates_from|builds):", re.M)
 
 
 class Update(NamedTuple):
-    """The files with the new dates, the differences, and the titles of the products by what became of them."""
+    """The result of a merge, whose lists are filled file by file."""
 
     replacements: list[Replacement]
     differences: list[Difference]
     updated: list[str]
+    """The titles of the products whose dates were merged."""
     newer_here: list[str]
+    """Those whose dates in use are newer than the source."""
     not_in_source: list[str]
     with_builds: list[str]
     """The products whose builds were compared."""
@@ -126,38 +133,56 @@ def merged(data: SourceData, folders: Sequence[Path], installed: Sequence[Replac
     update = Update([], [], [], [], [], [], [], [])
     for name, original in _dated_files(folders):
         unchanged = {name: original.decode()}
+        # Continue from the dates that were installed before, unless the pack's file has changed since.
         texts = next((dict(earlier.texts) for earlier in installed if earlier.fits({name: original})), dict(unchanged))
         if BUILDS_KEY.search(texts[name]):
             texts[name], products, added = merge_builds(name, texts[name], data.builds, min(day, today))
             update.with_builds.extend(products)
             update.new_builds.extend(added)
         elif data.products:
-            file = _entry_file(name, texts[name])
-            product = DATED_PRODUCTS.get(file.source["product"])
-            if product is None or product.name not in data.products:
-                update.not_in_source.append(product.title if product else file.source["product"])
-            elif data.as_of < file.source["as_of"]:
-                update.newer_here.append(product.title)
-            else:
-                differences = Merge(file, product, overrides, published=min(day, today), today=today).run(data.products[product.name])
-                doubts = [difference for difference in differences if difference.kind in _TO_CONFIRM]
-                if doubts and not confirmed:
-                    update.doubts.extend(doubts)
-                else:
-                    if day > file.source["as_of"][:10] or file.text != texts[name]:
-                        file.source.update(as_of=data.as_of, revision=data.revision)
-                    texts[name] = file.text
-                    texts.update(_new_rules(name.partition("/")[0], differences))
-                    update.differences.extend(differences)
-                    update.updated.append(product.title)
+            texts |= _merge_dates(name, texts[name], data, overrides, update, today=today, confirmed=confirmed)
         if texts != unchanged:
             update.replacements.append(Replacement(name, fingerprint(original), texts))
     _check_acceptable(update, day)
     return update
 
 
+def _merge_dates(
+    name: str, text: str, data: SourceData, overrides: Sequence[Override], update: Update, *, today: str, confirmed: bool
+) -> dict[str, str]:
+    """Return the new texts, by name, of a product's file and of the rules for its new releases; none if the product is skipped.
+
+    Either way, what became of the product is added to `update`.
+    """
+    file = _entry_file(name, text)
+    product = DATED_PRODUCTS.get(file.source["product"])
+    if product is None or product.name not in data.products:
+        update.not_in_source.append(product.title if product else file.source["product"])
+        return {}
+    if data.as_of < file.source["as_of"]:
+        update.newer_here.append(product.title)
+        return {}
+
+    day = data.as_of[:10]
+    differences = Merge(file, product, overrides, published=min(day, today), today=today).run(data.products[product.name])
+    doubts = [difference for difference in differences if difference.kind in _TO_CONFIRM]
+    if doubts and not confirmed:
+        update.doubts.extend(doubts)
+        return {}
+
+    # A source of the same day that changes no entry leaves the file as it is.
+    if day > file.source["as_of"][:10] or file.text != text:
+        file.source.update(as_of=data.as_of, revision=data.revision)
+    update.differences.extend(differences)
+    update.updated.append(product.title)
+    pack = name.partition("/")[0]
+    return {name: file.text} | dict(_new_rules(pack, differences))
+
+
 def _dated_files(folders: Sequence[Path]) -> list[tuple[str, bytes]]:
-    return [(name, data) for folder in folders for name, data in read_files(folder, VOCABULARY_PARTS) if _IMPORTED.search(data)]
+    """Return the name (`PACK/vocabulary/...`) and contents of each file whose dates or builds come from a source."""
+    files = [file for folder in folders for file in read_files(folder, VOCABULARY_PARTS)]
+    return [(name, data) for name, data in files if _IMPORTED.search(data)]
 
 
 def _entry_file(name: str, text: str) -> EntryFile:
@@ -197,7 +222,7 @@ def _explain_doubts(update: Update, result: str) -> SupportableError | None:
 
 
 def _check_loading(replacements: Sequence[Replacement], packs: Sequence[Path], today: str) -> None:
-    """Load all packs with the new dates, in another process because this one's catalogue is fixed."""
+    """Load all packs with the new dates, in another process because this one cannot unload the names and dates that it has."""
     with TemporaryDirectory() as scratch:
         file = Path(scratch) / "dates.json"
         _save({file: serialised(replacements)})

@@ -1,4 +1,14 @@
-"""Brings the entries of one product up to date with the source's releases, and records each difference. No entry is ever removed."""
+"""Brings our entries for the releases of one product up to date with the source, endoflife.date, and records each difference.
+
+An entry is a mapping in a pack's YAML file. A release has either an id within a `family`, or a plain number. `with` narrows an entry to
+a service pack or to a range of versions, `out` is the release date, and `ends` has the last day of each phase of support:
+
+    {id: sles-15, row: "15.4", with: {nodes.os.service_pack: 4}, out: "2022-06-21", ends: {support: "2023-12-31"}}
+    {release: "8", with: {nodes.hypervisor_version: {below: "9"}}, out: "2023-06-22", ends: {support: "2026-08-31"}}
+
+A `Cycle` is the source's record of a release. If it has another date, the entry gets that date, unless an `Override` says that ours
+is right. A newer release gets a new entry. No entry is ever removed.
+"""
 
 from __future__ import annotations
 
@@ -9,15 +19,15 @@ from typing import NamedTuple
 
 from supportable.authoring.dates.source import Cycle
 from supportable.authoring.importing.life_cycle_products import Product
-from supportable.authoring.importing.life_cycles import at_most, find_extension
+from supportable.authoring.importing.life_cycles import find_extension, limit_extension
 from supportable.policy.folders.date_overrides import Override
 from supportable.policy.folders.entry_files import Entry, EntryFile, end_of, set_end
 from supportable.policy.parsing.parse_shown_releases import BUILD
 from supportable.policy.tables.release_dates import OUT, SHORT_TERM, is_later_release, next_number, numbers_in
 
 EXTENDED = "extended"
-_NUMBER = re.compile(r"[0-9]{1,9}(\.[0-9]{1,9})*")
-_ROW = re.compile(r"[a-z0-9]+([.-][a-z0-9]+)*")
+_PLAIN_NUMBER = re.compile(r"[0-9]{1,9}(\.[0-9]{1,9})*")
+_ROW_NAME = re.compile(r"[a-z0-9]+([.-][a-z0-9]+)*")
 
 
 class Kind(Enum):
@@ -28,11 +38,15 @@ class Kind(Enum):
     NOW_SHORT_TERM = auto()
     NOW_LONG_TERM = auto()
     REVIVED = auto()
+    """It had ended, and the new date puts it in support again."""
     END_REMOVED = auto()
     OVERRIDDEN = auto()
     LEFT_OUT = auto()
+    """It came out since the last update, but gets no entry."""
     UNDATED = auto()
+    """The source says that it has ended, but not when."""
     MISSING = auto()
+    """It is in support, but the source does not list it."""
 
 
 class Difference(NamedTuple):
@@ -48,12 +62,13 @@ class Difference(NamedTuple):
 
 
 class Merge:
-    """Changes the entries of a file. New dates count as known from the day `published`."""
+    """One merge: `run`, called once, changes the file's entries in place. New dates count as known from the day `published`."""
 
     def __init__(self, file: EntryFile, product: Product, overrides: Sequence[Override], *, published: str, today: str) -> None:
         self._file, self._product, self._published, self._today = file, product, published, today
         self._overrides = {(override.release, override.date): override for override in overrides if override.product == product.name}
         self._previous_day = file.source["as_of"][:10]
+        # The end of support, whatever the product calls it.
         self._main_end = next(iter(product.ends))
         self._service_pack_field = file.field.removesuffix("release") + "service_pack"
         self._differences: list[Difference] = []
@@ -62,52 +77,60 @@ class Merge:
         """Merge the source's releases, and return the differences."""
         seen: list[Entry] = []
         for cycle in sorted(cycles, key=lambda cycle: numbers_in(cycle.name)):
-            named = self._product.translate(cycle.name, cycle.label)
-            entries = self._entries_for(*named) if named else []
+            identifiers = self._product.translate(cycle.name, cycle.label)
+            entries = self._entries_for(*identifiers) if identifiers else []
             if entries:
                 self._update(cycle, entries)
-            elif named and self._is_new(cycle, *named):
-                entries = [self._add(cycle, *named)]
+            elif identifiers and self._is_new(cycle, *identifiers):
+                entries = [self._add(cycle, *identifiers)]
             elif cycle.out > self._previous_day:
                 self._record(Kind.LEFT_OUT, cycle)
             seen += entries
         for entry in self._file.entries:
             if entry not in seen and self._is_in_support(entry):
-                self._differences.append(Difference(Kind.MISSING, self._product, entry.get("row") or _value(entry)))
+                self._differences.append(Difference(Kind.MISSING, self._product, entry.get("row") or _release_of(entry)))
         return self._differences
 
     def _is_in_support(self, entry: Entry) -> bool:
-        return self._main_end in entry.get("ends", {}) and (end_of(entry, self._main_end) or self._today) >= self._today
+        if self._main_end not in entry.get("ends", {}):
+            return False
+        last_day = end_of(entry, self._main_end)
+        return not last_day or last_day >= self._today
 
-    def _entries_for(self, value: str, service_pack: int | None) -> list[Entry]:
+    def _entries_for(self, release: str, service_pack: int | None) -> list[Entry]:
         """Return the entries that a release of the source stands for: all, if it does not tell the product's service packs apart."""
-        entries = [entry for entry in self._file.entries if _value(entry) == value]
+        entries = [entry for entry in self._file.entries if _release_of(entry) == release]
         if not self._product.pattern:
             return entries
-        exact = [entry for entry in entries if entry.get("with") == {self._service_pack_field: str(service_pack or 0)}]
-        return exact if exact or service_pack else [entry for entry in entries if "with" not in entry]
+        condition = {self._service_pack_field: str(service_pack or 0)}
+        exact = [entry for entry in entries if entry.get("with") == condition]
+        if exact or service_pack:
+            return exact
+        # The original release has no `with` until it gets a service pack.
+        return [entry for entry in entries if "with" not in entry]
 
-    def _is_new(self, cycle: Cycle, value: str, service_pack: int | None) -> bool:
+    def _is_new(self, cycle: Cycle, release: str, service_pack: int | None) -> bool:
         """Whether a release without an entry gets one. Older releases were left out on purpose."""
-        known = [_value(entry) for entry in self._file.entries]
-        form = _ROW if self._file.family else _NUMBER
+        known = [_release_of(entry) for entry in self._file.entries]
+        form = _ROW_NAME if self._file.family else _PLAIN_NUMBER
         if self._main_end not in cycle.ends or not form.fullmatch(cycle.name):
             return False
-        if value in known:
+        if release in known:
             return service_pack is not None
         if self._file.family and cycle.out > self._previous_day:
             # A vendor may continue an older line.
-            known = [other for other in known if numbers_in(other) < numbers_in(value)]
-        return bool(known) and is_later_release(value, known)
+            known = [other for other in known if numbers_in(other) < numbers_in(release)]
+        return bool(known) and is_later_release(release, known)
 
-    def _add(self, cycle: Cycle, value: str, service_pack: int | None) -> Entry:
-        entry: Entry = {"id": value, "row": cycle.name} if self._file.family else {"release": value}
+    def _add(self, cycle: Cycle, release: str, service_pack: int | None) -> Entry:
+        entry: Entry = {"id": release, "row": cycle.name} if self._file.family else {"release": release}
         if service_pack is not None:
-            for original in self._entries_for(value, 0):
+            # From now on, the original release must not cover its service packs.
+            for original in self._entries_for(release, 0):
                 original["with"] = {self._service_pack_field: "0"}
             entry["with"] = {self._service_pack_field: str(service_pack)}
         elif not self._file.family and "with" in self._file.entries[-1]:
-            entry["with"] = {self._file.field: {"below": next_number([value])}}
+            entry["with"] = {self._file.field: {"below": next_number([release])}}
         entry[OUT] = cycle.out
         if cycle.short_term:
             entry[SHORT_TERM] = "true"
@@ -115,7 +138,7 @@ class Merge:
         if is_shown_by_build and (build := BUILD.match(cycle.latest_version)):
             entry["shown_as"] = {"build": build[0]}
         for end in self._product.ends:
-            until = self._end_in(cycle, end)
+            until = self._source_end(cycle, end)
             if until or end != EXTENDED:
                 # Without a date for the time before it was known, a closed table would count the release as out of support.
                 entry.setdefault("ends", {})[end] = until or "none"
@@ -123,13 +146,14 @@ class Merge:
         self._record(Kind.NEW, cycle, self._main_end, None, cycle.ends[self._main_end])
         return entry
 
-    def _end_in(self, cycle: Cycle, end: str) -> str | None:
+    def _source_end(self, cycle: Cycle, end: str) -> str | None:
+        """Return the source's date for an end. An extension counts only if it outlasts the support, and only for its maximum time."""
         until, support = cycle.ends.get(end), cycle.ends.get(self._main_end)
-        return at_most(find_extension(until, support), support, self._product.addition_years) if end == EXTENDED else until
+        return limit_extension(find_extension(until, support), support, self._product.addition_years) if end == EXTENDED else until
 
     def _update(self, cycle: Cycle, entries: Sequence[Entry]) -> None:
         first = entries[0]
-        if first.get(OUT, cycle.out) != cycle.out and not self._is_overridden(cycle, OUT, first[OUT], cycle.out):
+        if first.get(OUT, cycle.out) != cycle.out and not self._check_override(cycle, OUT, first[OUT], cycle.out):
             self._record(Kind.MOVED, cycle, OUT, first[OUT], cycle.out)
             first[OUT] = cycle.out
         if self._main_end not in cycle.ends:
@@ -152,38 +176,41 @@ class Merge:
         self._record(Kind.NOW_SHORT_TERM if cycle.short_term else Kind.NOW_LONG_TERM, cycle)
 
     def _update_end(self, cycle: Cycle, entries: Sequence[Entry], end: str) -> None:
-        theirs = self._end_in(cycle, end)
-        holders = [entry for entry in entries if end in entry.get("ends", {})]
-        if not holders and (theirs is None or theirs < self._previous_day):
+        """Give one end of a release the source's date."""
+        theirs = self._source_end(cycle, end)
+        with_end = [entry for entry in entries if end in entry.get("ends", {})]
+        # An end that we do not have is added only if it had not passed at the last update.
+        if not with_end and (theirs is None or theirs < self._previous_day):
             return
-        holders = holders or [entries[0]]
-        # The end of a whole release is that of its last service pack.
-        written = max(end_of(entry, end) or "" for entry in holders) or None
-        holders = [entry for entry in holders if end_of(entry, end) == written]
-        support = end_of(holders[0], self._main_end)
-        ours = find_extension(written, support) if end == EXTENDED else written
-        if self._is_overridden(cycle, end, ours, theirs):
+        old_day, last_to_end = _find_last_to_end(with_end or [entries[0]], end)
+        support = end_of(last_to_end[0], self._main_end)
+        ours = find_extension(old_day, support) if end == EXTENDED else old_day
+        if self._check_override(cycle, end, ours, theirs):
             return
-        # Rules refer to an extension, so one that is withdrawn stays, and ends with the support.
-        until = theirs or (cycle.ends[self._main_end] if end == EXTENDED else None)
-        if until == written:
+        new_day = theirs
+        if theirs is None and end == EXTENDED:
+            # Rules refer to an extension, so one that is withdrawn stays, and ends with the support.
+            new_day = cycle.ends[self._main_end]
+        if new_day == old_day:
             return
-        for entry in holders:
+        for entry in last_to_end:
             if end not in entry.get("ends", {}) and self._product.after:
                 # The table of final dates needs a row for the time before the extension was known.
                 entry.setdefault("ends", {})[end] = support or "none"
-            set_end(entry, end, until, self._published)
-        if ours == theirs:
-            return
-        last_day = ours or (support if end == EXTENDED else None)
-        if theirs is None:
-            self._record(Kind.END_REMOVED, cycle, end, ours, theirs)
-        elif last_day is not None and last_day < self._today <= theirs:
-            self._record(Kind.REVIVED, cycle, end, ours, theirs)
-        else:
-            self._record(Kind.MOVED, cycle, end, ours, theirs)
+            set_end(entry, end, new_day, self._published)
+        if ours != theirs:
+            old_last_day = (ours or support) if end == EXTENDED else ours
+            self._record(self._classify_change(old_last_day, theirs), cycle, end, ours, theirs)
 
-    def _is_overridden(self, cycle: Cycle, date: str, ours: str | None, theirs: str | None) -> bool:
+    def _classify_change(self, old_last_day: str | None, new_last_day: str | None) -> Kind:
+        if new_last_day is None:
+            return Kind.END_REMOVED
+        if old_last_day is not None and old_last_day < self._today <= new_last_day:
+            return Kind.REVIVED
+        return Kind.MOVED
+
+    def _check_override(self, cycle: Cycle, date: str, ours: str | None, theirs: str | None) -> bool:
+        """Return whether an override keeps our date. If the source's date differs from it, record that."""
         overridden = (cycle.name, date) in self._overrides
         if overridden and ours != theirs:
             self._record(Kind.OVERRIDDEN, cycle, date, ours, theirs)
@@ -194,5 +221,12 @@ class Merge:
         self._differences.append(Difference(kind, self._product, release, date, ours, theirs, self._overrides.get((cycle.name, date))))
 
 
-def _value(entry: Entry) -> str:
+def _find_last_to_end(entries: Sequence[Entry], end: str) -> tuple[str | None, list[Entry]]:
+    """Return the latest date for an end, and the entries that have it. A whole release ends with its last service pack."""
+    days = [end_of(entry, end) for entry in entries]
+    latest = max(filter(None, days), default=None)
+    return latest, [entry for entry, day in zip(entries, days, strict=True) if day == latest]
+
+
+def _release_of(entry: Entry) -> str:
     return str(entry.get("id") or entry["release"])

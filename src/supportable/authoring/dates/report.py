@@ -1,4 +1,10 @@
-"""Lists the differences between our entries for releases and endoflife.date."""
+"""Writes the report of `policy update --dates`: how our dates for releases differed from those of endoflife.date.
+
+    Changed dates
+      Debian 12, end of support: 11 July 2026 (was 10 June 2026)
+
+An override is a date of ours that is kept on purpose; its line is followed by its source.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,10 @@
-"""Reads the releases of our products from endoflife.date: from its API, a saved reply, or a clone of its repository.
+"""Reads the source of `policy update --dates`: endoflife.date's API, a saved reply of it, or a clone of its repository.
 
-The formats are those of `api_v1/openapi.yml` (version 1.2.1) and `products/*.md` in that repository. A source may instead be a list of
-builds (`build_sources.py`).
+The result has, for each product that we know, its "cycles" (that site's word for releases) with their dates. RHEL's
+`{name: "7", eolFrom: "2024-06-30", ...}` becomes the cycle `7` with the end `support` on 2024-06-30. The formats are those of
+`api_v1/openapi.yml` (version 1.2.1) and `products/*.md` in that repository.
+
+A source may instead be a list of build numbers of SQL Server or Exchange (`build_sources.py`).
 """
 
 from __future__ import annotations
@@ -33,11 +36,11 @@ DEFAULT_SOURCE = "https://endoflife.date"
 _API, _ALL_PRODUCTS = "/api/v1", "/products/full"
 _SIZE_MAX, _WAIT_S = 64 * 2**20, 60
 _HINT = "specify the address of endoflife.date's API, a saved reply of /api/v1/products/full, or a git clone; nothing was changed"
-_NAME = re.compile(r"[ -~]{1,60}")
+_PRINTABLE_NAME = re.compile(r"[ -~]{1,60}")
 
 
 class Cycle(NamedTuple):
-    """A release as the source has it. Its `ends` are those of `read_ends`."""
+    """A release as the source has it. `out` is its release date, and `ends` has the last day of each phase; `None` if unannounced."""
 
     name: str
     label: str
@@ -60,7 +63,11 @@ class SourceData(NamedTuple):
     @property
     def builds(self) -> list[SourceBuild]:
         """All builds that the source names."""
-        return [*self.build_list, *(build for cycles in self.products.values() for cycle in cycles for build in cycle.builds)]
+        builds = list(self.build_list)
+        for cycles in self.products.values():
+            for cycle in cycles:
+                builds += cycle.builds
+        return builds
 
 
 class _UnusableError(Exception):
@@ -90,6 +97,7 @@ def _download(address: str) -> bytes:
     try:
         parts = urlsplit(address)
         path = parts.path.rstrip("/") or _API
+        # The site's address, or that of its API, stands for the list of all products.
         if path.endswith(_API):
             address = parts._replace(path=path + _ALL_PRODUCTS).geturl()
         request = Request(address, headers={"Accept": "application/json", "User-Agent": "supportable"})  # noqa: S310 - only HTTP
@@ -122,7 +130,7 @@ def _from_reply(data: bytes) -> SourceData:
     for entry in listed:
         product = DATED_PRODUCTS.get(str(entry.get("name"))) if isinstance(entry, dict) else None
         if product is not None:
-            products[product.name] = _cycles(product, [_as_in_file(release) for release in _releases(product, entry)])
+            products[product.name] = _parse_cycles(product, [_as_in_file(release) for release in _list_releases(product, entry)])
     as_of = _in_utc(reply.get("generated_at"))
     return SourceData(products, as_of, f"API response of {as_of[:10]}")
 
@@ -167,7 +175,8 @@ def _from_clone(clone: Checkout) -> SourceData:
             entry = yaml.load(front[1], LOADER)  # noqa: S506 - it makes only text, lists and mappings
         except yaml.YAMLError:
             raise _UnusableError(f"{file} is not valid YAML") from None
-        products[product.name] = _cycles(product, [{"eoes": False, **release} for release in _releases(product, entry)])
+        # A file leaves out `eoes`, the end of extended support, where there is none.
+        products[product.name] = _parse_cycles(product, [{"eoes": False, **release} for release in _list_releases(product, entry)])
     as_of = _in_utc(clone.time(commit))
     return SourceData(products, as_of, f"commit {commit[:12]} of {as_of[:10]}")
 
@@ -180,19 +189,23 @@ def _in_utc(written: object) -> str:
         raise _UnusableError("it does not say when it was made (`generated_at`)") from None
 
 
-def _releases(product: Product, entry: object) -> list[dict[str, Any]]:
+def _list_releases(product: Product, entry: object) -> list[dict[str, Any]]:
     releases = entry.get("releases") if isinstance(entry, dict) else None
-    if not releases or not isinstance(releases, list) or not all(isinstance(release, dict) for release in releases):
-        raise _UnusableError(f"it has no list of releases for {product.title}")
-    return releases
+    if releases and isinstance(releases, list) and all(map(_is_mapping, releases)):
+        return releases
+    raise _UnusableError(f"it has no list of releases for {product.title}")
 
 
-def _cycles(product: Product, releases: list[dict[str, Any]]) -> list[Cycle]:
+def _is_mapping(value: object) -> bool:
+    return isinstance(value, dict)
+
+
+def _parse_cycles(product: Product, releases: list[dict[str, Any]]) -> list[Cycle]:
     cycles: dict[str, Cycle] = {}
     columns = choose_columns(product, releases)
     for release in releases:
         name, out = release.get("releaseCycle"), str(release.get("releaseDate"))
-        if not isinstance(name, str) or not _NAME.fullmatch(name):
+        if not isinstance(name, str) or not _PRINTABLE_NAME.fullmatch(name):
             raise _UnusableError(f"a release of {product.title} has no valid name")
         if name in cycles:
             raise _UnusableError(f"it has {product.title} {name} twice")

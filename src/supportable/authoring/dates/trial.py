@@ -1,4 +1,8 @@
-"""Loads all packs with dates that are about to be installed. That also fills the cache, so the next check is as fast as usual."""
+"""A script that tries to load all packs of rules with new dates, before `policy update --dates` installs them.
+
+`commands.py` runs it as `python -m ... TODAY PACK...`, and names the file with the dates in an environment variable. If a pack does
+not load, it prints the first problem and exits with 1. Otherwise it has filled the cache, so the next check is as fast as usual.
+"""
 
 from __future__ import annotations
 

@@ -1,10 +1,10 @@
-"""Signed feeds of packs, in the format of The Update Framework (theupdateframework.io).
+"""Signed feeds, by which a publisher sends updated packs of rules to users, in the format of The Update Framework (TUF).
 
-A feed is a folder of static files: `metadata/` with the four signed roles, and `targets/` with one archive of packs. Only the modules
-below this one need the extra `feed`.
+A feed is a folder of static files, on a web server or a drive. `targets/` has one archive of packs. `metadata/` has TUF's four signed
+"roles": `root` lists the keys, `targets` has the archive's hash, `snapshot` that of `targets`, and `timestamp` that of `snapshot`.
 
-A feed has one key, which users identify by its fingerprint. The metadata seen under a key is stored
-beside the updates, so an older feed is refused wherever it comes from.
+A feed has one key, which users identify by its fingerprint. The metadata seen under a key is stored beside the updates, so an older
+feed is refused wherever it comes from. Only the modules below this one need the extra `feed`.
 """
 
 from __future__ import annotations
@@ -32,5 +32,6 @@ def is_feed(source: str) -> bool:
 
 def require_libraries() -> None:
     """Raise `SupportableError` where the extra is not installed."""
-    if missing := [name for name in ("tuf", "cryptography") if find_spec(name) is None]:
+    missing = [name for name in ("tuf", "cryptography") if find_spec(name) is None]
+    if missing:
         raise SupportableError(f"signed feeds need the package `{missing[0]}`", None, "install supportable with the extra `feed`")

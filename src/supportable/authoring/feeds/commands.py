@@ -1,4 +1,9 @@
-"""The commands for signed feeds: publish packs, update from a feed, and distrust a key."""
+"""The commands for signed feeds: folders of static files by which a publisher sends packs of rules to users.
+
+`policy publish` signs packs into a feed, and prints the fingerprint of its key. With that, a user runs
+`policy update ADDRESS --trust FINGERPRINT`; later updates need only the address, until the user distrusts the key.
+Each function returns the text to print.
+"""
 
 from __future__ import annotations
 
@@ -35,16 +40,17 @@ def publish_feed(packs: Sequence[Path], feed: Path, key: SigningKey, *, days: in
     signer = None if key.create else keys.load_signer(key.path, key.password)
     files = {folder.resolve().name: files_of(folder) for folder in packs}
     checked_packs(files, today=today)
+    # A new key is created only once the packs have passed.
     if signer is None:
         keys.create_key(key.path, key.password)
         signer = keys.load_signer(key.path, key.password)
-    revised = _revise(packs, files, publishing.published_archive(feed, signer), today)
+    revision_lines = _advance_revisions(packs, files, publishing.published_archive(feed, signer), today)
     now = datetime.now(UTC).replace(microsecond=0)
     expires = now + timedelta(days=days)
     publishing.publish(files, feed, signer, now=now, expires=expires)
     lines = [f"Created the private key {key.path}. Keep it secret, and keep a copy."] if key.create else []
     lines += [
-        *revised,
+        *revision_lines,
         f"Published {counted(len(files), 'pack')} in {feed}. The feed expires on {expires.date()}; publish again before then.",
         "Send users this command, separately from the feed:",
         f"  supportable policy update ADDRESS --trust {keys.fingerprint_of(signer.public_key)}",
@@ -52,8 +58,11 @@ def publish_feed(packs: Sequence[Path], feed: Path, key: SigningKey, *, days: in
     return "\n".join(lines) + "\n"
 
 
-def _revise(packs: Sequence[Path], files: dict[str, dict[str, bytes]], archive: Path | None, today: str) -> list[str]:
-    """Give each changed pack a new revision, in its folder and in `files`, and return the lines that say so."""
+def _advance_revisions(packs: Sequence[Path], files: dict[str, dict[str, bytes]], archive: Path | None, today: str) -> list[str]:
+    """Give each changed pack a new revision, in its folder and in `files`, and return the lines that say so.
+
+    `files` has the contents of each pack, by pack and file name. `archive` is what the feed offers so far, if anything.
+    """
     published = packs_in(archive) if archive else {}
     folders = {folder.resolve().name: folder for folder in packs}
     changed = [name for name, folder in folders.items() if needs_revision(folder, files[name], published.get(name), today)]

@@ -1,7 +1,10 @@
-"""Fetches the packs of a feed, verified by python-tuf against a key that the user trusts.
+"""Fetches the archive of a feed (a signed folder of packs of rules), verified by python-tuf against a key that the user trusts.
 
-Each trusted key has a folder with the newest metadata seen under it. That is what refuses an older feed, whatever address or drive it
-comes from.
+1. `metadata/1.root.json`, which lists the feed's keys, must be signed by a trusted key (`_trusted_signer`).
+2. Starting from that root, python-tuf verifies the other metadata, and the archive's hash.
+
+A key is trusted if the folder `keys` has a subfolder named by its fingerprint. There python-tuf keeps the newest metadata seen under
+that key. That is what refuses an older feed, whatever address or drive it comes from.
 """
 
 from __future__ import annotations
@@ -32,6 +35,7 @@ _REFUSALS: tuple[tuple[type[Exception] | tuple[type[Exception], ...], str, str],
     (exceptions.SlowRetrievalError, "the server did not answer in time", "try again later"),
     (exceptions.DownloadError, "the download failed", "check the address, the proxy and the server's certificate"),
 )
+"""Errors of python-tuf, each with the reason and the advice that the user sees. The first that fits counts, so subclasses come first."""
 
 
 class _FolderFetcher(FetcherInterface):
@@ -64,18 +68,18 @@ def fetch_packs(source: str, keys: Path, trust: str, into: Path) -> tuple[Path, 
         updater = Updater(str(keys / key), f"{base}metadata", str(into), f"{base}targets", fetcher, bootstrap=root)
         target = updater.get_targetinfo(ARCHIVE)
         if target is None:
-            raise _refused(source, "it contains no packs", "ask the publisher for the address")
+            raise _refusal(source, "it contains no packs", "ask the publisher for the address")
         return Path(updater.download_target(target)), key
     except exceptions.DownloadHTTPError as error:
         what = "a file is missing" if error.status_code == 404 else f"the server answered with status {error.status_code}"
-        raise _refused(source, what, "specify the folder that contains `metadata` and `targets`, and copy all of it") from None
+        raise _refusal(source, what, "specify the folder that contains `metadata` and `targets`, and copy all of it") from None
     except (exceptions.RepositoryError, exceptions.DownloadError) as error:
-        raise next(_refused(source, why, hint) for kind, why, hint in _REFUSALS if isinstance(error, kind)) from None
+        raise next(_refusal(source, why, hint) for kind, why, hint in _REFUSALS if isinstance(error, kind)) from None
     except OSError as error:
-        raise _refused(source, f"`{error.filename or keys}`: {reason_of(error)}", "check the permissions and the free space") from None
+        raise _refusal(source, f"`{error.filename or keys}`: {reason_of(error)}", "check the permissions and the free space") from None
 
 
-def _refused(source: str, why: str, hint: str) -> SupportableError:
+def _refusal(source: str, why: str, hint: str) -> SupportableError:
     shown = source
     if is_address(source):
         with suppress(ValueError):  # an address may hold a password
@@ -84,7 +88,10 @@ def _refused(source: str, why: str, hint: str) -> SupportableError:
 
 
 def _trusted_signer(root: bytes, keys: Path, trust: str) -> str:
-    """Return the fingerprint of a trusted key that signed the first root of a feed."""
+    """Return the fingerprint of a trusted key that signed the first root of a feed.
+
+    If the user gave the fingerprint `trust`, only that key counts; otherwise any that has a folder in `keys`.
+    """
     metadata = Metadata[Root].from_bytes(root)
     if not isinstance(metadata.signed, Root):
         raise exceptions.RepositoryError("not a root")

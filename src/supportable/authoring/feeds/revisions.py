@@ -1,4 +1,8 @@
-"""Decides which packs need a new revision to be published. Users skip a pack that is no later than the one they have."""
+"""Decides whether a pack of rules needs a new `revision` in its `pack.yaml` before it is published in a feed.
+
+Users skip a pack whose revision is no later than the one they have, from the feed or built into supportable. So if a publisher edits a
+pack of the revision 2026-10-01 and keeps that revision, nobody gets the edit.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +28,7 @@ def needs_revision(folder: Path, files: PackFiles, published: PackFiles | None, 
         if not theirs or theirs == files:
             continue
         their_revision = revision_in(theirs["pack.yaml"])
+        # The same files are published again, to extend the feed's expiry.
         is_renewal = files == published
         if revision < their_revision and not is_renewal and not is_future(name, their_revision, today):
             what = f"users would skip the pack `{name}`: its revision is {revision}, and {where} has {their_revision}"

@@ -1,6 +1,7 @@
-"""Reads a catalogue (CSV with a header, or a JSON list of flat objects) and its mapping file.
+"""Reads a catalogue (a vendor's table of supported hardware) and the user's mapping file, which says what its columns mean.
 
-Rows are returned by column name, with their line numbers. All cells are strings; the mapping gives them meaning.
+A catalogue is CSV with a header, or a JSON list of flat objects. The lines `Maker,Model` and `Contoso,Array 2000` give one row,
+`{"Maker": "Contoso", "Model": "Array 2000"}`, with its line number. All cells are strings.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ SIZE_MAX = 64 * 2**20
 
 def read_mapping(path: Path, problems: Problems) -> Node | None:
     """Return the parsed mapping file, adding any errors to `problems`."""
-    tree, found = read_marked(_bytes(path), path.name)
+    tree, found = read_marked(_read_bytes(path), path.name)
     problems.extend(found)
     if tree is None and not found:
         problems.add("the file is empty", Place(path.name), "write the mapping of the catalogue")
@@ -29,7 +30,7 @@ def read_mapping(path: Path, problems: Problems) -> Node | None:
 
 def read_rows(path: Path, problems: Problems) -> list[RawRow]:
     """Return the rows of a catalogue, adding any errors to `problems`."""
-    data = _bytes(path)
+    data = _read_bytes(path)
     if data.lstrip()[:1] in (b"[", b"{"):
         tree, found = read_marked(data, path.name)
         problems.extend(found)
@@ -44,8 +45,9 @@ def read_rows(path: Path, problems: Problems) -> list[RawRow]:
 
 
 def _csv_rows(text: str, name: str, problems: Problems) -> list[RawRow]:
-    first = text.partition("\n")[0]
-    reader = csv.reader(io.StringIO(text, newline=""), delimiter=max(",;\t", key=first.count), strict=True)
+    first_line = text.partition("\n")[0]
+    commonest_delimiter = max(",;\t", key=first_line.count)
+    reader = csv.reader(io.StringIO(text, newline=""), delimiter=commonest_delimiter, strict=True)
     rows: list[RawRow] = []
     header: list[str] = []
     try:
@@ -68,10 +70,10 @@ def _csv_rows(text: str, name: str, problems: Problems) -> list[RawRow]:
     return rows
 
 
-def _bytes(path: Path) -> bytes:
+def _read_bytes(path: Path) -> bytes:
     try:
         if path.stat().st_size > SIZE_MAX:
-            raise UsageError(f"`{path}` is larger than {SIZE_MAX >> 20} MiB", None, "import only the rows that you need")
+            raise UsageError(f"`{path}` is larger than {SIZE_MAX >> 20} MiB", hint="import only the rows that you need")
         return path.read_bytes()
     except OSError as error:
-        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, "specify a readable file") from None
+        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", hint="specify a readable file") from None

@@ -1,4 +1,7 @@
-"""Parses a catalogue's mapping and rows into entries, collecting every problem.
+"""Parses a catalogue (a vendor's table of supported hardware) and the user's mapping file, which says what its columns mean.
+
+With the mapping `columns: {components.model: Model}`, a row whose `Model` is "Array 2000" becomes an entry for that value of our field
+`components.model`. `examples/catalogue/` has a whole mapping. Every mistake is added to `problems`, and parsing goes on.
 
 An unmapped name and an empty cell without `empty: any` are errors: the importer never guesses what a catalogue means.
 """
@@ -19,6 +22,7 @@ MATCHES = ("exactly", "equal-or-later")
 LEVELS = ("full", "limited", "unsupported")
 UNLISTED = ("fails", "unknown")
 _DATES = {"from": "since", "until": "until", "published": "published", "withdrawn": "withdrawn"}
+"""The keys under `dates` in a mapping, with their fields in `Dates`."""
 _KEYS = (
     "issuer",
     "subject",
@@ -44,7 +48,7 @@ class RawRow(NamedTuple):
 
 
 class Grade(NamedTuple):
-    """The issuer's label for listed or unlisted deployments, its level, and the reason for that level."""
+    """The vendor's label for what is listed, or not listed; which of our `LEVELS` of support that is; and why."""
 
     label: str
     level: str
@@ -72,7 +76,7 @@ class Column(NamedTuple):
 
 
 class CatalogueMapping(NamedTuple):
-    """A catalogue's subject and column mapping. `of` is a listing, or empty for the whole deployment."""
+    """The user's mapping file. `issuer` is the vendor that published the catalogue."""
 
     issuer: str
     subject: str
@@ -80,13 +84,18 @@ class CatalogueMapping(NamedTuple):
     listed: Grade
     not_listed: Grade
     of: str
+    """The listing whose items the rows describe, such as `components` or `nodes`; empty if they describe the whole system."""
     only: tuple[tuple[str, str], ...]
+    """The fields and values of the items that must be listed, such as `components.kind: storage-array`."""
     applies: tuple[tuple[str, str], ...]
+    """The fields and values of the systems to which the catalogue applies."""
     unlisted: str
+    """The outcome for what is not listed: `fails` if the catalogue is complete, otherwise `unknown`."""
     unlisted_why: str
     columns: tuple[Column, ...]
     id_column: str
     date_columns: tuple[tuple[str, str], ...]
+    """Pairs of a field of `Dates` and the column that has it."""
 
 
 class Entry(NamedTuple):
@@ -103,41 +112,41 @@ def parse_mapping(tree: Node, problems: Problems) -> CatalogueMapping | None:
         problems.add("the mapping file must contain a YAML mapping", tree.place, f"keys: {', '.join(_KEYS)}")
         return None
     known_keys(tree, _KEYS, problems)
-    of = one_of(_text(tree, "of"), ("deployment", *LISTINGS), tree, "of", problems) or "deployment"
+    of = one_of(_optional_text(tree, "of"), ("deployment", *LISTINGS), tree, "of", problems) or "deployment"
     listing = "" if of == "deployment" else of
     if not listing and tree.get("only") is not None:
         problems.add(
             "`only` selects items, but the catalogue describes the whole deployment", place_of(tree, "only"), "use `applies`, or add `of`"
         )
     mapping = CatalogueMapping(
-        issuer=_needed(tree, "issuer", problems),
-        subject=_needed(tree, "subject", problems),
-        source=_source(tree, problems),
-        listed=_grade(tree, "listed", problems),
-        not_listed=_grade(tree, "not_listed", problems),
+        issuer=_required_text(tree, "issuer", problems),
+        subject=_required_text(tree, "subject", problems),
+        source=_parse_source(tree, problems),
+        listed=_parse_grade(tree, "listed", problems),
+        not_listed=_parse_grade(tree, "not_listed", problems),
         of=listing,
-        only=_equalities(tree, "only", listing, problems) if tree.get("only") is not None else (),
-        applies=_equalities(tree, "applies", "", problems) if tree.get("applies") is not None else (),
-        unlisted=one_of(_needed(tree, "unlisted", problems), UNLISTED, tree, "unlisted", problems),
-        unlisted_why=_needed(tree, "unlisted_why", problems),
-        columns=_columns(tree, listing, problems),
-        id_column=_text(tree, "id"),
-        date_columns=tuple(_date_columns(tree, problems)),
+        only=_parse_field_values(tree, "only", listing, problems),
+        applies=_parse_field_values(tree, "applies", "", problems),
+        unlisted=one_of(_required_text(tree, "unlisted", problems), UNLISTED, tree, "unlisted", problems),
+        unlisted_why=_required_text(tree, "unlisted_why", problems),
+        columns=_parse_columns(tree, listing, problems),
+        id_column=_optional_text(tree, "id"),
+        date_columns=tuple(_parse_date_columns(tree, problems)),
     )
     return None if problems else mapping
 
 
-def _text(table: Table, key: str) -> str:
+def _optional_text(table: Table, key: str) -> str:
     node = table.get(key)
     return node.text.strip() if isinstance(node, Scalar) else ""
 
 
-def _needed(table: Table, key: str, problems: Problems) -> str:
+def _required_text(table: Table, key: str, problems: Problems) -> str:
     node = required_scalar(table, key, problems)
     return node.text.strip() if node is not None else ""
 
 
-def _table(table: Table, key: str, keys: Sequence[str], problems: Problems) -> Table | None:
+def _required_table(table: Table, key: str, keys: Sequence[str], problems: Problems) -> Table | None:
     node = table.get(key)
     if not isinstance(node, Table):
         problems.add(f"`{key}` is missing or is not a mapping", place_of(table, key), f"write `{key}:` with the keys {', '.join(keys)}")
@@ -146,40 +155,43 @@ def _table(table: Table, key: str, keys: Sequence[str], problems: Problems) -> T
     return node
 
 
-def _source(tree: Table, problems: Problems) -> Source:
-    table = _table(tree, "document", ("id", "title", "address", "published", "section"), problems)
+def _parse_source(tree: Table, problems: Problems) -> Source:
+    table = _required_table(tree, "document", ("id", "title", "address", "published", "section"), problems)
     if table is None:
         return Source(id="", title="", address="", published="", section="")
-    published = _text(table, "published")
+    published = _optional_text(table, "published")
     if published and not is_date(published):
         problems.add(f"`{published}` is not a date", place_of(table, "published"), "write YYYY-MM-DD")
-    name, title, address = (_needed(table, key, problems) for key in ("id", "title", "address"))
-    return Source(id=name, title=title, address=address, published=published, section=_text(table, "section") or "the list")
+    name, title, address = (_required_text(table, key, problems) for key in ("id", "title", "address"))
+    return Source(id=name, title=title, address=address, published=published, section=_optional_text(table, "section") or "the list")
 
 
-def _grade(tree: Table, key: str, problems: Problems) -> Grade:
-    table = _table(tree, key, ("label", "level", "why"), problems)
+def _parse_grade(tree: Table, key: str, problems: Problems) -> Grade:
+    table = _required_table(tree, key, ("label", "level", "why"), problems)
     if table is None:
         return Grade("", "", "")
-    level = one_of(_needed(table, "level", problems), LEVELS, table, "level", problems)
-    return Grade(_needed(table, "label", problems), level, _needed(table, "why", problems))
+    level = one_of(_required_text(table, "level", problems), LEVELS, table, "level", problems)
+    return Grade(_required_text(table, "label", problems), level, _required_text(table, "why", problems))
 
 
-def _equalities(tree: Table, key: str, listing: str, problems: Problems) -> tuple[tuple[str, str], ...]:
+def _parse_field_values(tree: Table, key: str, listing: str, problems: Problems) -> tuple[tuple[str, str], ...]:
     node = tree.get(key)
+    if node is None:
+        return ()
     if not isinstance(node, Table):
         problems.add(f"`{key}` must be a mapping from fields to values", place_of(tree, key), f"write `{key}: {{FIELD: VALUE}}`")
         return ()
     found = []
     for name, value in node.pairs:
-        if _field(name, listing, problems) and isinstance(value, Scalar):
-            found.append((name.text, _value(name.text, value.text, value.place, {}, problems)))
+        if _check_field(name, listing, problems) and isinstance(value, Scalar):
+            found.append((name.text, _parse_value(name.text, value.text, value.place, {}, problems)))
         elif not isinstance(value, Scalar):
             problems.add(f"`{name.text}` takes one value here", value.place, "write one value")
     return tuple(found)
 
 
-def _field(name: Scalar, listing: str, problems: Problems) -> bool:
+def _check_field(name: Scalar, listing: str, problems: Problems) -> bool:
+    """Return whether a name is a field of the whole system, or of the items of `listing`. If not, add a problem."""
     field = FIELDS.get(name.text)
     if field is None:
         problems.add(f"unknown field `{name.text}`", name.place, near(name.text, FIELDS, "All fields: `supportable facts --fields`"))
@@ -192,17 +204,17 @@ def _field(name: Scalar, listing: str, problems: Problems) -> bool:
     return True
 
 
-def _columns(tree: Table, listing: str, problems: Problems) -> tuple[Column, ...]:
+def _parse_columns(tree: Table, listing: str, problems: Problems) -> tuple[Column, ...]:
     node = tree.get("columns")
     if not isinstance(node, Table) or not node.pairs:
         problems.add(
             "`columns` must be a mapping from fields to columns", place_of(tree, "columns"), "write `columns: {components.model: Model}`"
         )
         return ()
-    return tuple(_column(name, value, problems) for name, value in node.pairs if _field(name, listing, problems))
+    return tuple(_parse_column(name, value, problems) for name, value in node.pairs if _check_field(name, listing, problems))
 
 
-def _column(name: Scalar, node: Node, problems: Problems) -> Column:
+def _parse_column(name: Scalar, node: Node, problems: Problems) -> Column:
     if isinstance(node, Scalar):
         return Column(field=name.text, column=node.text, match="exactly", empty_is_any=False, names={})
     if not isinstance(node, Table):
@@ -211,20 +223,20 @@ def _column(name: Scalar, node: Node, problems: Problems) -> Column:
         )
         return Column(field=name.text, column="", match="exactly", empty_is_any=False, names={})
     known_keys(node, ("column", "match", "empty", "names"), problems)
-    match = one_of(_text(node, "match"), MATCHES, node, "match", problems) or "exactly"
+    match = one_of(_optional_text(node, "match"), MATCHES, node, "match", problems) or "exactly"
     if match == "equal-or-later" and not FIELDS[name.text].comparable:
         problems.add(f"the values of `{name.text}` are not ordered", place_of(node, "match"), "it can only match `exactly`")
-    empty = one_of(_text(node, "empty"), ("any",), node, "empty", problems)
+    empty = one_of(_optional_text(node, "empty"), ("any",), node, "empty", problems)
     names = node.get("names")
     texts: dict[str, str] = {}
     if isinstance(names, Table):
         texts = {key.text: value.text for key, value in names.pairs if isinstance(value, Scalar)}
     elif names is not None:
         problems.add("`names` must map the catalogue's spellings to field values", names.place, "write `names: {WRITTEN: VALUE}`")
-    return Column(field=name.text, column=_needed(node, "column", problems), match=match, empty_is_any=empty == "any", names=texts)
+    return Column(field=name.text, column=_required_text(node, "column", problems), match=match, empty_is_any=empty == "any", names=texts)
 
 
-def _date_columns(tree: Table, problems: Problems) -> list[tuple[str, str]]:
+def _parse_date_columns(tree: Table, problems: Problems) -> list[tuple[str, str]]:
     node = tree.get("dates")
     if node is None:
         return []
@@ -232,7 +244,11 @@ def _date_columns(tree: Table, problems: Problems) -> list[tuple[str, str]]:
         problems.add("`dates` must map dates to columns", node.place, f"write `dates: {{until: COLUMN}}`; dates: {', '.join(_DATES)}")
         return []
     known_keys(node, _DATES, problems)
-    return [(_DATES[key.text], value.text) for key, value in node.pairs if key.text in _DATES and isinstance(value, Scalar)]
+    columns = []
+    for key, column in node.pairs:
+        if key.text in _DATES and isinstance(column, Scalar):
+            columns.append((_DATES[key.text], column.text))
+    return columns
 
 
 def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: Problems) -> tuple[Entry, ...]:
@@ -251,16 +267,17 @@ def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: P
         return ()
     found: dict[tuple[tuple[str | None, ...], Dates], Entry] = {}
     for row in rows:
-        cells = tuple(_cell(column, row, problems) for column in mapping.columns)
-        dates = Dates(**{name: _day(column, row, problems) for name, column in mapping.date_columns})
+        cells = tuple(_parse_cell(column, row, problems) for column in mapping.columns)
+        dates = Dates(**{name: _parse_day(column, row, problems) for name, column in mapping.date_columns})
         if dates.since is not None and dates.until is not None and dates.until < dates.since:
             problems.add(f"the row ends on {dates.until}, before it begins on {dates.since}", row.place, "fix one of the two dates")
         name = row.texts.get(mapping.id_column, "").strip() or f"line-{row.place.line}"
         found.setdefault((cells, dates), Entry(name, cells, dates))
-    return _with_own_names(found.values())
+    return _make_ids_unique(found.values())
 
 
-def _with_own_names(entries: Iterable[Entry]) -> tuple[Entry, ...]:
+def _make_ids_unique(entries: Iterable[Entry]) -> tuple[Entry, ...]:
+    """Number the entries that share an id: `A-1`, `A-1 (2)`."""
     used: dict[str, int] = {}
     named = []
     for entry in entries:
@@ -269,7 +286,7 @@ def _with_own_names(entries: Iterable[Entry]) -> tuple[Entry, ...]:
     return tuple(named)
 
 
-def _cell(column: Column, row: RawRow, problems: Problems) -> str | None:
+def _parse_cell(column: Column, row: RawRow, problems: Problems) -> str | None:
     text = row.texts.get(column.column, "").strip()
     if not text:
         if not column.empty_is_any:
@@ -277,10 +294,10 @@ def _cell(column: Column, row: RawRow, problems: Problems) -> str | None:
                 f"the cell in `{column.column}` is empty", row.place, "add `empty: any` to this column if an empty cell means any value"
             )
         return None
-    return _value(column.field, text, row.place, column.names, problems)
+    return _parse_value(column.field, text, row.place, column.names, problems)
 
 
-def _value(field: str, text: str, place: Place, names: Mapping[str, str], problems: Problems) -> str:
+def _parse_value(field: str, text: str, place: Place, names: Mapping[str, str], problems: Problems) -> str:
     value = names.get(text, text)
     try:
         parsed = FIELDS[field].parse(value)
@@ -290,7 +307,7 @@ def _value(field: str, text: str, place: Place, names: Mapping[str, str], proble
     return spell_value(parsed)
 
 
-def _day(column: str, row: RawRow, problems: Problems) -> str | None:
+def _parse_day(column: str, row: RawRow, problems: Problems) -> str | None:
     text = row.texts.get(column, "").strip()
     if text and not is_date(text):
         problems.add(f"`{text}` in `{column}` is not a date", row.place, "write YYYY-MM-DD")
@@ -305,12 +322,13 @@ def rows_of_tree(tree: Node, problems: Problems) -> list[RawRow]:
     rows = []
     for item in tree.items:
         if isinstance(item, Table) and all(isinstance(value, Scalar) for _, value in item.pairs):
-            texts = {
-                key.text: "" if value.text == "null" and not value.quoted else value.text
-                for key, value in item.pairs
-                if isinstance(value, Scalar)
-            }
+            texts = {key.text: _text_of_cell(value) for key, value in item.pairs if isinstance(value, Scalar)}
             rows.append(RawRow(texts, item.place))
         else:
             problems.add("a catalogue row must be a flat object", item.place, "give each column one text or number")
     return rows
+
+
+def _text_of_cell(cell: Scalar) -> str:
+    is_null = cell.text == "null" and not cell.quoted
+    return "" if is_null else cell.text

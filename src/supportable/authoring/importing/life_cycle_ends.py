@@ -1,4 +1,11 @@
-"""Reads the ends of a release from the columns of endoflife.date, for `policy update --dates` and `policy import-dates`."""
+"""Reads the end dates of one release at endoflife.date, for `policy update --dates` and `policy import-dates`.
+
+Each phase of support has an "end". We call them `support`, `extended` and so on; the source has them in columns such as `eol` and
+`eoes`. A column holds a date, `false` (no end is announced) or `true` (it has passed, on a day that is not given).
+
+>>> read_ends({"eol": "2024-06-30", "eoes": False}, {"support": "eol", "extended": "eoes"}, None)
+{'support': '2024-06-30', 'extended': None}
+"""
 
 from __future__ import annotations
 
@@ -24,13 +31,18 @@ class InvalidEndError(Exception):
 
 def choose_columns(product: Product, releases: Sequence[Release]) -> Mapping[str, str]:
     """Return the column of each of our ends. Saved replies and old clones still have a product's former layout."""
-    column = next(iter(product.ends.values()))
-    is_filled = any(is_date(str(release.get(find_key(release, column)))) for release in releases)
-    return product.former_ends if product.former_ends and not is_filled else product.ends
+    support_column = next(iter(product.ends.values()))
+    values = (release.get(find_key(release, support_column)) for release in releases)
+    has_current_layout = any(is_date(str(value)) for value in values)
+    return product.former_ends if product.former_ends and not has_current_layout else product.ends
 
 
 def find_key(release: Release, column: str) -> str:
-    """Return the key under which a release has a column; empty if it lacks the column."""
+    """Return the key under which a release has a column; empty if it lacks the column. Each format spells the key differently.
+
+    >>> find_key({"eolFrom": "2024-06-30", "isEol": True}, "eol"), find_key({"eolFrom": None, "isEol": True}, "eol")
+    ('eolFrom', 'isEol')
+    """
     spellings = (column, f"{column}From", _IN_OLD_API.get(column, column))
     keys = [key for key in (*spellings, f"is{column.title()}") if key in release]
     # Where version 1 of the API has no date, its flag says whether the end has passed.
@@ -41,10 +53,11 @@ def find_key(release: Release, column: str) -> str:
 def is_short_term(product: Product, release: Release, until: str | None) -> bool:
     """Return whether a release with this end of support is a short-term one. `lts` is a flag, or the day on which that phase begins."""
     marks = [str(release.get(key)).lower() for key in ("lts", "isLts", "ltsFrom")]
-    if not product.has_short_term or any(mark == "true" or is_date(mark) for mark in marks):
+    is_long_term = any(mark == "true" or is_date(mark) for mark in marks)
+    if not product.has_short_term or is_long_term:
         return False
-    out = str(release.get("releaseDate"))
-    return is_date(out) and may_be_short_term(out, until)
+    release_date = str(release.get("releaseDate"))
+    return is_date(release_date) and may_be_short_term(release_date, until)
 
 
 def has_passed_without_day(release: Release, column: str) -> bool:

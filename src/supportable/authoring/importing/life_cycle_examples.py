@@ -1,6 +1,12 @@
-"""Generates the examples for the clause of an imported life-cycle table.
+"""Generates the examples that test an imported rule "the release is within its life cycle".
 
-Every example has a `known` date, so it stays true when an update moves an end date.
+An example is a line of YAML with a system and the day `as_of` on which it is judged. It is filed under the outcome that it must have:
+`holds`, `fails`, `unknown` or `not-applicable`. If RHEL 7 is supported until 2024-06-30, this one fails:
+
+    {known: "2026-10-01", as_of: "2024-07-01", nodes: [{name: A, os: {release: "rhel-7"}}]}
+
+`known` limits the rule to the dates that were published by that day, so an example stays true when an update moves an end date.
+`retrieved` is always the day of the import. A product is either an operating system on nodes, or a "workload": an application.
 """
 
 from __future__ import annotations
@@ -17,123 +23,163 @@ _UNLISTED_SERVICE_PACK = 9
 """Not the next one, which an update of the dates may add."""
 
 
-def over_releases(life_cycle: LifeCycle, retrieved: str) -> list[ReleaseRow]:
+def list_ended_releases(life_cycle: LifeCycle, retrieved: str) -> list[ReleaseRow]:
     """Return the releases whose service packs had all expired when the data was retrieved, each with the last of those dates.
 
     Such a release can be judged without knowing the service pack. A release with a supported service pack may get another. OpenEoX input
     is skipped: it has one document per service pack, and some may be missing.
     """
-    last: dict[str, ReleaseRow] = {}
+    if life_cycle.origin == OPENEOX:
+        return []
+    last_to_end: dict[str, ReleaseRow] = {}
     for row in life_cycle.rows:
-        if row.service_pack is not None and life_cycle.origin != OPENEOX:
-            last[row.release] = max(last.get(row.release, row), row, key=_end)
-    return [row._replace(cycle=f"{row.release}-whole", service_pack=None) for row in last.values() if _end(row) < retrieved]
+        if row.service_pack is not None:
+            last_to_end[row.release] = max(last_to_end.get(row.release, row), row, key=_last_day)
+    ended = [row for row in last_to_end.values() if _last_day(row) < retrieved]
+    return [row._replace(cycle=f"{row.release}-whole", service_pack=None) for row in ended]
 
 
-def _end(row: ReleaseRow) -> str:
+def _last_day(row: ReleaseRow) -> str:
     return row.until or NO_DATE
 
 
 def examples_of(life_cycle: LifeCycle, retrieved: str) -> dict[str, list[str]]:
-    """Return examples on both sides of each end date, and of the date on which it became known."""
+    """Return, by outcome, examples on both sides of each end date, and of the date on which it became known."""
     current = life_cycle._replace(rows=tuple(row for row in life_cycle.rows if row.withdrawn is None))
-    found = _end_date_examples(current, retrieved)
-    newest = max(row.known or "" for row in life_cycle.rows)
-    found = {kind: [_known_on(newest or retrieved, example) for example in many] for kind, many in found.items()}
-    if not newest:
-        return found
-    for kind, known, example in _publication_date_examples(life_cycle, over_releases(current, retrieved), retrieved):
-        found[kind].append(_known_on(known, example))
-    return found
+    # Only rows that were dated from git history have a `known` day.
+    last_publication = max(row.known or "" for row in life_cycle.rows)
+    by_outcome = {}
+    for outcome, examples in _end_date_examples(current, retrieved).items():
+        by_outcome[outcome] = [_known_on(last_publication or retrieved, example) for example in examples]
+    if last_publication:
+        for outcome, known, example in _publication_date_examples(life_cycle, list_ended_releases(current, retrieved), retrieved):
+            by_outcome[outcome].append(_known_on(known, example))
+    return by_outcome
 
 
 def list_undated_examples(life_cycle: LifeCycle, day_of_data: str) -> Iterator[tuple[str, str]]:
-    """Yield kind and example for the releases that ended without a day. Of the time before the data, nothing is known."""
+    """Yield outcome and example for the releases that ended without a day. Of the time before the data, nothing is known."""
     day_before = add_days(day_of_data, -1)
     for row in life_cycle.undated:
-        yield "fails", _known_on(day_of_data, _example(life_cycle, day_of_data, row))
-        yield "unknown", _known_on(day_of_data, _example(life_cycle, day_before, row))
-        yield "unknown", _known_on(day_before, _example(life_cycle, day_of_data, row))
+        yield "fails", _known_on(day_of_data, _write_example(life_cycle, day_of_data, row))
+        yield "unknown", _known_on(day_of_data, _write_example(life_cycle, day_before, row))
+        yield "unknown", _known_on(day_before, _write_example(life_cycle, day_of_data, row))
     # They rule out no other release.
-    in_support = [row for row in life_cycle.rows if row.withdrawn is None and (row.until is None or row.until >= day_of_data)]
+    in_support = [row for row in life_cycle.rows if row.withdrawn is None and _last_day(row) >= day_of_data]
     if life_cycle.undated and in_support:
-        yield "holds", _known_on(day_of_data, _example(life_cycle, day_of_data, in_support[0]))
+        yield "holds", _known_on(day_of_data, _write_example(life_cycle, day_of_data, in_support[0]))
 
 
-def _publication_date_examples(life_cycle: LifeCycle, over: list[ReleaseRow], retrieved: str) -> Iterator[tuple[str, str, str]]:
-    """Yield kind, `known` date and example. Before a row is known, its release is neither supported nor expired."""
+def _publication_date_examples(life_cycle: LifeCycle, ended: list[ReleaseRow], retrieved: str) -> Iterator[tuple[str, str, str]]:
+    """Yield outcome, `known` date and example. Before a row is known, its release is neither supported nor expired."""
     replaced = {(row.release, row.service_pack) for row in life_cycle.rows if row.withdrawn is not None}
     for row in life_cycle.rows:
         known, day = row.known or retrieved, row.until or retrieved
         if (row.release, row.service_pack) in replaced and row.until is not None:
-            yield "holds", add_days(known, -1), _example(life_cycle, next_date(row.until), row)
-            yield "fails", known, _example(life_cycle, next_date(row.until), row)
+            # Until this end was published, a row without an end stood in its place.
+            yield "holds", add_days(known, -1), _write_example(life_cycle, next_date(row.until), row)
+            yield "fails", known, _write_example(life_cycle, next_date(row.until), row)
             continue
-        yield "unknown", add_days(known, -1), _example(life_cycle, day, row)
-        yield "holds", known, _example(life_cycle, day, row)
+        yield "unknown", add_days(known, -1), _write_example(life_cycle, day, row)
+        yield "holds", known, _write_example(life_cycle, day, row)
         if row.withdrawn is not None:
-            yield "unknown", known, _example(life_cycle, day, row._replace(release="none"), beside=row)
-    for row in over:
-        known, day = row.known or retrieved, next_date(_end(row))
-        yield "unknown", add_days(known, -1), _example(life_cycle, day, row)
-        yield "fails", known, _example(life_cycle, day, row)
+            yield "unknown", known, _write_example(life_cycle, day, row._replace(release="none"), beside=row)
+    for row in ended:
+        known, day = row.known or retrieved, next_date(_last_day(row))
+        yield "unknown", add_days(known, -1), _write_example(life_cycle, day, row)
+        yield "fails", known, _write_example(life_cycle, day, row)
 
 
 def _known_on(known: str, example: str) -> str:
-    return f'{{known: "{known}", {example[1:]}'
+    return f'{{known: "{known}", {example.removeprefix("{")}'
 
 
 def _end_date_examples(life_cycle: LifeCycle, retrieved: str) -> dict[str, list[str]]:
-    """Return examples on both sides of each end date, and those that detect a dropped cell in any row."""
-    last = max(life_cycle.rows, key=lambda row: row.until or "9999-12-31")
-    day = last.until or retrieved
-    holds = [_example(life_cycle, row.until or retrieved, row) for row in life_cycle.rows]
-    fails = [_example(life_cycle, next_date(row.until), row) for row in life_cycle.rows if row.until is not None]
-    fails += [_example(life_cycle, next_date(_end(row)), row) for row in over_releases(life_cycle, retrieved)]
-    ended = next((row for row in life_cycle.rows if row.until is not None and row.until < day), None)
-    unknown = [
-        f'{{as_of: "{day}", {_workload(life_cycle, "")}}}' if life_cycle.product.workload else _example(life_cycle, day, last, partial=True)
-    ]
-    for row in dict.fromkeys([last._replace(service_pack=None), *(row for row in life_cycle.rows if row.service_pack is not None)]):
-        unknown.append(
-            _example(life_cycle, row.until or retrieved, row._replace(release="none"), beside=None if life_cycle.product.workload else last)
-        )
-    unknown += [_example(life_cycle, _end(row), row) for row in over_releases(life_cycle, retrieved)]
-    packs = {row.release: row for row in sorted(life_cycle.rows, key=lambda row: row.until or "9999-12-31") if row.service_pack is not None}
-    for row in packs.values():
-        unknown.append(_example(life_cycle, row.until or retrieved, row._replace(service_pack=_UNLISTED_SERVICE_PACK)))
-    if not life_cycle.product.workload and ended is not None:
-        fails.append(_example(life_cycle, day, ended, beside=last))
-        fails.append(_example(life_cycle, day, ended, beside=last._replace(release="none", service_pack=None)))
-    none = (
-        '{workload: {product: other}, as_of: "%s"}'
-        if life_cycle.product.workload
-        else '{nodes: [{name: A, os: {release: none}}], as_of: "%s"}'
-    )
-    return {"holds": holds, "fails": fails, "unknown": unknown, "not-applicable": [none % day, *_before_the_oldest(life_cycle, day)]}
+    """Return, by outcome, examples on both sides of each end date."""
+    last_to_end = max(life_cycle.rows, key=_last_day)
+    day = last_to_end.until or retrieved
+    if life_cycle.product.workload:
+        other_product = f'{{workload: {{product: other}}, as_of: "{day}"}}'
+    else:
+        other_product = f'{{nodes: [{{name: A, os: {{release: none}}}}], as_of: "{day}"}}'
+    return {
+        "holds": [_write_example(life_cycle, row.until or retrieved, row) for row in life_cycle.rows],
+        "fails": _failing_examples(life_cycle, last_to_end, retrieved),
+        "unknown": _unknown_examples(life_cycle, last_to_end, retrieved),
+        "not-applicable": [other_product, *_before_the_oldest(life_cycle, day)],
+    }
+
+
+def _failing_examples(life_cycle: LifeCycle, last_to_end: ReleaseRow, retrieved: str) -> list[str]:
+    examples = [_write_example(life_cycle, next_date(row.until), row) for row in life_cycle.rows if row.until is not None]
+    examples += [_write_example(life_cycle, next_date(_last_day(row)), row) for row in list_ended_releases(life_cycle, retrieved)]
+    day = last_to_end.until or retrieved
+    ended = [row for row in life_cycle.rows if _last_day(row) < day]
+    if ended and not life_cycle.product.workload:
+        # One node with an ended release is enough, beside a supported node or an unlisted one.
+        unlisted = last_to_end._replace(release="none", service_pack=None)
+        examples += [_write_example(life_cycle, day, ended[0], beside=other) for other in (last_to_end, unlisted)]
+    return examples
+
+
+def _unknown_examples(life_cycle: LifeCycle, last_to_end: ReleaseRow, retrieved: str) -> list[str]:
+    """Return the examples that no row decides. A row that lost its release or service pack would decide one, and so be detected."""
+    day = last_to_end.until or retrieved
+    with_service_pack = [row for row in life_cycle.rows if row.service_pack is not None]
+
+    # The release is not stated.
+    if life_cycle.product.workload:
+        examples = [f'{{as_of: "{day}", {_write_workload(life_cycle, "")}}}']
+    else:
+        examples = [_write_example(life_cycle, day, last_to_end, beside_unknown_node=True)]
+
+    # The release is not listed. Without a listed node beside it, the rule would not apply.
+    for row in dict.fromkeys([last_to_end._replace(service_pack=None), *with_service_pack]):
+        examples.append(_write_example(life_cycle, row.until or retrieved, row._replace(release="none"), beside=last_to_end))
+
+    # The service pack is not stated, on the last day on which one of them is supported.
+    examples += [_write_example(life_cycle, _last_day(row), row) for row in list_ended_releases(life_cycle, retrieved)]
+
+    # The service pack is not listed.
+    last_by_release = {row.release: row for row in sorted(with_service_pack, key=_last_day)}
+    for row in last_by_release.values():
+        examples.append(_write_example(life_cycle, row.until or retrieved, row._replace(service_pack=_UNLISTED_SERVICE_PACK)))
+    return examples
 
 
 def _before_the_oldest(life_cycle: LifeCycle, day: str) -> list[str]:
     """Return an example with the system before the first that the data names, if there is one."""
-    named = {row.release for row in (*life_cycle.rows, *life_cycle.undated)}
-    systems = () if life_cycle.product.workload else FIELDS[life_cycle.fields[0]].family(life_cycle.product.family)
-    older = list(takewhile(lambda system: system not in named, systems))
-    return [_example(life_cycle, day, ReleaseRow("", system, None, None)) for system in older[-1:]]
-
-
-def _example(life_cycle: LifeCycle, day: str, row: ReleaseRow, beside: ReleaseRow | None = None, partial: bool = False) -> str:
-    pack = f", service_pack: {row.service_pack}" if row.service_pack is not None else ""
-    release = row.release if row.release == "none" else json.dumps(row.release)
     if life_cycle.product.workload:
-        return f'{{as_of: "{day}", {_workload(life_cycle, f", release: {release}{pack}")}}}'
-    nodes = [f"{{name: A, os: {{release: {release}{pack}}}}}"]
+        return []
+    listed = {row.release for row in (*life_cycle.rows, *life_cycle.undated)}
+    release_field, _ = life_cycle.fields
+    oldest_first = FIELDS[release_field].family(life_cycle.product.family)
+    older = list(takewhile(lambda system: system not in listed, oldest_first))
+    if not older:
+        return []
+    return [_write_example(life_cycle, day, ReleaseRow(cycle="", release=older[-1], service_pack=None, until=None))]
+
+
+def _write_example(
+    life_cycle: LifeCycle, day: str, row: ReleaseRow, beside: ReleaseRow | None = None, beside_unknown_node: bool = False
+) -> str:
+    """Return a system with the row's release on `day`. The last two arguments add a second node; a workload ignores them."""
+    quoted_release = row.release if row.release == "none" else json.dumps(row.release)
+    release = f"release: {quoted_release}{_write_service_pack(row)}"
+    if life_cycle.product.workload:
+        workload = _write_workload(life_cycle, f", {release}")
+        return f'{{as_of: "{day}", {workload}}}'
+    nodes = [f"{{name: A, os: {{{release}}}}}"]
     if beside is not None:
-        more = f", service_pack: {beside.service_pack}" if beside.service_pack is not None else ""
-        nodes.append(f"{{name: B, os: {{release: {beside.release}{more}}}}}")
-    if partial:
+        nodes.append(f"{{name: B, os: {{release: {beside.release}{_write_service_pack(beside)}}}}}")
+    if beside_unknown_node:
         nodes.append("{name: B}")
     return f'{{as_of: "{day}", nodes: [{", ".join(nodes)}]}}'
 
 
-def _workload(life_cycle: LifeCycle, rest: str) -> str:
+def _write_service_pack(row: ReleaseRow) -> str:
+    return "" if row.service_pack is None else f", service_pack: {row.service_pack}"
+
+
+def _write_workload(life_cycle: LifeCycle, rest: str) -> str:
     return f"workload: {{product: {life_cycle.product.workload}{rest}}}"

@@ -1,6 +1,9 @@
-"""Reads life-cycle files with line numbers, and writes the imported pack.
+"""Reads the input files of `policy import-dates`, and saves the pack (a folder of rules) that an import has generated.
 
-The input is an endoflife.date product file (only its YAML front matter is read) or a JSON response of its API.
+The input is an endoflife.date product file, of which only the YAML between the `---` lines is read, or a JSON response of its API.
+
+A generated file is recognised by its first line, "# Made by `supportable policy import-...". So a second import into the same folder
+can tell its own files from those that the user has added.
 """
 
 from __future__ import annotations
@@ -28,7 +31,7 @@ def read_file(path: Path) -> bytes:
             raise UsageError(f"`{path}` is larger than {SIZE_MAX >> 20} MiB", hint="specify a single product, or a shorter table")
         return path.read_bytes()
     except OSError as error:
-        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, "specify a readable file") from None
+        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", hint="specify a readable file") from None
 
 
 def read_tree(path: Path, problems: Problems) -> Node | None:
@@ -75,9 +78,13 @@ def save_pack(folder: Path, files: Mapping[str, str]) -> str:
         raise UsageError(f"`{folder}` already exists and is not an imported pack", hint="specify a folder that does not exist")
     contents = {folder / name: text.encode() for name, text in files.items()}
     by_hand = [file for file in contents if file.exists() and not _is_imported(file)]
-    # One of these may be the user's, begun as a copy of an imported file.
-    outdated = [file for part in PARTS for file in sorted(folder.glob(part)) if file not in contents and _is_imported(file)]
-    notes = [f"the earlier `{file}` is no longer in use, and is kept as `{keep_copy(file).name}`\n" for file in by_hand + outdated]
+    existing = [file for part in PARTS for file in sorted(folder.glob(part))]
+    # These get a copy too: one may be the user's, begun as a copy of an imported file.
+    outdated = [file for file in existing if file not in contents and _is_imported(file)]
+    notes = []
+    for file in by_hand + outdated:
+        copy = keep_copy(file)
+        notes.append(f"the earlier `{file}` is no longer in use, and is kept as `{copy.name}`\n")
     for file in contents:
         file.parent.mkdir(exist_ok=True)
     save_files(list(contents.items()), replace=True, private=False)
@@ -103,6 +110,7 @@ def refuse_to_replace(folder: Path, files: Iterable[str]) -> None:
 
 
 def _awaits_import(folder: Path) -> bool:
+    """Whether a folder is empty, or has only the `vocabulary` in which an author names the releases of a new product."""
     return folder.is_dir() and all(entry.name == "vocabulary" for entry in folder.glob("*"))
 
 

@@ -1,5 +1,6 @@
 """Finds when each end date first appeared in the git history of an endoflife.date product file.
 
+Users can ask what was known on a past day. If the end of RHEL 9 first appears in a commit of 2022-05-19, it counts as known from then.
 Old revisions use other names for releases and keys ("RHEL 7", `support`), so a date counts under any key except a release date.
 """
 
@@ -10,13 +11,15 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.authoring.importing.life_cycle_products import Product
-from supportable.authoring.importing.life_cycles import LifeCycle, ReleaseRow, at_most
+from supportable.authoring.importing.life_cycles import LifeCycle, ReleaseRow, limit_extension
 from supportable.facts.dates import is_date
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Items, Scalar, Table
 
 FRONT = re.compile(r"\A---\n(.*?\n)---\n", re.S)
+"""The front matter: the YAML between the two `---` lines at the top of a Markdown file."""
 _NOT_THE_NUMBER = re.compile(r"^\D+| '[^']*'")
+"""The product's name and a code name: all but `20.04` in `Ubuntu 20.04 'Focal Fossa'`."""
 
 
 class Entry(NamedTuple):
@@ -41,48 +44,77 @@ def entries(text: str) -> list[Entry]:
     front = FRONT.match(text.replace("\r\n", "\n"))
     tree = read_marked(front[1].encode(), "front matter")[0] if front else None
     releases = tree.get("releases") if isinstance(tree, Table) else None
+    if not isinstance(releases, Items):
+        return []
     found = []
-    for release in releases.items if isinstance(releases, Items) else ():
-        values = {key.text: value.text for key, value in release.pairs if isinstance(value, Scalar)} if isinstance(release, Table) else {}
-        days = {key: text for key, text in values.items() if (is_date(text) or text in ("true", "false")) and not key.startswith("latest")}
+    for release in releases.items:
+        if not isinstance(release, Table):
+            continue
+        values = {key.text: value.text for key, value in release.pairs if isinstance(value, Scalar)}
         if "releaseCycle" in values:
+            days = {key: text for key, text in values.items() if _is_life_cycle_value(key, text)}
             found.append(Entry(values["releaseCycle"], values.get("releaseLabel", ""), days))
     return found
 
 
+def _is_life_cycle_value(key: str, text: str) -> bool:
+    is_date_or_flag = is_date(text) or text in ("true", "false")
+    return is_date_or_flag and not key.startswith("latest")
+
+
 def with_history(life_cycle: LifeCycle, revisions: Iterable[tuple[str, str]], otherwise: str) -> LifeCycle:
-    """Return a life cycle in which each date is known from the oldest revision that has it, or else from `otherwise`.
+    """Return a life cycle in which each date is known from the oldest revision that has it, or else from the day `otherwise`.
 
-    It is unchanged if no revision names any of its releases.
+    `revisions` are the day and the file's text of each commit. The life cycle is unchanged if no revision names a release.
     """
-    seen = [sighting for day, text in revisions for entry in entries(text) for sighting in _seen(life_cycle.product, entry, day)]
-    if not seen:
+    history: list[_ReleaseRevision] = []
+    for day, text in revisions:
+        for entry in entries(text):
+            if revision := _identify_release(life_cycle.product, entry, day):
+                history.append(revision)
+    if not history:
         return life_cycle
-    rows = []
-    for row in life_cycle.rows:
-        own = [sighting for sighting in seen if _is_of(sighting, row)]
-        known = min((sighting.day for sighting in own if row.until is None or row.until in sighting.ends), default=otherwise)
-        sold = (
-            sighting.day
-            for sighting in own
-            for end in sighting.ends
-            if at_most(end, row.until, life_cycle.product.addition_years) == row.added_until
-        )
-        rows.append(row._replace(known=known, added_known=max(known, min(sold, default=otherwise)) if row.added_until else None))
-    return life_cycle._replace(rows=tuple(rows))
+    rows = tuple(_add_known_days(row, history, life_cycle.product, otherwise) for row in life_cycle.rows)
+    return life_cycle._replace(rows=rows)
 
 
-def _seen(product: Product, entry: Entry, day: str) -> list[_ReleaseRevision]:
+def _add_known_days(row: ReleaseRow, history: list[_ReleaseRevision], product: Product, otherwise: str) -> ReleaseRow:
+    """Return a row with the days on which its end of support, and its end of extended support, became known."""
+    revisions = [revision for revision in history if _describes(revision, row)]
+    days_with_end = [revision.day for revision in revisions if row.until is None or row.until in revision.ends]
+    known = min(days_with_end, default=otherwise)
+    if not row.added_until:
+        return row._replace(known=known, added_known=None)
+
+    days_with_extension = []
+    for revision in revisions:
+        # The row's extension was cut to its maximum duration, so the old dates are cut in the same way.
+        ends = {limit_extension(end, row.until, product.addition_years) for end in revision.ends}
+        if row.added_until in ends:
+            days_with_extension.append(revision.day)
+    extension_known = min(days_with_extension, default=otherwise)
+    return row._replace(known=known, added_known=max(known, extension_known))
+
+
+def _identify_release(product: Product, entry: Entry, day: str) -> _ReleaseRevision | None:
+    """Return what an entry of the commit of `day` says in our terms, or `None` if its name fits no release of the product."""
     cycle = _NOT_THE_NUMBER.sub("", entry.cycle) or entry.cycle
-    named = product.translate(cycle, entry.label or cycle) or product.translate(cycle, cycle)
-    if named is None and (first := product.translate(f"{cycle}.0", cycle)):
-        # SLES had one entry for a release before it had one for each service pack.
-        named = first[0], None
-    ends = frozenset(product.last_day(text) for key, text in entry.days.items() if is_date(text) and not key.startswith("release"))
-    return [_ReleaseRevision(day, *named, ends)] if named else []
+    identifiers = product.translate(cycle, entry.label or cycle) or product.translate(cycle, cycle)
+    if identifiers is None:
+        # SLES had one entry for a release (`15`) before it had one for each service pack (`15.0`, `15.1`).
+        original = product.translate(f"{cycle}.0", cycle)
+        if original is None:
+            return None
+        release, _ = original
+        identifiers = release, None
+    end_dates = [text for key, text in entry.days.items() if is_date(text) and not key.startswith("release")]
+    return _ReleaseRevision(day, *identifiers, frozenset(map(product.last_day, end_dates)))
 
 
-def _is_of(sighting: _ReleaseRevision, row: ReleaseRow) -> bool:
-    """Whether an entry describes a row. An entry without a service pack covers all that were released by then."""
-    whole = sighting.service_pack is None and (not row.service_pack or (row.since or "") <= sighting.day)
-    return sighting.release == row.release and (whole or sighting.service_pack == row.service_pack)
+def _describes(revision: _ReleaseRevision, row: ReleaseRow) -> bool:
+    """Whether a revision is about a row. One without a service pack covers all service packs that were out on its day."""
+    if revision.release != row.release:
+        return False
+    if revision.service_pack is not None:
+        return revision.service_pack == row.service_pack
+    return not row.service_pack or (row.since or "") <= revision.day

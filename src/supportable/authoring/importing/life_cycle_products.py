@@ -1,4 +1,11 @@
-"""Reads `packs/life-cycle-products.yaml`: the products whose life cycles can be imported, and their extended support."""
+"""Reads `packs/life-cycle-products.yaml`: the products whose dates can be imported from endoflife.date, and how.
+
+An entry says how the site's "cycles" (its word for releases) become our ids, which columns hold the dates, and what the vendor offers
+after the end of support.
+
+>>> PRODUCTS["sles"].translate("15.4", label="")
+('sles-15', 4)
+"""
 
 from __future__ import annotations
 
@@ -17,53 +24,64 @@ from supportable.policy.parsing.parse_values import flag_of, optional_text, tabl
 
 FILE = SHIPPED / "life-cycle-products.yaml"
 _CODE_NAME = re.compile(r" '[^']*'")
+"""As at the end of `2017 'vNext'`."""
 
 
 class Product(NamedTuple):
-    """An endoflife.date product that maps to our fields. `workload` is its `workload.product`, or `None` for an operating system.
-
-    `pattern` extracts `cycle` and `service_pack` from a cycle's name or, with `of_label`, its label. The cycle is inserted into
-    `release` unless it is `renamed`.
-
-    `addition` is the extended support that the issuer sells, for at most `addition_years`. `bought` and `not_sold` are conditions on who
-    has it and who cannot get it; `included` is its name where an edition includes it. `after` is the tier after the end of support if
-    the issuer still helps without it. With `product_alone`, it helps with the applications on this system.
-
-    `limits`, `way_out` and `note` are sentences for the offer, the fix and the document's note. `way_out_for` maps conditions to what
-    replaces `way_out` there. `earlier` are the values for the releases before those that the data lists. `release_pages` become those of
-    the pack.
-
-    `ends` maps the names of our ends to the source's columns, the end of support first, and `former_ends` does so for an earlier layout.
-
-    For `policy update --dates`: `file` is its name in a clone, if that differs. `rules` are the files that each new release gets. A
-    product without `release` has numbered releases, and no pack can be created for it.
-    """
+    """An entry of the file, whose keys are these fields. Conditions are YAML text, which is copied into the generated rules."""
 
     name: str
+    """Its name at endoflife.date."""
     issuer: str
+    """The id of the vendor."""
     title: str
     workload: str | None
+    """An application's value of `workload.product`; `None` for an operating system."""
+
     release: str
+    """The template of our ids, such as `sles-{cycle}`. If empty, the releases are plain numbers, and no pack can be created."""
     pattern: str
+    """A regular expression that extracts `cycle` and perhaps `service_pack` from a cycle's name."""
     of_label: bool
+    """Whether `pattern` reads the cycle's label instead: SQL Server's cycle `13.0-sp3` has the label `2016 SP3`."""
     renamed: Mapping[str, str]
+    """The ids of the cycles that the template does not fit."""
+
     addition: str
+    """The name of the extended support that the vendor sells."""
     addition_years: int | None
+    """How long that lasts at most."""
     after: str | None
+    """The tier (the vendor's grade of support) after the end of support, if the vendor still helps those who bought nothing."""
     product_alone: bool
+    """Whether the vendor still helps with applications on this system after the system's own end."""
     bought: str
+    """The condition under which a system has extended support."""
     included: str
+    """The name of extended support where an edition includes it."""
     not_sold: tuple[str, ...]
+    """The conditions under which it cannot be bought."""
     limits: str
+    """A sentence on what it covers."""
+
     way_out: str
+    """A remark for the fix of an ended release."""
     way_out_for: Mapping[str, str]
+    """By condition, the remarks that replace `way_out`."""
     note: str
+    """A remark on the data, for the note of the cited document."""
     earlier: tuple[str, ...]
+    """The ids of the releases before those that the data lists, such as `rhel-4-or-earlier`."""
     ends: Mapping[str, str]
+    """The source's column for each of our end dates, the end of support first: `{support: eol, extended: eoes}`."""
     former_ends: Mapping[str, str]
+    """The same for an earlier layout of the source."""
     file: str
+    """Its name in a clone of endoflife.date, if that is not `name`."""
     rules: Mapping[str, str]
+    """By name, the templates of the files that `policy update --dates` writes for each new release."""
     release_pages: Mapping[str, str]
+    """The address of the vendor's page, by release."""
     has_short_term: bool = False
     """Whether it has short-term releases between those that the source marks as `lts`."""
     ends_are_months: bool = False
@@ -87,35 +105,40 @@ class Product(NamedTuple):
 
     def translate(self, cycle: str, label: str) -> tuple[str, int | None] | None:
         """Return the release and service pack (`None` if the cycle has none), or `None` if the cycle does not match."""
+        service_pack = None
         if self.pattern:
-            found = re.fullmatch(self.pattern, _CODE_NAME.sub("", label) if self.of_label else cycle)
-            if found is None:
+            name = _CODE_NAME.sub("", label) if self.of_label else cycle
+            match = re.fullmatch(self.pattern, name)
+            if match is None:
                 return None
-            cycle, pack = found["cycle"].lower().replace(" ", "-"), found.groupdict().get("service_pack")
-        else:
-            pack = None
-        return self.renamed.get(cycle) or self.release.format(cycle=cycle) or cycle, int(pack) if pack else None
+            cycle = match["cycle"].lower().replace(" ", "-")
+            service_pack = match.groupdict().get("service_pack")
+        release = self.renamed.get(cycle) or self.release.format(cycle=cycle) or cycle
+        return release, int(service_pack) if service_pack else None
 
     def __hash__(self) -> int:
         return hash(self.name)
 
 
-def _product(entry: Table, problems: Problems) -> Product:
+def _parse_product(entry: Table, problems: Problems) -> Product:
     known_keys(entry, Product._fields, problems)
     texts = {key: optional_text(entry, key) or "" for key in Product._fields}
     _check_entry(entry, texts, problems)
+    years = int(texts["addition_years"]) if texts["addition_years"].isdecimal() else None
+    ends = _texts_by_key(entry, "ends") or {"support": "eol", "extended": "eoes"}
+    workload, tier_after_end = texts["workload"] or None, texts["after"] or None
     return Product(
         name=text_of(entry, "name", problems),
         issuer=text_of(entry, "issuer", problems),
         title=text_of(entry, "title", problems),
-        workload=texts["workload"] or None,
+        workload=workload,
         release=texts["release"],
         pattern=texts["pattern"],
         of_label=flag_of(entry, "of_label", problems),
         renamed=_texts_by_key(entry, "renamed"),
         addition=texts["addition"],
-        addition_years=int(texts["addition_years"]) if texts["addition_years"].isdecimal() else None,
-        after=texts["after"] or None,
+        addition_years=years,
+        after=tier_after_end,
         product_alone=flag_of(entry, "product_alone", problems),
         bought=texts["bought"],
         included=texts["included"],
@@ -125,7 +148,7 @@ def _product(entry: Table, problems: Problems) -> Product:
         way_out_for=_texts_by_key(entry, "way_out_for"),
         note=texts["note"],
         earlier=tuple(texts_of(entry, "earlier", problems)),
-        ends=_texts_by_key(entry, "ends") or {"support": "eol", "extended": "eoes"},
+        ends=ends,
         former_ends=_texts_by_key(entry, "former_ends"),
         file=texts["file"],
         rules=_texts_by_key(entry, "rules"),
@@ -158,22 +181,28 @@ def _extracts_cycle(pattern: str) -> bool:
 
 def _texts_by_key(entry: Table, key: str) -> dict[str, str]:
     written = entry.get(key)
-    return {name.text: node.text for name, node in written.pairs if isinstance(node, Scalar)} if isinstance(written, Table) else {}
+    if not isinstance(written, Table):
+        return {}
+    return {name.text: node.text for name, node in written.pairs if isinstance(node, Scalar)}
 
 
 def _read() -> tuple[dict[str, Product], dict[str, str]]:
     tree, found = read_marked(FILE.read_bytes(), FILE.name)
     problems = Problems(found)
     entries = tables_of(tree, "products", problems) if isinstance(tree, Table) else []
-    products = [_product(entry, problems) for entry in entries]
+    products = [_parse_product(entry, problems) for entry in entries]
     tiers = tables_of(tree, "tiers", problems) if isinstance(tree, Table) else []
-    written = {text_of(entry, "id", problems): node.text for entry in tiers if isinstance(node := entry.get("text"), Scalar)}
+    tier_texts = {}
+    for entry in tiers:
+        text = entry.get("text")
+        if isinstance(text, Scalar):
+            tier_texts[text_of(entry, "id", problems)] = text.text
     for entry, product in zip(entries, products, strict=True):
-        if product.after and product.after not in written:
+        if product.after and product.after not in tier_texts:
             problems.add(f"unknown tier `{product.after}`", place_of(entry, "after"), "add it under `tiers` in this file")
     if problems:
         raise PackError(problems)
-    return {product.name: product for product in products}, written
+    return {product.name: product for product in products}, tier_texts
 
 
 DATED_PRODUCTS, TIERS = _read()

@@ -1,11 +1,19 @@
-"""Writes the entries for the releases of an imported life cycle, and the tables that take their rows from them."""
+"""Writes the dates of an imported life cycle as YAML files of a pack (a folder with one vendor's rules).
+
+The dates stand once, in a vocabulary file with an entry for each release:
+
+    - {id: "rhel-7", row: "7", out: "2014-06-10", ends: {support: "2024-06-30", extended: "2029-05-31"}}
+
+Rules look releases up in tables ("matrices"). A table says with `rows_from` which dates of the entries make its rows, so an update of
+the entries reaches all tables. The `*_WORDS` stand where other packs quote their document.
+"""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Sequence
 
-from supportable.authoring.importing.life_cycle_examples import over_releases
+from supportable.authoring.importing.life_cycle_examples import list_ended_releases
 from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle, ReleaseRow
 from supportable.facts.dates import NO_DATE
 from supportable.policy.parsing.date_references import reference_to
@@ -15,17 +23,26 @@ ADDED_WORDS = "[the day on which what is sold in addition ends]"
 OUT_WORDS = "[the day on which each release came out]"
 
 
-def to_last_day(row: ReleaseRow) -> list[ReleaseRow]:
-    """Return a row with its final end date, preceded by an open-ended row for the time when only the earlier date was known."""
+def final_date_history(row: ReleaseRow) -> list[ReleaseRow]:
+    """Return the history of a row's final date, which is its end of extended support if it has one.
+
+    That is one row with this date as `until`. If the date was published later than the end of support, and before it had passed, a row
+    without an end comes first, for the time in between.
+    """
     until = None if row.added_until == NO_DATE else row.added_until or row.until
-    last = row._replace(until=until, known=row.added_known or row.known)
-    if row.known is None or last.known is None or not row.known < last.known <= (until or NO_DATE):
-        return [last]
-    return [row._replace(cycle=f"{row.cycle}-without-end", until=None, withdrawn=last.known), last]
+    final = row._replace(until=until, known=row.added_known or row.known)
+    if row.known is None or final.known is None:
+        return [final]
+    if row.known < final.known <= (until or NO_DATE):
+        return [row._replace(cycle=f"{row.cycle}-without-end", until=None, withdrawn=final.known), final]
+    return [final]
 
 
 def release_entries(life_cycle: LifeCycle, as_of: str | None) -> str:
-    """Return the vocabulary file that gives each release its dates. If the day of the data is known, it can be updated."""
+    """Return the vocabulary file that gives each release its dates.
+
+    `as_of` is the day on which they were current. Without it the file gets no `dates_from`, and `policy update --dates` leaves it alone.
+    """
     release_field, _ = life_cycle.fields
     lines = [
         "values:",
@@ -33,50 +50,55 @@ def release_entries(life_cycle: LifeCycle, as_of: str | None) -> str:
         f"    - family: {life_cycle.product.family}",
         f"      document: {life_cycle.document}",
         "      releases:",
-        *(f"        - {_entry(life_cycle, row)}" for row in life_cycle.rows),
+        *(f"        - {_write_entry(life_cycle, row)}" for row in life_cycle.rows),
     ]
     if as_of and life_cycle.origin != OPENEOX:
         lines.insert(0, f'dates_from: {{product: {life_cycle.product.name}, as_of: "{as_of}"}}')
     return "\n".join(lines) + "\n"
 
 
-def _entry(life_cycle: LifeCycle, row: ReleaseRow) -> str:
+def _write_entry(life_cycle: LifeCycle, row: ReleaseRow) -> str:
+    _, service_pack_field = life_cycle.fields
     parts = [f"id: {quoted(row.release)}", f"row: {quoted(row.cycle)}"]
     if row.service_pack is not None:
-        parts.append(f"with: {{{life_cycle.fields[1]}: {row.service_pack}}}")
+        parts.append(f"with: {{{service_pack_field}: {row.service_pack}}}")
     if row.since is not None:
         parts.append(f'out: "{row.since}"')
     if row.short_term:
         parts.append("short_term: true")
-    ends = [f"support: {_end(row)}"]
+    ends = [f"support: {_write_end(row)}"]
     if row.service_pack is None:
         ends += [f'{name}: "{day}"' for name, day in row.phases]
     if row.added_until is not None:
-        history = [_end(part) for part in to_last_day(row)]
+        history = [_write_end(part) for part in final_date_history(row)]
         ends.append(f"extended: {history[0]}" if len(history) == 1 else f"extended: [{', '.join(history)}]")
     return f"{{{', '.join(parts)}, ends: {{{', '.join(ends)}}}}}"
 
 
-def _end(row: ReleaseRow) -> str:
+def _write_end(row: ReleaseRow) -> str:
     until = f'"{row.until}"' if row.until else "none"
     return f'{{until: {until}, published: "{row.known}"}}' if row.known else until
 
 
 def end_table(life_cycle: LifeCycle, name: str, rows: Sequence[ReleaseRow], retrieved: str, day_of_data: str) -> str:
-    """Return the table `releases`, with the end of support, or another one with the final date. `rows` have that date."""
+    """Return the table in which each release is listed until it ends.
+
+    The table named `releases` has the end of support; any other has the final date. `rows` have that date as their `until`.
+    """
     is_final = name != "releases" and any(row.added_until for row in rows)
     ends = "[extended, support]" if is_final else "support"
     lines = [
-        *_head(life_cycle, name, "releases", END_WORDS),
+        *_write_head(life_cycle, name, "releases", END_WORDS),
         "unlisted: unknown",
         "unlisted_why: The data may be incomplete, so an unlisted release may still be supported.",
-        _columns(life_cycle, any(row.service_pack is not None for row in (*rows, *life_cycle.undated))),
+        _write_columns(life_cycle, any(row.service_pack is not None for row in (*rows, *life_cycle.undated))),
         f"rows_from: {{until: {ends}}}",
     ]
-    ruled_out = [_whole_release(life_cycle, row) for row in over_releases(life_cycle._replace(rows=tuple(rows)), retrieved)]
-    # The source does not say whether a later phase has ended too.
+    ended_releases = list_ended_releases(life_cycle._replace(rows=tuple(rows)), retrieved)
+    ruled_out = [_rule_out_release(life_cycle, row) for row in ended_releases]
+    # Of a release whose support ended without a date, the source does not say whether its extension has ended too.
     if name == "releases":
-        ruled_out += [ended_without_day(row.cycle, _cells(life_cycle, row), day_of_data) for row in life_cycle.undated]
+        ruled_out += [ended_without_day(row.cycle, _write_cells(life_cycle, row), day_of_data) for row in life_cycle.undated]
     if ruled_out:
         lines += ["rows:", *ruled_out]
     return "\n".join(lines) + "\n"
@@ -87,33 +109,36 @@ def ended_without_day(row: str, cells: str, day_of_data: str) -> str:
     return f'  - {{id: {quoted(row)}, {cells}, from: "{day_of_data}", published: "{day_of_data}", listed: false}}'
 
 
-def _cells(life_cycle: LifeCycle, row: ReleaseRow) -> str:
+def _write_cells(life_cycle: LifeCycle, row: ReleaseRow) -> str:
     release_field, service_pack_field = life_cycle.fields
     release = f"{release_field}: {quoted(row.release)}"
     return release if row.service_pack is None else f"{release}, {service_pack_field}: {row.service_pack}"
 
 
-def _whole_release(life_cycle: LifeCycle, row: ReleaseRow) -> str:
+def _rule_out_release(life_cycle: LifeCycle, row: ReleaseRow) -> str:
     """Return the row that rules out a release whatever its service pack."""
-    parts = [f"id: {quoted(row.cycle)}", f"{life_cycle.fields[0]}: {quoted(row.release)}"]
+    release_field, _ = life_cycle.fields
+    parts = [f"id: {quoted(row.cycle)}", f"{release_field}: {quoted(row.release)}"]
     days = {"from": day_after(life_cycle, row.release, row.until), "published": row.known, "withdrawn": row.withdrawn}
     parts += [f'{key}: "{day}"' for key, day in days.items() if day is not None]
     return f"  - {{{', '.join(parts)}, listed: false}}"
 
 
 def day_after(life_cycle: LifeCycle, release: str, last_day: str | None) -> str:
-    """Return a reference to the day after one of the ends of a release."""
-    row = next(row for row in life_cycle.rows if row.release == release and last_day in (row.until, row.added_until))
-    return reference_to(life_cycle.document, row.cycle, "support" if row.until == last_day else "extended", day_after=True)
+    """Return a reference to the day after one of the ends of a release, such as `@endoflife-rhel/7/support+1`."""
+    rows = [row for row in life_cycle.rows if row.release == release]
+    row = next(row for row in rows if last_day in (row.until, row.added_until))
+    end = "support" if row.until == last_day else "extended"
+    return reference_to(life_cycle.document, row.cycle, end, day_after=True)
 
 
 def extended_support_table(life_cycle: LifeCycle) -> str:
     """Return the table of the periods in which extended support is sold."""
     lines = [
-        *_head(life_cycle, "additions", "releases, eoes", ADDED_WORDS),
+        *_write_head(life_cycle, "additions", "releases, eoes", ADDED_WORDS),
         "unlisted: fails",
         "unlisted_why: The data gives these dates only for releases that have a paid extension.",
-        _columns(life_cycle, any(row.service_pack is not None for row in life_cycle.rows if row.added_until)),
+        _write_columns(life_cycle, any(row.service_pack is not None for row in life_cycle.rows if row.added_until)),
         "rows_from: {after: support, until: extended}",
     ]
     return "\n".join(lines) + "\n"
@@ -122,22 +147,23 @@ def extended_support_table(life_cycle: LifeCycle) -> str:
 def unreleased_table(life_cycle: LifeCycle) -> str:
     """Return the table that lists each release until the day before it came out."""
     lines = [
-        *_head(life_cycle, "not-out", "releases, releaseDate", OUT_WORDS),
+        *_write_head(life_cycle, "not-out", "releases, releaseDate", OUT_WORDS),
         "unlisted: fails",
         "unlisted_why: An unlisted release is already available, or belongs to another product.",
         "after_until: lapses",
-        _columns(life_cycle, any(row.service_pack for row in life_cycle.rows if row.since)),
+        _write_columns(life_cycle, any(row.service_pack for row in life_cycle.rows if row.since)),
         "rows_from: {until: out}",
     ]
     return "\n".join(lines) + "\n"
 
 
-def _head(life_cycle: LifeCycle, name: str, section: str, words: str) -> list[str]:
+def _write_head(life_cycle: LifeCycle, name: str, section: str, words: str) -> list[str]:
     return [f"matrix: {life_cycle.document}.{name}", f"document: {life_cycle.document}", f"section: {section}", f"words: {quoted(words)}"]
 
 
-def _columns(life_cycle: LifeCycle, has_service_packs: bool) -> str:
-    return f"columns: [{', '.join(life_cycle.fields if has_service_packs else life_cycle.fields[:1])}]"
+def _write_columns(life_cycle: LifeCycle, has_service_packs: bool) -> str:
+    release_field, service_pack_field = life_cycle.fields
+    return f"columns: [{release_field}, {service_pack_field}]" if has_service_packs else f"columns: [{release_field}]"
 
 
 def quoted(text: str) -> str:

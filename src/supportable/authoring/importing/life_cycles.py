@@ -1,51 +1,54 @@
-"""Parses endoflife.date data into the life cycle of one product, recording what was skipped and why.
+"""Turns a file of endoflife.date into the life cycle of one built-in product: its releases under our ids, with their dates.
 
-It reads a product file (`products/*.md`), an API response (`/api/v1/products/NAME`) or a response of the older API (`/api/NAME.json`).
-The data is community-maintained; only the issuer can confirm it. An end date is the last supported day, as in the tables of Microsoft,
+In the file of RHEL, `{releaseCycle: "7", eol: 2024-06-30, eoes: 2029-05-31}` becomes the row of `rhel-7`, with support until
+2024-06-30 and extended support until 2029-05-31. "Cycle" is endoflife.date's word for a release. A cycle that cannot be used is
+recorded with the reason.
+
+The data is community-maintained; only the vendor can confirm it. An end date is the last supported day, as in the tables of Microsoft,
 Red Hat and SUSE.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.authoring.importing.life_cycle_ends import (
-    InvalidEndError,
-    Release,
-    choose_columns,
-    find_key,
-    has_passed_without_day,
-    is_short_term,
-    read_ends,
+from supportable.authoring.importing.life_cycle_ends import choose_columns, is_short_term
+from supportable.authoring.importing.life_cycle_formats import Cycle, ProductFile, cells_of, read_cycles
+from supportable.authoring.importing.life_cycle_formats import (
+    recognise_format as recognise_format,  # The import command takes it from here.
 )
 from supportable.authoring.importing.life_cycle_products import PRODUCTS, Product
 from supportable.errors import Place
 from supportable.facts.dates import is_date
 from supportable.facts.fields import FIELDS
-from supportable.files.yaml_checks import Problems, near, place_of
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table, as_list
-from supportable.policy.parsing.parse_values import optional_text
+from supportable.files.yaml_checks import Problems, near
+from supportable.files.yaml_nodes import Node, Scalar, Table, as_list
 from supportable.policy.tables.release_dates import is_later_release
 
 
 class ReleaseRow(NamedTuple):
-    """One release of a life cycle. `until` is `None` if no end is announced; `service_pack` is `None` if the row covers all.
-
-    `added_until` is the end of extended support, if later than `until`. `since` is the release date. `known` and `added_known` are the
-    dates from which the two ends count as known. `withdrawn` is the date on which another row replaced this one.
-    """
+    """One release or service pack, with its dates as YYYY-MM-DD."""
 
     cycle: str
+    """Its name in the source, such as `15.4`."""
     release: str
+    """Our id, such as `sles-15`."""
     service_pack: int | None
+    """`None` if the row covers all service packs."""
     until: str | None
+    """The last day of support; `None` if no end is announced."""
     added_until: str | None = None
+    """The last day of extended support, if that is later than `until`."""
     since: str | None = None
+    """The release date."""
     known: str | None = None
+    """The day from which `until` counts as known."""
     added_known: str | None = None
+    """The day from which `added_until` counts as known."""
     withdrawn: str | None = None
+    """The day on which another row replaced this one."""
     phases: tuple[tuple[str, str], ...] = ()
     """The name and last day of each phase within regular support."""
     short_term: bool = False
@@ -94,104 +97,30 @@ OPENEOX = "OpenEoX"
 NO_END_GIVEN = "the file does not say whether support has ended"
 
 
-class _Shape(NamedTuple):
-    """The keys that name a release in one input format."""
-
-    cycle: str
-    label: str
-
-
-_FILE = _Shape(cycle="releaseCycle", label="releaseLabel")
-_API_1 = _Shape(cycle="name", label="label")
-_OLD_API = _Shape(cycle="cycle", label="releaseLabel")
-
-
-class ProductFile(NamedTuple):
-    """What the three formats have in common. `name` is the product's at endoflife.date, and `place` is where that stands."""
-
-    tree: Node
-    name: str
-    place: Place
-    releases: Node | None
-    shape: _Shape
-    title: str = ""
-    category: str = ""
-    published: str | None = None
-
-
-class Cycle(NamedTuple):
-    """A release as the file has it, with the last day of each end."""
-
-    name: Scalar
-    label: str
-    ends: Mapping[str, str | None]
-    entry: Table
-    has_ended_without_day: bool
-
-
-def recognise_format(tree: Node, stem: str) -> ProductFile | None:
-    """Return the parts of a file. `stem` is the file name without its extension, for the format that does not name the product."""
-    if isinstance(tree, Items):
-        return ProductFile(tree, stem, tree.place, tree, _OLD_API)
-    if not isinstance(tree, Table):
-        return None
-    result = tree.get("result")
-    if not isinstance(result, Table):
-        return _describe_product(tree, _FILE, name_key="permalink", title_key="title")
-    day = (optional_text(tree, "generated_at") or "")[:10]
-    return _describe_product(result, _API_1, name_key="name", title_key="label")._replace(published=day if is_date(day) else None)
-
-
-def _describe_product(product: Table, shape: _Shape, *, name_key: str, title_key: str) -> ProductFile:
-    name, title, category = (optional_text(product, key) or "" for key in (name_key, title_key, "category"))
-    return ProductFile(product, name.strip("/"), place_of(product, name_key), product.get("releases"), shape, title, category)
-
-
 def parse_life_cycle(tree: Node, stem: str, problems: Problems) -> LifeCycle | None:
-    """Parse the life cycle of a product that `life-cycle-products.yaml` lists."""
-    written = recognise_format(tree, stem)
-    if written is None:
+    """Parse the life cycle of a product that `life-cycle-products.yaml` lists. `stem` is the file name without its extension."""
+    file = recognise_format(tree, stem)
+    if file is None:
         problems.add("this is not an endoflife.date product", tree.place, "specify a file from `products/`, or a JSON response of the API")
         return None
-    product = _find_product(written, problems)
-    entries = [_cells_of(item) for item in as_list(written.releases) if isinstance(item, Table)]
-    columns = choose_columns(product, entries) if product else {"support": "eol"}
-    found: list[ReleaseRow] = []
-    left_out: list[SkippedCycle] = []
-    for cycle in read_cycles(written, columns, problems, product):
-        if product is not None:
-            _add_release(cycle, product, found, left_out, problems)
-    if product is None or problems:
+    product = _find_product(file, problems)
+    if product is None:
+        # The cycles are still read, so that all mistakes of the file are reported at once.
+        list(read_cycles(file, {"support": "eol"}, problems))
         return None
-    rows = tuple(row for row in numbered(found) if not row.is_undated)
-    undated = tuple(row for row in numbered(found) if row.is_undated)
-    place = (written.releases or tree).place
+    all_rows, left_out = _read_rows(file, product, problems)
+    if problems:
+        return None
+    rows = tuple(row for row in all_rows if not row.is_undated)
+    undated = tuple(row for row in all_rows if row.is_undated)
+    place = (file.releases or tree).place
     if not rows:
         problems.add("none of the releases in this file is known", place, "a newer release of `supportable` may know them")
         return None
     if all(row.until is None for row in rows):
         problems.add("no release in this file has an end-of-support date", place, "import it when one is announced")
         return None
-    return LifeCycle(product, rows, tuple(left_out), written.published, vendor_page=_find_vendor_page(written.tree), undated=undated)
-
-
-def read_cycles(written: ProductFile, columns: Mapping[str, str], problems: Problems, product: Product | None = None) -> Iterator[Cycle]:
-    """Yield the releases of a file with the ends in these columns, adding its mistakes to `problems`."""
-    releases, shape = written.releases, written.shape
-    if not isinstance(releases, Items) or not releases.items:
-        problems.add("there are no releases", (releases or written.tree).place, "`releases` must be a list with one mapping per release")
-        return
-    for entry in releases.items:
-        if not isinstance(entry, Table):
-            problems.add("a release must be a mapping", entry.place, f"write `- {shape.cycle}: ...`")
-            continue
-        name, label = entry.get(shape.cycle), entry.get(shape.label)
-        if not isinstance(name, Scalar) or not name.text.strip():
-            problems.add(f"a release has no `{shape.cycle}`", entry.place, f"write `{shape.cycle}: ...`")
-            continue
-        ends = _read_ends(entry, name.text, columns, product, problems)
-        is_undated = has_passed_without_day(_cells_of(entry), columns["support"])
-        yield Cycle(name, label.text if isinstance(label, Scalar) else name.text, ends, entry, is_undated)
+    return LifeCycle(product, rows, left_out, file.published, vendor_page=_find_vendor_page(file.tree), undated=undated)
 
 
 def _find_vendor_page(product: Node) -> str:
@@ -205,117 +134,140 @@ def _find_vendor_page(product: Node) -> str:
     return ""
 
 
-def _find_product(written: ProductFile, problems: Problems) -> Product | None:
-    if not written.name:
-        problems.add("the product has no name", written.tree.place, "a product file has `permalink: /NAME`, an API response has `name`")
+def _find_product(file: ProductFile, problems: Problems) -> Product | None:
+    if not file.name:
+        problems.add("the product has no name", file.tree.place, "a product file has `permalink: /NAME`, an API response has `name`")
         return None
-    product = PRODUCTS.get(written.name)
+    product = PRODUCTS.get(file.name)
     if product is None:
         hint = (
             f"of operating systems and built-in products, only these can be imported: {', '.join(PRODUCTS)}; "
             "the older API does not name the product, so call its file NAME.json"
         )
-        problems.add(f"unknown product `{written.name}`", written.place, near(written.name, PRODUCTS, hint))
+        problems.add(f"unknown product `{file.name}`", file.place, near(file.name, PRODUCTS, hint))
     elif not product.family:
         hint = "name them in `vocabulary/values.yaml` in the output folder; see `Add a life cycle` in CONTRIBUTING.md"
-        problems.add(f"no pack names the releases of `{product.name}`, such as `{product.release}`", written.place, hint)
+        problems.add(f"no pack names the releases of `{product.name}`, such as `{product.release}`", file.place, hint)
         return None
     return product
 
 
-def _add_release(written: Cycle, product: Product, found: list[ReleaseRow], left_out: list[SkippedCycle], problems: Problems) -> None:
-    cycle, text, ends, entry = written.name, written.label, written.ends, written.entry
-    named, why = named_release(product, cycle.text, text)
-    # Only an entry with dates can define a release.
-    if named is None and "support" in ends and _day(entry.get("releaseDate")):
-        named = _later_release(product, cycle.text, text)
-    if named is None:
-        left_out.append(SkippedCycle(place=cycle.place, cycle=cycle.text, reason=why))
-    elif any((cell.release, cell.service_pack) == named for cell in found):
-        problems.add(f"`{cycle.text}` duplicates an earlier release", cycle.place, "keep one of them")
-    elif written.has_ended_without_day:
-        found.append(ReleaseRow(cycle.text, *named, until=None, is_undated=True))
-    elif "support" not in ends:
-        left_out.append(SkippedCycle(cycle.place, cycle.text, NO_END_GIVEN))
-    else:
-        until = ends["support"]
-        phases = tuple((name, day) for name, day in ends.items() if day and name not in ("support", "extended"))
-        added = at_most(find_extension(ends.get("extended"), until), until, product.addition_years)
-        since, short_term = _day(entry.get("releaseDate")), is_short_term(product, _cells_of(entry), until)
-        found.append(ReleaseRow(cycle.text, *named, until, added, since=since, phases=phases, short_term=short_term))
+def _read_rows(file: ProductFile, product: Product, problems: Problems) -> tuple[tuple[ReleaseRow, ...], tuple[SkippedCycle, ...]]:
+    """Return a row for each cycle that can be used, and the cycles that cannot."""
+    entries = [cells_of(item) for item in as_list(file.releases) if isinstance(item, Table)]
+    rows: list[ReleaseRow] = []
+    left_out = []
+    for cycle in read_cycles(file, choose_columns(product, entries), problems, product):
+        name, place = cycle.name.text, cycle.name.place
+        identifiers, reason = identify_release(product, name, cycle.label)
+        # An entry with dates may define a release that no pack knows yet.
+        if identifiers is None and "support" in cycle.ends and _find_release_date(cycle):
+            identifiers = _identify_newer_release(product, cycle)
+        if identifiers is None:
+            left_out.append(SkippedCycle(place, name, reason))
+        elif any((row.release, row.service_pack) == identifiers for row in rows):
+            problems.add(f"`{name}` duplicates an earlier release", place, "keep one of them")
+        elif cycle.has_ended_without_day:
+            rows.append(ReleaseRow(name, *identifiers, until=None, is_undated=True))
+        elif "support" not in cycle.ends:
+            left_out.append(SkippedCycle(place, name, NO_END_GIVEN))
+        else:
+            rows.append(_make_dated_row(product, cycle, *identifiers))
+    return _number_original_releases(rows), tuple(left_out)
 
 
-def _later_release(product: Product, cycle: str, label: str) -> tuple[str, int | None] | None:
-    """Return the identifiers of a release that is newer than all known ones. Its entry defines it."""
-    named = product.translate(cycle, label)
+def _make_dated_row(product: Product, cycle: Cycle, release: str, service_pack: int | None) -> ReleaseRow:
+    until = cycle.ends["support"]
+    extension = find_extension(cycle.ends.get("extended"), until)
+    phases = [(name, day) for name, day in cycle.ends.items() if day and name not in ("support", "extended")]
+    return ReleaseRow(
+        cycle=cycle.name.text,
+        release=release,
+        service_pack=service_pack,
+        until=until,
+        added_until=limit_extension(extension, until, product.addition_years),
+        since=_find_release_date(cycle),
+        phases=tuple(phases),
+        short_term=is_short_term(product, cells_of(cycle.entry), until),
+    )
+
+
+def _identify_newer_release(product: Product, cycle: Cycle) -> tuple[str, int | None] | None:
+    """Return the release and service pack of a cycle, if it is newer than all releases that the packs know."""
+    identifiers = product.translate(cycle.name.text, cycle.label)
     known = FIELDS["workload.release" if product.workload else "nodes.os.release"].family(product.family)
+    if identifiers is None:
+        return None
+    release, _ = identifiers
     # The newest release need not have the highest number: openSUSE 15 followed 42.
-    return named if named and (is_later_release(named[0], known) or is_later_release(named[0], known[-1:])) else None
+    is_newer = is_later_release(release, known) or is_later_release(release, known[-1:])
+    return identifiers if is_newer else None
 
 
-def at_most(added: str | None, until: str | None, years: int | None) -> str | None:
-    """Return the end of extended support, limited to the year of its maximum duration."""
-    if added is None or until is None or years is None or int(added[:4]) <= int(until[:4]) + years:
-        return added
-    return f"{int(until[:4]) + years}{until[4:].replace('-02-29', '-02-28')}"
+def limit_extension(extended: str | None, support: str | None, years: int | None) -> str | None:
+    """Return the end of extended support, cut to `years` after the end of support if it falls in a later year than that.
+
+    >>> limit_extension("2036-04-25", "2029-05-31", 5), limit_extension("2034-12-31", "2029-05-31", 5)
+    ('2034-05-31', '2034-12-31')
+    """
+    if extended is None or support is None or years is None:
+        return extended
+    last_year = int(support[:4]) + years
+    if int(extended[:4]) <= last_year:
+        return extended
+    month_and_day = support[4:].replace("-02-29", "-02-28")
+    return f"{last_year}{month_and_day}"
 
 
-def named_release(product: Product, cycle: str, label: str) -> tuple[tuple[str, int | None] | None, str]:
-    """Return the identifiers of a release and service pack, or `None` and the reason."""
-    named = product.translate(cycle, label)
+def identify_release(product: Product, cycle: str, label: str) -> tuple[tuple[str, int | None] | None, str]:
+    """Return the release and service pack of a cycle and no reason; or `None` and the reason, if the packs do not know the release."""
+    identifiers = product.translate(cycle, label)
     field = FIELDS["workload.release" if product.workload else "nodes.os.release"]
-    if named is None or named[0] not in field.values:
-        return None, f"`{named[0]}` is not a value of `{field.name}`" if named else f"`{field.name}` has no value for it"
-    return named, ""
+    if identifiers is None:
+        return None, f"`{field.name}` has no value for it"
+    release, _ = identifiers
+    if release not in field.values:
+        return None, f"`{release}` is not a value of `{field.name}`"
+    return identifiers, ""
 
 
-def find_extension(until: str | None, support: str | None) -> str | None:
+def find_extension(extended: str | None, support: str | None) -> str | None:
     """Return the end of extended support, if it lasts longer than the support."""
-    return until if until and support and until > support else None
+    if not extended or not support:
+        return None
+    return extended if extended > support else None
 
 
-def _day(node: Node | None) -> str | None:
+def _find_release_date(cycle: Cycle) -> str | None:
+    node = cycle.entry.get("releaseDate")
     return node.text if isinstance(node, Scalar) and is_date(node.text) else None
 
 
-def _cells_of(entry: Table) -> Release:
-    return {key.text: value.text if isinstance(value, Scalar) else "a list" for key, value in entry.pairs}
-
-
-def _read_ends(
-    entry: Table, cycle: str, columns: Mapping[str, str], product: Product | None, problems: Problems
-) -> Mapping[str, str | None]:
-    """Return the ends of a release, or add the line of its mistake to the problems."""
-    cells = _cells_of(entry)
-    hint = "write a date (YYYY-MM-DD), `false` if no end is announced, or `true` if it has passed"
-    if not find_key(cells, columns["support"]):
-        problems.add(f"`{cycle}` has no `{columns['support']}`", entry.place, hint)
-    try:
-        return read_ends(cells, columns, product)
-    except InvalidEndError as error:
-        problems.add(f"`{error.key}` of `{cycle}` is not a date: `{cells[error.key]}`", (entry.get(error.key) or entry).place, hint)
-        return {}
-
-
 def joined(life_cycles: Sequence[LifeCycle]) -> list[LifeCycle]:
-    """Merge the OpenEoX life cycles of each product.
+    """Merge the life cycles of each product that come from OpenEoX, a format with one document for each release.
 
-    Each document describes one release. Together they count as known from the latest of their dates.
+    Together they count as known from the latest of their dates. Other life cycles stay as they are, and come first.
     """
-    found: dict[str, LifeCycle] = {}
+    by_product: dict[str, LifeCycle] = {}
     others = []
     for life_cycle in life_cycles:
         if life_cycle.origin != OPENEOX:
             others.append(life_cycle)
             continue
-        before = found.get(life_cycle.product.name, life_cycle._replace(rows=(), left_out=()))
-        published = max(before.published or "", life_cycle.published or "")
-        rows = before.rows + life_cycle.rows
-        found[life_cycle.product.name] = life_cycle._replace(rows=rows, left_out=before.left_out + life_cycle.left_out, published=published)
-    return [*others, *(life_cycle._replace(rows=numbered(life_cycle.rows)) for life_cycle in found.values())]
+        so_far = by_product.get(life_cycle.product.name, life_cycle._replace(rows=(), left_out=()))
+        by_product[life_cycle.product.name] = life_cycle._replace(
+            rows=so_far.rows + life_cycle.rows,
+            left_out=so_far.left_out + life_cycle.left_out,
+            published=max(so_far.published or "", life_cycle.published or ""),
+        )
+    return others + [life_cycle._replace(rows=_number_original_releases(life_cycle.rows)) for life_cycle in by_product.values()]
 
 
-def numbered(rows: Sequence[ReleaseRow]) -> tuple[ReleaseRow, ...]:
-    """Give a row without a service pack the number 0 if other rows of its release have one."""
-    with_packs = {row.release for row in rows if row.service_pack is not None}
-    return tuple(row._replace(service_pack=0) if row.service_pack is None and row.release in with_packs else row for row in rows)
+def _number_original_releases(rows: Sequence[ReleaseRow]) -> tuple[ReleaseRow, ...]:
+    """Give a row without a service pack the number 0 if other rows of its release have one, so that it does not cover those too."""
+    releases_with_packs = {row.release for row in rows if row.service_pack is not None}
+    numbered_rows = []
+    for row in rows:
+        is_original = row.service_pack is None and row.release in releases_with_packs
+        numbered_rows.append(row._replace(service_pack=0) if is_original else row)
+    return tuple(numbered_rows)

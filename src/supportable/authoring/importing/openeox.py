@@ -9,11 +9,10 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping
 from datetime import datetime
 
 from supportable.authoring.importing.life_cycle_products import PRODUCTS
-from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle, ReleaseRow, SkippedCycle, named_release
+from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle, ReleaseRow, SkippedCycle, find_extension, identify_release
 from supportable.facts.conditions import Is, Row
 from supportable.facts.dates import NO_DATE, is_date
 from supportable.files.yaml_checks import Problems, known_keys, near, required_scalar
@@ -24,7 +23,8 @@ SCHEMA = "https://docs.oasis-open.org/openeox/v1.0/schema/core.json"
 EARLIER_SCHEMA = "https://docs.oasis-open.org/openeox/eox-core/v1.0/schema/core.json"
 """Its address until June 2026; no other line changed with it."""
 _KEYS = ("$schema", "end_of_life", "end_of_security_support", "last_updated", "end_of_sales", "general_availability")
-# RFC 3339 as the standard narrows it: capital T and Z, no leap second.
+# RFC 3339 as the standard narrows it: capital T and Z, no leap second. The groups of `2024-06-30T23:59:59.5+02:00` are its
+# day, time, fraction and zone.
 _MOMENT = re.compile(
     r"([0-9]{4}-[0-9]{2}-[0-9]{2})T((?:[01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9])(\.[0-9]+)?(Z|[+-](?:[01][0-9]|2[0-3]):[0-5][0-9])"
 )
@@ -38,7 +38,7 @@ def is_openeox(tree: Node) -> bool:
 
 def file_name(product: str, row: ReleaseRow) -> str:
     """Return the file name that identifies a document's product and release."""
-    return f"{product}@{_cycle(product, row)}.json"
+    return f"{product}@{_name_release(product, row)}.json"
 
 
 def document_of(row: ReleaseRow, updated: str) -> str:
@@ -46,8 +46,8 @@ def document_of(row: ReleaseRow, updated: str) -> str:
     end_of_life = row.until if row.added_until is None else row.added_until
     values = {
         "$schema": SCHEMA,
-        "end_of_life": _moment(end_of_life),
-        "end_of_security_support": _moment(row.until),
+        "end_of_life": _write_moment(end_of_life),
+        "end_of_security_support": _write_moment(row.until),
         "last_updated": f"{updated}T00:00:00Z",
     }
     return json.dumps(values, indent=2, sort_keys=True) + "\n"
@@ -60,8 +60,8 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
     schema = required_scalar(tree, "$schema", problems)
     if schema is not None and schema.text not in (SCHEMA, EARLIER_SCHEMA):
         problems.add(f"`{schema.text}` is not a supported version of OpenEoX", schema.place, f"supported: Core 1.0: {SCHEMA}")
-    end_of_life, security = (_day(tree, key, problems) for key in ("end_of_life", "end_of_security_support"))
-    updated = _day(tree, "last_updated", problems)
+    end_of_life, security = (_read_day(tree, key, problems) for key in ("end_of_life", "end_of_security_support"))
+    updated = _read_day(tree, "last_updated", problems)
     name, at, cycle = stem.partition("@")
     product = PRODUCTS.get(name)
     if product is None or not at or not cycle:
@@ -70,50 +70,50 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
         return None
     if end_of_life is None or security is None or updated is None:
         return None
-    if not _in_order(tree, problems):
+    if not _check_order(tree, problems):
         return None
     # If no end of security fixes is announced, use the end of life. Take the minimum, because time zones can reverse the order of two
     # dates.
     first = end_of_life if security == NO_DATE else min(end_of_life, security)
     until = None if first == NO_DATE else first
-    named, why = named_release(product, cycle, cycle)
-    if named is None:
-        return LifeCycle(
-            product=product,
-            rows=(),
-            left_out=(SkippedCycle(place=tree.place, cycle=cycle, reason=why),),
-            published=updated,
-            origin=OPENEOX,
-        )
-    return LifeCycle(
-        product=product,
-        rows=(ReleaseRow(cycle, *named, until, end_of_life if until is not None and end_of_life > until else None),),
-        left_out=(),
-        published=updated,
-        origin=OPENEOX,
-    )
+    added_until = end_of_life if until is not None and end_of_life > until else None
+
+    life_cycle = LifeCycle(product, rows=(), left_out=(), published=updated, origin=OPENEOX)
+    identifiers, reason = identify_release(product, cycle, cycle)
+    if identifiers is None:
+        return life_cycle._replace(left_out=(SkippedCycle(tree.place, cycle, reason),))
+    return life_cycle._replace(rows=(ReleaseRow(cycle, *identifiers, until, added_until),))
 
 
-def _in_order(tree: Table, problems: Problems) -> bool:
-    """Check that the end of life is a document's latest timestamp, and general availability its earliest."""
-    moments = {key: moment for key in _KEYS if (moment := _moment_of(tree.get(key))) is not None and key != "last_updated"}
-    pairs = [(key, "end_of_life") for key in moments] + [("general_availability", key) for key in moments if key != "end_of_life"]
-    wrong = [(first, last) for first, last in pairs if first in moments and last in moments and moments[first] > moments[last]]
+def _check_order(tree: Table, problems: Problems) -> bool:
+    """Check that the end of life is a document's latest timestamp, and general availability its earliest. Return whether they are."""
+    moments = {}
+    for key in _KEYS:
+        moment = _parse_moment(tree.get(key))
+        if moment is not None and key != "last_updated":
+            moments[key] = moment
+    required_order = []
+    if "end_of_life" in moments:
+        required_order += [(key, "end_of_life") for key in moments]
+    if "general_availability" in moments:
+        required_order += [("general_availability", key) for key in moments if key != "end_of_life"]
+    wrong = [(first, last) for first, last in required_order if moments[first] > moments[last]]
     for first, last in wrong:
         problems.add(f"`{first}` is later than `{last}`", tree.place, "the standard requires the reverse order; contact the publisher")
     return not wrong
 
 
-def _moment_of(node: Node | None) -> datetime | None:
+def _parse_moment(node: Node | None) -> datetime | None:
     """Parse a timestamp, so that different time zones can be compared."""
     found = _MOMENT.fullmatch(node.text) if isinstance(node, Scalar) else None
     if found is None or not is_date(found[1]):
         return None
-    fraction = (found[3] or ".0")[1:7].ljust(6, "0")
-    return datetime.fromisoformat(f"{found[1]}T{found[2]}.{fraction}{found[4].replace('Z', '+00:00')}")
+    day, time, fraction, zone = found.groups(default=".0")
+    microseconds = fraction[1:7].ljust(6, "0")
+    return datetime.fromisoformat(f"{day}T{time}.{microseconds}{zone.replace('Z', '+00:00')}")
 
 
-def _day(tree: Table, key: str, problems: Problems) -> str | None:
+def _read_day(tree: Table, key: str, problems: Problems) -> str | None:
     """Return a timestamp's date in its own time zone, or `NO_DATE` for `tba`."""
     node = required_scalar(tree, key, problems)
     if node is None:
@@ -127,54 +127,54 @@ def _day(tree: Table, key: str, problems: Problems) -> str | None:
     return found[1]
 
 
-def _moment(day: str | None) -> str:
+def _write_moment(day: str | None) -> str:
     return "tba" if day in (None, NO_DATE) else f"{day}T23:59:59Z"
 
 
 def rows_of(pack: Pack) -> dict[str, tuple[ReleaseRow, ...]]:
-    """Return the rows of each imported life cycle in a pack, by product. Other tables are ignored."""
-    tables = {matrix.id: matrix.rows for matrix in pack.matrices}
-    found: dict[str, tuple[ReleaseRow, ...]] = {}
+    """Return the rows of each imported life cycle in a pack, by product, for an export. Other tables are ignored."""
+    by_product = {}
     for product in PRODUCTS:
-        for start in (f"endoflife-{product}", f"openeox-{product}"):
-            later = tables.get(f"{start}.additions", ()) + tables.get(f"{start}.security-support-ended", ())
-            ends = {row.id: row.dates.until or NO_DATE for row in later}
-            # A row that rules out a whole release is derived from the others.
-            listed = [row for row in tables.get(f"{start}.releases", ()) if row.listed]
-            caps = {clause.caps for clause in pack.clauses if clause.id == f"{start}.within-life-cycle"}
-            if not later and "security-support-ended" in caps:
-                # The table of final end dates is absent if none is announced.
-                ends = {row.id: NO_DATE for row in listed}
-            rows = [cell for row in listed if (cell := _cell(row, ends)) and _round_trips(product, cell)]
+        for document in (f"endoflife-{product}", f"openeox-{product}"):
+            rows = tuple(row for row in _read_tables(pack, document) if _round_trips(product, row))
             if rows:
-                found[product] = tuple(rows)
-    return found
+                by_product[product] = rows
+    return by_product
 
 
-def _cell(row: Row, ends: Mapping[str, str]) -> ReleaseRow:
+def _read_tables(pack: Pack, document: str) -> list[ReleaseRow]:
+    """Return the releases in the tables that an import wrote for the source with the id `document`."""
+    tables = {matrix.id: matrix.rows for matrix in pack.matrices}
+    # A row that is not `listed` rules out a whole release, and is derived from the others.
+    listed = [row for row in tables.get(f"{document}.releases", ()) if row.listed]
+    final_rows = tables.get(f"{document}.additions", ()) + tables.get(f"{document}.security-support-ended", ())
+    final_days = {row.id: row.dates.until or NO_DATE for row in final_rows}
+    tiers_after_end = {clause.caps for clause in pack.clauses if clause.id == f"{document}.within-life-cycle"}
+    if not final_rows and "security-support-ended" in tiers_after_end:
+        # The table of final end dates is absent if none is announced.
+        final_days = {row.id: NO_DATE for row in listed}
+    return [_to_release_row(row, final_days.get(row.id)) for row in listed]
+
+
+def _to_release_row(row: Row, final_day: str | None) -> ReleaseRow:
+    """Convert a row of a table, whose cells are the release and perhaps the service pack."""
     values = [cell.values[0] for cell in row.cells if isinstance(cell, Is)]
+    service_pack = values[1] if len(values) > 1 and isinstance(values[1], int) else None
     until = row.dates.until
-    later = ends.get(row.id)
-    pack = values[1] if len(values) > 1 and isinstance(values[1], int) else None
-    return ReleaseRow(
-        cycle=row.id,
-        release=str(values[0]),
-        service_pack=pack,
-        until=until,
-        added_until=later if until is not None and later is not None and later > until else None,
-    )
+    return ReleaseRow(row.id, str(values[0]), service_pack, until, added_until=find_extension(final_day, until))
 
 
 def _round_trips(product: str, row: ReleaseRow) -> bool:
     """Whether a document's file name maps back to the row. If not, the row was not imported."""
-    cycle = _cycle(product, row)
-    named, _ = named_release(PRODUCTS[product], cycle, cycle)
-    return named is not None and named[0] == row.release and named[1] in (row.service_pack, None)
+    cycle = _name_release(product, row)
+    identifiers, _ = identify_release(PRODUCTS[product], cycle, cycle)
+    return identifiers in ((row.release, row.service_pack), (row.release, None))
 
 
-def _cycle(product: str, row: ReleaseRow) -> str:
-    """Return the cycle by which the product's translation finds the release and the service pack again."""
+def _name_release(product: str, row: ReleaseRow) -> str:
+    """Return the name of a release for its file name: one from which `Product.translate` finds the release and service pack again."""
     if product == "mssqlserver":
+        # It is identified by its label, `2016 SP3`, not by its cycle, `13.0-sp3`.
         label = row.release.removeprefix("sql-server-").replace("-r2", " R2")
         return f"{label} SP{row.service_pack}" if row.service_pack else label
     return row.cycle

@@ -1,7 +1,10 @@
-"""Generates the files of a pack from a user's lists of end dates. Each list becomes one document, with one clause and one table.
+"""Generates the files of a pack (a folder of rules) from a user's lists of end dates.
 
-A pack has one issuer, and a list does not say who makes its products. So the issuer is "the application's vendor".
-Users' text is written only as quoted names, never into a template.
+The list `apps.csv` becomes a cited document in `pack.yaml`; its products and dates in `vocabulary/apps-csv.yaml`; a table of its
+releases in `matrices/apps-csv.yaml`; and in `clauses/apps-csv.yaml` the rule that a release must be in that table.
+
+A pack has one issuer (the vendor whose rules it holds), but a list does not say who makes its products. So the issuer is "the
+application's vendor". Users' text is written only as quoted names, never into a template.
 """
 
 from __future__ import annotations
@@ -25,17 +28,17 @@ _ASKED_MAX = 20
 def own_pack_files(
     name: str, lists: Sequence[DateList], products: Sequence[OwnProduct], retrieved: str, published: str | None, revision: str | None
 ) -> dict[str, str]:
-    """Return the files of the pack `name`. `published` and `revision` describe the lists."""
+    """Return the files of the pack `name`, imported on the day `retrieved`. `published` and `revision` describe the lists."""
     files = {}
     documents = []
     for listed in lists:
         stem = identifier_of(listed.file)
         document = f"{identifier_of(name)}-{stem}".replace(".", "-")
-        of_list = [product for product in products if product.file == listed.file]
+        products_of_list = [product for product in products if product.file == listed.file]
         issuer = "issuer: {name: the application's vendor}\n" if listed is lists[0] else ""
-        files[f"vocabulary/{stem}.yaml"] = issuer + _write_vocabulary(document, of_list)
-        files[f"matrices/{stem}.yaml"] = _write_table(document, of_list, published or retrieved)
-        files[f"clauses/{stem}.yaml"] = _write_clause(document, of_list, retrieved, published or retrieved)
+        files[f"vocabulary/{stem}.yaml"] = issuer + _write_vocabulary(document, products_of_list)
+        files[f"matrices/{stem}.yaml"] = _write_table(document, products_of_list, published or retrieved)
+        files[f"clauses/{stem}.yaml"] = _write_clause(document, products_of_list, retrieved, published or retrieved)
         documents.append(_write_document(document, listed, retrieved, published, revision))
     files["pack.yaml"] = _write_head(name, lists, retrieved) + "".join(documents)
     return {file: f"{MADE_BY}\n{text}" for file, text in files.items()}
@@ -76,7 +79,7 @@ def _write_vocabulary(document: str, products: Sequence[OwnProduct]) -> str:
     lines = ["values:", "  workload.product:"]
     for product in products:
         lines.append(
-            f"    - {{id: {quoted(product.id)}, name: {quoted(product.name)}, aliases: {_list(product.aliases)}, secondary: true}}"
+            f"    - {{id: {quoted(product.id)}, name: {quoted(product.name)}, aliases: {_write_list(product.aliases)}, secondary: true}}"
         )
     lines.append("  workload.release:")
     for product in products:
@@ -125,7 +128,7 @@ def _write_release(release: OwnRelease) -> str:
 
 
 def _write_table(document: str, products: Sequence[OwnProduct], day_of_data: str) -> str:
-    undated = [release.id for product in products for release in product.releases if release.has_ended_without_day]
+    undated = [release.id for _, release in _list_releases(products) if release.has_ended_without_day]
     rows = [ended_without_day(release, f"workload.release: {quoted(release)}", day_of_data) for release in undated]
     head = f"""\
 matrix: {document}.releases
@@ -155,18 +158,25 @@ clauses:
     caps: ended
     failed: "Support for {{workload.release}} ended[ on {{end}}]."
     move: Move to a release that is still supported.
-    asked: {_list(questions)}
+    asked: {_write_list(questions)}
     examples:
 {_write_examples(document, products, retrieved, day_of_data)}
 """
 
 
 def _write_examples(document: str, products: Sequence[OwnProduct], retrieved: str, day_of_data: str) -> str:
-    """Return examples on both sides of each end date."""
+    """Return the systems that test the rule, by outcome: on both sides of each end date, and without a stated release."""
     examples: dict[str, list[str]] = {"holds": [], "fails": [], "unknown": [], "not-applicable": [_write_example(retrieved, "other")]}
-    releases = [(product, release) for product in products for release in product.releases if not release.has_ended_without_day]
-    # Only a release with an end can fail, and the clause needs such an example.
-    releases.sort(key=lambda pair: pair[1].until is None)
+    with_end, without_end, undated = [], [], []
+    for product, release in _list_releases(products):
+        if release.has_ended_without_day:
+            undated.append((product, release))
+        elif release.until is None:
+            without_end.append((product, release))
+        else:
+            with_end.append((product, release))
+    # Those with an end come first: only they can fail, and the clause needs such an example.
+    releases = with_end + without_end
     for product, release in releases[:_EXAMPLES_MAX]:
         if release.until is None:
             examples["holds"].append(_write_example(retrieved, product.id, release.id))
@@ -177,7 +187,7 @@ def _write_examples(document: str, products: Sequence[OwnProduct], retrieved: st
         examples["holds"].append(_write_example(last_day, product.id, release.id))
         examples["fails"].append(_write_example(day_after, product.id, release.id))
         examples["unknown"] += [_write_example(last_day, product.id), _write_example(day_after, product.id)]
-    undated = [(product, release) for product in products for release in product.releases if release.has_ended_without_day]
+    # Of a release that ended without a date, nothing is known before the day of the list.
     day_before = add_days(day_of_data, -1)
     for product, release in undated[:_EXAMPLES_MAX]:
         examples["fails"].append(_write_example(day_of_data, product.id, release.id, known=day_of_data))
@@ -192,6 +202,10 @@ def _write_examples(document: str, products: Sequence[OwnProduct], retrieved: st
     return "\n".join(lines)
 
 
+def _list_releases(products: Sequence[OwnProduct]) -> list[tuple[OwnProduct, OwnRelease]]:
+    return [(product, release) for product in products for release in product.releases]
+
+
 def _write_example(day: str, product: str, release: str = "", *, known: str = "") -> str:
     known_on = f'known: "{known}", ' if known else ""
     of_release = f", release: {quoted(release)}" if release else ""
@@ -199,8 +213,8 @@ def _write_example(day: str, product: str, release: str = "", *, known: str = ""
 
 
 def _write_condition(products: Sequence[OwnProduct]) -> str:
-    return f"{{workload.product: {_list([product.id for product in products])}}}"
+    return f"{{workload.product: {_write_list([product.id for product in products])}}}"
 
 
-def _list(texts: Sequence[str]) -> str:
+def _write_list(texts: Sequence[str]) -> str:
     return f"[{', '.join(map(quoted, texts))}]"

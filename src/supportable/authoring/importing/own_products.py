@@ -27,7 +27,9 @@ from supportable.policy.tables.release_dates import numbers_in
 
 _RESERVED_IN_NAMES = ("|", ";", "*", "{release}")
 _BEFORE_NUMBER = re.compile(r"(?i)^(?:version|release|v)\.? ?(?=[0-9])")
+"""The `v` of `v7`."""
 _ANY_UPDATE = re.compile(r"(?i)(?<=[0-9])(?:\.[x*])+$")
+"""The `.x` of `7.x`."""
 _SEVERAL_RELEASES = re.compile(r"(?i)[,/<>+?]|[0-9] - [0-9]|\b(?:all|any|and|or|to|older|earlier|later)\b|^\W+$")
 """As in `7, 8`, `7+`, `6 and older` or `all`."""
 _DECIMAL_COMMA = re.compile(r"^([0-9]+),([0-9]+)$")
@@ -75,7 +77,8 @@ class OwnProduct(NamedTuple):
 
 def skip_built_in(listed: DateList) -> DateList:
     """Return a list without the products of the built-in packs. A list of everything that a company runs has some."""
-    built_in = {name for name in {row.product for row in listed.rows} if is_built_in(name)}
+    names = {row.product for row in listed.rows}
+    built_in = set(filter(is_built_in, names))
     skipped = []
     for row in listed.rows:
         if row.product in built_in:
@@ -92,8 +95,10 @@ def is_built_in(name: str) -> bool:
     """
     # A product whose name resembles a built-in one is no typo.
     parsed = read_text(name, None, {}, typos=False)
-    if parsed.left or parsed.fields.get(PRODUCT) == OTHER:
+    has_unknown_words = bool(parsed.left)
+    if has_unknown_words or parsed.fields.get(PRODUCT) == OTHER:
         return False
+    # It is built in if the parser must ask which known thing is meant, or finds a field such as the product or the operating system.
     return bool(parsed.questions) or not STANDALONE.isdisjoint(parsed.fields)
 
 
@@ -103,7 +108,7 @@ def gather_products(lists: Sequence[DateList], problems: Problems) -> list[OwnPr
     for listed in lists:
         rows_by_product: dict[str, list[ListedRelease]] = {}
         for row in listed.rows:
-            rows_by_product.setdefault(_comparable(row.product), []).append(row)
+            rows_by_product.setdefault(_comparison_key(row.product), []).append(row)
         products += [_make_product(rows, listed, problems) for rows in rows_by_product.values()]
     _check_names_differ(products, problems)
     return products
@@ -116,7 +121,7 @@ def _make_product(rows: Sequence[ListedRelease], listed: DateList, problems: Pro
     releases: dict[str, OwnRelease] = {}
     for row in rows:
         number = _bare_release(row.release, name)
-        _check_signs(number, row.place, problems)
+        _check_reserved_characters(number, row.place, problems)
         if not listed.is_from_endoflife and _SEVERAL_RELEASES.search(number):
             problems.add(f"`{number}` is not one release", row.place, "write a row for each release; `7` includes 7.1 and 7.2")
         release = OwnRelease(f"{product.id}-{identifier_of(number)}", f"{name} {number}", row.until, row.place, row.has_ended_without_day)
@@ -125,6 +130,7 @@ def _make_product(rows: Sequence[ListedRelease], listed: DateList, problems: Pro
             hint = "keep one of them; a spreadsheet shortens 1.10 to 1.1 unless the column is formatted as text"
             problems.add(f"`{release.name}` has another date in line {first.place.line}", row.place, hint)
     found = list(releases.values())
+    # endoflife.date lists the newest release first.
     return product._replace(releases=tuple(reversed(found)) if listed.is_from_endoflife else _oldest_first(found, product.id))
 
 
@@ -132,7 +138,7 @@ def _list_aliases(name: str, rows: Sequence[ListedRelease], problems: Problems) 
     """Return the other ways to write a product, and report the names that cannot be used."""
     places = {name: rows[0].place} | {alias: row.place for row in rows for alias in row.other_names}
     for written, place in places.items():
-        _check_signs(written, place, problems)
+        _check_reserved_characters(written, place, problems)
         if is_built_in(written):
             problems.add(f"`{written}` is the name of a built-in product", place, "remove that name")
         elif is_too_general(written):
@@ -142,7 +148,8 @@ def _list_aliases(name: str, rows: Sequence[ListedRelease], problems: Problems) 
     names += [spell_plainly(written) for written in names if re.search(r"[^\w /()&,'\"+-]", written)]
     # Letter case makes no difference.
     distinct = {written.lower(): written for written in names}
-    return tuple(distinct.values())[1:]
+    _product_name, *aliases = distinct.values()
+    return tuple(aliases)
 
 
 def is_too_general(name: str) -> bool:
@@ -153,10 +160,13 @@ def is_too_general(name: str) -> bool:
     """
     if identifier_of(name) in (*FIELDS[PRODUCT].values, *FIELDS[RELEASE].values, "none", "true", "false", "any", "null"):
         return True
-    if _comparable(name) in map(_comparable, _list_undated_names()):
+    if _comparison_key(name) in map(_comparison_key, _list_undated_names()):
         return False
-    has_letters = any(sign.isalpha() for sign in name)
-    return not has_letters or not read_text(name, None, {}, typos=False).left
+    has_letters = any(character.isalpha() for character in name)
+    if not has_letters:
+        return True
+    unknown_words = read_text(name, None, {}, typos=False).left
+    return not unknown_words
 
 
 def _find_known_variants(name: str) -> list[str]:
@@ -165,13 +175,13 @@ def _find_known_variants(name: str) -> list[str]:
     >>> _find_known_variants("Apache Tomcat"), _find_known_variants("tomcat"), _find_known_variants("Contoso Tomcat")
     (['Tomcat'], ['Apache Tomcat'], [])
     """
-    known = {_comparable(other): other for other in _list_undated_names()}
+    known = {_comparison_key(other): other for other in _list_undated_names()}
     variants = []
     for long_name in known.values():
-        short_name = known.get(_comparable(long_name.partition(" ")[2]))
-        if short_name and _comparable(name) == _comparable(long_name):
+        short_name = known.get(_comparison_key(long_name.partition(" ")[2]))
+        if short_name and _comparison_key(name) == _comparison_key(long_name):
             variants.append(short_name)
-        elif short_name and _comparable(name) == _comparable(short_name):
+        elif short_name and _comparison_key(name) == _comparison_key(short_name):
             variants.append(long_name)
     return variants
 
@@ -181,10 +191,10 @@ def _list_undated_names() -> tuple[str, ...]:
     return names_in(PRODUCT)[OTHER].aliases
 
 
-def _check_signs(text: str, place: Place, problems: Problems) -> None:
-    for sign in _RESERVED_IN_NAMES:
-        if sign in text:
-            problems.add(f"`{text}` contains `{sign}`, which no name may have", place, "leave it out; names match without punctuation")
+def _check_reserved_characters(text: str, place: Place, problems: Problems) -> None:
+    for character in _RESERVED_IN_NAMES:
+        if character in text:
+            problems.add(f"`{text}` contains `{character}`, which no name may have", place, "leave it out; names match without punctuation")
 
 
 def _bare_release(written: str, product: str) -> str:
@@ -212,7 +222,7 @@ def _check_names_differ(products: Sequence[OwnProduct], problems: Problems) -> N
     for product in products:
         names = (product.name, *product.aliases, *(release.name for release in product.releases))
         for name in names:
-            first = owners.setdefault(_comparable(name), product)
+            first = owners.setdefault(_comparison_key(name), product)
             if first is not product:
                 message = f"`{name}` already belongs to `{first.name}` ({first.releases[0].place})"
                 problems.add(message, product.releases[0].place, "list each product under one name, in one file")
@@ -240,7 +250,8 @@ def spell_plainly(name: str) -> str:
     return " ".join(name[atom.start : atom.end] for atom in atoms(name))
 
 
-def _comparable(name: str) -> str:
+def _comparison_key(name: str) -> str:
+    """Return the letters and numbers of a name, so that `Node.js` equals `node js`."""
     return "".join(atom.text for atom in atoms(name))
 
 

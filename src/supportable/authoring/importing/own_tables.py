@@ -1,4 +1,10 @@
-"""Reads a user's table of end dates, with the columns Product, Release and End of support, as a spreadsheet saves it."""
+"""Reads a user's table of end dates, as a spreadsheet saves it.
+
+    Product;Version;End of support (DD/MM/YYYY)
+    Quillbook;7;31/03/2025
+
+gives one row: release 7 of Quillbook, supported until 2025-03-31. The delimiter, the encoding and the row of titles are detected.
+"""
 
 from __future__ import annotations
 
@@ -25,18 +31,20 @@ _TITLES = {
 }
 """The titles of each column, by their letters. If a table has several, the first counts."""
 _DATE_FORMAT = re.compile(r"(?i)\(?\b([dmy])\1*[-./]([dmy])\2*[-./]([dmy])\3*\b\)?")
+"""As in `(DD/MM/YYYY)`. Its groups are the first letter of each part."""
 _NOT_ANNOUNCED = ("none", "not announced", "tba", "tbd")
 _WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+"""The first bytes of `.xlsx` and `.xls` files."""
 _HEADER_HINT = f"write the line `{','.join(_REQUIRED)}` above the rows"
 
 
 class _Header(NamedTuple):
-    """The row of titles. `places` are those of our columns, and `order` is that of the dates, if their title states it."""
+    """The row of titles. `positions` has the index of each of our columns; `order` is `dmy` or `mdy` if the dates' title says so."""
 
     line: int
     delimiter: str
     titles: list[str]
-    places: Mapping[str, int]
+    positions: Mapping[str, int]
     order: str | None
 
 
@@ -76,10 +84,10 @@ def _find_header(lines: Sequence[Record], file: str, problems: Problems) -> _Hea
     for record in lines:
         for delimiter in DELIMITERS:
             header = _read_header(record, delimiter)
-            if header.places.keys() >= set(_REQUIRED):
+            if header.positions.keys() >= set(_REQUIRED):
                 return _check_titles_differ(header, file, problems)
-            closest = max(closest, header, key=lambda candidate: len(candidate.places))
-    missing = " or ".join(f"`{column}`" for column in _REQUIRED if column not in closest.places)
+            closest = max(closest, header, key=lambda candidate: len(candidate.positions))
+    missing = " or ".join(f"`{column}`" for column in _REQUIRED if column not in closest.positions)
     problems.add(f"the table has no column {missing}" if lines else "the file is empty", Place(file, closest.line), _HEADER_HINT)
     return None
 
@@ -87,13 +95,14 @@ def _find_header(lines: Sequence[Record], file: str, problems: Problems) -> _Hea
 def _read_header(record: Record, delimiter: str) -> _Header:
     titles = _split(record, delimiter)
     letters = [_letters_of(title) for title in titles]
-    places = {}
+    positions = {}
     for column, spellings in _TITLES.items():
-        if found := [letters.index(spelling) for spelling in spellings if spelling in letters]:
-            places[column] = found[0]
-    stated = _DATE_FORMAT.search(titles[places[_END]]) if _END in places else None
+        present = [spelling for spelling in spellings if spelling in letters]
+        if present:
+            positions[column] = letters.index(present[0])
+    stated = _DATE_FORMAT.search(titles[positions[_END]]) if _END in positions else None
     order = "".join(stated.groups()).lower() if stated else None
-    return _Header(record.line, delimiter, titles, places, order if order in ("dmy", "mdy") else None)
+    return _Header(record.line, delimiter, titles, positions, order if order in ("dmy", "mdy") else None)
 
 
 def _letters_of(title: str) -> str:
@@ -102,9 +111,9 @@ def _letters_of(title: str) -> str:
 
 def _check_titles_differ(header: _Header, file: str, problems: Problems) -> _Header | None:
     letters = [_letters_of(title) for title in header.titles]
-    for place in header.places.values():
-        if letters.count(letters[place]) > 1:
-            problems.add(f"two columns are called `{header.titles[place]}`", Place(file, header.line), "rename or remove one of them")
+    for index in header.positions.values():
+        if letters.count(letters[index]) > 1:
+            problems.add(f"two columns are called `{header.titles[index]}`", Place(file, header.line), "rename or remove one of them")
             return None
     return header
 
@@ -132,8 +141,9 @@ def _read_row(record: Record, header: _Header, file: str, problems: Problems) ->
         hint = f"put quotes around a cell that contains `{header.delimiter}`"
         problems.add(f"the row has {len(cells)} cells, but the header has {len(header.titles)}", place, hint)
         return None
+    # A row may leave out its last cells.
     cells += [""] * len(header.titles)
-    written = {column: cells[number] for column, number in header.places.items()}
+    written = {column: cells[number] for column, number in header.positions.items()}
     for column in _REQUIRED:
         if not written[column]:
             remark = "write a date, or `none` if no end is announced" if column == _END else "fill it in, or remove the row"

@@ -1,6 +1,7 @@
-"""Finds clauses by keywords, for `explain` without a clause id.
+"""Finds clauses (vendors' rules) by keywords, for `explain` without a clause id.
 
-Every keyword must start a word in the clause's text, id, citation or fix. Matches in the clause's own text come first.
+Every keyword must start a word in the clause's text, id, citation or fix: `fenc` finds "fencing", but `encing` does not. Matches in the
+clause's own text come first and, among those that are equal in this, requirements.
 """
 
 from __future__ import annotations
@@ -31,17 +32,17 @@ class Found(NamedTuple):
 
 def clauses_about(packs: Iterable[Pack], words: Sequence[str]) -> list[Found]:
     """Return the clauses that match all keywords, best first."""
-    wanted = [re.compile(rf"(?i)(?<![a-z]){re.escape(word)}") for text in words for word in text.split()]
+    patterns = [re.compile(rf"(?i)(?<![a-z]){re.escape(word)}") for text in words for word in text.split()]
     found = []
     for pack in packs:
         for clause in pack.clauses:
             text = f"{clause.says} {clause.failed or ''}"
             document = pack.document(clause.citation.document)
-            around = (
+            text_and_context = (
                 f"{text} {clause.id} {clause.citation.section} {clause.citation.words} {clause.fix or ''} {document.id} {document.title}"
             )
-            if wanted and all(pattern.search(around) for pattern in wanted):
-                found.append(Found(clause, pack, all(pattern.search(text) for pattern in wanted)))
+            if patterns and all(pattern.search(text_and_context) for pattern in patterns):
+                found.append(Found(clause, pack, all(pattern.search(text) for pattern in patterns)))
     return sorted(found, key=lambda match: (not match.in_text, match.clause.kind != "requirement"))
 
 
@@ -51,5 +52,6 @@ def render(found: Sequence[Found], width: int) -> str:
     for match in found[:SHOWN_MAX]:
         lines += [*wrap_lines(f"{match.clause.id} ({issuer_name(match.pack.issuer)})", width), *wrap_lines(match.sentence, width, 4, 4)]
     more = len(found) - SHOWN_MAX
-    lines += ["", *wrap_lines(f"{more} more; add a word to narrow the search", width)] if more > 0 else []
+    if more > 0:
+        lines += ["", *wrap_lines(f"{more} more; add a word to narrow the search", width)]
     return "\n".join([*lines, "", *wrap_lines(f"Show one in full: supportable explain {found[0].clause.id}", width)]) + "\n"

@@ -1,4 +1,7 @@
-"""Converts a pack to plain values for JSON and HTML: its documents, clauses and tables.
+"""Converts a pack (one vendor's rules) to plain dictionaries and lists, and renders those as JSON or as an HTML page.
+
+A pack has documents, clauses (the rules that cite them), tables, and tiers (the vendor's grades of support). A clause's `leaves` is the
+tier that remains if it fails. A topic clause is the part of a clause about one thing that a system uses, such as BitLocker.
 
 Table cells use display names. An empty cell matches any value; it does not mean `none`.
 """
@@ -39,7 +42,7 @@ def render_html(packs: Iterable[Pack]) -> str:
     title = values[0]["subject"] if len(values) == 1 else "Support policies"
     return page(
         "authoring/showing/packs_page.html.jinja",
-        {**FILTERS, "issuer": issuer_name, "label": label, "tier": _tier, "day": day_in_words},
+        {**FILTERS, "issuer": issuer_name, "label": label, "tier": _describe_tier, "day": day_in_words},
         packs=values,
         life_cycles=life_cycles_in(packs),
         title=title,
@@ -47,15 +50,21 @@ def render_html(packs: Iterable[Pack]) -> str:
     )
 
 
-def _tier(leaves: str | None, pack: dict[str, Any]) -> str:
+def _describe_tier(leaves: str | None, pack: dict[str, Any]) -> str:
     return next((f"{tier['label']} ({tier['level']})" for tier in pack["tiers"] if tier["id"] == leaves), "")
 
 
 def pack_values(pack: Pack) -> dict[str, Any]:
     """Return one pack as plain values."""
     require_type("pack", pack, Pack, "one of the packs that `load_packs` returns")
-    citations, clauses = dict(pack.matrix_citations), {clause.id for clause in pack.clauses}
-    rules = [rule for rule in pack.topic_rules if rule.part_of in clauses]
+    citations = dict(pack.matrix_citations)
+    tables = []
+    for matrix in pack.matrices:
+        citation = citations[matrix.id]
+        tables.append({**_table_values(matrix), "document": citation.document, "section": citation.section})
+    clause_ids = {clause.id for clause in pack.clauses}
+    rules = [rule for rule in pack.topic_rules if rule.part_of in clause_ids]
+    topic_clauses = [_topic_clause_values(rule, clause) for rule, clause in zip(rules, all_topic_clauses(pack), strict=True)]
     return {
         "id": pack.id,
         "issuer": pack.issuer,
@@ -63,12 +72,9 @@ def pack_values(pack: Pack) -> dict[str, Any]:
         "revision": pack.revision,
         "tiers": [_tier_values(tier) for tier in pack.tiers],
         "documents": [_document_values(document) for document in pack.documents],
-        "clauses": [_clause(clause) for clause in pack.clauses],
-        "topic_clauses": [_topic_clause(*pair) for pair in zip(rules, all_topic_clauses(pack), strict=True)],
-        "tables": [
-            {**_table(matrix), "document": citations[matrix.id].document, "section": citations[matrix.id].section}
-            for matrix in pack.matrices
-        ],
+        "clauses": [_clause_values(clause) for clause in pack.clauses],
+        "topic_clauses": topic_clauses,
+        "tables": tables,
     }
 
 
@@ -81,7 +87,8 @@ def _tier_values(tier: Tier) -> dict[str, Any]:
     return {"id": tier.id, "label": tier.label, "level": tier.level.word, "basis": tier.basis.value, "why": tier.why}
 
 
-def _clause(clause: Clause) -> dict[str, Any]:
+def _clause_values(clause: Clause) -> dict[str, Any]:
+    requires = condition_lines(clause.requires) if clause.requires is not None else []
     return {
         "id": clause.id,
         "kind": clause.kind,
@@ -90,7 +97,7 @@ def _clause(clause: Clause) -> dict[str, Any]:
         "section": clause.citation.section,
         "words": clause.citation.words,
         "applies": condition_lines(clause.applies),
-        "requires": condition_lines(clause.requires) if clause.requires is not None else [],
+        "requires": requires,
         "leaves": clause.caps,
         "party": clause.party or None,
         "modality": clause.modality or None,
@@ -103,9 +110,9 @@ def _clause(clause: Clause) -> dict[str, Any]:
     }
 
 
-def _topic_clause(rule: TopicRule, clause: Clause) -> dict[str, Any]:
+def _topic_clause_values(rule: TopicRule, clause: Clause) -> dict[str, Any]:
     return {
-        **_clause(clause),
+        **_clause_values(clause),
         "part_of": rule.part_of,
         "topics": {topic.removeprefix(USES): label(topic) for topic in rule.uses},
         "ruling": ruling_of(clause),
@@ -113,7 +120,7 @@ def _topic_clause(rule: TopicRule, clause: Clause) -> dict[str, Any]:
     }
 
 
-def _table(table: Matrix) -> dict[str, Any]:
+def _table_values(table: Matrix) -> dict[str, Any]:
     rows = [
         {"id": row.id, "listed": row.listed, "from": row.dates.since, "until": row.dates.until, "cells": _cells(row)} for row in table.rows
     ]

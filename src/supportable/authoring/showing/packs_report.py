@@ -1,4 +1,12 @@
-"""Renders packs, single clauses and sentence coverage as text."""
+"""Writes what packs (folders of vendors' rules) contain, as text for the terminal.
+
+- `explain`: one clause (a rule) in full, under headings such as "Source", "Applies when" and "Requires".
+- `listing` and `show`: all packs with their documents, and one pack with its clauses.
+- `coverage`: which sentences of a vendor's document have become clauses.
+
+`dates` are the day on which a clause must be in force, and the day by which it must have been published. A tier is the vendor's grade
+of support. The two numbers after the width in `wrap_lines` indent the first line and the following ones.
+"""
 
 from __future__ import annotations
 
@@ -22,110 +30,119 @@ from supportable.verdict.words import CONFIDENCE_WORDS, cited
 
 def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | None = None) -> str:
     """Describe one clause: its text, source, scope, requirement, fields and examples."""
-    document = pack.document(clause.citation.document)
-    quote, place = cited(clause, pack)
-    copy = f" at {document.pinned}" if document.pinned else ""
     lines = [f"{clause.id} ({clause.kind})", *wrap_lines(rule_sentence(clause, pack), width, 2, 2)]
     for pair in describe_pairs(pairs_of(clause, pack)):
         lines += wrap_lines(f"- {pair}", width, 2, 4)
-    lines += [
-        "",
-        "Source",
-        *wrap_lines(place, width, 2, 2),
-        *wrap_lines(f"{document.title}; {document.address}", width, 2, 2),
-        *wrap_lines(f"{source_age_in_words(document.last_current, document.final)}; read on {document.retrieved}{copy}", width, 2, 2),
-    ]
-    lines += wrap_lines(f'"{quote}"', width, 2, 2) if quote else []
-    lines += wrap_lines(document.note, width, 2, 2) if document.note else []
+    lines += _source_lines(clause, pack, width)
     if dates is not None:
-        lines += ["", "In force", *wrap_lines(clause_status(clause, pack, *dates), width, 2, 2)]
+        lines += _section("In force", [clause_status(clause, pack, *dates)], width)
     lines += ["", "Applies when", *condition_lines(clause.applies, "  ")]
     if clause.requires is not None:
         lines += ["", "Requires", *condition_lines(clause.requires, "  ")]
-    if clause.caps is not None:
-        tier = pack.tier(clause.caps)
-        lines += ["", "If it does not hold", *wrap_lines(f"the level drops to {tier.level.word} ({tier.label})", width, 2, 2)]
-        if (passage := clause.cannot_work) is not None:
-            reason = f'The product cannot work like this: "{passage.words}" ({passage.document}, {passage.section})'
-            lines += wrap_lines(reason, width, 2, 2)
-        lines += [
-            "",
-            "Digest",
-            *wrap_lines(f"{clause.digest}: a waiver of this clause records the digest, and must be reviewed when it changes", width, 2, 2),
-        ]
+    lines += _failure_lines(clause, pack, width)
     lines += _topic_lines(clause, pack, width)
-    lines += ["", "Why", *wrap_lines(clause.why, width, 2, 2)] if clause.why else []
+    if clause.why:
+        lines += _section("Why", [clause.why], width)
     for other in clause.yields_to:
-        lines += [
-            "",
-            "Contradiction",
-            *wrap_lines(f"{other.clause} takes precedence where both apply ({other.rule.replace('-', ' ')}): {other.why}", width, 2, 2),
-        ]
-    lines += _duty_lines(clause, width) if clause.kind == "duty" else []
+        precedence = f"{other.clause} takes precedence where both apply ({other.rule.replace('-', ' ')}): {other.why}"
+        lines += _section("Contradiction", [precedence], width)
+    if clause.kind == "duty":
+        lines += _duty_lines(clause, width)
     for matrix in list_matrices(clause, pack):
         citation = dict(pack.matrix_citations)[matrix.id]
-        lines += [
-            "",
-            *wrap_lines(f"Table {matrix.id} ({citation.document}, {citation.section})", width),
-            *matrix_lines(matrix, width, dates),
-        ]
-    lines += [
-        "",
-        "Reads",
-        *(line for name in fields_read(clause, pack.matrices) for line in wrap_lines(f"{name}: {collect_hint(name)}", width, 2, 2)),
-    ]
+        lines += ["", *wrap_lines(f"Table {matrix.id} ({citation.document}, {citation.section})", width)]
+        lines += matrix_lines(matrix, width, dates)
+    lines += _section("Reads", [f"{name}: {collect_hint(name)}" for name in fields_read(clause, pack.matrices)], width)
     if clause.examples:
         lines += ["", "Examples"]
-        lines += [
-            line for example in clause.examples for line in wrap_lines(f"{example.kind}: {_written(example.deployment)}", width, 2, 6)
-        ]
+        for example in clause.examples:
+            lines += wrap_lines(f"{example.kind}: {_to_inline_yaml(example.deployment)}", width, 2, 6)
     return "\n".join(lines) + "\n"
 
 
+def _section(heading: str, paragraphs: Iterable[str], width: int) -> list[str]:
+    lines = ["", heading]
+    for paragraph in paragraphs:
+        lines += wrap_lines(paragraph, width, 2, 2)
+    return lines
+
+
+def _source_lines(clause: Clause, pack: Pack, width: int) -> list[str]:
+    document = pack.document(clause.citation.document)
+    quote, place = cited(clause, pack)
+    copy = f" at {document.pinned}" if document.pinned else ""
+    age = source_age_in_words(document.last_current, document.final)
+    paragraphs = [place, f"{document.title}; {document.address}", f"{age}; read on {document.retrieved}{copy}"]
+    if quote:
+        paragraphs.append(f'"{quote}"')
+    if document.note:
+        paragraphs.append(document.note)
+    return _section("Source", paragraphs, width)
+
+
+def _failure_lines(clause: Clause, pack: Pack, width: int) -> list[str]:
+    """Describe the tier that remains if a clause fails, and the digest by which a vendor's written exception refers to it."""
+    if clause.caps is None:
+        return []
+    tier = pack.tier(clause.caps)
+    consequences = [f"the level drops to {tier.level.word} ({tier.label})"]
+    if (passage := clause.cannot_work) is not None:
+        consequences.append(f'The product cannot work like this: "{passage.words}" ({passage.document}, {passage.section})')
+    digest = f"{clause.digest}: a waiver of this clause records the digest, and must be reviewed when it changes"
+    return _section("If it does not hold", consequences, width) + _section("Digest", [digest], width)
+
+
 def _duty_lines(clause: Clause, width: int) -> list[str]:
+    """Describe a clause that says what the customer or the vendor must do in a support case."""
     duty = f"{clause.party}, {clause.modality}: {clause.act}".replace("-", " ")
     when = f"when: {', '.join(clause.when) or 'always'}" + (f"; until: {', '.join(clause.until)}" if clause.until else "")
     reading = "Our reading: the document implies this duty, and does not state it." if clause.our_reading else ""
-    return ["", "Duty", *(line for text in (duty, when, reading) for line in wrap_lines(text, width, 2, 2))]
+    return _section("Duty", [duty, when, reading], width)
 
 
 def _topic_lines(clause: Clause, pack: Pack, width: int) -> list[str]:
-    """Describe a topic rule and its parent clause, or list the topic rules of a clause."""
+    """Describe a topic rule (the part of a clause about one thing, such as BitLocker), or list the topic rules of a clause."""
     if clause.part_of:
-        fix = clause.general_fix.describe()
-        ruling = f"{clause.failed} Fix: {fix}" if clause.caps else f"allowed{clause.provided and f', provided {clause.provided}'}"
-        return ["", "Topic rule", *wrap_lines(ruling, width, 2, 2), *wrap_lines(f"part of {clause.part_of}", width, 2, 2)]
+        if clause.caps:
+            ruling = f"{clause.failed} Fix: {clause.general_fix.describe()}"
+        else:
+            ruling = f"allowed, provided {clause.provided}" if clause.provided else "allowed"
+        return _section("Topic rule", [ruling, f"part of {clause.part_of}"], width)
     parts = [f"  {part.id} ({ruling_of(part)})" for part in pack.clauses if part.part_of == clause.id]
     return ["", "Topics", *parts] if parts else []
 
 
 def list_matrices(clause: Clause, pack: Pack) -> list[Matrix]:
     """Return the tables that a clause reads."""
-    conditions = [part for whole in (clause.applies, clause.requires) if whole is not None for part in walk(whole)]
-    return [matrix for matrix in pack.matrices if InMatrix(matrix.id) in conditions]
+    conditions = [condition for condition in (clause.applies, clause.requires) if condition is not None]
+    parts = [part for condition in conditions for part in walk(condition)]
+    return [matrix for matrix in pack.matrices if InMatrix(matrix.id) in parts]
 
 
 def matrix_lines(matrix: Matrix, width: int, dates: tuple[str, str] | None) -> list[str]:
     """Describe each row of a table, and what holds outside it."""
     lines = wrap_lines(rows_counting(matrix, *dates), width, 2, 2) if dates is not None and matrix.dated else []
     for row in matrix.rows:
-        cells = [line.strip() for cell in row.cells if cell is not None for line in condition_lines(cell)]
-        text = ("" if row.listed else "ruled out: ") + ", ".join(cells)
+        cells = [cell for cell in row.cells if cell is not None]
+        text = ", ".join(line.strip() for cell in cells for line in condition_lines(cell))
+        if not row.listed:
+            text = f"ruled out: {text}"
         if matrix.dated:
-            notes = [row_dates(row), row_status(row, *dates) if dates is not None else ""]
-            text += f" ({'; '.join(note for note in notes if note)})" if any(notes) else ""
+            status = row_status(row, *dates) if dates is not None else ""
+            if notes := "; ".join(filter(None, (row_dates(row), status))):
+                text += f" ({notes})"
         lines += wrap_lines(text, width, 2, 6)
     unlisted = {2: "holds", 1: "is unknown", 0: "does not hold"}[int(matrix.unlisted)]
     return [*lines, *wrap_lines(f"for combinations that are not listed, the condition {unlisted}", width, 2, 2)]
 
 
-def _written(node: object) -> str:
+def _to_inline_yaml(node: object) -> str:
     if isinstance(node, Scalar):
         return node.text
     if isinstance(node, Items):
-        return "[" + ", ".join(_written(item) for item in node.items) + "]"
+        return "[" + ", ".join(_to_inline_yaml(item) for item in node.items) + "]"
     pairs: list[tuple[Scalar, Node]] = getattr(node, "pairs", [])
-    return "{" + ", ".join(f"{key.text}: {_written(value)}" for key, value in pairs) + "}"
+    return "{" + ", ".join(f"{key.text}: {_to_inline_yaml(value)}" for key, value in pairs) + "}"
 
 
 def listing(packs: Iterable[Pack], width: int) -> str:

@@ -1,8 +1,9 @@
-"""The JSON Schemas (2020-12) of deployment files, pack files and the output formats.
+"""Returns the JSON Schemas (2020-12) by which editors and other tools check our files: `schema("pack")` is that of files of rules.
 
-Those of deployment files and packs are generated from `FIELDS`, so they include every new field. The keys of pack files come from the
-descriptions beside their parsers (`policy/parsing/shapes.py`). Editors parse YAML before validating it, so `2003` is a number there but a
-string here; both are accepted.
+The schemas of the output formats are stored files. Those of deployment files (which describe a system) and of packs (folders of
+rules) are generated from `FIELDS`, so they include every new field. The keys of pack files come from the descriptions beside their
+parsers (`policy/parsing/shapes.py`). Editors parse YAML before validating it, so `2003` is a number there but a string here; both
+are accepted.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ from supportable.policy.parsing.shapes import ANY_TEXTS, CONDITION, DAY, Shape, 
 
 _TOPIC_FIELD = r"^uses\."
 
-_WRITTEN = {
+_SCHEMA_FILES = {
     "verdict": "report/schema.json",
     "timeline": "timeline/schema.json",
     "plan": "plan/output/schema.json",
@@ -39,21 +40,25 @@ _WRITTEN = {
 
 def schema(name: str) -> str:
     """Return the generated schema `deployment` or `pack`, or one of the schema files."""
-    if name in _WRITTEN:
-        return (Path(__file__).parents[2] / _WRITTEN[name]).read_text(encoding="utf-8")
-    made = {"deployment": _deployment_file_schema, "pack": pack_schema}[name]()
-    return json.dumps(made, indent=2, ensure_ascii=False) + "\n"
+    if name in _SCHEMA_FILES:
+        return (Path(__file__).parents[2] / _SCHEMA_FILES[name]).read_text(encoding="utf-8")
+    generated = {"deployment": _deployment_file_schema, "pack": pack_schema}[name]()
+    return json.dumps(generated, indent=2, ensure_ascii=False) + "\n"
 
 
 def _deployment_file_schema() -> Schema:
     """Return the schema of identifiers, widened by the names and the short form that `supportable init` writes."""
-    made = deployment_schema()
-    _accept_names(made, "")
-    made["properties"]["nodes"]["anyOf"].append({"type": "integer", "minimum": 1, "description": "the number of nodes"})
-    return {**made, "additionalProperties": True}
+    generated = deployment_schema()
+    _accept_names(generated, "")
+    generated["properties"]["nodes"]["anyOf"].append({"type": "integer", "minimum": 1, "description": "the number of nodes"})
+    return {**generated, "additionalProperties": True}
 
 
 def _accept_names(part: Schema, name: str) -> None:
+    """Change the schema `part` in place, so that each field in it accepts display names too: `Windows Server 2019` beside its id.
+
+    `name` is the dotted path to `part`, such as `nodes.os`; empty at the top.
+    """
     if name in FIELDS and FIELDS[name].kind == "name":
         former = (written for entry in names_in(name).values() for written in entry.formerly)
         names = dict.fromkeys((*(name_of(name, value) for value in FIELDS[name].values), *former))
@@ -74,6 +79,7 @@ def pack_schema() -> Schema:
     """Return the schema of the files of a pack: `pack.yaml`, `clauses/*.yaml`, `matrices/*.yaml` and `vocabulary.yaml`."""
     vocabulary = mapping(BASE_KEYS).schema
     in_vocabulary = {"anyOf": [{"required": [key]} for key in vocabulary["properties"]]}
+    # A chain of if, then and else that tells the kinds of file apart. It is built from its end, so the last test here is generated first.
     rest = {"if": in_vocabulary, "then": {"$ref": "#/$defs/vocabulary"}, "else": {"$ref": "#/$defs/clauses"}}
     # A vocabulary has `parts` too, and each of those has `say`.
     has_topic_rules = {"required": ["parts"], "properties": {"parts": {"items": {"not": {"type": "object", "required": ["say"]}}}}}
@@ -94,17 +100,17 @@ def pack_schema() -> Schema:
             "head": mapping(HEAD).schema,
             "clauses": mapping(CLAUSE_FILE).schema,
             "vocabulary": vocabulary,
-            "clause": _clause(),
-            "matrix": _matrix(),
-            "condition": _condition(),
-            "example": _example(),
+            "clause": _clause_schema(),
+            "matrix": _matrix_schema(),
+            "condition": _condition_schema(),
+            "example": _example_schema(),
             **{f"value:{field.name}": value_schema(field) for field in FIELDS.values()},
-            **{f"test:{field.name}": _test(field) for field in FIELDS.values()},
+            **{f"test:{field.name}": _field_test_schema(field) for field in FIELDS.values()},
         },
     }
 
 
-def _test(field: Field) -> Schema:
+def _field_test_schema(field: Field) -> Schema:
     """Return the test of one field in a condition: a value, a list of values, or a mapping of operators."""
     value = {"$ref": f"#/$defs/value:{field.name}"}
     many = {"type": "array", "items": value, "minItems": 1}
@@ -112,14 +118,16 @@ def _test(field: Field) -> Schema:
     operators: Schema = {"is": one_or_many, "is_not": one_or_many, "one_of": one_or_many, "none_of": one_or_many}
     newest_update = {"type": "string", "pattern": "^@[^/]+/newest-update([+][0-9]+)?$"}
     bound = {"anyOf": [value, newest_update]} if field.kind == "integer" else value
-    operators |= dict.fromkeys(OPERATORS, bound) if field.comparable else {}
-    families = {"enum": list(field.family_names)}
-    operators |= {"family": {"anyOf": [families, list_of(families)]}} if field.family_names else {}
+    if field.comparable:
+        operators |= dict.fromkeys(OPERATORS, bound)
+    if field.family_names:
+        families = {"enum": list(field.family_names)}
+        operators["family"] = {"anyOf": [families, list_of(families)]}
     operators["present"] = {"enum": [True, False, "true", "false"]}
     return {"anyOf": [value, many, closed_object(operators, minProperties=1)]}
 
 
-def _condition() -> Schema:
+def _condition_schema() -> Schema:
     condition = CONDITION.schema
     conditions = {"type": "array", "items": condition, "minItems": 1}
     per_listing = dict.fromkeys(LISTINGS, condition)
@@ -142,20 +150,20 @@ def _condition() -> Schema:
     }
 
 
-def _clause() -> Schema:
+def _clause_schema() -> Schema:
     # The type check, not the parser, asks for the examples of a requirement.
     needed = {**NEEDED_BY_KIND, "requirement": (*NEEDED_BY_KIND["requirement"], "examples")}
     rules = [{"if": {"properties": {"kind": {"const": kind}}}, "then": {"required": list(keys)}} for kind, keys in needed.items()]
     return mapping(CLAUSE, allOf=rules).schema
 
 
-def _example() -> Schema:
+def _example_schema() -> Schema:
     """Return the schema of an example: a deployment with its `as_of` and `known` dates."""
     deployment = facts_schema()
     return {**deployment, "properties": {**deployment["properties"], "as_of": DAY.schema, "known": DAY.schema}}
 
 
-def _matrix() -> Schema:
+def _matrix_schema() -> Schema:
     """Return the schema of a table; a cell is a value, a list of values or one operator, and `any` leaves it open."""
     cells = {name: Shape({"anyOf": [{"const": "any"}, {"$ref": f"#/$defs/test:{name}"}]}) for name in FIELDS}
     row = mapping({**ROW, **cells}, patternProperties={_TOPIC_FIELD: {}})

@@ -1,4 +1,8 @@
-"""Shows all that the packs encode of one document, for `explain`."""
+"""Shows all the clauses (rules) that were taken from one vendor document, as for `explain KB810986`.
+
+They are grouped by the document's sections, each with the tables that it reads. `dates` are the day on which a clause must be in force,
+and the day by which it must have been published; a clause that is not in force gets a note.
+"""
 
 from __future__ import annotations
 
@@ -18,12 +22,13 @@ def find_clauses(packs: Iterable[Pack], name: str) -> list[tuple[Clause, Pack]]:
     """Return the clauses of the document with this id, in which letter case, spaces and a leading "KB" do not count."""
     found = []
     for pack in packs:
-        ids = {document.id for document in pack.documents if _key(document.id) == _key(name)}
-        found += [(clause, pack) for clause in pack.clauses if clause.citation.document in ids and not clause.part_of]
+        ids = {document.id for document in pack.documents if _normalise_id(document.id) == _normalise_id(name)}
+        whole_clauses = [clause for clause in pack.clauses if not clause.part_of]
+        found += [(clause, pack) for clause in whole_clauses if clause.citation.document in ids]
     return found
 
 
-def _key(name: str) -> str:
+def _normalise_id(name: str) -> str:
     return name.replace(" ", "").casefold().removeprefix("kb")
 
 
@@ -37,7 +42,7 @@ def render(found: Sequence[tuple[Clause, Pack]], width: int, dates: tuple[str, s
     sections: dict[str, list[str]] = {}
     packs = {pack.id: pack for _, pack in found}.values()
     in_effect = {clause.id for pack in packs for clause in select(pack, (), *dates).clauses}
-    shown: set[str] = set()
+    shown_tables: set[str] = set()
     for clause, pack in found:
         section = sections.setdefault(clause.citation.section, [])
         reading = "Our reading: " if clause.our_reading else ""
@@ -48,10 +53,11 @@ def render(found: Sequence[tuple[Clause, Pack]], width: int, dates: tuple[str, s
         pairs = describe_pairs(pairs_of(clause, pack))
         for pair in pairs:
             section += wrap_lines(f"- {pair}", width, 2, 4)
+        # A table is shown once, and not if the pairs above already give its contents in words.
         for matrix in list_matrices(clause, pack):
-            if not pairs and matrix.id not in shown:
+            if not pairs and matrix.id not in shown_tables:
                 section += [f"  {line}" for line in matrix_lines(matrix, width - 2, dates)]
-            shown.add(matrix.id)
+            shown_tables.add(matrix.id)
     for title, section in sections.items():
         lines += ["", *wrap_lines(title[:1].upper() + title[1:], width), *section]
     return "\n".join([*lines, "", *wrap_lines(f"Show one in full: supportable explain {first.id}", width)]) + "\n"
