@@ -36,7 +36,7 @@ def wait(so_far):
         print("working", flush=True)
         time.sleep(60)
 
-fleet._count = wait
+fleet.show_progress = wait
 # As in a terminal, also where the tests are a background job, which ignores SIGINT.
 signal.signal(signal.SIGINT, signal.default_int_handler)
 run()

@@ -1,4 +1,13 @@
-"""`supportable ask`: answers a question in plain words."""
+"""`supportable ask`: answers a question in plain words, such as "RHEL 9 HA cluster without fencing".
+
+The first of these that fits decides what is done:
+
+1. A question about a change ("Exchange 2019 CU12 DAG. Can we go to CU15?") gets a comparison of before and after.
+2. Any other question gets a `Judgement`: the facts that were recognised, the vendors' rules applied to them, and the answer.
+3. Without words, an interview at the terminal asks for the facts one by one.
+
+`--keep` saves the facts as a deployment file, the YAML description of a system that `check` and `plan` read.
+"""
 
 from __future__ import annotations
 
@@ -57,37 +66,53 @@ def arguments(parser: argparse.ArgumentParser) -> None:
 def run(options: argparse.Namespace) -> int:
     """Answer, and return the exit code of `check`."""
     from supportable.answer.gate import answer_meets
-    from supportable.report.rendering import one_line, render
-    from supportable.report.replies import Invocation
 
     require_choice(options.format, FORMATS, "format")
-    words, file = " ".join(options.words).strip(), Path(options.keep) if options.keep else None
+    words = " ".join(options.words).strip()
+    file = Path(options.keep) if options.keep else None
     if options.document and (not words or options.rule is not None):
         hint = 'describe the system: supportable ask "..." --document ID'
         raise UsageError("`--document` needs a question, and cannot be combined with `--rule`", hint=hint)
-    if file is None and not options.document and (code := _about_a_change(words, options)) is not None:
-        return code
+    if file is None and not options.document:
+        code = _answer_about_change(words, options)
+        if code is not None:
+            return code
+
     if words:
         if file is not None and file.exists():
             raise UsageError(f"`{file}` already exists", hint=f"specify another file, or resume with `{_resume_command(file, options)}`")
         judgement = _reply_by_documents(words, options) if options.document else _reply(words, options)
         if file is not None:
-            _keep(judgement, file)
+            _save_facts(judgement, file)
     elif options.rule is not None or options.answer:
         raise UsageError("`--rule` and `--answer` need a question", None, 'repeat it: supportable ask "..." --rule 1')
     else:
         judgement, file = _interview(options)
-    if options.quiet:
-        print_report(one_line(judgement))
-    else:
-        ask_options = spell_arguments(_repeat_answers(options), options)
-        invocation = Invocation(plan=_plan_command(judgement, file, options), file=str(file or ""), ask_options=ask_options)
-        print_report(render(judgement, options.format, width=width(), colour=colour(), full=options.full, invocation=invocation))
-        if options.rule is not None and options.format == "text":
-            print_report(_how_to_answer(judgement, options))
+
+    _print_answer(judgement, file, options)
     if file is not None and file.exists():
         print_note(f"\nSaved to {file}. To continue: {_resume_command(file, options)}")
-    return MET if options.exit_zero else exit_code(answer_meets(judgement, "full", accept_assumptions=options.accept_assumptions))
+    if options.exit_zero:
+        return MET
+    return exit_code(answer_meets(judgement, "full", accept_assumptions=options.accept_assumptions))
+
+
+def _print_answer(judgement: Judgement, file: Path | None, options: argparse.Namespace) -> None:
+    from supportable.report.rendering import one_line, render
+    from supportable.report.replies import Invocation
+
+    if options.quiet:
+        print_report(one_line(judgement))
+        return
+    ask_options = spell_arguments(_repeat_answers(options), options)
+    invocation = Invocation(plan=_plan_command(judgement, file, options), file=str(file or ""), ask_options=ask_options)
+    print_report(render(judgement, options.format, width=width(), colour=colour(), full=options.full, invocation=invocation))
+    if options.rule is not None and options.format == "text":
+        print_report(_how_to_answer(judgement, options))
+
+
+def _is_interactive() -> bool:
+    return sys.stdin.isatty() and sys.stdout.isatty()
 
 
 def _resume_command(file: Path, options: argparse.Namespace) -> str:
@@ -102,7 +127,7 @@ def _repeat_answers(options: argparse.Namespace) -> list[str]:
 
 
 def _plan_command(judgement: Judgement, file: Path | None, options: argparse.Namespace) -> str:
-    """Return the command that plans for the system of a question; empty if the question is not about one system."""
+    """Return the `plan` command to suggest under the answer; empty if there is nothing to plan, or the question names several systems."""
     from supportable.ask.deployments.reading import parse
     from supportable.ask.system_description import name_asked_release
 
@@ -113,18 +138,19 @@ def _plan_command(judgement: Judgement, file: Path | None, options: argparse.Nam
         return spell_command("plan", [str(file)], options, day=parsed.day)
     if len(parsed.systems) > 1:
         return ""
+    # For "When does Db2 11.5 support end?", the plan is for "Db2 11.5".
     subject = judgement.answer.next_steps[0].product if judgement.answer.in_headline.asked_date else judgement.asked
     words = " ".join((name_asked_release(parsed) or subject).split())
     if is_description([words]) and not options.answer:
         return spell_command("plan", [words], options, day=parsed.day)
-    # `plan` takes no `--answer`, and would take these words for a path.
-    kept = Path("cluster.yaml")
-    name = str(free_name(kept) if kept.exists() else kept)
+    # `plan` takes no `--answer`, and would take words that are no description for a path. So `ask` first saves the facts to a file.
+    default_file = Path("cluster.yaml")
+    name = str(free_name(default_file) if default_file.exists() else default_file)
     keep = spell_command("ask", [words, *_repeat_answers(options), "--quiet", "--keep", name], options)
     return f"{keep}\n{spell_command('plan', [name], options, day=parsed.day)}"
 
 
-def _about_a_change(words: str, options: argparse.Namespace) -> int | None:
+def _answer_about_change(words: str, options: argparse.Namespace) -> int | None:
     """Answer a question about a change and return the exit code; return `None` for any other question."""
     from supportable.change.asked import asked_change
 
@@ -149,7 +175,7 @@ def _reply_by_documents(words: str, options: argparse.Namespace) -> Judgement:
     if len(parsed.systems) > 1:
         raise UsageError("`--document` checks one system, and the question names several", hint="ask about each of them")
     question = parsed.dated_question(question)
-    reading = Reading(with_answers(parsed.deployment, _answers(options.answer)), read=(), unread=())
+    reading = Reading(with_answers(parsed.deployment, _parse_answers(options.answer)), read=(), unread=())
     return checking.add_answer_by_documents(checking.check_reading(reading, question, issuers=options.issuer), question)
 
 
@@ -161,43 +187,56 @@ def _reply(words: str, options: argparse.Namespace) -> Judgement:
     from supportable.policy.load import compiled_packs
     from supportable.search.index import index_for
 
-    question, given = question_of(options), _answers(options.answer)
+    question = question_of(options)
+    stated_answers = _parse_answers(options.answer)
     cache = Cache(question.cache)
-    packs, index = partial(compiled_packs, cache=cache), index_for(question, os.environ, cache)
+    packs = partial(compiled_packs, cache=cache)
+    index = index_for(question, os.environ, cache)
     ask = partial(reply, words, question, packs=packs, index=index, issuers=options.issuer, rule=options.rule)
-    first = ask(given=given)
-    if options.rule is None and not given:
-        first = with_demand_advice(first, words, question, packs)
-    judgement = first.finish()
-    if options.rule is None or options.format != "text" or not (sys.stdin.isatty() and sys.stdout.isatty()):
+    first_reply = ask(given=stated_answers)
+    if options.rule is None and not stated_answers:
+        first_reply = with_demand_advice(first_reply, words, question, packs)
+    judgement = first_reply.finish()
+    if options.rule is None or options.format != "text" or not _is_interactive():
         return judgement
     from supportable.advisor import Advice
     from supportable.cli.interview import Dialogue
 
-    def advise(answers: Answers) -> Advice:
-        made = ask(given={**given, **answers}).finish() if answers else judgement
-        assert made.answer is not None
-        return Advice(made.answer, made, {**given, **answers})
+    def advise(typed_answers: Answers) -> Advice:
+        answers = {**stated_answers, **typed_answers}
+        latest = ask(given=answers).finish() if typed_answers else judgement
+        assert latest.answer is not None
+        return Advice(latest.answer, latest, answers)
 
     judgement = Dialogue(advise, write=print_report, read_line=read_line).run(width()).judgement
     print_report("\n")
     return judgement
 
 
-def _answers(written: list[str]) -> Answers:
-    wrong = [text for text in written if "=" not in text]
-    if wrong:
-        raise UsageError(f"`{wrong[0]}` is not an answer", None, "write FIELD=VALUE, such as `--answer cluster.fencing_enabled=no`")
-    return {field.strip(): value.strip() or None for field, _, value in (text.partition("=") for text in written)}
+def _parse_answers(written: list[str]) -> Answers:
+    """Parse the values of `--answer`. An empty value means "don't know".
+
+    >>> _parse_answers(["cluster.fencing_enabled = no", "nodes="])
+    {'cluster.fencing_enabled': 'no', 'nodes': None}
+    """
+    answers: dict[str, str | None] = {}
+    for text in written:
+        field, equals, value = text.partition("=")
+        if not equals:
+            raise UsageError(f"`{text}` is not an answer", None, "write FIELD=VALUE, such as `--answer cluster.fencing_enabled=no`")
+        answers[field.strip()] = value.strip() or None
+    return answers
 
 
 def _how_to_answer(judgement: Judgement, options: argparse.Namespace) -> str:
-    """Return how to answer the questions that are left on the command line."""
+    """Return an `--answer FIELD=VALUE` line for each open question, with its usual values."""
     from supportable.ask.follow_up.next_question import questions_left
     from supportable.pages.words import wrap_lines
 
+    if not judgement.answer:
+        return ""
     lines = []
-    for question in questions_left(judgement.answer, judgement, _answers(options.answer)) if judgement.answer else ():
+    for question in questions_left(judgement.answer, judgement, _parse_answers(options.answer)):
         values = dict.fromkeys(choice.facts[question.field] for choice in question.choices if question.field in choice.facts)
         usual = [{True: "yes", False: "no"}[value] if isinstance(value, bool) else str(value) for value in values]
         shown = usual if len(usual) <= CHOICES_MAX + 1 else [*usual[: CHOICES_MAX - 1], "...", usual[-1]]
@@ -206,7 +245,7 @@ def _how_to_answer(judgement: Judgement, options: argparse.Namespace) -> str:
     return "\n".join(["", "  To answer, repeat the command with:", *lines, ""]) if lines else ""
 
 
-def _keep(judgement: Judgement, file: Path) -> None:
+def _save_facts(judgement: Judgement, file: Path) -> None:
     """Save the recognised facts to a new file."""
     from supportable.ask.starter_file.writing import questions_for_file, start_file
     from supportable.evidence.separating.deployment_names import name_after_file
@@ -219,14 +258,14 @@ def _keep(judgement: Judgement, file: Path) -> None:
 
 def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:
     """Ask questions one at a time at a terminal; return the result and the file that stores the answers."""
-    if not (sys.stdin.isatty() and sys.stdout.isatty()):
+    if not _is_interactive():
         raise UsageError("no question given", None, 'add the question: supportable ask "RHEL 9 HA cluster on VMware"')
     from supportable.advisor import Advisor
     from supportable.cli.interview import Interview
 
     question = question_of(options)
     advisor = Advisor(packs=question.packs)
-    file = _place(options.keep)
+    file = _choose_answers_file(options.keep)
     interview = Interview(
         lambda known, answers: advisor.check(known, answers=answers, as_of=question.as_of, known=question.known, issuers=options.issuer),
         file,
@@ -238,9 +277,10 @@ def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:
     return judgement, interview.file
 
 
-def _place(named: str | None) -> Path:
+def _choose_answers_file(named: str | None) -> Path:
     """Return the file for the answers: the one named, `cluster.yaml`, or the next free name if the user declines to resume that."""
     file = Path(named or "cluster.yaml")
-    if named is None and file.exists() and read_line(f"{file} already exists. Continue with it? [yes/no] ").strip().lower() in ("n", "no"):
-        return free_name(file)
-    return file
+    if named is not None or not file.exists():
+        return file
+    typed = read_line(f"{file} already exists. Continue with it? [yes/no] ").strip().lower()
+    return free_name(file) if typed in ("n", "no") else file

@@ -1,5 +1,10 @@
-"""The `supportable case` commands that open, show, verify and transfer cases.
+"""The table of the `supportable case` commands, and those of them that open, show, verify and transfer cases.
 
+A *case* is the log of one support issue: the system, the vendor whose support is asked, and numbered events such as "support asked us to
+remove Veeam". From the vendor's policy follow the *duties*: what each party must, may and must not do now. `case open` starts a case in the
+*store* (a file or a PostgreSQL database), the commands in `case_entries` add to it, and `case next` shows the duties.
+
+Each command is a pair of functions: `_NAME_arguments` declares its options, and `_NAME` runs it and returns the exit code.
 Times are entered and shown in the local time zone, and stored in UTC.
 """
 
@@ -111,7 +116,7 @@ def _open(options: argparse.Namespace) -> int:
     if options.priority:
         require_choice(options.priority, PRIORITIES, "priority")
     opening = Opening(
-        paths=_system(options.paths, question),
+        paths=_read_system_with_notes(options.paths, question),
         issue=options.issue,
         question=question,
         related=options.related,
@@ -125,25 +130,28 @@ def _open(options: argparse.Namespace) -> int:
     )
     files, contents = read_attached(options)
     with open_store(options) as store:
-        before = store.cases()
+        earlier_cases = store.cases()
         case = casework.open_case(store, opening, moment_now, EntryDetails(person(options.person), files), contents)
     print_report(report_in(options).opened(case))
-    about = {"title": case.opening["title"], "deployment": case.deployment.name, "status": "open"}
-    for row in before:
-        if about.items() <= row.summary.items():
+    duplicate_summary = {"title": case.opening["title"], "deployment": case.deployment.name, "status": "open"}
+    for row in earlier_cases:
+        if duplicate_summary.items() <= row.summary.items():
             print_note(f"case `{row.case}` is already open for the same issue and deployment")
     return MET
 
 
-def _system(given: list[str], question: PolicyQuery) -> Reading:
+def _read_system_with_notes(given: list[str], question: PolicyQuery) -> Reading:
     reading = system_given(given, question)
     note_unknown_cluster(reading)
-    if is_description(given) and (unread := [words.words for words in reading.deployment.words if not words.fields]):
-        print_note(f"not recognised: {', '.join(unread)}")
+    if is_description(given):
+        unrecognised = [phrase.words for phrase in reading.deployment.words if not phrase.fields]
+        if unrecognised:
+            print_note(f"not recognised: {', '.join(unrecognised)}")
     return reading
 
 
 def _suspects(options: argparse.Namespace) -> tuple[Component | str, ...]:
+    """Return the suspected third-party products: their names, or the one product that `--kind` and `--maker` describe."""
     if not (options.kind or options.maker):
         return tuple(options.suspects)
     if len(options.suspects) > 1:
@@ -211,9 +219,9 @@ def _conduct(options: argparse.Namespace) -> int:
     until = parse_date(options.as_of) if options.as_of else today()
     with open_store(options) as store:
         case = load(store, options)
-    found = case.conduct(until)
-    print_report(report_in(options).conduct(case, found, until))
-    return NOT_MET if found else MET
+    problems = case.conduct(until)
+    print_report(report_in(options).conduct(case, problems, until))
+    return NOT_MET if problems else MET
 
 
 def _rehearse_arguments(parser: argparse.ArgumentParser) -> None:
@@ -229,7 +237,7 @@ def _rehearse(options: argparse.Namespace) -> int:
         rehearsed = rehearsal_setup.rehearse_case(load_instead_of_file(options.paths[0], options))
     else:
         question = question_of(options)
-        system = _system(options.paths, question) if is_description(options.paths) else options.paths
+        system = _read_system_with_notes(options.paths, question) if is_description(options.paths) else options.paths
         rehearsed = rehearsal_setup.rehearse_evidence(system, question, options.issuer, options.component)
     print_report(report.rehearsal(rehearsed))
     return MET
@@ -243,11 +251,11 @@ def _verify_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _verify(options: argparse.Namespace) -> int:
     with open_store(options) as store:
-        found = casework.verify_case(store, options.case, options.receipt, cache())
-        if not found.problems:
+        verification = casework.verify_case(store, options.case, options.receipt, cache())
+        if not verification.problems:
             _note_secrets(store, options.case)
-    print_report(report_in(options).verified(found, bool(options.receipt)))
-    return FAILED if found.problems else MET
+    print_report(report_in(options).verified(verification, bool(options.receipt)))
+    return FAILED if verification.problems else MET
 
 
 def _note_secrets(store: casework.CaseStore, name: str) -> None:
@@ -281,14 +289,14 @@ def _import_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _import(options: argparse.Namespace) -> int:
     with open_store(options) as store:
-        found = casework.import_case(store, Path(options.file), cache())
-    if found.was_there:
-        was = "already exists with the same events"
-    elif found.before:
-        was = f"updated with the events after event {found.before}"
+        imported = casework.import_case(store, Path(options.file), cache())
+    if imported.was_there:
+        outcome = "already exists with the same events"
+    elif imported.before:
+        outcome = f"updated with the events after event {imported.before}"
     else:
-        was = "imported"
-    print_report(f"{found.case}: {was} ({counted(found.number, 'event')})\n")
+        outcome = "imported"
+    print_report(f"{imported.case}: {outcome} ({counted(imported.number, 'event')})\n")
     return MET
 
 
@@ -309,20 +317,28 @@ def _packet_arguments(parser: argparse.ArgumentParser) -> None:
 def _packet(options: argparse.Namespace) -> int:
     if options.mapping and options.keep_names:
         raise UsageError("`--mapping` cannot be used with `--keep-names`", None, "omit one of them")
-    output, mapping = Path(options.output), Path(options.mapping) if options.mapping else None
-    packets.check_places([output, *([mapping] if mapping else [])], options.force)
+    output = Path(options.output)
+    mapping = Path(options.mapping) if options.mapping else None
+    packets.check_places([output, mapping] if mapping else [output], options.force)
     with open_store(options) as store:
-        case = load(store, options)
-        views = (case, *(case.about(component) for component in case.components))
-        case = next((view for view in views if resolve_party(view, options.to) in packets.RECIPIENTS), case)
+        case = _about_recipient(load(store, options), options.to)
         recipient = resolve_party(case, options.to)
         require_choice(recipient, packets.RECIPIENTS, "packet recipient")
-        made = packets.packet(store, case, recipient, options.keep_names, cache())
-    packets.save(made, output, mapping, options.force)
-    print_report(packets.describe(made, options.output, options.format))
+        packet = packets.packet(store, case, recipient, options.keep_names, cache())
+    packets.save(packet, output, mapping, options.force)
+    print_report(packets.describe(packet, options.output, options.format))
     for line in missing_issue(case):
         print_note(line)
     return MET
+
+
+def _about_recipient(case: casework.CaseFile, recipient: str) -> casework.CaseFile:
+    """Return the case as it concerns the recipient, who may be the vendor of another component than the one in question."""
+    views = (case, *(case.about(component) for component in case.components))
+    for view in views:
+        if resolve_party(view, recipient) in packets.RECIPIENTS:
+            return view
+    return case
 
 
 def _files_arguments(parser: argparse.ArgumentParser) -> None:
@@ -334,12 +350,14 @@ def _files_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _files(options: argparse.Namespace) -> int:
     with open_store(options) as store:
-        found = files_of(load(store, options))
+        digests = files_of(load(store, options))
         _note_secrets(store, options.case)
-        wanted = [(Path(options.output) / name, store.content(digest)) for name, digest in found.items()] if options.output else []
-    if wanted:
+        to_save = []
+        if options.output:
+            to_save = [(Path(options.output) / name, store.content(digest)) for name, digest in digests.items()]
+    if to_save:
         Path(options.output).mkdir(parents=True, exist_ok=True)
-        check_places([path for path, _ in wanted], options.force)
-        save_files(wanted, options.force)
-    print_report("".join(f"{name}\n" for name in found) or f"{options.case}: no files\n")
+        check_places([path for path, _ in to_save], options.force)
+        save_files(to_save, options.force)
+    print_report("".join(f"{name}\n" for name in digests) or f"{options.case}: no files\n")
     return MET

@@ -1,4 +1,13 @@
-"""`supportable case advise`: may support make this demand? It needs no case, and stores one only with `--open`."""
+"""`supportable case advise`: may the vendor's support make this demand? It needs no case, and stores one only with `--open`.
+
+A *demand* is what support asks of the customer, such as to remove a third-party product (the *component*). There are two kinds of output:
+the *advice* on one demand, with a reply to send, and the *table* of all kinds of demand, in which each row (a *ruling*) says whether the
+vendor's policy allows that kind. The first of these that fits decides:
+
+1. SYSTEM is the id of a case: the table of that case.
+2. `--demand remove` names the demand, or the description clearly has one ("They told us to remove Veeam."): the advice.
+3. Otherwise the table, in which the user finds the demand. If the words only suggest a demand, the JSON also has that guess.
+"""
 
 from __future__ import annotations
 
@@ -69,7 +78,7 @@ def _arguments(parser: argparse.ArgumentParser) -> None:
     store_arguments(parser, PLAIN)
 
 
-class _Given(NamedTuple):
+class _Subject(NamedTuple):
     """What the options, the description and the mail say that the advice is about."""
 
     reading: Reading
@@ -84,7 +93,7 @@ def _advise(options: argparse.Namespace) -> int:
     from supportable.ask.demands.whole_text import read_whole_demand
     from supportable.case.advice.advice import UnknownDemandError
 
-    _check(options)
+    _check_options(options)
     if may_name_case(options.system):
         return _advise_in_case(options)
     mail = _read_mail(Path(options.mail), options.demand) if options.mail else None
@@ -94,6 +103,7 @@ def _advise(options: argparse.Namespace) -> int:
     try:
         reading, advice = _advice_on(demand, options, mail)
     except UsageError as error:
+        # A wrong `--demand` is a usage error, unless it is several words: then the table helps to find the kind that they mean.
         has_free_words = isinstance(error, UnknownDemandError) and len(demand.split()) > 1
         if options.demand and not has_free_words:
             raise
@@ -130,9 +140,12 @@ def _show_advice(options: argparse.Namespace, mail: MailFacts | None, reading: R
     from supportable.case.advice.opening import open_case_from
 
     note_unknown_cluster(reading)
-    document = {"advice": advice_forms.plain(advice), **({"mail": mail.plain()} if mail else {})}
+    document: dict[str, Any] = {"advice": advice_forms.plain(advice)}
+    if mail:
+        document["mail"] = mail.plain()
     lines = advice_forms.as_text(advice, width(), mail, full=options.full).splitlines()
     case = None
+    # With `choices`, the user must first say which product or vendor is meant.
     if options.open and not advice.choices:
         opening = casework.Opening(reading, options.issue, question_of(options), name=options.name)
         if mail:
@@ -145,7 +158,11 @@ def _show_advice(options: argparse.Namespace, mail: MailFacts | None, reading: R
 
 
 def _answer_without_kind(options: argparse.Namespace, mail: MailFacts | None) -> int:
-    """Show the table. Of a half-read sentence, programs also get the likeliest ruling, and a case gets the words."""
+    """Show the table, because the kind of demand is not certain.
+
+    If the words suggest a demand, the JSON also has the advice for that guess, without a reply. `--open` then records the words as a note
+    in the new case, and no demand.
+    """
     from supportable.ask.demands.questions import demand_reported
     from supportable.ask.demands.whole_text import split_report
     from supportable.case.advice import advice_forms, table_forms
@@ -154,8 +171,9 @@ def _answer_without_kind(options: argparse.Namespace, mail: MailFacts | None) ->
     text = _description(options)
     guess = demand_reported(text)
     if guess is None:
-        error = UsageError("what did support tell you?", hint=f"add `--demand KIND`: {_KINDS}")
-        return _show_table(options, mail, None if mail and not options.open else error)
+        if mail and not options.open:
+            return _show_table(options, mail, None)
+        return _show_table(options, mail, UsageError("what did support tell you?", hint=f"add `--demand KIND`: {_KINDS}"))
     if options.format == "text" and not options.open:
         return _show_table(options, mail, None)
     try:
@@ -175,20 +193,23 @@ def _answer_without_kind(options: argparse.Namespace, mail: MailFacts | None) ->
 
 
 def _show_table(options: argparse.Namespace, mail: MailFacts | None, error: UsageError | None) -> int:
-    """Print the table. It is an answer for a reader; whoever needs `advice` or a case gets the `error` too."""
+    """Print the table. `error` says why there is no advice; it is raised afterwards for JSON and `--open`, which need the advice."""
     from supportable.case.advice import advice_forms, table_forms
 
-    document: dict[str, Any] = {**({"mail": mail.plain()} if mail else {}), "advice": None, "rulings": [], "choices": []}
+    document: dict[str, Any] = {"mail": mail.plain()} if mail else {}
+    document |= {"advice": None, "rulings": [], "choices": []}
     lines = [*advice_forms.mail_lines(mail, width()), ""] if mail else []
     try:
-        _, table, shown = _make_table(options, mail)
-    except SupportableError as lack:
+        _, table, table_lines = _make_table(options, mail)
+    except SupportableError as failure:
+        # What was read from a mail is shown even if the mail does not tell the system.
         if mail is None:
             raise
-        lines += wrap_lines(printable(f"There is no advice yet: {lack.message}; {lack.hint or 'give the system too'}."), width(), 0, 2)
+        sentence = f"There is no advice yet: {failure.message}; {failure.hint or 'give the system too'}."
+        lines += wrap_lines(printable(sentence), width(), 0, 2)
     else:
         document |= table_forms.plain(table)
-        lines += shown
+        lines += table_lines
     _print(options, document, lines)
     if error and (options.open or options.format == "json"):
         raise error
@@ -204,31 +225,34 @@ def _make_table(options: argparse.Namespace, mail: MailFacts | None) -> tuple[Re
 
     question = question_of(options)
     packs = compiled_packs(question)
-    given = _read_given(options, mail, packs, for_table=True)
-    table = make_table(given.reading, question, packs, component=given.component, issuer=given.issuer, doubts=given.doubts)
-    note_unknown_cluster(given.reading)
+    subject = _read_subject(options, mail, packs, for_table=True)
+    table = make_table(subject.reading, question, packs, component=subject.component, issuer=subject.issuer, doubts=subject.doubts)
+    note_unknown_cluster(subject.reading)
     if options.demand or split_report(_description(options)).said:
         print_note("Find support's demand below.")
     lines = table_lines(table, width(), full=options.full)
     if table.choices:
-        return given.reading, table, lines
+        return subject.reading, table, lines
     if not options.open:
         lines += wrap_lines(printable(_offer_reply(table, options)), width())
     if not table.known and options.format == "text":
-        lines += ["", *render(_judge(given.reading, options), "text", width=width(), full=options.full).splitlines()]
-    return given.reading, table, lines
+        # No rule decides any row. The policy may still have rules on the subject that are not about demands.
+        lines += ["", *render(_judge(subject.reading, options), "text", width=width(), full=options.full).splitlines()]
+    return subject.reading, table, lines
 
 
 def _offer_reply(table: DemandTable, options: argparse.Namespace) -> str:
-    """Say which options lead from a row to its reply."""
+    """Return the sentence under the table that says which options give the reply to one of its rows."""
     from supportable.ask.demands.support_words import vendor_in
     from supportable.ask.demands.whole_text import split_report
 
     flags = ""
     if table.component and table.other_components and not options.component:
         flags += f" --component {shell_word(table.component.id)}"
-    if not options.issuer and vendor_in(split_report(_description(options)).said) not in ("", table.issuer):
-        flags += f" --issuer {table.issuer}"
+    if not options.issuer:
+        vendor_named = vendor_in(split_report(_description(options)).said)
+        if vendor_named not in ("", table.issuer):
+            flags += f" --issuer {table.issuer}"
     if table.known:
         offer = f"For a reply to send, add the word on the left, as in `--demand {table.known[0].demand}{flags}`."
     else:
@@ -237,7 +261,7 @@ def _offer_reply(table: DemandTable, options: argparse.Namespace) -> str:
 
 
 def _judge(reading: Reading, options: argparse.Namespace) -> Judgement:
-    """Return the reply of `ask` to a description, or else that of `check`. The policy may speak of what is no kind of demand."""
+    """Return the reply of `ask` to a description, or else that of `check`."""
     from supportable import checking
     from supportable.ask.reply import reply
     from supportable.search.index import index_for
@@ -249,7 +273,7 @@ def _judge(reading: Reading, options: argparse.Namespace) -> Judgement:
 
 
 def _description(options: argparse.Namespace) -> str:
-    """Return the words that may have the demand, or "" if the system is given as files or a mail has it."""
+    """Return the description of the system and the demand, without secrets; "" if SYSTEM is files, or there is a mail."""
     from supportable.evidence.names.typed_secrets import redact_typed
 
     if options.mail or not is_description(options.system):
@@ -263,7 +287,8 @@ def _component(options: argparse.Namespace) -> Component | str:
     return str(options.component)
 
 
-def _read_given(options: argparse.Namespace, mail: MailFacts | None, packs: Sequence[Compiled], *, for_table: bool = False) -> _Given:
+def _read_subject(options: argparse.Namespace, mail: MailFacts | None, packs: Sequence[Compiled], *, for_table: bool = False) -> _Subject:
+    """Read the system, the component and the vendor from the description, the files or the mail. The options take precedence."""
     from supportable.case.advice.advice_in_words import meant_in_mail, reading_of_mail
     from supportable.case.advice.choices import NO_DOUBTS
     from supportable.case.advice.reported import read_report
@@ -271,13 +296,13 @@ def _read_given(options: argparse.Namespace, mail: MailFacts | None, packs: Sequ
     question, component = question_of(options), _component(options)
     if text := _description(options):
         report = read_report(text, question, packs, options.issuer, for_table=for_table)
-        return _Given(report.reading, component or report.component, report.issuer, NO_DOUBTS)
+        return _Subject(report.reading, component or report.component, report.issuer, NO_DOUBTS)
     if mail is None:
-        return _Given(system_given(options.system, question), component, options.issuer, NO_DOUBTS)
+        return _Subject(system_given(options.system, question), component, options.issuer, NO_DOUBTS)
     reading = system_given(options.system, question) if options.system else reading_of_mail(mail, question)
     issuer = options.issuer or mail.issuer
     meant, doubts = meant_in_mail(mail, reading, question, packs, issuer, has_system=bool(options.system))
-    return _Given(reading, component or meant, issuer, doubts)
+    return _Subject(reading, component or meant, issuer, doubts)
 
 
 def _advice_on(demand: str, options: argparse.Namespace, mail: MailFacts | None) -> tuple[Reading, DemandAdvice]:
@@ -286,23 +311,24 @@ def _advice_on(demand: str, options: argparse.Namespace, mail: MailFacts | None)
 
     question = question_of(options)
     packs = compiled_packs(question)
-    given = _read_given(options, mail, packs)
+    subject = _read_subject(options, mail, packs)
+    only_suggested = mail.only_suggested if mail else is_suggestion(_description(options))
     advice = advise(
-        given.reading,
+        subject.reading,
         demand,
         question,
         packs,
-        component=given.component,
-        issuer=given.issuer,
+        component=subject.component,
+        issuer=subject.issuer,
         ticket=mail.ticket if mail else "",
-        doubts=given.doubts,
+        doubts=subject.doubts,
         only_disabling=bool(mail and mail.only_disabling),
-        only_suggested=mail.only_suggested if mail else is_suggestion(_description(options)),
+        only_suggested=only_suggested,
     )
-    return given.reading, advice
+    return subject.reading, advice
 
 
-def _check(options: argparse.Namespace) -> None:
+def _check_options(options: argparse.Namespace) -> None:
     require_choice(options.format, options.formats, "format of this command")
     if not (options.system or options.mail):
         example = 'supportable case advise "RHEL 9 Pacemaker cluster with Veeam" --demand remove'
@@ -324,11 +350,14 @@ def _read_mail(path: Path, demand: str) -> MailFacts:
 
 
 def _print(options: argparse.Namespace, document: Mapping[str, Any], lines: list[str], case: casework.CaseFile | None = None) -> None:
+    """Print `document` as JSON or `lines` as text, with the case that `--open` opened, if any."""
     if case is not None:
         document = {**document, "case": case_of(case)}
         lines = [*lines, "", *report_in(options).opened(case).splitlines(), *missing_issue(case)]
     elif options.open:
         document = {**document, "case": None}
         lines = [*lines, "No case was opened."]
-    as_json = options.format == "json"
-    print_report((json.dumps({"schema": SCHEMA, **document}, indent=2, ensure_ascii=False) if as_json else "\n".join(lines)) + "\n")
+    if options.format == "json":
+        print_report(json.dumps({"schema": SCHEMA, **document}, indent=2, ensure_ascii=False) + "\n")
+    else:
+        print_report("\n".join(lines) + "\n")

@@ -1,4 +1,11 @@
-"""The `supportable case` commands that add an entry. Each prints any compliance problems and the next step."""
+"""The `supportable case` commands that add an entry to a case, the log of one support issue.
+
+For example, `case act CASE customer remove-component` records that the customer removed the suspected third-party product (the
+*component*). Most commands then print where the entry breaks the vendor's policy, if it does, and the next step.
+
+Each command is a pair of functions: `_NAME_arguments` declares its options, and `_NAME` runs it. An entry has two times: `at` is when it is
+written, and `when` is when the thing happened, which the user may state with `--at`.
+"""
 
 from __future__ import annotations
 
@@ -78,7 +85,7 @@ def _add(options: argparse.Namespace, entry: Entry, at: str) -> int:
     files, contents = read_attached(options)
     with open_store(options) as store:
         case = casework.add(store, load(store, options), entry, at, contents, EntryDetails(person(options.person), files))
-    return _recorded(options, case)
+    return _print_recorded(options, case)
 
 
 def _record_arguments(parser: argparse.ArgumentParser) -> None:
@@ -99,23 +106,23 @@ def _record(options: argparse.Namespace) -> int:
             print_note(f"`--{option}` was ignored: it applies only to a record of an {kind}")
     at = now()
     when = moment(options.at, at)
-    shown = tuple(evidence.file_digest(Path(file)) for file in options.files if options.what == "attribution")
-    typed = TypedRecord(options.what, options.words, options.outcome or "", options.basis, options.text, shown)
-    return _add(options, make_record(typed, options.by, when, read_due=lambda text: _due(text, when)), at)
+    file_digests = tuple(evidence.file_digest(Path(file)) for file in options.files if options.what == "attribution")
+    typed = TypedRecord(options.what, options.words, options.outcome or "", options.basis, options.text, file_digests)
+    return _add(options, make_record(typed, options.by, when, read_due=lambda text: _parse_due_date(text, when)), at)
 
 
-def _due(text: str, when: str, *, ahead: bool = False) -> str:
+def _parse_due_date(text: str, when: str, *, ahead: bool = False) -> str:
     """Parse a due date ("" for none). A past date causes a warning, or an error if it must be `ahead`."""
-    agreed = local_time(when)[:10]
+    day_of_entry = local_time(when)[:10]
     until = parse_date(text, date.fromisoformat(today())) if text else ""
-    if until and until < agreed:
+    if until and until < day_of_entry:
         if ahead:
             raise UsageError(f"{until} is in the past", None, "specify a future date, or use `--at` to record when the request was made")
         print_note(f"{until} is in the past, so this is already overdue; use `supportable case correct` if that is a mistake")
     return until
 
 
-def _recorded(options: argparse.Namespace, case: CaseFile) -> int:
+def _print_recorded(options: argparse.Namespace, case: CaseFile) -> int:
     print_report(report_in(options).recorded(case, case.problems_of_last_entry(today())))
     return MET
 
@@ -156,7 +163,7 @@ def _refer(options: argparse.Namespace) -> int:
         case = casework.add_all(
             store, load(store, options), [*engaged, referral], at, contents, EntryDetails(person(options.person), files)
         )
-    return _recorded(options, case)
+    return _print_recorded(options, case)
 
 
 def _ask_arguments(parser: argparse.ArgumentParser) -> None:
@@ -173,7 +180,7 @@ def _ask_arguments(parser: argparse.ArgumentParser) -> None:
 def _ask(options: argparse.Namespace) -> int:
     at = now()
     when = moment(options.at, at)
-    until = _due(options.until, when, ahead=True)
+    until = _parse_due_date(options.until, when, ahead=True)
     return _add(options, Ask(options.party, options.text, options.by, when, until), at)
 
 
@@ -209,16 +216,16 @@ def _reply_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _reply(options: argparse.Namespace) -> int:
     at = now()
-    found = Reply(
+    reply = Reply(
         party=options.party,
         answer=options.answer,
         when=moment(options.at, at),
         number=options.number,
         engineer=options.engineer,
-        until=_due(options.until, moment(options.at, at)),
+        until=_parse_due_date(options.until, moment(options.at, at)),
         text=options.text,
     )
-    return _add(options, found, at)
+    return _add(options, reply, at)
 
 
 def _evidence_arguments(parser: argparse.ArgumentParser) -> None:
@@ -234,7 +241,7 @@ def _evidence_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _evidence(options: argparse.Namespace) -> int:
-    facts = [path for path in options.paths if "=" in path and not Path(path).exists()]
+    facts = [argument for argument in options.paths if _is_field_value(argument)]
     if 0 < len(facts) < len(options.paths):
         raise UsageError(
             "files and FIELD=VALUE cannot be combined", None, "run the command once for each; quote values that contain spaces"
@@ -242,15 +249,20 @@ def _evidence(options: argparse.Namespace) -> int:
     return _judge_again(options, lambda case: read_field_values(case.deployment, facts) if facts else options.paths)
 
 
-def _judge_again(options: argparse.Namespace, new: Callable[[CaseFile], Reading | list[str]], about: str = "") -> int:
+def _is_field_value(argument: str) -> bool:
+    return "=" in argument and not Path(argument).exists()
+
+
+def _judge_again(options: argparse.Namespace, new_evidence: Callable[[CaseFile], Reading | list[str]], component_id: str = "") -> int:
+    """Add evidence, check the system again, and print what changes. `new_evidence` gets the case, and returns facts or paths."""
     at = now()
     files, contents = read_attached(options)
     with open_store(options) as store:
         case = load(store, options)
-        case, found = evidence.judge_again(
+        case, comparison = evidence.judge_again(
             store,
             case,
-            new(case),
+            new_evidence(case),
             at=at,
             when=moment(options.at, at),
             by=options.by,
@@ -258,7 +270,7 @@ def _judge_again(options: argparse.Namespace, new: Callable[[CaseFile], Reading 
             beside=EntryDetails(person(options.person), files),
             contents=contents,
         )
-    print_report(report_in(options).compared(case.about(about), found))
+    print_report(report_in(options).compared(case.about(component_id), comparison))
     return MET
 
 
@@ -271,7 +283,7 @@ def _component_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def kind_arguments(parser: argparse.ArgumentParser) -> None:
-    """Add the options that describe a product unknown to the packs."""
+    """Add the options that describe a product which no policy pack knows."""
     parser.add_argument("--kind", metavar="KIND", default="", help="the kind of an unrecognised product: antivirus, storage-software, ...")
     parser.add_argument("--maker", metavar="NAME", default="", help="the vendor of that product")
 
@@ -284,12 +296,13 @@ def _component(options: argparse.Namespace) -> int:
         return MET
     component = component_given(options.name, options.kind, options.maker)
 
-    def added(case: CaseFile) -> Reading:
+    def read_component(case: CaseFile) -> Reading:
         reading = listing(case.deployment, [component])
+        # Called for its error: the component must be third-party for the vendor of the case.
         suspect_ids(with_reading(case.deployment, reading), case.opening["issuer"], [component])
         return reading
 
-    return _judge_again(options, added, component.id)
+    return _judge_again(options, read_component, component.id)
 
 
 def _correct_arguments(parser: argparse.ArgumentParser) -> None:
@@ -331,10 +344,10 @@ def _forget(options: argparse.Namespace) -> int:
     at = now()
     with open_store(options) as store:
         case = load(store, options)
-        removal, found = erasure.plan_erasure(case.log, options.events)
-        entry = Erase(found, options.why, options.by, moment(options.at, at))
+        removal, erased = erasure.plan_erasure(case.log, options.events)
+        entry = Erase(erased, options.why, options.by, moment(options.at, at))
         case = casework.forget(store, case, entry, at, removal, EntryDetails(person(options.person)))
-    return _recorded(options, case)
+    return _print_recorded(options, case)
 
 
 def _trial_arguments(parser: argparse.ArgumentParser) -> None:
@@ -363,22 +376,23 @@ def _trial_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _trial(options: argparse.Namespace) -> int:
+    """Record attempts to reproduce the issue, with the environment in which they ran."""
     at = now()
     when = moment(options.at, at)
     require_choice(options.role, ROLES, "role of an environment")
     require_choice(options.outcome, OUTCOMES, "outcome of a trial")
     files, contents = read_attached(options)
-    shown = tuple(evidence.file_digest(Path(file)) for file in options.files)
+    file_digests = tuple(evidence.file_digest(Path(file)) for file in options.files)
     with open_store(options) as store:
         case = load(store, options)
         system = system_given(options.paths, question_of(case.opening))
         vouched = bool(options.vouched_by)
         environment, evidence_files = evidence.judge_environment(case, store, system, options.environment, options.role, cache(), vouched)
-        tried = Try(environment, options.outcome, options.by, when, options.count, options.reason, shown, (), options.vouched_by)
-        first = [Record("goal", options.by, when, EVERY_TIME)] if options.every_time and case.ledger.goal != Goal(**EVERY_TIME) else []
-        case = casework.add_all(
-            store, case, [*first, tried], at, {**evidence_files, **contents}, EntryDetails(person(options.person), files)
-        )
+        trial = Try(environment, options.outcome, options.by, when, options.count, options.reason, file_digests, (), options.vouched_by)
+        entries: list[Entry] = [trial]
+        if options.every_time and case.ledger.goal != Goal(**EVERY_TIME):
+            entries.insert(0, Record("goal", options.by, when, EVERY_TIME))
+        case = casework.add_all(store, case, entries, at, {**evidence_files, **contents}, EntryDetails(person(options.person), files))
     print_report(report_in(options).reproduction(case, reproduction_of(case.ledger), case.ledger.has_goal))
     return MET
 

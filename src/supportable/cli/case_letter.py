@@ -1,4 +1,8 @@
-"""The `supportable case` commands that write letters and ticket fields. Nothing is sent."""
+"""The `supportable case` commands that write letters and ticket fields for a case, the log of one support issue. Nothing is sent.
+
+`case letter CASE` prints the letter that is *due*: the one that the log calls for, such as an objection to a demand of support. Reminders
+of what to record go to standard error, and the exit code is 10 if no letter is due. `case ticket CASE --for SYSTEM` prints JSON.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,7 @@ from supportable.case.duties.actions import PROVIDER, word_for
 from supportable.case.duties.components import find_version, list_version_fields
 from supportable.case.entries import word
 from supportable.case.letters.customer_occasions import ENGAGE
-from supportable.case.letters.letter_due import KINDS, OBJECTION, Choice, choose_letter
+from supportable.case.letters.letter_due import KINDS, OBJECTION, Choice, Due, choose_letter
 from supportable.case.log.proposals import propose_effort
 from supportable.case.output import ticket_fields
 from supportable.case.output.text import trial_hint
@@ -53,7 +57,8 @@ def _letter(options: argparse.Namespace) -> int:
     from supportable.case.letters.letter_parts import person_from
 
     output = Path(options.output) if options.output else None
-    options.format = options.format or _BY_ENDING.get(output.suffix.lower() if output else "", "text")
+    ending = output.suffix.lower() if output else ""
+    options.format = options.format or _BY_ENDING.get(ending, "text")
     if options.kind:
         require_choice(options.kind, KINDS, "kind of letter")
     sender, recipient = person_from(options.sender), person_from(options.to)
@@ -71,37 +76,45 @@ def _letter(options: argparse.Namespace) -> int:
         text = f"{case.id}: the {letter.due.title} was saved to {output}; nothing was sent\n"
     print_report(text)
     if options.format != "json":
-        for line in _remarks(case, choice):
+        remarks = _explain_no_letter(case, choice) if choice.due is None else _list_reminders(case, choice.due)
+        for line in remarks:
             print_note(line)
     return MET if letter else NOT_MET
 
 
-def _remarks(case: CaseFile, choice: Choice) -> Iterator[str]:
-    due = choice.due
-    if due is None:
-        yield f"{case.id}: {'that letter is not' if choice.others else 'no letter is'} due."
-        yield from (line for sentence in choice.not_yet for line in wrap_lines(sentence, width(), 2, 4))
-        if case.ledger.state.is_open:
-            yield f"Run `{case.command('next')}` to see what to record."
-        for other in choice.others:
-            about = f" --component {other.component.id}" * (len(case.components) > 1)
-            yield f"Due: the {other.title} (--kind {other.kind}{about})"
-    else:
-        if due.is_unrecorded_demand:
-            record = case.about(due.component).component_command("act", PROVIDER, word_for(PROVIDER, due.act, due.component))
-            yield f"Once it is sent, record it: {record}"
-        if due.kind == OBJECTION and (step := case.about(due.component).next_step()) and step.asks_for_grounds:
-            yield f"Before you send it, record whether support gave a ground: {case.about(due.component).component_command('next')}"
-        if due.kind == ENGAGE:
-            yield from _ask_for_version(case, due.component)
-            if not case.ledger.efforts:
-                yield f"To list what was tried: {case.command(*propose_effort('').command)}"
-        if due.asks_about_test(case):
-            advice, command = trial_hint(case)
-            yield from (*wrap_lines(f"When support answers: {advice}", width(), 0, 2), command)
-        yield from missing_issue(case)
-        if not case.ledger.about.ticket:
-            yield f"The case has no ticket number yet: {case.command('record', 'ticket', 'NUMBER')}"
+def _explain_no_letter(case: CaseFile, choice: Choice) -> Iterator[str]:
+    """Say what would make the letter due, and which other letters are due."""
+    yield f"{case.id}: {'that letter is not' if choice.others else 'no letter is'} due."
+    for sentence in choice.not_yet:
+        yield from wrap_lines(sentence, width(), 2, 4)
+    if case.ledger.state.is_open:
+        yield f"Run `{case.command('next')}` to see what to record."
+    for other in choice.others:
+        component_option = f" --component {other.component.id}" if len(case.components) > 1 else ""
+        yield f"Due: the {other.title} (--kind {other.kind}{component_option})"
+
+
+def _list_reminders(case: CaseFile, due: Due) -> Iterator[str]:
+    """Say what to record in the case before or after the letter is sent."""
+    if due.is_unrecorded_demand:
+        record = case.about(due.component).component_command("act", PROVIDER, word_for(PROVIDER, due.act, due.component))
+        yield f"Once it is sent, record it: {record}"
+    if due.kind == OBJECTION:
+        component_case = case.about(due.component)
+        step = component_case.next_step()
+        if step and step.asks_for_grounds:
+            yield f"Before you send it, record whether support gave a ground: {component_case.component_command('next')}"
+    if due.kind == ENGAGE:
+        yield from _ask_for_version(case, due.component)
+        if not case.ledger.efforts:
+            yield f"To list what was tried: {case.command(*propose_effort('').command)}"
+    if due.asks_about_test(case):
+        advice, command = trial_hint(case)
+        yield from wrap_lines(f"When support answers: {advice}", width(), 0, 2)
+        yield command
+    yield from missing_issue(case)
+    if not case.ledger.about.ticket:
+        yield f"The case has no ticket number yet: {case.command('record', 'ticket', 'NUMBER')}"
 
 
 def _ask_for_version(case: CaseFile, component: Component) -> Iterator[str]:
@@ -128,7 +141,8 @@ def _ticket(options: argparse.Namespace) -> int:
         case = load(store, options)
     print_report(ticket_fields.document(case, options.system, vars(options)))
     system = ticket_fields.SYSTEMS[options.system]
-    if lacking := [f"{what} (`{_option(name)}`)" for name, what in system.needs.items() if not getattr(options, name)]:
+    lacking = [f"{what} (`{_option(name)}`)" for name, what in system.needs.items() if not getattr(options, name)]
+    if lacking:
         print_note(f"{system.name} also needs {' and '.join(lacking)}")
     return MET
 

@@ -1,4 +1,9 @@
-"""Arguments and helpers shared by the commands for cases: the store, the author, times and report formats."""
+"""Arguments and helpers shared by the commands for cases: the store, the author, times and report formats.
+
+A *case* is the log of one support issue, and the *store* is the file or PostgreSQL database that holds the cases. A *component* is a
+third-party product that may cause the issue; a case can have several, and is shown for one at a time. A typical command does
+`with open_store(options) as store: case = load(store, options)`, and prints one of the reports of `report_in(options)`.
+"""
 
 from __future__ import annotations
 
@@ -95,7 +100,7 @@ def may_name_case(given: Sequence[str]) -> bool:
 
 
 def note_unknown_cluster(reading: Reading) -> None:
-    """Say that a case takes an unknown name for the cluster software."""
+    """Warn if the system names cluster software that is not known here, because a case then treats it as a third-party product."""
     if name := find_written_software(reading.deployment):
         print_note(printable(f"`{name}` is not known here, and was taken for third-party cluster software"))
 
@@ -110,6 +115,7 @@ def open_store(options: argparse.Namespace) -> Iterator[casework.CaseStore]:
     """Open the case store for the duration of the block."""
     require_choice(options.format, options.formats, "format of this command")
     store = casework.store_at(store_location(options))
+    # The commands that a report suggests repeat `--store`.
     store.option = options.store or ""
     try:
         yield store
@@ -128,7 +134,7 @@ def load(store: casework.CaseStore, options: argparse.Namespace) -> CaseFile:
 
 
 def load_instead_of_file(name: str, options: argparse.Namespace) -> CaseFile:
-    """Return the case that was named where evidence could stand too."""
+    """Load a case whose id was given for an argument that also takes files; the error for an unknown name mentions both."""
     with open_store(options) as store:
         try:
             return casework.load_case(store, name, cache()).about(options.component)
@@ -137,7 +143,7 @@ def load_instead_of_file(name: str, options: argparse.Namespace) -> CaseFile:
 
 
 def read_attached(options: argparse.Namespace) -> tuple[tuple[tuple[str, str], ...], dict[str, bytes]]:
-    """Read the files to attach, and name those that cannot be redacted."""
+    """Return the name and digest of each file to attach, and the contents by digest. Warn of files whose secrets cannot be removed."""
     files, contents = read_attachments(options.files)
     for warning in warn_of_unredacted(files, contents.__getitem__):
         print_note(warning)

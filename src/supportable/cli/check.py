@@ -1,4 +1,8 @@
-"""`supportable check`: its arguments, and the choice between one deployment, `--each` and `--change`."""
+"""`supportable check`: its arguments, and the choice between its modes.
+
+A *deployment* is one cluster or machine, read from the given files. `check cluster.yaml` says whether it is supported (`check_one`),
+`check --each a.yaml b.yaml` gives one line for each (`check_each`), and `--change` compares before and after a change (`check_change`).
+"""
 
 from __future__ import annotations
 
@@ -95,7 +99,8 @@ def _run(options: argparse.Namespace, outputs: Sequence[tuple[str, Path]]) -> in
     require_choice(options.require, _LEVELS, "level")
     require_choice(options.format, _FORMATS, "format")
     refuse_without_groups(options, {"--document": options.document, "--change": options.change})
-    if options.document and "jsonl" in (options.format, *dict(outputs)):
+    formats = {options.format} | {form for form, _ in outputs}
+    if options.document and "jsonl" in formats:
         raise UsageError("`jsonl` has only answers, and `--document` gives none", hint="use `--format json` for the strict verdicts")
 
     # Each mode is imported when it is used, so that `--help` and the other modes start fast.

@@ -1,4 +1,8 @@
-"""`supportable check --change`: compares a deployment before and after a change. The effect decides the exit code."""
+"""`supportable check --change`: compares a deployment before and after a change, such as a move to another release.
+
+The exit code follows the effect: 0 if support gets better or stays the same, 10 if it gets worse, and 11 if that is unknown.
+`ask` uses the same comparison for a question such as "Can I upgrade my Exchange 2019 DAG to Exchange SE?".
+"""
 
 from __future__ import annotations
 
@@ -51,11 +55,15 @@ def run_for_question(asked: AskedChange, options: argparse.Namespace, question: 
         return None
     _print(checked, options)
     afterwards = answer_meets(checked.judgement, "full", accept_assumptions=options.accept_assumptions)
-    return MET if options.exit_zero else EXIT_CODES[checked.effect] or exit_code(afterwards)
+    if options.exit_zero:
+        return MET
+    code_of_effect = EXIT_CODES[checked.effect]
+    return exit_code(afterwards) if code_of_effect == MET else code_of_effect
 
 
 def _compare(reading: Reading, changes: Sequence[str], options: argparse.Namespace, question: PolicyQuery) -> CheckedChange:
-    # A waiver may be for any clause, and an aside may be about any release.
+    # Usually only the policy packs that concern the deployment are loaded. But a waiver (a vendor's written exception) may be for any
+    # rule, and an aside (such as a line about a server outside the cluster) may be about any release.
     needs_all = bool(reading.waivers) or reading.asides != NO_ASIDES
     cache = Cache(question.cache)
 

@@ -1,4 +1,9 @@
-"""The gate on several systems, with one line for each: `check --each`, and `check FOLDER --fail-on`."""
+"""Checks several systems, with one line for each: `check --each *.yaml`, and `check FOLDER --fail-on GROUP`.
+
+This is the form for CI and pre-commit. A system *passes* if a check of it alone would exit with 0. The exit code is 1 if any system could
+not be checked, and otherwise that of the worst one. A summary on standard error counts the systems by *group*, which is their urgency:
+Act now, Ends soon, Unknown or Fine. Files of *waivers*, a vendor's written exceptions to its rules, apply to the systems in their folder.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +54,8 @@ def run(options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outp
     # One system gets its whole report. Only reading a path tells how many it has.
     only_reading = None
     reports = {form for form, _ in outputs} | ({options.format} - {"text"})
-    if len(inputs) == 1 and (options.report_wrong or reports - {"sarif", "jsonl"}):
+    wants_whole_report = options.report_wrong or reports - {"sarif", "jsonl"}
+    if len(inputs) == 1 and wants_whole_report:
         try:
             only_reading = read_for_gate(inputs[0].files)
             if not only_reading.systems:
@@ -74,7 +80,7 @@ def run(options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outp
 
 
 def run_on_reading(reading: Reading, options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outputs) -> int:
-    """Do the same for paths that were read together, and have several systems."""
+    """Like `run`, for paths that were already read together and turned out to hold several systems."""
     checked = _start_list(options, query, outputs)
     checked.check(join_paths(options.paths), reading)
     _write_reports(checked, options, outputs)
@@ -106,7 +112,9 @@ def _write_reports(checked: SystemList, options: argparse.Namespace, outputs: ch
 
 
 def _list_not_passed(checked: SystemList, options: argparse.Namespace) -> list[CheckedSystem]:
-    return [] if options.exit_zero else [system for system in checked.sort_by_urgency() if system.result is not GateResult.MET]
+    if options.exit_zero:
+        return []
+    return [system for system in checked.sort_by_urgency() if system.result is not GateResult.MET]
 
 
 def _conclude(checked: SystemList, options: argparse.Namespace) -> int:
@@ -117,7 +125,8 @@ def _conclude(checked: SystemList, options: argparse.Namespace) -> int:
     note_unknown_passed(options, _count_groups([system for system in checked.systems if system.result is GateResult.MET]))
     if checked.errors:
         return FAILED
-    return exit_code(min((system.result for system in not_passed), key=_WORST_FIRST.index, default=GateResult.MET))
+    worst = min((system.result for system in not_passed), key=_WORST_FIRST.index, default=GateResult.MET)
+    return exit_code(worst)
 
 
 def _count_groups(systems: Sequence[CheckedSystem]) -> Counter[Group]:
@@ -125,13 +134,19 @@ def _count_groups(systems: Sequence[CheckedSystem]) -> Counter[Group]:
 
 
 def _note_unused_waivers(paths: Sequence[str], waivers: Sequence[str], not_passed: Sequence[Sequence[str]]) -> None:
-    """Say how to apply the named waiver files that cover nothing, and the others beside a deployment that did not pass."""
+    """Name the waiver files that had no effect: given ones that cover no deployment, and others that lie beside a failing one.
+
+    `not_passed` has the files of each system that did not pass.
+    """
     sys.stdout.flush()
     for file in waivers:
         if not any(covers(file, path) for path in paths):
             print_note(f"{printable(file)}: waivers not applied. They cover only the deployments in the same folder or below it.")
     one_per_folder = {Path(files[0]).parent: files for files in not_passed}
-    for file in dict.fromkeys(file for files in one_per_folder.values() for file in unnamed_beside(files[0], [*waivers, *files])):
+    unnamed = []
+    for files in one_per_folder.values():
+        unnamed += unnamed_beside(files[0], [*waivers, *files])
+    for file in dict.fromkeys(unnamed):
         print_note(f"{printable(file)}: waivers not applied. To apply them, add this file to the paths (in pre-commit, to `args`).")
 
 
@@ -139,15 +154,18 @@ def _summarise(checked: Sequence[CheckedSystem], not_passed: Sequence[CheckedSys
     """Count the groups, and say why the exit code is not 0."""
     groups = _count_groups(checked)
     sentences = [describe_urgency(groups)] if groups else []
-    assuming = _count_groups([system for system in not_passed if system.result is GateResult.UNDECIDED])[Group.FINE]
-    if len(not_passed) > assuming:
-        sentences.append(f"{len(not_passed) - assuming} did not pass.")
-    if assuming:
-        sentences.append(f"{assuming} {'is Fine, but rests' if assuming == 1 else 'are Fine, but rest'} on assumptions (exit code 11).")
+    undecided = [system for system in not_passed if system.result is GateResult.UNDECIDED]
+    fine_by_assumption = _count_groups(undecided)[Group.FINE]
+    if len(not_passed) > fine_by_assumption:
+        sentences.append(f"{len(not_passed) - fine_by_assumption} did not pass.")
+    if fine_by_assumption:
+        verbs = "is Fine, but rests" if fine_by_assumption == 1 else "are Fine, but rest"
+        sentences.append(f"{fine_by_assumption} {verbs} on assumptions (exit code 11).")
     if errors:
         sentences.append(f"{errors} could not be checked.")
     print_note(" ".join(sentences))
-    if assuming:
+    if fine_by_assumption:
         print_note("With `--fail-on unknown`, every Fine system passes, and all others fail.")
-    if files := next((system.files for system in not_passed if system.files), None):
-        print_note(f"For reasons and fixes, check each alone: {spell_command('check', files, options)}")
+    with_own_files = [system for system in not_passed if system.files]
+    if with_own_files:
+        print_note(f"For reasons and fixes, check each alone: {spell_command('check', with_own_files[0].files, options)}")

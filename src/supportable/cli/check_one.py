@@ -1,4 +1,8 @@
-"""`supportable check` for one deployment."""
+"""`supportable check` for one deployment (a cluster or a machine), as in `check cluster.yaml -o report.html`.
+
+It gets the facts that were read from the files (a `Reading`), applies the vendors' rules to them (a `Judgement`), and writes the reports.
+If the files turn out to describe several systems, nothing is judged, and an overview from `check_several` replaces the report.
+"""
 
 from __future__ import annotations
 
@@ -37,24 +41,24 @@ def run(paths: Sequence[str], reading: Reading, options: argparse.Namespace, que
 
     formats = {options.format} | {form for form, _ in outputs}
     if "text" in formats and not options.full:
-        # With `--document` there are only strict verdicts so far, and the short text needs an answer.
+        # With `--document` there is only each vendor's strict result so far. The short text needs the overall answer.
         judgement = add_answer_by_documents(judgement, query)
-    lists = {}
+    overviews = {}
     if judgement.empty and (reading.has_several_clusters or reading.inventories):
         from supportable.cli.check_several import render_overviews
 
-        lists = render_overviews(paths, reading, formats, options, query)
+        overviews = render_overviews(paths, reading, formats, options, query)
     if options.report_wrong:
         _write_wrong_answer(judgement, options.report_wrong)
     for form, path in outputs:
         from supportable.files.save import save_text
 
         # The text of an overview is for the terminal, with its colours.
-        is_list = form in lists and form != "text"
-        save_text(path, lists[form] if is_list else _render_report(judgement, result, form, paths, full=options.full))
+        use_overview = form in overviews and form != "text"
+        save_text(path, overviews[form] if use_overview else _render_report(judgement, result, form, paths, full=options.full))
 
-    if options.format in lists:
-        print_report(lists[options.format])
+    if options.format in overviews:
+        print_report(overviews[options.format])
     elif options.quiet and options.format != "jsonl":
         print_report(one_line(judgement))
     elif options.format == "text":
@@ -74,7 +78,7 @@ def _write_wrong_answer(judgement: Judgement, file: str) -> None:
 
 
 def _print_text(judgement: Judgement, paths: Sequence[str], options: argparse.Namespace) -> None:
-    """Print the report for the terminal. It alone repeats the paths as they were typed, in the commands that it suggests."""
+    """Print the report for the terminal. Only this report suggests commands with the paths as they were typed."""
     readers = [reader for _, reader in judgement.read]
     is_one_deployment_file = readers == ["deployment-file"] and len(paths) == 1 and Path(paths[0]).is_file()
     is_yaml = is_one_deployment_file and paths[0].endswith((".yaml", ".yml"))

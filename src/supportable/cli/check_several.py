@@ -1,4 +1,8 @@
-"""What `check` without a gate shows for input that is not of one system: the files of several clusters, or an inventory."""
+"""What a plain `check` shows for input that is not one system: the files of several clusters, or an inventory (a table of systems).
+
+The overview says what the input is, with a line for each cluster if they can be told apart, and which command checks it.
+With `--each` or `--fail-on`, `check_each` handles such input instead.
+"""
 
 from __future__ import annotations
 
@@ -16,31 +20,33 @@ from supportable.policy.question import PolicyQuery
 def render_overviews(
     paths: Sequence[str], reading: Reading, formats: Set[str], options: argparse.Namespace, query: PolicyQuery
 ) -> dict[str, str]:
-    """Return the reports that list the systems. The other formats say that nothing was checked, as the exit code does."""
-    given, reports = join_paths(paths), {}
-    listing = formats & {"jsonl", "markdown"}
-    checked = SystemList(listing, options, query)
-    if reading.systems and (listing or "text" in formats):
-        checked.check(given, reading)
-        reports = {form: checked.render(form) for form in listing}
+    """Return the overview by format. Formats that are missing here get the usual report, which says that nothing was checked."""
+    list_formats = formats & {"jsonl", "markdown"}
+    checked = SystemList(list_formats, options, query)
+    reports = {}
+    if reading.systems and (list_formats or "text" in formats):
+        checked.check(join_paths(paths), reading)
+        reports = {form: checked.render(form) for form in list_formats}
     return reports | {"text": _describe(paths, reading, checked, options)}
 
 
 def _describe(paths: Sequence[str], reading: Reading, checked: SystemList, options: argparse.Namespace) -> str:
     """Say what the input is and how to check it."""
     if not reading.has_several_clusters:
-        return "".join(f"{describe_inventory(name, paths)}\n" for name in reading.inventories[: 1 if options.quiet else None])
-    whole = join_paths(paths).name
-    heading = f"{printable(whole) or 'The input'} describes more than one cluster"
+        inventories = reading.inventories[:1] if options.quiet else reading.inventories
+        return "".join(f"{describe_inventory(name, paths)}\n" for name in inventories)
+    only_path = join_paths(paths).name  # Empty if there are several paths.
+    heading = f"{printable(only_path) or 'The input'} describes more than one cluster"
     if options.quiet:
         return f"{heading}: use `supportable check --each`\n"
     if checked.systems:
-        return f"{heading}:\n\n{checked.render_lines(colour=colour())}\n{printable(_advise(checked, whole, options))}\n"
+        return f"{heading}:\n\n{checked.render_lines(colour=colour())}\n{printable(_suggest_command(checked, only_path, options))}\n"
+    # The clusters' files could not be told apart. The first unread entry says so.
     return "\n".join(wrap_lines(f"Not checked: {printable(reading.unread[0].reason)}.", width(), 0, 2)) + "\n"
 
 
-def _advise(checked: SystemList, whole: str, options: argparse.Namespace) -> str:
+def _suggest_command(checked: SystemList, only_path: str, options: argparse.Namespace) -> str:
     if all(system.files for system in checked.systems):
         return f"For reasons and fixes, check each alone: {spell_command('check', checked.sort_by_urgency()[0].files, options)}"
-    first = "" if whole else ", put the files in one folder"
-    return f"For reasons and fixes{first}: {spell_command('check --each', [whole or 'FOLDER'], options)}"
+    first = "" if only_path else ", put the files in one folder"
+    return f"For reasons and fixes{first}: {spell_command('check --each', [only_path or 'FOLDER'], options)}"

@@ -1,5 +1,9 @@
 """`supportable collect`: collect this node's evidence, and optionally send it to a team server.
 
+The evidence is the output of commands and the configuration files that describe a cluster. It is written, without secrets, to a *bundle*:
+an archive named `supportable-HOST-TIME.tar.gz`, which `supportable check` reads. Only Linux is collected directly. For Windows
+(`--windows`), a machine without Python (`--shell`) and a daily run (`--schedule`), the command prints a script instead.
+
 Exit codes: 0 everything on this machine was collected, 10 some items could not be, 3 no cluster service was found.
 """
 
@@ -57,13 +61,17 @@ def arguments(parser: argparse.ArgumentParser) -> None:
 def run(options: argparse.Namespace) -> int:
     """Collect on this machine, or print a script that does."""
     require_choice(options.format, ("text", "json"), "format")
-    limit_s = _limit(options.time_limit)
-    _check_sending(options)
+    limit_s = _parse_time_limit(options.time_limit)
+    _check_sending_options(options)
     if options.shell:
         print_report(_shell_script(options))
         return MET
-    if options.schedule or options.bundle:
-        print_report(_schedule(options) if options.schedule else _receipt(_sender(options)(Path(options.bundle)), options.format))
+    if options.schedule:
+        print_report(_schedule_script(options))
+        return MET
+    if options.bundle:
+        send = _make_sender(options)
+        print_report(_render_receipt(send(Path(options.bundle)), options.format))
         return MET
     if options.script is not None:
         if options.output or options.list or options.format != "text":
@@ -88,54 +96,71 @@ def run(options: argparse.Namespace) -> int:
 def _shell_script(options: argparse.Namespace) -> str:
     from supportable.evidence.collectors.shell import shell_script
 
-    if options.windows or options.list or options.script is not None or options.bundle or options.format != "text":
+    prints_something_else = options.windows or options.list or options.script is not None
+    if prints_something_else or options.bundle or options.format != "text":
         raise UsageError("`--shell` only prints the script for Linux", None, "write `supportable collect --shell > collect.sh`")
     if options.schedule:
-        return _schedule(options)
-    if options.output or options.login or options.time_limit or options.send:
+        return _schedule_script(options)
+    has_collecting_option = options.output or options.login or options.time_limit
+    if has_collecting_option or options.send:
         hint = "write `supportable collect --shell > collect.sh`, and give them to `sh collect.sh`; or add `--schedule`"
         raise UsageError("the script takes `-o`, `--login`, `--time-limit` and `--send` itself", None, hint)
     return shell_script()
 
 
 def _collect(options: argparse.Namespace, limit_s: float | None) -> int:
-    send = _sender(options) if options.send else None
+    send = _make_sender(options) if options.send else None
     host, when = platform.node() or "localhost", time.time()
     stamp = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(when))
     name = f"supportable-{host}-{stamp.replace('-', '').replace(':', '')}.tar.gz"
     with ExitStack() as stack:
-        place = options.output or (str(Path(stack.enter_context(TemporaryDirectory()), name)) if send else name)
+        place = options.output or name
+        if send and not options.output:
+            # A bundle that is only sent leaves no file behind.
+            place = str(Path(stack.enter_context(TemporaryDirectory()), name))
         collection = collect.collect(place, host, when, stamp, os.environ, limit_s, _show_progress, login=options.login)
         failed = collection.manifest.ended("failed", "timed-out", "not-permitted", "too-large")
         if send is None:
-            print_report(collect.report(collection, options.format, width(), os.geteuid() == 0))
+            is_root = os.geteuid() == 0
+            print_report(collect.report(collection, options.format, width(), is_root))
         else:
             for item in failed:
                 print_note(printable(f"not collected: {item.how}: {item.reason}"))
-            print_report(_receipt(send(Path(place)), options.format))
+            print_report(_render_receipt(send(Path(place)), options.format))
     if not collection.cluster:
         return NOTHING
     return NOT_MET if failed else MET
 
 
-def _check_sending(options: argparse.Namespace) -> None:
+def _check_sending_options(options: argparse.Namespace) -> None:
     if not options.send:
         if options.schedule or options.bundle or options.token_file:
             raise UsageError(
                 "`--schedule`, `--bundle` and `--token-file` need `--send`", None, "add `--send URL` with your server's address"
             )
-    elif options.list or options.script is not None:
+        return
+    if options.list or options.script is not None:
         raise UsageError("`--list` and `--script` only print, so there is nothing to send", None, "leave out `--send`")
-    elif options.schedule and options.bundle:
+    if options.schedule and options.bundle:
         raise UsageError("`--schedule` and `--bundle` cannot be used together", None, "a scheduled report collects a new bundle each time")
-    elif options.output and (options.schedule or options.bundle or not options.output.endswith((".tar.gz", ".zip"))):
-        raise UsageError("with `--send`, `-o` saves the new bundle as a .tar.gz or .zip", None, "leave out `-o`, or give such a file")
-    elif (options.windows or sys.platform == "win32") and not (options.schedule or options.bundle):
+    collects_now = not (options.schedule or options.bundle)
+    if options.output:
+        is_archive = options.output.endswith((".tar.gz", ".zip"))
+        if not (collects_now and is_archive):
+            raise UsageError("with `--send`, `-o` saves the new bundle as a .tar.gz or .zip", None, "leave out `-o`, or give such a file")
+    if collects_now and _is_for_windows(options):
         raise UsageError("on Windows a PowerShell script collects and sends", None, "add `--schedule` to print it")
 
 
-def _sender(options: argparse.Namespace) -> Callable[[Path], dict[str, str]]:
-    """Check the address and the token before anything is collected, and return a function that sends a bundle."""
+def _is_for_windows(options: argparse.Namespace) -> bool:
+    return bool(options.windows) or sys.platform == "win32"
+
+
+def _make_sender(options: argparse.Namespace) -> Callable[[Path], dict[str, str]]:
+    """Check the address and the token before anything is collected, and return a function that sends a bundle.
+
+    A token that *enrols* registers a new node: the server's receipt has the node's own token, which replaces it in the token file.
+    """
     from supportable.evidence.collectors import sending, token_files
 
     server, token = sending.server_of(options.send), token_files.read_token(options.token_file, os.environ)
@@ -160,7 +185,7 @@ def _sender(options: argparse.Namespace) -> Callable[[Path], dict[str, str]]:
     return send
 
 
-def _receipt(receipt: dict[str, str], form: str) -> str:
+def _render_receipt(receipt: dict[str, str], form: str) -> str:
     from supportable.evidence.collectors.sending import RESULTS
 
     if form == "json":
@@ -169,22 +194,26 @@ def _receipt(receipt: dict[str, str], form: str) -> str:
     return printable(f"Sent the evidence of {receipt['node']} for the deployment {receipt['deployment']}: {result}.") + "\n"
 
 
-def _schedule(options: argparse.Namespace) -> str:
+def _schedule_script(options: argparse.Namespace) -> str:
     from supportable.evidence.collectors import schedule, sending, token_files
     from supportable.files.installation import launch_command
 
     server = sending.server_of(options.send)
-    if options.windows or sys.platform == "win32":
+    if _is_for_windows(options):
         return schedule.windows_script(server, login=options.login)
-    token = Path(options.token_file or token_files.TOKEN_FILE).absolute()
-    more = [*(["--login"] if options.login else []), *([f"--time-limit={options.time_limit}"] if options.time_limit else [])]
-    given = [f"--send={server}", f"--token-file={token}", *more]
+    token_file = Path(options.token_file or token_files.TOKEN_FILE).absolute()
+    collect_options = [f"--send={server}", f"--token-file={token_file}"]
+    if options.login:
+        collect_options.append("--login")
+    if options.time_limit:
+        collect_options.append(f"--time-limit={options.time_limit}")
     if options.shell and options.time_limit and not options.time_limit.isdecimal():
         raise UsageError("the shell script takes its time limit in whole seconds", None, "write, for example, `--time-limit 10`")
-    return schedule.systemd_script(None if options.shell else [*launch_command(), "collect"], given, login=options.login)
+    command = None if options.shell else [*launch_command(), "collect"]
+    return schedule.systemd_script(command, collect_options, login=options.login)
 
 
-def _limit(text: str | None) -> float | None:
+def _parse_time_limit(text: str | None) -> float | None:
     if text is None:
         return None
     try:

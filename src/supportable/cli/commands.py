@@ -1,4 +1,7 @@
-"""The table of commands, dispatching, and the translation of errors into exit codes (docs/reference/command.md).
+"""The entry point: the table of commands, dispatching, and the translation of errors into exit codes (docs/reference/command.md).
+
+`supportable check cluster.yaml` runs the command `check`, and `supportable case open ...` the command `open` of the *group* `case`.
+A command's module is imported only when it is used, so that the program starts fast. `explain`, `facts` and `doctor` are defined here.
 
 Only the interfaces (`cli`, `serve`, `mcp`) print, read the clock or read the environment.
 """
@@ -92,7 +95,8 @@ def _dispatch(given: list[str]) -> int:
         from supportable.cli.completion import complete
 
         return complete(given[1:], command_table())
-    if given[:1] == ["help"] and given[1:2] and given[1] in {**_GROUPS, **top_commands()}:
+    has_help_topic = len(given) > 1 and given[0] == "help"
+    if has_help_topic and given[1] in {**_GROUPS, **top_commands()}:
         return _dispatch([*given[1:], "--help"])
     given = with_default_subcommand(given)
     if given and given[0] in _GROUPS:
@@ -101,9 +105,17 @@ def _dispatch(given: list[str]) -> int:
 
 
 def with_default_subcommand(given: Sequence[str]) -> list[str]:
-    """Return a command line with its default subcommand added: `serve` alone means `serve start`."""
-    starts = list(given[:1]) == ["serve"] and all(word.startswith("-") and word not in ("-h", "--help") for word in given[1:2])
-    return ["serve", "start", *given[1:]] if starts else list(given)
+    """Return a command line with its default subcommand added: `serve` alone means `serve start`.
+
+    >>> with_default_subcommand(["serve", "--port", "0"]), with_default_subcommand(["serve", "--help"])
+    (['serve', 'start', '--port', '0'], ['serve', '--help'])
+    """
+    if not given or given[0] != "serve":
+        return list(given)
+    rest = given[1:]
+    if rest and (not rest[0].startswith("-") or rest[0] in ("-h", "--help")):
+        return list(given)
+    return ["serve", "start", *rest]
 
 
 ABOUT = "Checks a cluster against its vendors' support policies: is it supported, what is wrong, and how to fix it."
@@ -235,7 +247,8 @@ def _facts(options: argparse.Namespace) -> int:
     packs = packs_of(options)
     if options.topics and (options.fields or options.why is not None):
         raise UsageError("`--topics` cannot be combined with `--fields` or `--why`", None, "use one of them")
-    require_choice(options.format, ("text", "json", *(["markdown"] if options.fields else [])), "format")
+    formats = ("text", "json", "markdown") if options.fields else ("text", "json")
+    require_choice(options.format, formats, "format")
     if options.topics:
         from supportable.files.cache import cache_folder
         from supportable.policy.load import whole_packs
@@ -250,9 +263,8 @@ def _facts(options: argparse.Namespace) -> int:
         return MET
     if not options.fields and not options.paths:
         raise UsageError("no evidence given", None, "specify a PATH, or use `--fields` to list the fields")
-    print_report(
-        fields_text(options.paths, options.format, width()) if options.fields else facts_text(options.paths, options.format, width())
-    )
+    render = fields_text if options.fields else facts_text
+    print_report(render(options.paths, options.format, width()))
     return MET
 
 

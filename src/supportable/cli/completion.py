@@ -95,6 +95,7 @@ def completions(words: Sequence[str], table: CommandTable) -> list[tuple[str, st
 
 
 def _candidates(before: Sequence[str], last: str, table: CommandTable) -> Iterator[tuple[str, str]]:
+    """Follow the words `before` the cursor through the group and the command, and yield what may come next."""
     if before[:1] == ["help"]:
         # `help case open` completes like `case open`, but `help --man` is an option of `help` itself.
         before = before if last.startswith("-") else before[1:]
@@ -112,12 +113,14 @@ def _candidates(before: Sequence[str], last: str, table: CommandTable) -> Iterat
 
 def _arguments(name: str, command: Command, before: Sequence[str], last: str) -> Iterator[tuple[str, str]]:
     """Yield the candidates after a command: values of the previous option, options, or identifiers such as rule ids."""
-    options = parser_of("", command)._option_string_actions
-    option = options.get(before[-1]) if before else None
-    if option is not None and option.nargs != 0:
-        yield from ((value, "") for value in _values(option))
+    options = parser_of("", command)._option_string_actions  # argparse has no public list of a parser's options.
+    previous_option = options.get(before[-1]) if before else None
+    if previous_option is not None and previous_option.nargs != 0:
+        yield from ((value, "") for value in _values(previous_option))
     elif last.startswith("-"):
-        yield from ((option, action.help or "") for option, action in options.items() if option.startswith("--"))
+        for spelling, action in options.items():
+            if spelling.startswith("--"):
+                yield spelling, action.help or ""
     elif name == "explain":
         yield from _clauses()
     elif name == "facts" and "--topics" in before:
@@ -140,11 +143,14 @@ def _values(option: argparse.Action) -> Sequence[str]:
         return list(table()["issuer"])
     if option.dest == "document":
         return sorted({document.id for pack in packs_today() for document in pack.documents})
-    listed = _LISTED.search(option.help or "") if option.metavar not in ("FILE", "PATH", "DIR", "DATE", "TEXT") else None
+    if option.metavar in ("FILE", "PATH", "DIR", "DATE", "TEXT"):
+        return []
+    listed = _LISTED.search(option.help or "")
     return re.split(r", | or ", listed[1].replace(" (default)", "")) if listed else []
 
 
 def _clauses() -> Iterator[tuple[str, str]]:
+    """Yield the id and the text of each rule."""
     from supportable.policy.engine.topics import with_all_topics
 
     yield from ((clause.id, clause.says) for pack in packs_today() for clause in with_all_topics(pack).clauses)

@@ -1,4 +1,4 @@
-"""`supportable doctor`: the installed libraries, packs and readers, and how to install what is missing."""
+"""`supportable doctor`: the installed libraries, policy packs and readers of files, and how to install what is missing."""
 
 from __future__ import annotations
 
@@ -15,15 +15,45 @@ from supportable.policy import packs as pack_store
 from supportable.policy.folders.installed_dates import dates_file
 from supportable.policy.folders.pack_files import pack_folders
 
+_EXTRAS = (
+    ("fleet", ("duckdb", "pyarrow", "numpy"), "`supportable fleet`"),
+    ("serve", ("starlette", "uvicorn", "python_multipart", "psutil"), "`supportable serve`"),
+    ("mcp", ("mcp", "mcp_types"), "`supportable mcp`"),
+    ("feed", ("tuf", "cryptography"), "`supportable policy publish`, and `policy update` from a signed feed"),
+    ("fetch", ("trafilatura", "protego"), "`supportable policy freshness --fetch`"),
+    ("spark", ("pyspark", "grpc"), "`supportable fleet check --engine spark` (`--remote` alone needs no Java)"),
+    ("server", ("psycopg",), "cases in PostgreSQL: `supportable case ... --store postgresql://...`"),
+    ("vectors", ("onnxruntime", "tokenizers", "numpy"), "search by meaning, with the model in SUPPORTABLE_VECTORS"),
+    ("plan", ("pysat",), "a solver that speeds up difficult cases of `supportable plan`"),
+)
+"""Each optional part of the package: its name for `pip`, the modules that it needs, and what it is for."""
+
 
 def doctor(cache: Path | None, updates: Sequence[Path] = ()) -> tuple[str, bool]:
     """Return the report, and whether the core works; `updates` are the packs that `policy update` installed."""
     import platform
     import sys
-    from importlib.metadata import PackageNotFoundError, version
-    from importlib.util import find_spec
+    from importlib.metadata import version
 
-    lines = [f"supportable {version('supportable')}, Python {platform.python_version()} on {sys.platform}", "", "Core"]
+    lines = [f"supportable {version('supportable')}, Python {platform.python_version()} on {sys.platform}"]
+    core_lines, has_libraries = _check_core()
+    pack_lines, all_packs_load = _check_packs(updates)
+    lines += ["", "Core", *core_lines, "", "Packs", *pack_lines]
+    readers = [open_reader(module).READER for module in READERS]
+    lines += ["", "Readers", *(f"  {reader.name}: {reader.reads}" for reader in readers)]
+    lines += ["", "Extras", *_describe_extras(), "", "Cache"]
+    if cache:
+        lines.append("  on: compiled packs are stored in SUPPORTABLE_CACHE, or in your cache folder")
+    else:
+        lines.append("  off: included packs are prebuilt; others are compiled on every run")
+    return "\n".join(lines) + "\n", has_libraries and all_packs_load
+
+
+def _check_core() -> tuple[list[str], bool]:
+    """Return a line for each required library, and whether all are installed."""
+    from importlib.metadata import PackageNotFoundError, version
+
+    lines = []
     healthy = True
     for package in ("PyYAML", "Jinja2"):
         try:
@@ -34,7 +64,13 @@ def doctor(cache: Path | None, updates: Sequence[Path] = ()) -> tuple[str, bool]
     import yaml
 
     lines.append(f"  YAML reader: {'C' if hasattr(yaml, 'CLoader') else 'Python (slower: PyYAML was built without libyaml)'}")
-    lines += ["", "Packs"]
+    return lines, healthy
+
+
+def _check_packs(updates: Sequence[Path]) -> tuple[list[str], bool]:
+    """Return a line for each pack (a folder of one vendor's rules), and whether all of them load."""
+    lines = []
+    healthy = True
     for folder in pack_folders(tuple(updates)):
         try:
             pack = pack_store.load_pack(folder)
@@ -46,22 +82,16 @@ def doctor(cache: Path | None, updates: Sequence[Path] = ()) -> tuple[str, bool]
             healthy = False
     if unused := unused_dates(dates_file(os.environ), updates):
         lines.append(f"  {unused.strip()}")
-    lines += ["", "Readers", *(f"  {open_reader(module).READER.name}: {open_reader(module).READER.reads}" for module in READERS)]
-    lines += ["", "Extras"]
-    for extra, modules, use in (
-        ("fleet", ("duckdb", "pyarrow", "numpy"), "`supportable fleet`"),
-        ("serve", ("starlette", "uvicorn", "python_multipart", "psutil"), "`supportable serve`"),
-        ("mcp", ("mcp", "mcp_types"), "`supportable mcp`"),
-        ("feed", ("tuf", "cryptography"), "`supportable policy publish`, and `policy update` from a signed feed"),
-        ("fetch", ("trafilatura", "protego"), "`supportable policy freshness --fetch`"),
-        ("spark", ("pyspark", "grpc"), "`supportable fleet check --engine spark` (`--remote` alone needs no Java)"),
-        ("server", ("psycopg",), "cases in PostgreSQL: `supportable case ... --store postgresql://...`"),
-        ("vectors", ("onnxruntime", "tokenizers", "numpy"), "search by meaning, with the model in SUPPORTABLE_VECTORS"),
-        ("plan", ("pysat",), "a solver that speeds up difficult cases of `supportable plan`"),
-    ):
+    return lines, healthy
+
+
+def _describe_extras() -> list[str]:
+    from importlib.util import find_spec
+
+    lines = []
+    for extra, modules, use in _EXTRAS:
         missing = [module for module in modules if find_spec(module) is None]
         lines.append(f"  {extra}: {'not installed' if missing else 'installed'}; for {use}")
-        lines += [f"    missing {', '.join(missing)}; run: {install_command(extra)}"] if missing else []
-    on = "on: compiled packs are stored in SUPPORTABLE_CACHE, or in your cache folder"
-    lines += ["", "Cache", f"  {on if cache else 'off: included packs are prebuilt; others are compiled on every run'}"]
-    return "\n".join(lines) + "\n", healthy
+        if missing:
+            lines.append(f"    missing {', '.join(missing)}; run: {install_command(extra)}")
+    return lines

@@ -1,4 +1,8 @@
-"""The option `--fail-on`, with which the exit code of `check`, `fleet check` and `fleet diff` follows the groups."""
+"""The option `--fail-on GROUP` of `check`, `fleet check` and `fleet diff`.
+
+Each system's answer falls into a *group* by urgency: `act-now`, `ends-soon`, `unknown` or `fine`. With `--fail-on ends-soon`, the exit code
+is 10 if a system is in one of the first two groups, and otherwise 0.
+"""
 
 from __future__ import annotations
 
@@ -26,13 +30,13 @@ def add_fail_on(parser: argparse.ArgumentParser, codes: str, *, which: str = "a 
 
 
 def _parse_group(text: str) -> Group:
-    name = text.lower().replace(" ", "-")  # As the badge spells it.
+    name = text.lower().replace(" ", "-")  # Reports spell it "Act now".
     require_choice(name, _GROUPS, "group to fail on")
     return Group(name)
 
 
 def refuse_without_groups(options: argparse.Namespace, others: Mapping[str, object]) -> None:
-    """Raise `UsageError` if `--fail-on` comes with one of the other options."""
+    """Raise `UsageError` if `--fail-on` comes with an option whose result has no groups. `others` has their values by name."""
     for name, is_given in others.items():
         if options.fail_on and is_given:
             raise UsageError(f"`--fail-on` cannot be used with `{name}`, whose result has no groups", hint="omit one of them")

@@ -1,4 +1,7 @@
-"""Reports in JUnit, SARIF and JSON Lines that `check` could not check, so that no earlier report is taken for the result."""
+"""Writes the error of a failed `check` into the reports for programs: JUnit, SARIF and JSON Lines.
+
+If `check broken.yaml -o report.xml` left the file as it was, CI would take the report of an earlier run for the result.
+"""
 
 from __future__ import annotations
 

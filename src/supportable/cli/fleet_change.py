@@ -1,4 +1,4 @@
-"""`supportable fleet check --change`: lists the systems that a planned rollout would make worse."""
+"""`supportable fleet check INVENTORY --change CHANGE`: lists the systems in an inventory whose support the change would make worse."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from supportable.fleet.rollout import check_rollout
 
 def report_and_code(options: argparse.Namespace, question: FleetQuestion, on_progress: Progress) -> tuple[str, int]:
     """Return the report, and the exit code of the worst effect."""
-    others = {
+    incompatible = {
         "--output": options.output,
         "--answers": options.answers,
         "--document": options.document,
@@ -27,10 +27,11 @@ def report_and_code(options: argparse.Namespace, question: FleetQuestion, on_pro
         "--engine": options.engine != "tables",
         "--format html": options.format == "html",
     }
-    for name, is_given in others.items():
+    for name, is_given in incompatible.items():
         if is_given:
             raise UsageError(f"`{name}` cannot be used with `--change`", None, f"omit `{name}`")
     rollout = check_rollout(question, options.change, on_progress, cache_folder(os.environ))
-    codes = ((Effect.WORSE, NOT_MET), (Effect.UNKNOWN, UNDECIDED), (Effect.BETTER, MET), (Effect.SAME, MET))
-    code = next((code for effect, code in codes if rollout.number_with(effect)), NOTHING)
-    return as_json(rollout) if options.format == "json" else as_text(rollout, width()), code
+    codes_worst_first = {Effect.WORSE: NOT_MET, Effect.UNKNOWN: UNDECIDED, Effect.BETTER: MET, Effect.SAME: MET}
+    code = next((code for effect, code in codes_worst_first.items() if rollout.number_with(effect)), NOTHING)
+    report = as_json(rollout) if options.format == "json" else as_text(rollout, width())
+    return report, code

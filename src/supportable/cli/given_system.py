@@ -1,4 +1,7 @@
-"""A system on the command line is files or a sentence. This reads either, and writes the commands that name it again."""
+"""Reads the system that a command line names, and writes the suggested commands that name it again.
+
+A system is given either as files (*evidence*: `plan cluster.yaml`) or as a *description* in words (`plan "RHEL 9 HA cluster"`).
+"""
 
 from __future__ import annotations
 
@@ -19,11 +22,18 @@ if TYPE_CHECKING:
 
 SYSTEM_HELP = "evidence of one deployment, as for `check`, or a description, as for `ask`"
 _PATH = lazy_pattern(r"^(?![A-Za-z]+/\d\w*,? )\S*[/\\]|\.[A-Za-z]{2,5}$")
+"""A first word with a slash, or a file extension at the end. A name and a number, as in `PostgreSQL/16 with Patroni`, are not a path."""
 
 
 def is_description(given: Sequence[str]) -> bool:
-    """Whether arguments describe a system in words, rather than name files."""
-    return " " in " ".join(given) and not any(os.path.lexists(argument) or _PATH.search(argument) for argument in given)
+    """Whether arguments describe a system in words, rather than name files. A single word is always taken for a path.
+
+    >>> is_description(["RHEL 9 HA cluster"]), is_description(["my cluster.yaml"]), is_description(["RHEL"])
+    (True, False, False)
+    """
+    if " " not in " ".join(given):
+        return False
+    return not any(os.path.lexists(argument) or _PATH.search(argument) for argument in given)
 
 
 def read_system(given: Sequence[str], question: PolicyQuery) -> Reading:
@@ -51,7 +61,11 @@ def _refuse_several_systems(reading: Reading, paths: Sequence[str]) -> None:
 
 
 def find_file(name: str, paths: Sequence[str]) -> str:
-    """Return the path of a file that the evidence names by one of the arguments."""
+    """Return the path of a file that a report cites as `name`. Such a name starts with the last part of one of the given `paths`.
+
+    >>> find_file("node1/cib.xml", ["evidence/node1"])
+    'evidence/node1/cib.xml'
+    """
     from supportable.evidence.opening.walking import name_paths
 
     given = [Path(path) for path in paths]
@@ -92,5 +106,5 @@ def spell_arguments(arguments: Sequence[str], options: argparse.Namespace, *, da
 
 
 def _as_argument(text: str) -> str:
-    """Return a path that is not taken for an option."""
+    """Put `./` before the name of a file that starts with `-`, so that it is not taken for an option."""
     return f"./{text}" if text.startswith("-") and os.path.lexists(text) else text

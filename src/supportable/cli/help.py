@@ -42,6 +42,7 @@ EXAMPLES = {
     "supportable plan cluster.yaml": "Find the cheapest changes that make the cluster supported.",
 }
 ABOUT_MAX = 10
+"""How many matches each section of a search shows."""
 
 
 def arguments(parser: argparse.ArgumentParser) -> None:
@@ -77,23 +78,27 @@ def search_help(words: list[str], table: CommandTable, width: int) -> str:
         fields = []
     clauses = [(match.clause.id, match.sentence) for match in clauses_about(packs_today(), words)]
     text = " ".join(words)
-    groups = {
-        "Commands": (
-            [command for command in commands if all(word.casefold() in " ".join(command).casefold() for word in words)],
-            "supportable help {}",
-        ),
-        "Exit codes": (list(EXIT_CODES.items()) if "exit" in text.casefold().split() else [], ""),
-        "Facts": (fields, f"supportable facts --fields {text}"),
-        "Rules": (clauses, f"supportable explain {text}"),
-    }
+    matching_commands = [command for command in commands if _mentions_all(" ".join(command), words)]
+    exit_codes = list(EXIT_CODES.items()) if "exit" in text.casefold().split() else []
+    sections = (
+        ("Commands", matching_commands, "supportable help {}"),
+        ("Exit codes", exit_codes, ""),
+        ("Facts", fields, f"supportable facts --fields {text}"),
+        ("Rules", clauses, f"supportable explain {text}"),
+    )
     lines: list[str] = []
-    for title, (found, all_of_them) in groups.items():
-        lines += ["", title] if found else []
-        for name, says in found[:ABOUT_MAX]:
-            lines += [f"  {name}", *wrap_lines(says, width, 6, 6)]
-        if len(found) > ABOUT_MAX:
-            lines += wrap_lines(f"{len(found) - ABOUT_MAX} more: {all_of_them}", width, 2, 4)
+    for title, matches, command_for_all in sections:
+        if matches:
+            lines += ["", title]
+        for name, description in matches[:ABOUT_MAX]:
+            lines += [f"  {name}", *wrap_lines(description, width, 6, 6)]
+        if len(matches) > ABOUT_MAX:
+            lines += wrap_lines(f"{len(matches) - ABOUT_MAX} more: {command_for_all}", width, 2, 4)
     return "\n".join(lines[1:]) + "\n" if lines else ""
+
+
+def _mentions_all(text: str, words: list[str]) -> bool:
+    return all(word.casefold() in text.casefold() for word in words)
 
 
 def manual_page(table: CommandTable) -> str:
@@ -115,17 +120,17 @@ def manual_page(table: CommandTable) -> str:
         ".B supportable",
         r"\fICOMMAND\fR [\fIOPTIONS\fR]",
         ".SH DESCRIPTION",
-        _escaped(table.about),
+        _escape(table.about),
         ".PP",
-        _escaped("`supportable help COMMAND` shows a command's options. `supportable help WORD` searches commands, facts and rules."),
+        _escape("`supportable help COMMAND` shows a command's options. `supportable help WORD` searches commands, facts and rules."),
     ]
     for title, entries in sections.items():
         lines.append(f".SH {title}")
-        lines += [line for name, text in entries.items() for line in (".TP", rf"\fB{_escaped(name)}\fR", _escaped(text))]
+        lines += [line for name, text in entries.items() for line in (".TP", rf"\fB{_escape(name)}\fR", _escape(text))]
     return "\n".join(lines) + "\n"
 
 
-def _escaped(text: str) -> str:
+def _escape(text: str) -> str:
     """Escape text for troff: backslashes, hyphens, and a first character that would start a macro."""
     escaped = text.replace("\\", r"\e").replace("-", r"\-")
     return rf"\&{escaped}" if escaped[:1] in (".", "'") else escaped

@@ -10,7 +10,7 @@ _KB = lazy_pattern(r"(?:KB)?[ -]?([0-9]{5,8})", re.IGNORECASE)
 
 
 def issuer(text: str) -> str:
-    """Return the identifier of an issuer.
+    """Return the identifier of an issuer: the vendor that publishes a policy.
 
     >>> issuer("Red Hat"), issuer("vmware")
     ('red-hat', 'broadcom')

@@ -1,7 +1,8 @@
-"""`supportable init`: create a deployment file to fill in, from a description or from evidence.
+"""`supportable init`: create a deployment file to fill in, from a description such as "rhel ha", or from a system's files (evidence).
 
-The file holds the known facts and the relevant questions. Each question depends on earlier answers, so they are found by answering as the
-owner of a current, supported system would.
+A deployment file is the YAML description of a system that `check` reads. The new one holds the known facts, and the questions that
+the vendors' rules would ask, with sample answers. Each question depends on earlier answers, so they are found by answering as the owner
+of a current, supported system would.
 """
 
 from __future__ import annotations
@@ -27,8 +28,11 @@ if TYPE_CHECKING:
     from supportable.evidence.read import Reading
     from supportable.facts.deployment import Deployment
     from supportable.facts.fact import Value
+    from supportable.policy.tables.choices import Choice
 
-QUESTIONS_MAX, TRIED_MAX = 8, 3
+QUESTIONS_MAX = 8
+TRIED_MAX = 3
+"""How many of a question's choices are tried as its sample answer."""
 
 
 def arguments(parser: argparse.ArgumentParser) -> None:
@@ -42,23 +46,13 @@ def run(options: argparse.Namespace) -> int:
     """Print or write the file."""
     from supportable.advisor import Advisor
     from supportable.answer.parts import OpenQuestion
-    from supportable.ask.starter_file.starting_point import newest_versions, stated_first, system_to_start_from
+    from supportable.ask.starter_file.starting_point import newest_versions, stated_first
     from supportable.ask.starter_file.writing import start_file, write_faults
-    from supportable.evidence.read import Reading, read_evidence
-    from supportable.evidence.separating.deployment_names import DEFAULT_NAME, name_after_file
     from supportable.files.save import save_text
 
     # First, because it loads the names that the packs add.
     advisor = Advisor(packs=options.pack)
-    words = " ".join(options.words)
-    examples: dict[str, Value] = {}
-    if all(Path(word).exists() for word in options.words):
-        reading = read_evidence(options.words)
-    else:
-        system = system_to_start_from(words)
-        name = name_after_file(Path(options.output).stem) if options.output else DEFAULT_NAME
-        reading = Reading(system.deployment.with_name(name), (), ())
-        examples = {SYSTEM: system.candidates[SYSTEM][0][-1]} if SYSTEM in system.candidates else {}
+    reading, examples = _read_starting_point(options)
     known = reading.deployment
     if not known.nodes and not known.values and not examples:
         raise UsageError(
@@ -67,16 +61,18 @@ def run(options: argparse.Namespace) -> int:
     target = Path(options.output) if options.output else None
     if target is not None and target.exists():
         raise UsageError(f"`{target}` already exists", None, "specify another file, or remove it first")
+
     examples |= newest_versions(known)
-    asked = _questions(advisor, reading, examples)
+    asked, examples = _find_questions(advisor, reading, examples)
     questions = [OpenQuestion(question.text, (question.field,), "") for question in asked if not question.takes_several]
-    if not reading.read and not reading.unread:
+    has_files = bool(reading.read or reading.unread)
+    if not has_files:
         known = _with_enough_nodes(advisor, known, examples)
         questions += stated_first(known, examples)
     to_check = " ".join([str(target or "FILE"), *(f"--pack {shlex.quote(pack)}" for pack in options.pack)])
     text = start_file(known, questions, to_check, examples)
-    faults = [fault for question in asked if question.takes_several for fault in question.choices[:-1]]
-    text += write_faults(faults, written={*known.node_views()[0], *(question.fields[0] for question in questions)})
+    fields_with_line = {*known.node_views()[0], *(question.fields[0] for question in questions)}
+    text += write_faults(_list_faults(asked), written=fields_with_line)
     if target is None:
         print_report(text)
     else:
@@ -85,27 +81,59 @@ def run(options: argparse.Namespace) -> int:
     return MET
 
 
-def _questions(advisor: Advisor, known: Reading, examples: dict[str, Value]) -> list[NextQuestion]:
-    """Return the relevant questions in order, and add the sample answers to `examples`."""
+def _read_starting_point(options: argparse.Namespace) -> tuple[Reading, dict[str, Value]]:
+    """Return the facts of the files or the words, and a sample operating system if the words leave its release open."""
+    from supportable.ask.starter_file.starting_point import system_to_start_from
+    from supportable.evidence.read import Reading, read_evidence
+    from supportable.evidence.separating.deployment_names import DEFAULT_NAME, name_after_file
+
+    if all(Path(word).exists() for word in options.words):
+        return read_evidence(options.words), {}
+    system = system_to_start_from(" ".join(options.words))
+    name = name_after_file(Path(options.output).stem) if options.output else DEFAULT_NAME
+    reading = Reading(system.deployment.with_name(name), (), ())
+    if SYSTEM not in system.candidates:
+        return reading, {}
+    releases = system.candidates[SYSTEM][0]
+    return reading, {SYSTEM: releases[-1]}
+
+
+def _find_questions(advisor: Advisor, known: Reading, first_examples: Mapping[str, Value]) -> tuple[list[NextQuestion], dict[str, Value]]:
+    """Return the relevant questions in order, and the sample answers by field, including `first_examples`.
+
+    The checklists of common faults (`takes_several`) come last, and are not answered.
+    """
     questions: list[NextQuestion] = []
+    examples = dict(first_examples)
     answers: dict[str, Value | None] = {}
     advice = advisor.check(known, as_of=today())
-    while (question := advice.question) and not question.takes_several and len(questions) < QUESTIONS_MAX:
+    while question := advice.question:
+        if question.takes_several or len(questions) >= QUESTIONS_MAX:
+            break
         if question.kind != "name" and any(question.text == entry.text for entry in asked_last()):
-            # No rule needs it, and a sample would be a guess at the design.
+            # Such a question only selects the faults to ask about. No rule needs it, and a sample would be a guess at the design.
             answers |= question.read(None)
             advice = advice._replace(answers=answers)
             continue
         questions.append(question)
         # An unsupported system has no further questions, so choose an answer that keeps it supported.
-        for answer in [*_sample_answers(question, examples), dict.fromkeys(question.fields)]:
+        dont_know = dict.fromkeys(question.fields)
+        for answer in [*_sample_answers(question, examples), dont_know]:
             advice = advisor.check(known, answers=answers | answer, as_of=today())
             if advice.answer.status not in (NOT_SUPPORTED, LIMITED):
                 break
         answers |= answer
-        if answer.get(question.field) is not None:
-            examples[question.field] = answer[question.field]  # type: ignore[assignment]
-    return questions + [question for question in advice.questions if question.takes_several]
+        sample = answer.get(question.field)
+        if sample is not None:
+            examples[question.field] = sample
+    checklists = [question for question in advice.questions if question.takes_several]
+    return questions + checklists, examples
+
+
+def _list_faults(questions: list[NextQuestion]) -> list[Choice]:
+    """Return the faults of the checklists among the questions. The last choice of a checklist is no fault: it denies them all."""
+    checklists = [question for question in questions if question.takes_several]
+    return [fault for checklist in checklists for fault in checklist.choices[:-1]]
 
 
 def _with_enough_nodes(advisor: Advisor, known: Deployment, examples: Mapping[str, Value]) -> Deployment:
@@ -117,13 +145,14 @@ def _with_enough_nodes(advisor: Advisor, known: Deployment, examples: Mapping[st
         return known
     releases = {field: value for field, value in examples.items() if field.endswith(".release")}
     two, three = (advisor.check(known, answers={**releases, "nodes": count}, as_of=today()).answer for count in (2, 3))
-    if _concerns(two) <= _concerns(three):
+    if _count_concerns(two) <= _count_concerns(three):
         return known
-    alike = {name: "none" if value is ABSENT else value for node in nodes.items[:1] for name, value in node.values.items()}
-    return with_answers(known, {**alike, "nodes": 3})
+    first_node = nodes.items[0].values if nodes.items else {}
+    like_first_node = {name: "none" if value is ABSENT else value for name, value in first_node.items()}
+    return with_answers(known, {**like_first_node, "nodes": 3})
 
 
-def _concerns(answer: Answer) -> int:
+def _count_concerns(answer: Answer) -> int:
     return len(answer.findings) + len(answer.advice) + len(answer.questions)
 
 
@@ -131,7 +160,9 @@ def _sample_answers(question: NextQuestion, examples: Mapping[str, Value]) -> It
     """Yield sample answers to try: the example or an application without rules first, then the first choices that state a fact."""
     if not question.choices and question.field in examples:
         yield {question.field: examples[question.field]}
-    stating = [choice for choice in question.choices if choice.facts.get(question.field, "none") != "none"]
-    wanted = examples.get(question.field, "other" if question.field == "workload.product" else None)
-    for choice in sorted(stating, key=lambda choice: choice.facts[question.field] != wanted)[:TRIED_MAX]:
+    choices = [choice for choice in question.choices if choice.facts.get(question.field, "none") != "none"]
+    default = "other" if question.field == "workload.product" else None
+    preferred = examples.get(question.field, default)
+    preferred_first = sorted(choices, key=lambda choice: choice.facts[question.field] != preferred)
+    for choice in preferred_first[:TRIED_MAX]:
         yield question.read(choice.text)

@@ -1,11 +1,13 @@
 """The interactive mode of `supportable ask`: one question at a time, with the status shown after each answer.
 
-The deployment file is saved after each answer, so a session can be resumed. An existing file is edited in place. Questions answered with
-"don't know" are asked again in the next session.
+`Dialogue` asks. An answer sets fields, such as `{"cluster.fencing_enabled": True}`; `None` stands for "don't know".
+`Interview` also saves the deployment file (the YAML description of the system) after each answer, so a session can be resumed. An existing
+file is edited in place. Questions answered with "don't know" are asked again in the next session.
 """
 
 from __future__ import annotations
 
+import math
 import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
@@ -35,7 +37,7 @@ Given = list[dict[str, Value | None]]
 
 SHOWN_MAX = 21
 """The maximum number of choices listed; other names are still recognised."""
-HOW = (
+INSTRUCTIONS = (
     "Answer by number or in your own words. Enter: don't know; `why`: why it matters; `back`: undo the last answer; `stop`: continue later."
 )
 STOP, BACK = ("stop", "quit", "exit", "q"), ("back", "b")
@@ -51,32 +53,35 @@ class Dialogue:
         self.advise, self.write, self.read_line = advise, write, read_line
         self.given: Given = []
         self.history: list[NextQuestion] = []
+        """The question of each entry in `given`."""
 
     def run(self, width: int) -> Advice:
         """Ask until no question remains or the user stops; return the final advice."""
         advice = self.advise({})
         if advice.question is not None:
-            self.write("\n".join(wrap_lines(HOW, width)) + "\n")
+            self.write("\n".join(wrap_lines(INSTRUCTIONS, width)) + "\n")
         while advice.question is not None:
             if not self._ask(advice.question, width):
                 break
             advice = self.advise(self._answers())
             self._save(advice)
             # The headline of an open answer is its next question, unless something is wrong already.
-            status_text = (
-                "more information needed" if advice.answer.status == OPEN and not advice.answer.findings else advice.answer.headline
-            )
-            self.write("\n".join(wrap_lines(printable(f"So far: {status_text}"), width, 0, 2)) + "\n")
+            only_asks = advice.answer.status == OPEN and not advice.answer.findings
+            status_text = "more information needed" if only_asks else advice.answer.headline
+            self._write_wrapped(f"So far: {status_text}", width, indent=0)
         return advice
+
+    def _write_wrapped(self, text: str, width: int, *, indent: int) -> None:
+        self.write("\n".join(wrap_lines(printable(text), width, indent, indent + 2)) + "\n")
 
     def _answers(self) -> dict[str, Value | None]:
         return {field: value for entry in self.given for field, value in entry.items()}
 
     def _ask(self, question: NextQuestion, width: int) -> bool:
-        """Repeat a question until it is answered; return `False` if the user stops."""
-        self.write("\n" + "\n".join([*wrap_lines(question.text, width, 0, 2), *listed(question, width)]) + "\n")
+        """Repeat a question until the user answers it, or undoes the last answer with `back`; return `False` if the user stops."""
+        self.write("\n" + "\n".join([*wrap_lines(question.text, width, 0, 2), *list_choices(question, width)]) + "\n")
         if question.how:
-            self.write("\n".join(wrap_lines(printable(f"To find out: {question.how}"), width, 2, 4)) + "\n")
+            self._write_wrapped(f"To find out: {question.how}", width, indent=2)
         while True:
             try:
                 typed = self.read_line("> ").strip()
@@ -90,20 +95,18 @@ class Dialogue:
                     self.history.pop()
                 return True
             if typed.casefold() == "why":
-                self.write(
-                    "\n".join(wrap_lines(printable(question.why or "It determines which vendors' rules apply."), width, 2, 4)) + "\n"
-                )
+                self._write_wrapped(question.why or "It determines which vendors' rules apply.", width, indent=2)
                 continue
             try:
-                answer = question.read(_chosen(question, typed) or None, any_application=True)
+                answer = question.read(_expand_number(question, typed) or None, any_application=True)
             except SupportableError as error:
                 self.write(f"{error}\n")
                 continue
             self.given.append(answer)
             self.history.append(question)
-            understood = _understood(question, typed, answer)
+            understood = _describe_answer(question, typed, answer)
             if understood:
-                self.write("\n".join(wrap_lines(printable(f"= {understood}"), width, 0, 2)) + "\n")
+                self._write_wrapped(f"= {understood}", width, indent=0)
             return True
 
     def _save(self, advice: Advice) -> None:
@@ -124,6 +127,7 @@ class Interview(Dialogue):
         super().__init__(lambda answers: advise(self.known, answers), write=write, read_line=read_line)
         self.file = file
         self.known = read_evidence([file]) if file.exists() else Reading(Deployment(name_after_file(file.stem)), (), ())
+        # The text that each save edits. With `None`, each save writes a whole new file.
         try:
             self.before = file.read_bytes().decode() if file.exists() else None
         except UnicodeDecodeError:
@@ -135,20 +139,13 @@ class Interview(Dialogue):
         if self.before is None:
             save_text(self.file, advice.deployment_file(self.file.name))
             return
-        names = [node.name for node in advice.judgement.deployment.nodes]
-        written = {node.name for node in self.known.deployment.nodes}
-        changes = [Change("nodes", name, ADDED) for name in names if name not in written]
-        changes += [
-            Change(field, item, ABSENT if value == "none" else value)
-            for field, value in self._answers().items()
-            if value is not None and field != NODES and not field.startswith(USES)
-            for item in (names if field.startswith("nodes.") else [None])
-        ]
+        changes = self._list_changes(advice)
         try:
             located = opened(self.before, self.file.name)
             if any(change.item for change in changes):
                 located = with_node_mappings(located)
-            made = _add_topics(rewritten(located.text, self.file.name, changes), self._answers(), self.file.name)
+            text = rewritten(located.text, self.file.name, changes)
+            text = _add_topics(text, self._answers(), self.file.name)
         except SupportableError as error:
             # Leave a file that cannot be edited unchanged, and save the answers to a new one.
             self.file, self.before = free_name(self.file), None
@@ -156,14 +153,34 @@ class Interview(Dialogue):
             self._save(advice)
             return
         for question in self.history:
-            # Remove the commented-out question, which is now answered.
-            made = re.sub(rf"(?m)^ *# [\w.]+: .*# {re.escape(question.text)}\n", "", made)
-        save_text(self.file, made)
+            # Remove the commented-out question, which is now answered: a line `# FIELD: SAMPLE  # QUESTION`.
+            text = re.sub(rf"(?m)^ *# [\w.]+: .*# {re.escape(question.text)}\n", "", text)
+        save_text(self.file, text)
+
+    def _list_changes(self, advice: Advice) -> list[Change]:
+        """Return the edits that put the answers into the original file. An answer about the nodes applies to each of them."""
+        node_names = [node.name for node in advice.judgement.deployment.nodes]
+        nodes_in_file = {node.name for node in self.known.deployment.nodes}
+        changes = [Change("nodes", name, ADDED) for name in node_names if name not in nodes_in_file]
+        for field, value in self._answers().items():
+            # The number of nodes is covered above, and `_add_topics` writes the `uses.` fields.
+            if value is None or field == NODES or field.startswith(USES):
+                continue
+            new_value = ABSENT if value == "none" else value
+            if field.startswith("nodes."):
+                changes += [Change(field, name, new_value) for name in node_names]
+            else:
+                changes.append(Change(field, None, new_value))
+        return changes
 
 
 def _add_topics(text: str, answers: Answers, file: str) -> str:
-    """Append a line for each answered topic. Raise `SupportableError` if the file cannot take them, as JSON cannot."""
-    lines = [f"{field}: {write_value(field, value)}" for field, value in answers.items() if field.startswith(USES) and value is not None]
+    """Append a line for each answered topic: something that a system uses, such as BitLocker.
+
+    Raise `SupportableError` if the file cannot take more lines, as a JSON file cannot.
+    """
+    topics = {field: value for field, value in answers.items() if field.startswith(USES)}
+    lines = [f"{field}: {write_value(field, value)}" for field, value in topics.items() if value is not None]
     if not lines:
         return text
     newline = "\r\n" if "\r\n" in text else "\n"
@@ -177,12 +194,12 @@ def _add_topics(text: str, answers: Answers, file: str) -> str:
     return longer
 
 
-def listed(question: NextQuestion, width: int) -> list[str]:
+def list_choices(question: NextQuestion, width: int) -> list[str]:
     """Return the choices with their numbers, in as many columns as there is room for.
 
     >>> from supportable.policy.tables.choices import Choice
     >>> yes_or_no = (Choice("yes", {}), Choice("no", {}))
-    >>> listed(NextQuestion("Is it on?", "a", ("a",), "", "boolean", yes_or_no), 40)
+    >>> list_choices(NextQuestion("Is it on?", "a", ("a",), "", "boolean", yes_or_no), 40)
     ['   1  yes   2  no']
     """
     shown = [f"{number:>3}  {choice.text}" for number, choice in enumerate(question.choices[:SHOWN_MAX], 1)]
@@ -194,27 +211,31 @@ def listed(question: NextQuestion, width: int) -> list[str]:
             first, *rest = wrap_lines(printable(choice.text), width, 6, 6)
             lines += [f"{number:>4}  {first.lstrip()}", *rest]
         return lines + wrap_lines("Type the numbers of all that are true. Enter: don't know.", width, 2, 2)
-    room = max(map(len, shown)) + 1
-    columns = max(1, (width - 1) // room)
-    rows = -(-len(shown) // columns)
-    lines = [" " + "".join(f"{choice:<{room}}" for choice in shown[row::rows]).rstrip() for row in range(rows)]
-    return lines + (["      or type another name"] if len(question.choices) > SHOWN_MAX else [])
+    column_width = max(map(len, shown)) + 1
+    columns = max(1, (width - 1) // column_width)
+    rows = math.ceil(len(shown) / columns)
+    lines = [" " + "".join(f"{choice:<{column_width}}" for choice in shown[row::rows]).rstrip() for row in range(rows)]
+    if len(question.choices) > SHOWN_MAX:
+        lines.append("      or type another name")
+    return lines
 
 
-def _chosen(question: NextQuestion, typed: str) -> str:
+def _expand_number(question: NextQuestion, typed: str) -> str:
     """Return the text of the choice that a number stands for; a number that is itself the answer is unchanged."""
     number = int(typed) if typed.isdecimal() and len(typed) < 4 else 0
     return question.choices[number - 1].text if 0 < number <= min(len(question.choices), SHOWN_MAX) else typed
 
 
-def _understood(question: NextQuestion, typed: str, answer: Mapping[str, Value | None]) -> str:
+def _describe_answer(question: NextQuestion, typed: str, answer: Mapping[str, Value | None]) -> str:
     """Return how an answer was interpreted, unless that is obvious."""
     if question.takes_several and typed.casefold() not in DONT_KNOW:
         return " ".join(choice.text for choice in pick_choices(typed, question.choices))
     texts = [choice.text for choice in question.choices]
-    if _chosen(question, typed) in texts:
-        return _chosen(question, typed) if typed not in texts else ""
-    facts = {field: ABSENT if value == "none" else value for field, value in answer.items() if value is not None}
+    choice_text = _expand_number(question, typed)
+    if choice_text in texts:
+        return "" if typed in texts else choice_text
+    known = {field: value for field, value in answer.items() if value is not None}
+    facts = {field: ABSENT if value == "none" else value for field, value in known.items()}
     count = facts.pop(NODES, None)
     nodes = counted(count, "node") if isinstance(count, int) else ""
     return ", ".join(filter(None, (nodes, describe_values(facts))))

@@ -1,4 +1,8 @@
-"""Keeps the outputs of a command from destroying its inputs."""
+"""Keeps the outputs of a command from destroying its inputs: `check cluster.yaml -o json:cluster.yaml` is refused.
+
+One function serves all commands, so it looks up options by name, and treats those that a command lacks as empty. *Evidence* is the files
+about a system, a *pack* is a folder of a vendor's rules, and an *inventory* is a table of many systems.
+"""
 
 from __future__ import annotations
 
@@ -15,12 +19,14 @@ from supportable.files.save import keep_copy, refuse_conflicts
 _FORMAT = re.compile(r"^[a-z]{2,}:")
 """The format in `FORMAT:FILE`. A single letter is a drive."""
 _TABLE = re.compile(r"^(?:duckdb:|sqlite:|\w+://)")
+"""The start of an output that is a table in a database: `sqlite:FILE#TABLE`, `postgresql://HOST/DATABASE#TABLE`."""
 
 
 def protect_inputs(options: argparse.Namespace, output_options: Iterable[str]) -> dict[Path, Path]:
     """Raise `UsageError` if an output is an input, a database or another output. It runs before the command, which may write on errors.
 
-    A named input that no reader takes may be the last report, or the user's notes. Return each with the copy that was made of it.
+    An output may be among the given paths without being evidence, as when a shell's `*` matches it. It may be the last report or the
+    user's notes, so a copy is made. Return the copies by output.
     """
     written: list[str] = []
     for option in output_options:
@@ -32,7 +38,8 @@ def protect_inputs(options: argparse.Namespace, output_options: Iterable[str]) -
     for output in filter(os.path.isfile, outputs):
         if role := _find_role(output.resolve(), options):
             raise UsageError(f"`{output}` is {role} and would be overwritten", hint="specify another file; nothing was written")
-    return {output: keep_copy(output) for output in filter(os.path.isfile, outputs) if _is_among(output, _values(options, "paths"))}
+    given_paths = _values(options, "paths")
+    return {output: keep_copy(output) for output in filter(os.path.isfile, outputs) if _is_among(output, given_paths)}
 
 
 def _find_role(file: Path, options: argparse.Namespace) -> str:
@@ -83,6 +90,7 @@ def _is_evidence(file: Path, paths: list[str]) -> bool:
 
 
 def _has_reader(file: Path) -> bool:
+    """Whether `check` would recognise the file as evidence."""
     from supportable.evidence.dispatch import read_file
     from supportable.evidence.opening.walking import Member, open_bundle
     from supportable.evidence.pasted.unwrapping import unwrapped

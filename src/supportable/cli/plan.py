@@ -1,4 +1,7 @@
-"""`supportable plan`: prints a plan and writes the files given with `-o`.
+"""`supportable plan`: prints the cheapest changes that make a system supported, and writes the files given with `-o`.
+
+The system is given as files (`plan cluster.yaml`) or in words, which may also name a target and limits. The planning itself is in
+`supportable.plan.make`; this module turns the options into its `Request`.
 
 Exit codes: 0 if there is a plan or no change is needed; 10 if it is proven that there is no plan, or a problem remains after it;
 11 if none was found without such a proof, or more information is needed; 3 if no document applies.
@@ -95,10 +98,13 @@ def run(options: argparse.Namespace) -> int:
     require_choice(options.to, _LEVELS, "target level")
     require_choice(options.format, make.FORMATS, "format")
     outputs = [output(target, _BY_SUFFIX) for target in options.output]
-    requested = read_requested_plan(options.paths, question)
-    reading = requested.reading if requested else read_system(options.paths, question)
+    described_plan = read_requested_plan(options.paths, question)
+    reading = described_plan.reading if described_plan else read_system(options.paths, question)
     keep = tuple(make.field_named(name, reading.deployment) for name in options.keep)
-    wish = make.Request(
+    formats = {options.format} | {form for form, _ in outputs}
+    # Finding the reasons takes longer than the plan, and the short text has no room for them.
+    shows_reasons = options.full or "json" in formats or "html" in formats
+    request = make.Request(
         level=Level[options.to.upper()],
         issuers=tuple(options.issuer),
         keep=keep,
@@ -108,25 +114,24 @@ def run(options: argparse.Namespace) -> int:
         want=make.values_by_field(options.want, keep, "--want", reading.deployment),
         in_place=options.in_place,
         path=options.path,
-        out_at_once=_at_once(options),
-        until=_until(options.until, question.as_of),
-        # They take longer than the plan, and one screen has no room for them.
-        reasons=options.full or any(form in ("json", "html") for form in (options.format, *(form for form, _ in outputs))),
+        out_at_once=_parse_out_at_once(options),
+        until=_parse_until(options.until, question.as_of),
+        reasons=shows_reasons,
     )
     try:
-        if requested:
-            planned = requested.plan(reading, wish, question, spell=partial(_spell_plan, options), on_progress=progress)
+        if described_plan:
+            planned = described_plan.plan(reading, request, question, spell=partial(_spell_plan, options), on_progress=progress)
         else:
-            planned = make.plan(reading, wish, question, progress)
+            planned = make.plan(reading, request, question, progress)
     except ContradictionError as error:
-        _begin_with(error.headline, options.format)
+        _print_headline(error.headline, options.format)
         raise
     rendered = [(path, make.render(planned, form, full=options.full)) for form, path in outputs]
     report = make.render(planned, options.format, width(), full=options.full)
     for path, text in rendered:
         save_text(path, text)
     print_report(report)
-    # A file never gets another release than the one that was asked for.
+    # The plan leaves out a target whose support has ended. The file must not get another release than the one that was asked for.
     if options.apply_to and planned.plan.ways and not planned.ended_targets:
         _apply(planned, Path(options.apply_to), options.yes)
     return exit_code(planned.result)
@@ -149,7 +154,7 @@ def _repeat_limits(options: argparse.Namespace) -> list[str]:
     return [*arguments, *(flag for flag, is_set in flags.items() if is_set)]
 
 
-def _begin_with(headline: str, form: str) -> None:
+def _print_headline(headline: str, form: str) -> None:
     """Print the headline before the error. For formats other than text it goes to standard error, so that parsers get no output."""
     from supportable.pages.words import printable, wrap_lines
 
@@ -157,14 +162,14 @@ def _begin_with(headline: str, form: str) -> None:
     print(text, end="", file=sys.stdout if form == "text" else sys.stderr, flush=True)
 
 
-def _until(text: str, as_of: str) -> str:
+def _parse_until(text: str, as_of: str) -> str:
     day = parse_date(text) if text else ""
     if day and day <= as_of:
         raise UsageError(f"`--until {text}` is not a date after {as_of}", None, "use the form `2030-12-31`")
     return day
 
 
-def _at_once(options: argparse.Namespace) -> int | None:
+def _parse_out_at_once(options: argparse.Namespace) -> int | None:
     text = options.out_at_once
     if text is None:
         return None
@@ -175,18 +180,23 @@ def _at_once(options: argparse.Namespace) -> int | None:
     return int(text)
 
 
-def _apply(planned: Planned, path: Path, sure: bool) -> None:
+def _apply(planned: Planned, path: Path, without_asking: bool) -> None:
+    """Show what the plan changes in a deployment file, and write it if the user agrees."""
     from supportable.plan import apply
 
-    way, deployment = planned.plan.ways[0], planned.plan.deployment
-    made = apply.applied(planned, path)
-    print_report("\n" + (made.difference(colour()) or f"`{path}` already has these changes\n"))
-    for line in apply.reset_reminders(way, deployment):
+    first_way = planned.plan.ways[0]
+    edit = apply.applied(planned, path)
+    print_report("\n" + (edit.difference(colour()) or f"`{path}` already has these changes\n"))
+    for line in apply.reset_reminders(first_way, planned.plan.deployment):
         print_report(f"{line}\n")
-    if made.new == made.old:
+    if edit.new == edit.old:
         return
-    if not sure and (not sys.stdin.isatty() or read_line(f"write `{path}`? [y/N] ").strip().lower() not in ("y", "yes")):
+    if not (without_asking or _user_confirms(path)):
         print_report(f"nothing was written to `{path}`; use `--yes` to write it")
         return
-    apply.save(made)
+    apply.save(edit)
     print_report(f"`{path}` was written\n")
+
+
+def _user_confirms(path: Path) -> bool:
+    return sys.stdin.isatty() and read_line(f"write `{path}`? [y/N] ").strip().lower() in ("y", "yes")

@@ -1,4 +1,10 @@
-"""`supportable policy`: the commands for pack authors. Dates default to today."""
+"""`supportable policy`: the commands for those who write policy packs. Dates default to today.
+
+A *pack* is a folder with the rules (*clauses*) of one vendor (*issuer*) on one subject. `policy new` starts one from the text of a
+document, and `policy lint` checks it. A *witness* is an example deployment file that shows a problem or a difference which was result.
+
+Each command is a pair of functions: one declares its options, and the other calls `supportable.authoring` and returns the exit code.
+"""
 
 from __future__ import annotations
 
@@ -101,7 +107,7 @@ def _lint(options: argparse.Namespace) -> int:
     require_choice(options.format, ("text", "json"), "format of `policy lint`")
     from supportable.authoring.lint import policy_lint
 
-    found = policy_lint(
+    result = policy_lint(
         options.names,
         options.pack,
         _as_of(options),
@@ -113,15 +119,15 @@ def _lint(options: argparse.Namespace) -> int:
         support_on=_as_of(options) if options.as_of else "",
         cache=cache_folder(os.environ),
     )
-    _save_witnesses(options, found.witnesses)
-    print_report(found.report)
-    return MET if found.clean else FAILED
+    _save_witnesses(options, result.witnesses)
+    print_report(result.report)
+    return MET if result.clean else FAILED
 
 
 def _mutate(options: argparse.Namespace) -> int:
-    text, whole = policies.policy_mutate(options.names, options.pack, width())
+    text, is_complete = policies.policy_mutate(options.names, options.pack, width())
     print_report(text)
-    return MET if whole else NOT_MET
+    return MET if is_complete else NOT_MET
 
 
 def _coverage_arguments(parser: argparse.ArgumentParser) -> None:
@@ -139,9 +145,9 @@ def _coverage(options: argparse.Namespace) -> int:
 
         if options.document or options.source:
             raise UsageError("`--systems` does not take a document", None, "omit the document and `--source`")
-        text, whole = systems_coverage(options.pack, options.format, width(), cache_folder(os.environ))
+        text, is_complete = systems_coverage(options.pack, options.format, width(), cache_folder(os.environ))
         print_report(text)
-        return MET if whole else NOT_MET
+        return MET if is_complete else NOT_MET
     if not options.source and not options.document:
         from supportable.authoring.maintenance import rules_coverage
 
@@ -149,9 +155,9 @@ def _coverage(options: argparse.Namespace) -> int:
         return MET
     if not options.source:
         raise UsageError("no document text given", None, "specify it with `--source FILE`")
-    text, whole = policies.policy_coverage(options.document, Path(options.source), options.pack, width())
+    text, is_complete = policies.policy_coverage(options.document, Path(options.source), options.pack, width())
     print_report(text)
-    return MET if whole else NOT_MET
+    return MET if is_complete else NOT_MET
 
 
 def _gaps_arguments(parser: argparse.ArgumentParser) -> None:
@@ -168,10 +174,10 @@ def _gaps(options: argparse.Namespace) -> int:
     require_choice(options.format, ("text", "json"), "format of `policy gaps`")
     if options.names:
         raise UsageError(f"unexpected argument `{options.names[0]}`", None, "narrow with `--document ID`, add packs with `--pack DIR`")
-    found = policies.policy_gaps(options.document, packs_of(options), _as_of(options), options.format, width())
-    _save_witnesses(options, found.witnesses)
-    print_report(found.report)
-    return NOT_MET if found.witnesses else MET
+    result = policies.policy_gaps(options.document, packs_of(options), _as_of(options), options.format, width())
+    _save_witnesses(options, result.witnesses)
+    print_report(result.report)
+    return NOT_MET if result.witnesses else MET
 
 
 def _as_of(options: argparse.Namespace) -> str:
@@ -232,12 +238,12 @@ def _diff(options: argparse.Namespace) -> int:
     from supportable.authoring.new import diff_packs
 
     require_choice(options.format, ("text", "json"), "format of `policy diff`")
-    found = diff_packs(options.before, options.after, _as_of(options), options.format, width())
-    _save_witnesses(options, found.witnesses)
-    print_report(found.report)
-    if found.witnesses:
+    result = diff_packs(options.before, options.after, _as_of(options), options.format, width())
+    _save_witnesses(options, result.witnesses)
+    print_report(result.report)
+    if result.witnesses:
         return NOT_MET
-    return MET if found.whole else UNDECIDED
+    return MET if result.whole else UNDECIDED
 
 
 def _table_arguments(parser: argparse.ArgumentParser) -> None:

@@ -1,4 +1,8 @@
-"""`supportable policy update` and `policy publish`."""
+"""`supportable policy update` and `policy publish`: bring newer policy packs (folders of a vendor's rules) to an installation.
+
+`publish` writes packs as a *feed*: a folder of static files, signed with the publisher's key. `update SOURCE` installs packs from a feed,
+or unsigned from a wheel, an archive or a folder. `update --dates` installs only release and end dates, by default from endoflife.date.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +40,8 @@ def _update_dates(options: argparse.Namespace) -> Outcome:
     from supportable.authoring.dates.commands import Outcome, install_dates, undo_dates, write_dates
     from supportable.authoring.dates.source import DEFAULT_SOURCE, read_source
 
-    if options.trust or options.distrust or (options.undo and (options.file or options.into)):
+    undoes_with_place = options.undo and (options.file or options.into)
+    if options.trust or options.distrust or undoes_with_place:
         raise UsageError("these options cannot be combined", None, "write `policy update --dates [SOURCE]`, or `--dates --undo` alone")
     source = DEFAULT_SOURCE if options.file is None else options.file
     if options.into:
@@ -65,7 +70,8 @@ def _update(options: argparse.Namespace) -> int:
     folder = updates_folder(os.environ)
     if folder is None:
         raise UsageError("there is no folder for updates", None, "set SUPPORTABLE_PACKS, or use the packs directly with `--pack DIR`")
-    if sum(map(bool, (options.file, options.undo, options.distrust))) != 1 or (options.trust and not options.file):
+    actions = [action for action in (options.file, options.undo, options.distrust) if action]
+    if len(actions) != 1 or (options.trust and not options.file):
         what = "these options cannot be combined" if options.undo or options.distrust else "no source given"
         raise UsageError(what, None, "write `policy update SOURCE`, or `--undo` or `--distrust` alone")
     if options.undo:

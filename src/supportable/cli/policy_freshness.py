@@ -1,4 +1,8 @@
-"""`supportable policy freshness`."""
+"""`supportable policy freshness`: have the vendors' documents changed since their rules were written down in the policy packs?
+
+`--fetch` or `--saved` compares the documents' pages, and shows a review; `--accept` then records that a person has read it. Without these
+options, the command compares with clones of the documents' repositories (`--sources`), and records nothing.
+"""
 
 from __future__ import annotations
 
@@ -26,11 +30,13 @@ def _arguments(parser: argparse.ArgumentParser) -> None:
 
 def _run(options: argparse.Namespace) -> int:
     require_choice(options.format, ("text", "json"), "format of `policy freshness`")
-    is_live = bool(options.fetch or options.saved)
-    if is_live + options.accept + bool(options.sources) > 1 or (options.accept and (options.output or options.format != "text")):
+    compares_pages = bool(options.fetch or options.saved)
+    modes = [mode for mode in (compares_pages, options.accept, options.sources) if mode]
+    wants_report = options.output or options.format != "text"
+    if len(modes) > 1 or (options.accept and wants_report):
         hint = "run `--fetch` or `--saved` first, and `--accept` after your review; `--sources` stands alone"
         raise UsageError("these options cannot be combined", None, hint)
-    if is_live or options.accept:
+    if compares_pages or options.accept:
         return _review(options)
     if options.output or options.document:
         raise UsageError("`--output` and `--document` do not work with clones", None, "write `policy freshness --fetch -o review.html`")
@@ -51,11 +57,13 @@ def _review(options: argparse.Namespace) -> int:
         return MET if is_complete else NOT_MET
     if options.output and options.saved and reviewer.is_saved_page(Path(options.output), Path(options.saved)):
         raise UsageError(f"`{options.output}` is one of the saved pages and would be overwritten", hint="specify another file")
+    saved_pages = Path(options.saved) if options.saved else None
+    # A run takes minutes, so a log gets its progress too.
+    show_progress = progress if sys.stderr.isatty() else print_note
     review = reviewer.compare(
         fetch=options.fetch,
-        saved=Path(options.saved) if options.saved else None,
-        # A run takes minutes, so a log gets its progress too.
-        progress=progress if sys.stderr.isatty() else print_note,
+        saved=saved_pages,
+        progress=show_progress,
         warn=lambda warning: print_note(printable(warning)),
     )
     # The review is shown before it is recorded, so that nothing unseen can be accepted.

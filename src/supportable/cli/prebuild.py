@@ -25,11 +25,13 @@ from supportable.search.index import Index
 def prebuild() -> None:
     """Build the missing entries for every date from the newest pack revision on. `SUPPORTABLE_CACHE` must name the folder."""
     folders, cache = pack_folders(), Cache(PREBUILT)
-    newest, days = max(map(revision_of, folders))[:10], cache.calendar(folders)
+    newest = max(map(revision_of, folders))[:10]  # A revision starts with its date.
+    days = cache.calendar(folders)
     for as_of in (newest, *(day for day in days.as_of if day > newest)):
         for known in (newest, *(day for day in days.known if day > newest)):
             if cache.heads(folders, as_of, known) is None:
                 cache.save_heads(folders, as_of, known)
+    # Each of these stores what it builds in the cache, so the results are not needed here.
     load_shipped_words()
     StoredPhrases()
     StoredPhrases("parts")

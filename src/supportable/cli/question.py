@@ -1,4 +1,8 @@
-"""The shared options `--document`, `--pack`, `--as-of` and `--known`, and the `PolicyQuery` built from them."""
+"""The shared options `--document`, `--pack`, `--as-of` and `--known`, and the `PolicyQuery` built from them.
+
+That query, the "question", says which rules to apply. A *pack* is a folder of one vendor's rules. There are two dates: `--as-of 2030-01-01`
+asks about support on that day, and `--known 2024-01-01` uses only what the vendors had published by that day.
+"""
 
 from __future__ import annotations
 
@@ -53,20 +57,17 @@ def question_of(options: argparse.Namespace, *, known_words: Sequence[str] = ())
     """Return the question that the arguments ask; `known_words` are what `--known` takes beside a date."""
     from supportable.files.cache import cache_folder
 
-    return PolicyQuery(
-        documents=tuple(options.document),
-        packs=packs_of(options),
-        as_of=parse_date(options.as_of) if options.as_of else today(),
-        known=_known(options.known, known_words) if options.known else today(),
-        now="" if options.as_of else time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
-        cache=cache_folder(os.environ),
-    )
+    packs = packs_of(options)
+    as_of = parse_date(options.as_of) if options.as_of else today()
+    known = _parse_known(options.known, known_words) if options.known else today()
+    now = "" if options.as_of else time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    return PolicyQuery(documents=tuple(options.document), packs=packs, as_of=as_of, known=known, now=now, cache=cache_folder(os.environ))
 
 
 def packs_of(options: argparse.Namespace) -> tuple[Path | str, ...]:
     """Return the additional packs: those installed by `policy update` and those named by `--pack`.
 
-    Their vocabularies are loaded now, before any evidence is read.
+    This also loads the products and fields that they define, so call it before any file about a system is read.
     """
     from supportable.policy.folders.updates import updated_packs, updates_folder
     from supportable.policy.vocabularies import load_vocabularies
@@ -85,7 +86,7 @@ def packs_today() -> list[Pack]:
     return [pack.pack for pack in compiled_packs(PolicyQuery(packs=packs, as_of=today(), known=today(), cache=cache_folder(os.environ)))]
 
 
-def _known(text: str, words: Sequence[str]) -> str:
+def _parse_known(text: str, words: Sequence[str]) -> str:
     if text in words:
         return text
     try:

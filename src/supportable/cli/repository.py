@@ -1,4 +1,9 @@
-"""Finds the deployments among a repository's files, and the paths by which the repository knows them."""
+"""Finds the deployments among a repository's files, and the paths by which the repository knows them.
+
+A *deployment* is one cluster or machine, described by a YAML file or a folder of collected files (*evidence*). For `check --each
+'**/*.yaml'`, `deployment_paths` tells these from files of waivers (a vendor's written exceptions) and from those of other tools.
+SARIF and JUnit reports must point at files relative to the repository's root, which `repository_path` and `evidence_paths` provide.
+"""
 
 from __future__ import annotations
 
@@ -37,8 +42,9 @@ def deployment_paths(given: Sequence[str], *, skip_unrelated: bool) -> tuple[lis
     for text in given:
         is_pattern = bool(re.search(r"[*?\[]", text)) and not Path(text).exists()
         matches = _matches(text) if is_pattern else [text]
-        others = [path for path in matches if not is_waiver_file(Path(path))]
-        unrelated = {path for path in others if (is_pattern or skip_unrelated) and _is_unrelated(Path(path))}
+        without_waivers = [path for path in matches if not is_waiver_file(Path(path))]
+        may_be_skipped = without_waivers if is_pattern or skip_unrelated else []
+        unrelated = {path for path in may_be_skipped if _is_unrelated(Path(path))}
         if is_pattern and len(unrelated) == len(matches):
             raise UsageError(f"no deployment matches `{text}`", None, "patterns are relative to the current folder")
         skipped += sorted(unrelated)
@@ -50,16 +56,17 @@ def deployment_paths(given: Sequence[str], *, skip_unrelated: bool) -> tuple[lis
     if not deployments and not skip_unrelated:
         if not set(waivers) <= set(given):
             raise UsageError(f"no deployment matches `{given[0]}`", hint="add the deployments that these waivers are for")
-        # Checking them says that there is nothing to check.
+        # Only waiver files were named. Checking them as deployments reports that there is nothing to check.
         deployments, waivers = waivers, []
     return deployments, waivers, list(dict.fromkeys(skipped))
 
 
 def systems_in(path: str) -> dict[str, list[str]]:
-    """Return the files of each system by its name: those of a folder with Trento's discoveries of several, or else only the path.
+    """Return the files of each system in a path, by the system's name. That is `{path: [path]}`, with one exception.
 
-    A folder with any other evidence is one system, because that evidence has no agent's id to assign it by. A file that was not read
-    stands by itself, so that it is reported.
+    Trento, SUSE's monitor for SAP systems, has an agent on each machine that writes *discoveries*. A folder with nothing else is split into
+    its systems by the agents' ids. Any other evidence has no such id, so a folder with some stays one system. In a folder that is split, a
+    file that could not be read gets its own entry, so that it is reported.
     """
     found: list[Found] = []
     unread: list[str] = []

@@ -1,4 +1,9 @@
-"""The `supportable reproduce` commands. Progress goes to standard error, and only on a terminal."""
+"""The `supportable reproduce` commands: does an issue also occur without the suspected third-party product?
+
+A *trial* is one attempt to reproduce the issue in some environment. `plan` says how many trials give the stated error rates, `run` runs
+those that a *lab file* describes, and `status` and `attribute` evaluate the trials that are recorded in a support case.
+The exit code is 11 while the result is undecided. Progress goes to standard error, and only on a terminal.
+"""
 
 from __future__ import annotations
 
@@ -52,9 +57,11 @@ def _plan(options: argparse.Namespace) -> int:
 def _status(options: argparse.Namespace) -> int:
     with open_store(options) as store:
         case = load(store, options)
-    found = reproduction_of(case.ledger)
-    print_report(report_in(options).reproduction(case, found))
-    return UNDECIDED if any(decision.outcome == "undecided" for _, decision in found) or not found else MET
+    environments = reproduction_of(case.ledger)
+    print_report(report_in(options).reproduction(case, environments))
+    if not environments:
+        return UNDECIDED
+    return UNDECIDED if any(decision.outcome == NOT_DECIDED for _, decision in environments) else MET
 
 
 def _run_arguments(parser: argparse.ArgumentParser) -> None:
@@ -71,20 +78,20 @@ def _run(options: argparse.Namespace) -> int:
     if options.case:
         with open_store(options) as store:
             done, _ = reproduction.run_lab_for_case(
-                lab, folder, store, options.case, options.by, _show, now, seed, cache(), EntryDetails(person(None))
+                lab, folder, store, options.case, options.by, _show_progress, now, seed, cache(), EntryDetails(person(None))
             )
     else:
-        done = reproduction.run_lab(lab, folder, _show, now, seed, cache(), today())
+        done = reproduction.run_lab(lab, folder, _show_progress, now, seed, cache(), today())
     print_report(report_in(options).run(done.lab.name, done.environments, options.output, options.case or "", done.recorded))
     return UNDECIDED if any(decision.outcome == NOT_DECIDED for _, decision in done.environments) else MET
 
 
-def _show(far: reproduction.Progress) -> None:
+def _show_progress(state: reproduction.Progress) -> None:
     """Show the progress bar. Warnings are printed even without a terminal."""
-    if far.sentence:
-        print_note(f"{far.environment}: {far.sentence}")
-    done = 20 * far.finished // max(1, far.at_most)
-    progress(f"[{'#' * done}{'.' * (20 - done)}] {far.finished} of at most {far.at_most}  {far.environment}: {far.step}")
+    if state.sentence:
+        print_note(f"{state.environment}: {state.sentence}")
+    done = 20 * state.finished // max(1, state.at_most)
+    progress(f"[{'#' * done}{'.' * (20 - done)}] {state.finished} of at most {state.at_most}  {state.environment}: {state.step}")
 
 
 def _attribute_arguments(parser: argparse.ArgumentParser) -> None:
@@ -95,6 +102,6 @@ def _attribute_arguments(parser: argparse.ArgumentParser) -> None:
 def _attribute(options: argparse.Namespace) -> int:
     with open_store(options) as store:
         case = load(store, options)
-        found = attribution_of(store, case.ledger, case=case.id)
-    print_report(report_in(options).attribution(case, found.differences, found.step))
-    return MET if found.step.causes is not None or found.step.contradiction else UNDECIDED
+        attribution = attribution_of(store, case.ledger, case=case.id)
+    print_report(report_in(options).attribution(case, attribution.differences, attribution.step))
+    return MET if attribution.step.causes is not None or attribution.step.contradiction else UNDECIDED

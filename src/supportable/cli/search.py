@@ -1,4 +1,4 @@
-"""`supportable search`: the rules closest to some words."""
+"""`supportable search`: lists the vendors' rules that are closest to some words, such as "DAG witness on a NAS". It judges no system."""
 
 from __future__ import annotations
 
@@ -35,7 +35,8 @@ def run(options: argparse.Namespace) -> int:
 
     require_choice(options.format, FORMATS, "format")
     question = question_of(options)
-    issuers = {pack.pack.issuer for pack in of_issuers(compiled_packs(question), options.issuer)} if options.issuer else ()
+    chosen_packs = of_issuers(compiled_packs(question), options.issuer) if options.issuer else ()
+    issuers = {compiled.pack.issuer for compiled in chosen_packs}
     rules = search(index_for(question, os.environ), " ".join(options.words), question, limit=options.limit, issuers=issuers).rules
     if options.format == "json":
         lines = [json.dumps({"schema": SCHEMA, "as_of": question.as_of, "rules": [*map(plain_rule, rules)]}, indent=2, ensure_ascii=False)]

@@ -1,4 +1,8 @@
-"""`supportable serve`: start the console, for one person or a team. Its libraries are an extra, imported when a command needs them."""
+"""`supportable serve`: start the web console, for one person or a team, and make its links, tokens and systemd unit.
+
+For one person, the console listens on this machine only, and a single-use link signs in. For a team, `--url https://...` names its address
+behind a reverse proxy, and `--config` the sign-in. Its libraries are an optional extra, imported when a command needs them.
+"""
 
 from __future__ import annotations
 
@@ -92,7 +96,8 @@ def _who(options: argparse.Namespace, default: str = "me") -> Who:
 
 
 def _require_libraries(names: tuple[str, ...] = _LIBRARIES, extra: str = "serve") -> None:
-    if missing := [name for name in names if find_spec(name) is None]:
+    missing = [name for name in names if find_spec(name) is None]
+    if missing:
         raise SupportableError(f"the console needs the package `{missing[0]}`", None, f"install it: {install_command(extra)}")
 
 
@@ -166,7 +171,8 @@ def _new_link(options: argparse.Namespace, folder: Folder) -> str:
 def _link(options: argparse.Namespace) -> int:
     from supportable.serve.storage.backup import require_console
 
-    require_console(folder := folder_of(options))
+    folder = folder_of(options)
+    require_console(folder)
     print_report(f"{_new_link(options, folder)}\n")
     return MET
 
@@ -197,12 +203,16 @@ def _token(options: argparse.Namespace) -> int:
     scope = {name: " ".join((getattr(options, name) or "").split()) for name in ("deployment", "owner")}
     if len(scope["deployment"]) > 120 or len(scope["owner"]) > 200:
         raise UsageError("the name is too long", None, "a deployment has up to 120 characters, an owner up to 200")
-    is_current, who = require_console(folder := folder_of(options)) == len(STEPS), _who(options, options.name)
-    if not is_current and (any(scope.values()) or options.may == "enrol"):
+    folder = folder_of(options)
+    schema_version = require_console(folder)
+    has_current_schema = schema_version == len(STEPS)
+    who = _who(options, options.name)
+    needs_current_schema = any(scope.values()) or options.may == "enrol"
+    if needs_current_schema and not has_current_schema:
         raise UsageError("the data is from an earlier version", None, "start `supportable serve` once, which migrates it")
     with open_database(folder.database) as database:
         token, detail = tokens.create(database, who._replace(may=UNLIMITED), may=options.may, name=options.name, days=options.days, **scope)
-        if is_current:
+        if has_current_schema:
             audit.record(database, who, audit.TOKEN, detail, action="supportable serve token")
             if warning := owner_names.warning_for(scope["owner"], owner_names.owners_in_use(database, who)):
                 print_note(f"warning: {warning}")
@@ -244,7 +254,11 @@ def _unit(options: argparse.Namespace) -> int:
     from supportable.serve.running.unit import unit_for
 
     command = [*launch_command(), "serve", "--no-link", f"--port={_port(options)}", *folder_options(folder_of(options))]
-    command += [f"--url={url}", f"--host={options.host}"] if (url := _settings(options).url) else []
-    command += [f"--config={absolute_path(options.config)}"] if options.config else []
-    print_report(unit_for([*command, *(f"--pack={absolute_path(pack)}" for pack in options.pack)]))
+    url = _settings(options).url
+    if url:
+        command += [f"--url={url}", f"--host={options.host}"]
+    if options.config:
+        command.append(f"--config={absolute_path(options.config)}")
+    command += [f"--pack={absolute_path(pack)}" for pack in options.pack]
+    print_report(unit_for(command))
     return MET

@@ -1,4 +1,8 @@
-"""The options that say where a console stores its data, and the commands `serve backup`, `restore`, `check` and `move`."""
+"""The options that say where the web console stores its data, and the commands `serve backup`, `restore`, `check` and `move`.
+
+The data is in SQLite files in a folder (`--data`), or in PostgreSQL (`--database`). Support cases may be in a separate *store* (`--store`),
+which the console shares with `supportable case`. A `Folder` holds all three places.
+"""
 
 from __future__ import annotations
 
@@ -65,12 +69,17 @@ def _database_url(options: argparse.Namespace) -> str:
 
 
 def _folder(options: argparse.Namespace, url: str) -> Folder:
-    usual = databases_folder(os.environ)
-    store = options.store or ("" if options.data or url else os.environ.get("SUPPORTABLE_STORE", settings().store))
-    path = absolute_path(options.data or usual)
+    default_folder = databases_folder(os.environ)
+    store = options.store or ""
+    if not (store or options.data or url):
+        # With the default folder, the console has the same cases as `supportable case`.
+        store = os.environ.get("SUPPORTABLE_STORE", settings().store)
+    path = absolute_path(options.data or default_folder)
     if not url:
         refuse_if_moved(path / DATABASE, f"`--database` or {DATABASE_VARIABLE}")
-    return Folder(path, store if not store or "://" in store else str(absolute_path(store)), url)
+    if store and "://" not in store:
+        store = str(absolute_path(store))
+    return Folder(path, store, url)
 
 
 def _as_last_run(options: argparse.Namespace, folder: Folder) -> Folder:
@@ -97,7 +106,7 @@ def repeated_options(options: argparse.Namespace) -> str:
     return "".join(f" --{name} {shell_word(without_password(place))}" for name, place in places.items() if place)
 
 
-def _counts(contents: Contents) -> str:
+def _describe_contents(contents: Contents) -> str:
     deployments, fleets = counted(contents.deployments, "deployment"), counted(contents.fleets, "fleet")
     return f"{deployments}, {fleets} and {counted(contents.cases, 'case')}, all intact"
 
@@ -113,7 +122,7 @@ def _backup(options: argparse.Namespace) -> int:
 
     folder = _as_last_run(options, folder_of(options))
     contents = save_backup(folder, Path(options.file), replace=options.force)
-    print_report(f"{options.file}: {_counts(contents)}, from {folder.shown}\n")
+    print_report(f"{options.file}: {_describe_contents(contents)}, from {folder.shown}\n")
     return MET
 
 
@@ -127,11 +136,11 @@ def _restore(options: argparse.Namespace) -> int:
     from supportable.serve.storage.backup import check_backup, restore_backup
 
     if options.check:
-        print_report(f"{options.file}: {_counts(check_backup(Path(options.file)))}; nothing was restored\n")
+        print_report(f"{options.file}: {_describe_contents(check_backup(Path(options.file)))}; nothing was restored\n")
     else:
         folder = folder_of(options)
         contents = restore_backup(Path(options.file), folder)
-        print_report(f"{folder.shown}: {_counts(contents)}. Enrolled nodes go on reporting; create all other tokens again.\n")
+        print_report(f"{folder.shown}: {_describe_contents(contents)}. Enrolled nodes go on reporting; create all other tokens again.\n")
     return MET
 
 
@@ -141,7 +150,9 @@ def _check(options: argparse.Namespace) -> int:
     folder = _as_last_run(options, folder_of(options))
     contents = check_folder(folder)
     upgrade = f"The next start {'' if folder.url else 'copies it, then '}upgrades it to schema {len(STEPS)}"
-    print_report(f"{folder.shown}: {_counts(contents)}. {'No upgrade is needed' if contents.schema == len(STEPS) else upgrade}.\n")
+    print_report(
+        f"{folder.shown}: {_describe_contents(contents)}. {'No upgrade is needed' if contents.schema == len(STEPS) else upgrade}.\n"
+    )
     return MET
 
 
@@ -153,7 +164,7 @@ def _move(options: argparse.Namespace) -> int:
     source = _as_last_run(options, _folder(options, ""))
     contents = move_to_postgresql(source, url)
     print_report(
-        f"{source._replace(url=url).shown}: {_counts(contents)}. Tokens and sign-ins remain valid.\n"
+        f"{source._replace(url=url).shown}: {_describe_contents(contents)}. Tokens and sign-ins remain valid.\n"
         f"Start the console with this database and without --store. For `supportable case`, pass the same URL as --store.\n"
         f"The files in {source.path} are kept, and marked as moved: commands refuse to use them.\n"
     )

@@ -23,8 +23,10 @@ def _run(options: argparse.Namespace) -> int:
     notifications = read_config(Path(options.config)).notifications
     if notifications is None or not notifications.recipients:
         raise UsageError("the configuration lists no recipients", Place(options.config), "see docs/server/notifications.md")
-    code, is_login_refused = MET, False
-    for target, recipient in {recipient.target: recipient for recipient in notifications.recipients}.items():
+    code = MET
+    is_login_refused = False
+    one_per_target = {recipient.target: recipient for recipient in notifications.recipients}
+    for target, recipient in one_per_target.items():
         if is_login_refused and recipient.channel == MAIL:
             print_report(f"{target}: not tried, because the login was refused\n")
             continue
@@ -32,7 +34,9 @@ def _run(options: argparse.Namespace) -> int:
             deliver(new_message(recipient.channel, target, Audience(), trial_payload()), recipient, notifications)
         except Undelivered as error:
             print_report(f"{target}: not sent: {error}\n")
-            code, is_login_refused = FAILED, is_login_refused or isinstance(error, LoginRefused)
+            code = FAILED
+            if isinstance(error, LoginRefused):
+                is_login_refused = True
         else:
             accepted = "accepted; Teams runs its workflow afterwards, so check that the message is in the channel"
             print_report(f"{target}: {accepted if recipient.format == Format.TEAMS else 'sent'}\n")

@@ -1,4 +1,9 @@
-"""Checks several systems one by one, and keeps of each what the requested formats need."""
+"""Checks several systems one by one, and keeps of each what the requested formats need.
+
+`check --each a.yaml b.yaml` makes one `SystemList`, calls `check` or `add_error` for each path, and then `render` for each format.
+A path may hold several systems, as a folder with the files of two clusters does. A `Reading` is the facts read from some files, and a
+`Judgement` the result of applying the vendors' rules to them.
+"""
 
 from __future__ import annotations
 
@@ -54,20 +59,20 @@ def join_paths(paths: Sequence[str]) -> Input:
 
 
 def describe_inventory(name: str, paths: Sequence[str]) -> str:
-    """Say how to check an inventory that was found among the paths."""
+    """Say how to check an inventory (a table of many systems) that was found among the paths."""
     file = printable(find_file(name, paths))
     return f"{file} is an inventory of many systems. To check it: {fleet_command(file)}"
 
 
 class SystemList:
-    """The systems in the order given. Their judgements are too large to keep."""
+    """The results of the systems, in the order given. Each is rendered when it is added, because the judgements are too large to keep."""
 
     def __init__(self, formats: Collection[str], options: argparse.Namespace, query: PolicyQuery) -> None:
         self._formats, self._options, self._query = formats, options, query
         self.systems: list[CheckedSystem] = []
         self.errors: list[str] = []
         self.whole_answers: list[str] = []
-        """For the systems that no path stands for, so that `check PATH` could not give the reasons."""
+        """The full text reports of the systems that have no path of their own, so that `check PATH` could not give the reasons."""
         self._runs: list[dict[str, Any]] = []
         self._suites: list[Element] = []
         self._json_lines: list[str] = []
@@ -83,12 +88,12 @@ class SystemList:
         _note_unread(reading, given)
         for number, (part, judgement) in enumerate(judge_systems(reading, self._judge), 1):
             progress(f"checking {number} of {len(reading.systems)} in {printable(given.name) or 'the input'}")
-            name, files = (
-                (f"{given.name or 'all files'} (read together)", [])
-                if any(part is whole for whole in reading.together)
-                else _name_part(part, given)
-            )
-            self._add(judgement, name, files, given)
+            if any(part is whole for whole in reading.together):
+                # A plain `check` reads these files as one system, so that reading gets a row too.
+                self._add(judgement, f"{given.name or 'all files'} (read together)", [], given)
+            else:
+                name, own_files = _name_part(part, given)
+                self._add(judgement, name, own_files, given)
 
     def _judge(self, reading: Reading) -> Judgement:
         return check_reading(reading, self._query, issuers=self._options.issuer)
@@ -102,7 +107,7 @@ class SystemList:
 
         path = files[0] if files else given.path
         if "sarif" in self._formats:
-            self._runs.append(sarif.run_of(judgement, options.full, evidence_paths(given.files, judgement), result, _locate(path)))
+            self._runs.append(sarif.run_of(judgement, options.full, evidence_paths(given.files, judgement), result, _report_path(path)))
         if "junit" in self._formats:
             self._suites.append(junit.make_system_suite(name, judgement, result, evidence_paths(given.files, judgement), full=options.full))
         if "jsonl" in self._formats:
@@ -113,8 +118,8 @@ class SystemList:
     def add_error(self, given: Input, error: SupportableError) -> None:
         """Add an input that could not be checked, so that no report looks complete without it."""
         self.errors.append(printable(f"{given.name}: could not be checked: {str(error).splitlines()[0]}"))
-        self._runs.append(sarif.failed_run(_locate(given.path), error))
-        self._suites.append(junit.make_failed_suite(given.name, _locate(given.path), error))
+        self._runs.append(sarif.failed_run(_report_path(given.path), error))
+        self._suites.append(junit.make_failed_suite(given.name, _report_path(given.path), error))
         self._json_lines.append(json_lines.render_failure(given.path, error, self._query.as_of))
 
     def sort_by_urgency(self) -> list[CheckedSystem]:
@@ -147,7 +152,10 @@ class SystemList:
 def _note_unread(reading: Reading, given: Input) -> None:
     """Name the files among several systems that were not read. Their rows have no room for that."""
     # The first entry only says that there are several systems.
-    files = [file for file, reason in reading.unread[1:] if file not in reading.inventories and reason != SPARE_COPY]
+    unread = reading.unread[1:]
+    # An inventory has its own note, and a backup copy beside the live file is no loss.
+    not_spare = [file for file, reason in unread if reason != SPARE_COPY]
+    files = [file for file in not_spare if file not in reading.inventories]
     if files:
         names = joined(shortened([find_file(file, given.files) for file in files], _UNREAD_MAX))
         print_note(printable(f"Not fully read: {names}. To see why: `supportable facts FILE`."))
@@ -155,13 +163,16 @@ def _note_unread(reading: Reading, given: Input) -> None:
 
 def _name_part(system: Reading, given: Input) -> tuple[str, Sequence[str]]:
     """Return the name of one of the systems in an input, and its own paths if it consists of deployment and waiver files."""
-    written = [find_file(file, given.files) for file, reader in system.read if reader == "deployment-file"]
-    files = written + [find_file(file, given.files) for file, reader in system.read if reader == "waiver-file"]
-    if written and len(files) == len(system.read) and all(Path(file).is_file() for file in files):
+    deployment_files = [find_file(file, given.files) for file, reader in system.read if reader == "deployment-file"]
+    waiver_files = [find_file(file, given.files) for file, reader in system.read if reader == "waiver-file"]
+    files = deployment_files + waiver_files
+    has_nothing_else = bool(deployment_files) and len(files) == len(system.read)
+    # A file inside an archive has no path that `check` could be given.
+    if has_nothing_else and all(Path(file).is_file() for file in files):
         return files[0], files
     title = system_title(system.deployment)
     return f"{given.name} ({title})" if given.name else title, []
 
 
-def _locate(path: str) -> str:
+def _report_path(path: str) -> str:
     return repository_path(Path(path)) or path

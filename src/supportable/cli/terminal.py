@@ -1,5 +1,9 @@
 """What all commands share: exit codes, argument parsing, terminal width and colours, and progress output.
 
+`run_chosen_command` parses a command line and runs a `Command`. The command prints its result with `print_report` (standard output), and
+anything else with `print_note` or `progress` (standard error), so that the progress line never mixes with other text.
+`run_chosen_command` also sets the only state here: `_display` and `_lines`.
+
 Every run imports this module, so it must import nothing slow.
 """
 
@@ -24,7 +28,13 @@ if TYPE_CHECKING:
     from supportable.answer.gate import GateResult
     from supportable.cli.progress import Line
 
-MET, FAILED, USAGE_ERROR, NOTHING, NOT_MET, UNDECIDED = 0, 1, 2, 3, 10, 11
+MET = 0  # Success, or the system has the required level of support.
+FAILED = 1
+USAGE_ERROR = 2
+NOTHING = 3  # There was nothing to check.
+NOT_MET = 10  # The system is below the required level.
+UNDECIDED = 11  # Facts are missing, or the answer rests on assumptions.
+
 _OUTPUT_OPTIONS = ("output", "report", "answers", "report_wrong")
 """The options that name a file to write."""
 
@@ -96,21 +106,7 @@ def no_arguments(_parser: argparse.ArgumentParser) -> None:
 def run_chosen_command(program: str, about: str, commands: Mapping[str, Command], given: Sequence[str]) -> int:
     """Run the command that the first word names, and return its exit code. Without a word, list the commands."""
     if given and given[0] in commands:
-        command = commands[given[0]]
-        options = parser_of(f"{program} {given[0]}", command).parse_args(given[1:])
-        _display["color"] = options.color or ""
-        if options.color is not None:
-            require_choice(options.color, WHEN, "value of `--color`")
-        if (command.machine or getattr(options, "format", None) not in (None, "text")) and isinstance(sys.stdout, TextIOWrapper):
-            # Output for programs has the same bytes on every system.
-            sys.stdout.reconfigure(encoding="utf-8", newline="\n")
-        if any(getattr(options, option, None) for option in _OUTPUT_OPTIONS):
-            from supportable.cli.outputs import protect_inputs
-
-            for file, copy in protect_inputs(options, _OUTPUT_OPTIONS).items():
-                print_note(f"{file} is also an input; its contents are kept in {copy}")
-        with _progress_shown(f"{program} {given[0]}"):
-            return command.run(options)
+        return _run_command(f"{program} {given[0]}", commands[given[0]], given[1:])
     if given and not given[0].startswith("-"):
         near = nearest(given[0], commands)
         hint = f"did you mean `{near}`?" if near else f"commands: {', '.join(commands)}"
@@ -126,6 +122,24 @@ def run_chosen_command(program: str, about: str, commands: Mapping[str, Command]
     parser.parse_args(given)
     parser.print_help()
     return MET if given else USAGE_ERROR
+
+
+def _run_command(name: str, command: Command, arguments: Sequence[str]) -> int:
+    options = parser_of(name, command).parse_args(arguments)
+    _display["color"] = options.color or ""
+    if options.color is not None:
+        require_choice(options.color, WHEN, "value of `--color`")
+    is_for_programs = command.machine or getattr(options, "format", None) not in (None, "text")
+    if is_for_programs and isinstance(sys.stdout, TextIOWrapper):
+        # Output for programs has the same bytes on every system.
+        sys.stdout.reconfigure(encoding="utf-8", newline="\n")
+    if any(getattr(options, option, None) for option in _OUTPUT_OPTIONS):
+        from supportable.cli.outputs import protect_inputs
+
+        for file, copy in protect_inputs(options, _OUTPUT_OPTIONS).items():
+            print_note(f"{file} is also an input; its contents are kept in {copy}")
+    with _progress_shown(name):
+        return command.run(options)
 
 
 def parser_of(program: str, command: Command) -> Parser:

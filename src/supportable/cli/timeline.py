@@ -1,4 +1,7 @@
-"""The `supportable timeline` command."""
+"""`supportable timeline`: shows on which dates the support of one system changes, as in `timeline cluster.yaml -o dates.ics`.
+
+The system is given as files or in words. The exit code is 3 if no vendor's document covers it, and otherwise 0.
+"""
 
 from __future__ import annotations
 
@@ -48,15 +51,16 @@ def run(options: argparse.Namespace) -> int:
     require_choice(options.format, make.FORMATS, "format")
     outputs = [output(argument, _BY_SUFFIX) for argument in options.output]
     question = question_of(options, known_words=(EACH_DAY,))
-    since, until = (parse_date(argument) if argument is not None else None for argument in (options.since, options.until))
+    since = None if options.since is None else parse_date(options.since)
+    until = None if options.until is None else parse_date(options.until)
     if since is not None and until is not None and until < since:
         raise UsageError(f"`--until {until}` is before `--from {since}`", None, "swap the two dates")
     requested = read_requested_plan(options.paths, question)
     reading = requested.reading if requested else read_system(options.paths, question)
-    found = make.timeline_of(reading, question, since=since, until=until)
-    rendered = [(path, make.render(found, form, full=options.full, past=options.past)) for form, path in outputs]
-    report = make.render(found, options.format, width(), full=options.full, past=options.past)
+    timeline = make.timeline_of(reading, question, since=since, until=until)
+    rendered = [(path, make.render(timeline, form, full=options.full, past=options.past)) for form, path in outputs]
+    report = make.render(timeline, options.format, width(), full=options.full, past=options.past)
     for path, text in rendered:
         save_text(path, text)
     print_report(report)
-    return MET if found.is_covered else NOTHING
+    return MET if timeline.is_covered else NOTHING

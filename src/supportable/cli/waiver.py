@@ -1,4 +1,7 @@
-"""The `supportable waiver` commands. The letter goes to standard output or a file, other blocking rules to standard error."""
+"""`supportable waiver request CLAUSE PATH`: drafts a letter that asks a vendor for a waiver, a written exception to one rule (clause).
+
+The letter goes to standard output or a file. If other rules also keep the system from being supported, standard error names them.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Assigns the waiver files among the paths of `check --each` to deployments, and finds those that were not named."""
+"""Assigns the waiver files among the paths of `check --each` to deployments, and finds those that were not named.
+
+A *waiver* is a vendor's written exception to a rule, and a *deployment* is the file or folder that describes one system. A waiver file
+covers the deployments in its folder and below: `prod/waivers.yaml` covers `prod/sql/cluster.yaml`, but not `test/cluster.yaml`.
+"""
 
 from __future__ import annotations
 
@@ -39,14 +43,15 @@ def covers(waiver_file: str, deployment: str) -> bool:
 
 def waivers_to_add(deployment: str, waiver_files: Sequence[str]) -> list[str]:
     """Return the files that cover a deployment. Those inside its own folder of evidence are read with that folder."""
-    return [file for file in waiver_files if covers(file, deployment) and not _place_of(file).is_relative_to(_place_of(deployment))]
+    covering = [file for file in waiver_files if covers(file, deployment)]
+    return [file for file in covering if not _place_of(file).is_relative_to(_place_of(deployment))]
 
 
 def unnamed_beside(deployment: str, waiver_files: Sequence[str]) -> list[str]:
     """Return the waiver files next to a deployment that are not among the named ones."""
     named = set(map(_place_of, waiver_files))
     beside = sorted(Path(deployment).parent.glob("*"))
-    return [file.as_posix() for file in beside if is_waiver_file(file) and _place_of(str(file)) not in named]
+    return [file.as_posix() for file in filter(is_waiver_file, beside) if _place_of(str(file)) not in named]
 
 
 def _place_of(path: str) -> Path:

@@ -1,4 +1,7 @@
-"""`supportable explain --why-not LEVEL PATH...`. Exits with 3 if no document covers the deployment, and otherwise with 0."""
+"""`supportable explain --why-not full cluster.yaml`: which of the vendors' rules would have to change for a system to reach that level?
+
+Exits with 3 if no document covers the system, and otherwise with 0.
+"""
 
 from __future__ import annotations
 

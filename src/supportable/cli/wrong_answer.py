@@ -1,10 +1,12 @@
-"""Writes an anonymised report of a wrong answer: a runnable deployment file with the answer in comments.
+"""`check --report-wrong FILE`: writes an anonymised report of a wrong answer, to send to the project.
 
+The report is a deployment file (the YAML description of a system), so `check FILE` runs it. The answer is above it, in comments.
 The answer mentions machine names, so it is recomputed from the anonymised facts instead of being filtered.
 """
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from importlib.metadata import version
 
 import yaml
@@ -14,6 +16,8 @@ from supportable.answer.make import answer_of
 from supportable.case.packets.pseudonyms import names_of
 from supportable.case.packets.redaction import Redaction, fields_to_include, redact_deployment
 from supportable.evidence.exported_values import values_from
+from supportable.facts.deployment import Deployment
+from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import topics_of
 
 HEAD = """\
@@ -26,28 +30,31 @@ This is the answer of `supportable check` for the facts below. Names were replac
 
 
 def wrong_answer(judgement: Judgement) -> str:
-    """Return the file."""
+    """Return the text of the report."""
     packs = [pack for verdict in judgement.verdicts for pack in verdict.packs]
-    rules = [(clause, pack.pack.matrices) for pack in packs for clause in pack.pack.clauses]
-    redaction = Redaction(names_of([judgement.deployment], (), "", rules), rules)
-    deployment = redact_deployment(
-        judgement.in_effect, redaction, fields_to_include(rules, ()) | topics_of(judgement.deployment)
-    ).deployment
-    again = make_judgement(deployment, packs, as_of=judgement.as_of, known=judgement.known)
-    answer = answer_of(again._replace(read=judgement.read, unread=judgement.unread))
-    policies = [f"{pack.pack.id} {pack.pack.revision}" for pack in packs if pack.pack.issuer in answer.involved and pack.skipped is None]
-    policies = list(dict.fromkeys(policies))
-    lines = [
-        *HEAD.split("\n"),
-        f"supportable {version('supportable')}, for {judgement.as_of} based on documents published up to {judgement.known}",
-        f"{answer.status}: {answer.headline}",
-        *answer.details,
-        *(f"- {finding.clause}: {finding.text}" for finding in answer.findings),
-        *(f"- not covered: {text}" for text in answer.not_covered),
-        f"Policies: {', '.join(policies) or 'none'}",
-    ]
-    disputed = [
-        f"- sources disagree on {name}" for name, fact in deployment.facts.items() if name not in deployment.values and fact.sources
-    ]
-    comments = "".join(f"# {line}".rstrip() + "\n" for line in (*lines, *disputed))
+    deployment = _anonymise(judgement, packs)
+    anonymous_judgement = make_judgement(deployment, packs, as_of=judgement.as_of, known=judgement.known)
+    answer = answer_of(anonymous_judgement._replace(read=judgement.read, unread=judgement.unread))
+
+    applied_packs = [compiled.pack for compiled in packs if compiled.skipped is None]
+    policies = dict.fromkeys(f"{pack.id} {pack.revision}" for pack in applied_packs if pack.issuer in answer.involved)
+    lines = HEAD.split("\n")
+    lines.append(f"supportable {version('supportable')}, for {judgement.as_of} based on documents published up to {judgement.known}")
+    lines.append(f"{answer.status}: {answer.headline}")
+    lines += answer.details
+    lines += [f"- {finding.clause}: {finding.text}" for finding in answer.findings]
+    lines += [f"- not covered: {text}" for text in answer.not_covered]
+    lines.append(f"Policies: {', '.join(policies) or 'none'}")
+    for name, fact in deployment.facts.items():
+        if fact.sources and name not in deployment.values:
+            lines.append(f"- sources disagree on {name}")
+    comments = "".join(f"# {line}".rstrip() + "\n" for line in lines)
     return comments + yaml.safe_dump(values_from(deployment), sort_keys=False, allow_unicode=True, width=120)
+
+
+def _anonymise(judgement: Judgement, packs: Sequence[Compiled]) -> Deployment:
+    """Return the facts with their names replaced. Only those that a rule reads, and the features in use (topics), are kept."""
+    rules = [(clause, compiled.pack.matrices) for compiled in packs for clause in compiled.pack.clauses]
+    redaction = Redaction(names_of([judgement.deployment], (), "", rules), rules)
+    fields = fields_to_include(rules, ()) | topics_of(judgement.deployment)
+    return redact_deployment(judgement.in_effect, redaction, fields).deployment

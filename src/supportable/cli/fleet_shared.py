@@ -1,0 +1,134 @@
+"""The options and the output that the `supportable fleet` commands share.
+
+An *inventory* is a table of many systems, such as a CSV export. Its *mapping* is a file that says which column holds which field.
+A `FleetQuestion` names both, with the policies and the dates to check for.
+"""
+
+from __future__ import annotations
+
+import argparse
+import re
+from pathlib import Path
+
+from supportable.cli.progress import bar
+from supportable.cli.question import question_arguments, question_of
+from supportable.cli.terminal import (
+    print_report,
+    progress,
+    require_choice,
+)
+from supportable.files.save import save_text
+from supportable.fleet import judging
+from supportable.fleet.answered import NO_LIMIT, Steps
+
+BY_EXTENSION = "(default: by the file's extension, or else text)"
+
+
+def inventory_argument(parser: argparse.ArgumentParser) -> None:
+    """Add INVENTORY."""
+    parser.add_argument(
+        "inventory",
+        metavar="INVENTORY",
+        help="CSV, a workbook, Parquet, JSON or Ansible facts (a file, folder or glob), "
+        "or a table: duckdb:FILE#TABLE, sqlite:FILE#TABLE, postgresql://...#TABLE",
+    )
+
+
+def mapping_argument(parser: argparse.ArgumentParser) -> None:
+    """Add `--mapping`."""
+    parser.add_argument("--mapping", metavar="FILE", help="maps columns to fields (default: the mapping that `fleet init` would generate)")
+
+
+def fleet_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments that `fleet_question` reads."""
+    inventory_argument(parser)
+    mapping_argument(parser)
+    question_arguments(parser, as_of="the date to check for (default: today)")
+
+
+def full_argument(parser: argparse.ArgumentParser) -> None:
+    """Add `--full`."""
+    parser.add_argument("--full", action="store_true", help="show all details, and the results for each vendor without assumptions")
+
+
+def different_argument(parser: argparse.ArgumentParser) -> None:
+    """Add `--different`, which trades detail for speed in a fleet with many distinct configurations."""
+    parser.add_argument(
+        "--different",
+        type=_parse_limit,
+        default=NO_LIMIT,
+        metavar="N",
+        help="with more than N distinct configurations, skip the answers and use only support levels, without assumptions; "
+        "0 is fastest (default: all)",
+    )
+
+
+def _parse_limit(text: str) -> int:
+    if text != "all" and not text.isdecimal():
+        raise argparse.ArgumentTypeError(f"`{text}` is neither a whole number nor `all`")
+    return NO_LIMIT if text == "all" else int(text)
+
+
+def mapping_file(given: str | None) -> Path:
+    """Return the path of a mapping, or the marker for none: a mapping is then proposed, unless the inventory is normalised already."""
+    return judging.NORMAL if given is None else Path(given)
+
+
+def fleet_question(options: argparse.Namespace) -> judging.FleetQuestion:
+    """Return the inventory, mapping, policies and dates that the options name."""
+    question = question_of(options)
+    return judging.FleetQuestion(
+        inventory=options.inventory,
+        mapping=mapping_file(options.mapping),
+        documents=question.documents,
+        packs=question.packs,
+        as_of=question.as_of,
+        known=question.known,
+    )
+
+
+def show_progress(so_far: int | str) -> None:
+    """Show progress: a number of deployments, or a message."""
+    if isinstance(so_far, Steps):
+        progress(f"{bar(so_far.done, so_far.total)} {so_far}")
+    elif isinstance(so_far, str):
+        progress(so_far)
+    else:
+        progress(f"{so_far:,} systems checked".replace(",", " "))
+
+
+def choose_format(stated: str | None, file: str | None, formats: tuple[str, ...]) -> tuple[str, str | None]:
+    """Return the format and the file of a report. Without `--format`, `FORMAT:FILE` or the extension decides, as in `check`.
+
+    >>> choose_format(None, "fleet.html", ("text", "html")), choose_format(None, "html:fleet", ("text", "html"))
+    (('html', 'fleet.html'), ('html', 'fleet'))
+    """
+    if stated is not None:
+        require_choice(stated, formats, "format")
+        return stated, file
+    prefix, _, path = (file or "").partition(":")
+    if path and prefix in formats:
+        return prefix, path
+    extension = Path(file or "").suffix[1:].lower()
+    return (extension if extension in formats else "text"), file
+
+
+def choose_report(options: argparse.Namespace, formats: tuple[str, ...]) -> None:
+    """Set `options.format` and `options.report`, for a command whose `-o` takes a table.
+
+    `-o summary.html` and `-o json:FILE` cannot be tables, so they are moved from `options.output` to `options.report`.
+    """
+    if options.report is None and re.search(r"(?i)^(text|json|html):|^[^#]*\.(txt|json|html)$", options.output or ""):
+        options.report, options.output = options.output, None
+    if options.output and options.format is None:
+        formats = tuple(name for name in formats if name != "csv")  # `-o` writes the rows already.
+    options.format, options.report = choose_format(options.format, options.report, formats)
+
+
+def save_or_print(text: str, output: str | None) -> None:
+    """Write a report to a file and say so, or print it if there is no file."""
+    if output is None:
+        print_report(text)
+    else:
+        save_text(Path(output), text)
+        print_report(f"{output}: written\n")
