@@ -34,7 +34,8 @@ def _fields_read_outside_clauses() -> set[str]:
     ways: list[Procedure | UpgradePath | Note] = [*procedures(), *upgrade_paths(), *procedure_notes()]
     conditions = [condition for way in ways for condition in (way.before, way.after)]
     conditions += [note.requires for note in procedure_notes() if note.requires is not None]
-    for entry in (*procedures(), *procedure_notes()):
+    with_steps: list[Procedure | Note] = [*procedures(), *procedure_notes()]
+    for entry in with_steps:
         for step in entry.steps:
             conditions += step.when
     tested_fields = {atom.field for condition in conditions for atom in atoms_of(condition)}

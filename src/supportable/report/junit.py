@@ -129,8 +129,10 @@ def _alert_case(alert: Alert, outcome: GateResult, locate: Locate) -> ElementTre
     result = Result("skipped" if outcome == GateResult.MET else "failure", alert.level or "unknown", alert.text)
     if alert.problem is None:
         return _case("supportable", f"{alert.rule}: {alert.about}" if alert.about else alert.rule, result, alert.details, locate(None))
-    in_files = [place for place in alert.problem.where if place.file]
-    places = [f"{place.file}:{place.line}" if place.line else place.file for place in in_files]
+    places = []
+    for place in alert.problem.where:
+        if place.file:
+            places.append(f"{place.file}:{place.line}" if place.line else place.file)
     classname = _class_of(alert.finding) if alert.finding else alert.problem.issuer
     return _case(classname, alert.rule, result, [*alert.details, *places], locate(alert.finding))
 

@@ -169,7 +169,7 @@ def closed_by(log: Sequence[Event]) -> Event | None:
 
 def _last_close_or_reopen(log: Sequence[Event]) -> Event | None:
     retracted = retracted_events(log)
-    for event in reversed(log):
+    for event in log[::-1]:
         if event.kind in ("closed", "reopened") and event.number not in retracted:
             return event
     return None

@@ -12,7 +12,8 @@ from typing import Any
 
 from supportable.case.log.compliance import PartyDuties, next_acts
 from supportable.case.log.events import Event
-from supportable.case.log.state import Attempt, reproduction_of
+from supportable.case.log.ledger import Attempt
+from supportable.case.log.state import reproduction_of
 from supportable.case.output.json import case_of, clause_of, decision_of, duty_status_of, party_duties_of, verdict_of
 from supportable.case.packets.packet_parts import Packet, Referral
 from supportable.case.packets.redaction import Renamed
