@@ -1,7 +1,13 @@
-"""Finds clauses that never apply, hold or fail, unused tiers, and conflicts between two documents.
+"""Finds mistakes in the logic of a pack's clauses (the rules of a vendor's documents).
 
-An example already proves that a clause can hold or fail, so only what no example shows is searched for. A search that reaches its limit
-proves nothing and reports no flaw.
+A clause has two conditions: where it `applies`, and what it `requires` there. If that fails, it `caps` support at a tier, which is one
+of the vendor's grades of support.
+
+- `clause_flaws` finds clauses that never apply, hold or fail, and tiers that no deployment can get. A clause that applies to service
+  pack 1 and requires at least service pack 2 "never holds where it applies".
+- `disagreements` compares documents. One requires at least service pack 2, another one below 2: they "cannot both hold".
+
+Each check searches for a deployment that meets some conditions. A search that reaches its limit proves nothing, and reports no flaw.
 """
 
 from __future__ import annotations
@@ -19,7 +25,10 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Clause, Pack, calendar_of, fields_read, matrices_read
 
-FOREVER = ("", "9999-12-31")
+DAYS_MAX = 30
+"""A clause whose tables have more dates than this is checked only by its examples."""
+
+_PRECEDENCE_HINT = "use `yields_to` to say which takes precedence and why, or narrow the `applies` of one of them"
 
 
 class Flaws(NamedTuple):
@@ -45,63 +54,78 @@ class _Finder:
         self.unfinished += not found.whole
         return found
 
+    def is_never_met(self, conditions: Sequence[Condition], table_versions: Sequence[tuple[Matrix, ...]]) -> bool:
+        """Whether it is proven that no deployment meets the conditions, with any of these versions of the tables."""
+        return bool(table_versions) and all(self.ask(conditions, tables).impossible for tables in table_versions)
+
+
+class _Period(NamedTuple):
+    """The first and the last day on which a clause is in force."""
+
+    since: str
+    until: str
+
 
 def clause_flaws(pack: Pack, limit: int = TRIES_MAX) -> Flaws:
     """Return the flaws of a pack's single clauses, on all dates, and of its tiers."""
     finder = _Finder(limit)
-    found: list[Flaw] = []
-    dead: set[str] = set()
+    flaws: list[Flaw] = []
+    dead_ids: set[str] = set()
     clauses = {clause.id: clause for clause in pack.clauses}
     for clause in pack.clauses:
-        shown = {example.kind for example in clause.examples}
-        tables = _tables_of(clause, pack)
-        if not shown & {"holds", "fails"} and tables and all(finder.ask([clause.applies], table).impossible for table in tables):
-            dead.add(clause.id)
+        # An example already proves that a clause can hold or fail, so only what no example shows is searched for.
+        example_kinds = {example.kind for example in clause.examples}
+        applies_to_an_example = "holds" in example_kinds or "fails" in example_kinds
+        table_versions = _list_table_versions(clause, pack)
+        if not applies_to_an_example and finder.is_never_met([clause.applies], table_versions):
+            dead_ids.add(clause.id)
             message = f"`{clause.id}` applies to no deployment"
-            found.append(_clause_flaw(clause, ERROR, "dead clause", message, "fix `applies` in the clause or at the top of the file"))
+            flaws.append(_clause_flaw(clause, ERROR, "dead clause", message, "fix `applies` in the clause or at the top of the file"))
         elif clause.requires is not None:
-            found += _constant_outcome_flaws(clause, clause.requires, shown, tables, finder)
-        found += _yields_to_missing_clause(clause, clauses, pack, finder)
-    found += _tiers(pack, dead, finder)
-    return Flaws(tuple(found), finder.searches, finder.unfinished)
+            flaws += _constant_outcome_flaws(clause, clause.requires, example_kinds, table_versions, finder)
+        flaws += _precedence_flaws(clause, clauses, pack, finder)
+    flaws += _tier_flaws(pack, dead_ids, finder)
+    return Flaws(tuple(flaws), finder.searches, finder.unfinished)
 
 
-DAYS_MAX = 30
-"""A clause whose tables have more dates than this is checked only by its examples."""
-
-
-def _tables_of(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]:
-    """Return a clause's tables as of each of their dates; none if there are too many dates."""
+def _list_table_versions(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]:
+    """Return a clause's tables as they are on each date on which a row changes; nothing if there are too many dates."""
     matrix_ids = matrices_read(clause)
     tables = tuple(matrix for matrix in pack.matrices if matrix.id in matrix_ids)
     if not any(table.dated for table in tables):
         return [tables]
     calendar = calendar_of(pack._replace(documents=(), clauses=(), matrices=tables))
-    days = [("0001-01-01", NO_DATE), *((day, NO_DATE) for day in calendar.as_of), *((NO_DATE, day) for day in calendar.known)]
-    return [tuple(table.on(*day) for table in tables) for day in days] if len(days) <= DAYS_MAX else []
+    # Each pair is the day of a check, and the day up to which published rows are known. `NO_DATE` is later than any day.
+    days = [("0001-01-01", NO_DATE)]
+    days += [(as_of, NO_DATE) for as_of in calendar.as_of]
+    days += [(NO_DATE, known) for known in calendar.known]
+    if len(days) > DAYS_MAX:
+        return []
+    return [tuple(table.on(as_of, known) for table in tables) for as_of, known in days]
 
 
 def _constant_outcome_flaws(
-    clause: Clause, requires: Condition, shown: set[str], tables: Sequence[tuple[Matrix, ...]], finder: _Finder
+    clause: Clause, requires: Condition, example_kinds: set[str], table_versions: Sequence[tuple[Matrix, ...]], finder: _Finder
 ) -> Iterator[Flaw]:
     """Yield a flaw if a clause can never hold or never fail, unless it explicitly says `never` or `always`."""
-
-    def impossible(condition: Condition) -> bool:
-        return bool(tables) and all(finder.ask([clause.applies, condition], table).impossible for table in tables)
-
-    if "holds" not in shown and requires != Always(FALSE) and impossible(requires):
+    must_be_able_to_hold = "holds" not in example_kinds and requires != Always(FALSE)
+    if must_be_able_to_hold and finder.is_never_met([clause.applies, requires], table_versions):
         message = f"`{clause.id}` never holds where it applies"
         yield _clause_flaw(clause, ERROR, "never holds", message, "fix `requires`, or write `requires: never` if that is intended")
-    open_ended = any(table.unlisted is UNKNOWN for some in tables for table in some)
-    if "fails" not in shown and requires != Always(TRUE) and not open_ended and impossible(Not(requires)):
+
+    # A table that says nothing about what it does not list need never fail.
+    has_open_table = any(table.unlisted is UNKNOWN for tables in table_versions for table in tables)
+    must_be_able_to_fail = "fails" not in example_kinds and requires != Always(TRUE) and not has_open_table
+    if must_be_able_to_fail and finder.is_never_met([clause.applies, Not(requires)], table_versions):
         message = f"`{clause.id}` never fails where it applies"
         yield _clause_flaw(clause, ERROR, "never fails", message, "fix `requires`, or make it a statement if it requires nothing")
 
 
-def _yields_to_missing_clause(clause: Clause, clauses: dict[str, Clause], pack: Pack, finder: _Finder) -> Iterator[Flaw]:
+def _precedence_flaws(clause: Clause, clauses: dict[str, Clause], pack: Pack, finder: _Finder) -> Iterator[Flaw]:
+    """Yield a flaw if a clause gives precedence (`yields_to`) to another one, although the two can never meet."""
     for other in clause.yields_to:
         prevailing = clauses[other.clause]
-        if not _periods_meet(_period(clause, pack), _period(prevailing, pack)):
+        if not _do_overlap(_period(clause, pack), _period(prevailing, pack)):
             message = f"`{clause.id}` yields to `{other.clause}`, but the two are never in force on the same date"
             yield _clause_flaw(clause, NOTE, "yields to nobody", message, "remove `yields_to`, or fix the dates")
         elif finder.ask([clause.applies, prevailing.applies], pack.matrices).impossible:
@@ -109,11 +133,16 @@ def _yields_to_missing_clause(clause: Clause, clauses: dict[str, Clause], pack: 
             yield _clause_flaw(clause, ERROR, "yields to nobody", message, "remove `yields_to`, or fix one of the conditions")
 
 
-def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
+def _tier_flaws(pack: Pack, dead_ids: set[str], finder: _Finder) -> Iterator[Flaw]:
+    """Yield a flaw for each tier that no deployment can get. The first tier is the best, and needs no clause."""
     requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
-    for rank, tier in enumerate(pack.tiers[1:] if requirements else (), 1):
-        leading = [requirement for requirement in requirements if requirement.caps == tier.id and requirement.id not in dead]
-        if not leading:
+    if not requirements:
+        return
+    live_requirements = [clause for clause in requirements if clause.id not in dead_ids]
+    main_requirements = [clause for clause in requirements if not clause.part_of]
+    for rank, tier in enumerate(pack.tiers[1:], 1):
+        tier_clauses = [clause for clause in live_requirements if clause.caps == tier.id]
+        if not tier_clauses:
             yield Flaw(
                 severity=ERROR,
                 kind="no clause leads there",
@@ -121,60 +150,74 @@ def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
                 hint="remove the tier, or add a clause that caps at it",
             )
             continue
-        worse = [requirement for requirement in requirements if pack.tier_rank(requirement.caps or "") > rank and not requirement.part_of]
-        if all(_masked(clause, worse, pack, finder) for clause in leading):
-            message = f"pack `{pack.id}`: whenever a clause leads to the tier `{tier.id}`, another leads to a worse one"
+        worse_clauses = [clause for clause in main_requirements if pack.tier_rank(clause.caps or "") > rank]
+        if all(_never_fails_alone(clause, worse_clauses, pack, finder) for clause in tier_clauses):
             yield Flaw(
                 severity=NOTE,
                 kind="no clause leads there",
-                message=message,
+                message=f"pack `{pack.id}`: whenever a clause leads to the tier `{tier.id}`, another leads to a worse one",
                 hint="narrow the clauses that cap at a worse tier, or remove this tier if no deployment can have it",
-                place=leading[0].place,
-                clauses=tuple(clause.id for clause in leading),
+                place=tier_clauses[0].place,
+                clauses=tuple(clause.id for clause in tier_clauses),
             )
 
 
-def _masked(clause: Clause, worse: Sequence[Clause], pack: Pack, finder: _Finder) -> bool:
-    rivals = [rival for rival in worse if not _are_disjoint(clause.applies, rival.applies) and _in_force_whenever(rival, clause, pack)]
-    # The search has no date, so it cannot see that one table's rows outlast another's.
-    dated = {table.id for table in pack.matrices if table.dated}
-    rivals = [rival for rival in rivals if dated.isdisjoint(matrices_read(rival))]
+def _never_fails_alone(clause: Clause, worse_clauses: Sequence[Clause], pack: Pack, finder: _Finder) -> bool:
+    """Whether every deployment that fails a clause also fails one of the clauses with a worse tier."""
+    dated_ids = {table.id for table in pack.matrices if table.dated}
+    rivals = []
+    for rival in worse_clauses:
+        if _are_disjoint(clause.applies, rival.applies) or not _is_in_force_whenever(rival, clause, pack):
+            continue
+        # The search has no date, so it cannot see that one table's rows outlast another's.
+        if dated_ids.isdisjoint(matrices_read(rival)):
+            rivals.append(rival)
     return bool(rivals) and finder.ask([fails(clause), *map(not_failed, rivals)], pack.matrices).impossible
 
 
-def _in_force_whenever(clause: Clause, other: Clause, pack: Pack) -> bool:
-    """Whether a clause is in force, and known, whenever another is."""
-    inner, outer = _period(other, pack), _period(clause, pack)
-    since = [document.published or document.not_before or "" for document in (pack.document(c.citation.document) for c in (clause, other))]
-    return outer[0] <= inner[0] and inner[1] <= outer[1] and since[0] <= since[1] and not clause.yields_to
+def _is_in_force_whenever(clause: Clause, other: Clause, pack: Pack) -> bool:
+    """Whether a clause is in force, and already published, on every day on which another is."""
+    period, other_period = _period(clause, pack), _period(other, pack)
+    covers_period = period.since <= other_period.since and other_period.until <= period.until
+    is_published_first = _publication_day(clause, pack) <= _publication_day(other, pack)
+    return covers_period and is_published_first and not clause.yields_to
+
+
+def _publication_day(clause: Clause, pack: Pack) -> str:
+    document = pack.document(clause.citation.document)
+    return document.published or document.not_before or ""
 
 
 def disagreements(packs: Sequence[Pack], limit: int = TRIES_MAX) -> Flaws:
-    """Return the conflicts between requirements from different documents of one issuer.
+    """Return the conflicts between requirements from different documents of one vendor.
 
-    The packs must be selected for a date (`select`). Requirements that use a dated table are skipped, because an expiry is not a
-    contradiction.
+    The packs must be reduced to one date with `select`.
     """
     finder = _Finder(limit)
-    found: list[Flaw] = []
-    dated = {table.id for pack in packs for table in pack.matrices if table.dated}
-    every = [
-        (clause, pack)
-        for pack in packs
-        for clause in pack.clauses
-        if clause.kind == "requirement" and dated.isdisjoint(matrices_read(clause))
-    ]
-    for (first, pack), (other, other_pack) in combinations(every, 2):
-        if first.citation.document == other.citation.document or _are_disjoint(first.applies, other.applies):
+    flaws: list[Flaw] = []
+    for (clause, pack), (other, other_pack) in combinations(_list_undated_requirements(packs), 2):
+        if clause.citation.document == other.citation.document or _are_disjoint(clause.applies, other.applies):
             continue
         matrices = tuple({table.id: table for table in (*pack.matrices, *other_pack.matrices)}.values())
-        flaw = _contradiction(first, other, matrices, finder) or _other_levels(first, pack, other, other_pack, matrices, finder)
+        flaw = _find_contradiction(clause, other, matrices, finder)
+        if flaw is None:
+            flaw = _find_different_levels(clause, pack, other, other_pack, matrices, finder)
         if flaw is not None:
-            found.append(flaw)
-    return Flaws(tuple(found), finder.searches, finder.unfinished)
+            flaws.append(flaw)
+    return Flaws(tuple(flaws), finder.searches, finder.unfinished)
 
 
-def _contradiction(clause: Clause, other: Clause, matrices: tuple[Matrix, ...], finder: _Finder) -> Flaw | None:
+def _list_undated_requirements(packs: Sequence[Pack]) -> Iterator[tuple[Clause, Pack]]:
+    """Yield the requirements that read no table with dates. The others are skipped, because an expiry is not a contradiction."""
+    tables = [table for pack in packs for table in pack.matrices]
+    dated_ids = {table.id for table in tables if table.dated}
+    for pack in packs:
+        for clause in pack.clauses:
+            if clause.kind == "requirement" and dated_ids.isdisjoint(matrices_read(clause)):
+                yield clause, pack
+
+
+def _find_contradiction(clause: Clause, other: Clause, matrices: tuple[Matrix, ...], finder: _Finder) -> Flaw | None:
     """Return a flaw if each of two requirements can hold where both apply, but never both."""
     assert clause.requires is not None and other.requires is not None
     if Always(FALSE) in (clause.requires, other.requires) or not _may_clash(clause.requires, other.requires, matrices):
@@ -182,68 +225,68 @@ def _contradiction(clause: Clause, other: Clause, matrices: tuple[Matrix, ...], 
     both = [clause.applies, other.applies]
     if not finder.ask([*both, clause.requires, other.requires], matrices).impossible:
         return None
-    shown = finder.ask([*both, clause.requires], matrices)
-    if shown.witness is None or finder.ask([*both, other.requires], matrices).witness is None:
+    search = finder.ask([*both, clause.requires], matrices)
+    if search.witness is None or finder.ask([*both, other.requires], matrices).witness is None:
         return None
     message = f"`{clause.id}` and `{other.id}` apply to the same deployment and cannot both hold"
     return Flaw(
         severity=_severity(clause, other),
         kind="documents contradict",
         message=message,
-        hint=_PRECEDENCE,
+        hint=_PRECEDENCE_HINT,
         place=other.place,
         clauses=(clause.id, other.id),
-        facts=shown.witness,
+        facts=search.witness,
     )
 
 
-def _other_levels(
+def _find_different_levels(
     clause: Clause, pack: Pack, other: Clause, other_pack: Pack, matrices: tuple[Matrix, ...], finder: _Finder
 ) -> Flaw | None:
     """Return a flaw if two clauses have the same requirement but cap at different levels."""
     if clause.requires != other.requires or clause.caps is None or other.caps is None:
         return None
-    if clause.requires == Always(FALSE) and _parts(clause.applies) != _parts(other.applies):
+    # `requires: never` forbids whatever the clause applies to, so two such clauses are the same only if that is.
+    if clause.requires == Always(FALSE) and _and_parts(clause.applies) != _and_parts(other.applies):
         return None
-    levels = pack.tier(clause.caps).level, other_pack.tier(other.caps).level
-    if levels[0] == levels[1]:
+    level, other_level = pack.tier(clause.caps).level, other_pack.tier(other.caps).level
+    if level == other_level:
         return None
-    shown = finder.ask([fails(clause), fails(other)], matrices)
-    if shown.witness is None:
+    search = finder.ask([fails(clause), fails(other)], matrices)
+    if search.witness is None:
         return None
-    message = (
-        f"`{clause.id}` and `{other.id}` have the same requirement, but one caps at {levels[0].word} and the other at {levels[1].word}"
-    )
+    message = f"`{clause.id}` and `{other.id}` have the same requirement, but one caps at {level.word} and the other at {other_level.word}"
     return Flaw(
         severity=_severity(clause, other),
         kind="documents disagree",
         message=message,
-        hint=_PRECEDENCE,
+        hint=_PRECEDENCE_HINT,
         place=other.place,
         clauses=(clause.id, other.id),
-        facts=shown.witness,
+        facts=search.witness,
     )
 
 
 def _severity(clause: Clause, other: Clause) -> str:
     """Return an error if both have the same scope, otherwise a note: the lower level may be intended."""
-    return ERROR if _parts(clause.applies) == _parts(other.applies) else NOTE
+    return ERROR if _and_parts(clause.applies) == _and_parts(other.applies) else NOTE
 
 
-_PRECEDENCE = "use `yields_to` to say which takes precedence and why, or narrow the `applies` of one of them"
-
-
-def _parts(condition: Condition) -> frozenset[Condition]:
+def _and_parts(condition: Condition) -> frozenset[Condition]:
     return frozenset(conjuncts(condition))
 
 
 def _are_disjoint(condition: Condition, other: Condition) -> bool:
-    """Whether two conditions exclude each other by requiring different values of a deployment-wide field."""
-    named: dict[str, set[Value | Absence]] = {}
-    for part in _parts(condition):
+    """Whether two conditions plainly exclude each other, as those for two products do. This saves a search."""
+    allowed: dict[str, set[Value | Absence]] = {}
+    for part in _and_parts(condition):
+        # A field of a listing, such as a node's system, can have a different value in each item.
         if isinstance(part, Is) and FIELDS[part.field].listing is None:
-            named[part.field] = named.get(part.field, set(part.values)) & set(part.values)
-    return any(isinstance(part, Is) and part.field in named and named[part.field].isdisjoint(part.values) for part in _parts(other))
+            allowed[part.field] = allowed.get(part.field, set(part.values)) & set(part.values)
+    for part in _and_parts(other):
+        if isinstance(part, Is) and part.field in allowed and allowed[part.field].isdisjoint(part.values):
+            return True
+    return False
 
 
 def _may_clash(condition: Condition, other: Condition, matrices: tuple[Matrix, ...]) -> bool:
@@ -251,17 +294,16 @@ def _may_clash(condition: Condition, other: Condition, matrices: tuple[Matrix, .
     return not set(fields_read(clause_of(condition), matrices)).isdisjoint(fields_read(clause_of(other), matrices))
 
 
-_Period = tuple[str, str]
-
-
 def _period(clause: Clause, pack: Pack) -> _Period:
+    """Return the days on which both a clause and its document are in force."""
     document = pack.document(clause.citation.document)
-    since = max(date or FOREVER[0] for date in (document.effective_from, clause.dates.since))
-    return since, min(date or FOREVER[1] for date in (document.effective_until, clause.dates.until))
+    since = max(document.effective_from or "", clause.dates.since or "")
+    until = min(document.effective_until or NO_DATE, clause.dates.until or NO_DATE)
+    return _Period(since, until)
 
 
-def _periods_meet(first: _Period, other: _Period) -> bool:
-    return max(first[0], other[0]) <= min(first[1], other[1])
+def _do_overlap(first: _Period, other: _Period) -> bool:
+    return max(first.since, other.since) <= min(first.until, other.until)
 
 
 def _clause_flaw(clause: Clause, severity: str, kind: str, message: str, hint: str) -> Flaw:

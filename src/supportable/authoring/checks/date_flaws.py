@@ -1,4 +1,11 @@
-"""Finds second copies of the end dates of releases, and releases whose dates no rule reads."""
+"""Finds end dates of releases that a pack repeats, and releases whose end dates no rule reads.
+
+The end of a release is written once, in that release's entry. A rule refers to it, and so follows when the date moves:
+
+    - {nodes.os.release: windows-server-2022, until: "@microsoft-lifecycle-data/windows-server-2022/support"}
+
+With the date itself in place of the reference, that row is a flaw. Copies are searched for in the text of the files, line by line.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +15,7 @@ from typing import NamedTuple
 
 from supportable.authoring.checks.flaws import Flaw
 from supportable.errors import Place
-from supportable.facts.conditions import Is, Not, Order, walk
+from supportable.facts.conditions import Condition, Is, Not, Order, walk
 from supportable.facts.dates import next_date
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
@@ -20,9 +27,9 @@ from supportable.policy.tables.release_dates import DatedRelease, numbers_in
 OWN_DATES = "# Own dates:"
 """Begins the comment in a file whose document gives dates of its own, which do not move with a life cycle."""
 
-_DATE = re.compile(r"\b(?P<key>from|until|as_of|day): *[\"']?(?P<day>\d{4}-\d\d-\d\d)")
-_KEY = re.compile(r"[\s-]*(\w+):")
-_MESSAGE = re.compile(r"\b(?:fix|failed|provided):")
+_DATE = re.compile(r"\b(?P<key>from|until|as_of|day): *[\"']?(?P<day>\d{4}-\d\d-\d\d)")  # until: "2031-10-14"
+_KEY = re.compile(r"[\s-]*(\w+):")  # - id:
+_MESSAGE = re.compile(r"\b(?:fix|failed|provided):")  # The keys whose text a user reads.
 _YEAR = re.compile(r"\b20\d\d\b")
 _EXAMPLE_KEYS = ("as_of", "day")
 
@@ -36,12 +43,19 @@ class Copy(NamedTuple):
 
 
 class _End(NamedTuple):
+    """One end date of a release. `name` says what ends, such as `support`."""
+
     release: DatedRelease
     name: str
     day: str
 
+    @property
+    def document(self) -> str:
+        return self.release.documents[0]
+
     def reference(self, day: str) -> str:
-        return reference_to(self.release.documents[0], self.release.row, self.name, day_after=day != self.day)
+        """Return what to write instead of `day`, which is this end or the day after it."""
+        return reference_to(self.document, self.release.row, self.name, day_after=day != self.day)
 
 
 def copied_date_flaws(files: Sequence[tuple[str, str]], releases: Sequence[DatedRelease], severity: str) -> Iterator[Flaw]:
@@ -52,64 +66,93 @@ def copied_date_flaws(files: Sequence[tuple[str, str]], releases: Sequence[Dated
 
 
 def copies_in(files: Sequence[tuple[str, str]], releases: Sequence[DatedRelease]) -> Iterator[tuple[str, Copy]]:
-    """Yield each date that is an end of a release, or the day after it, and stands beside the name of that release."""
-    ends = [_End(release, name, history[-1].until) for release in releases for name, history in release.ends.items() if history[-1].until]
-    by_day: dict[str, list[_End]] = {}
+    """Yield each date that is an end of a release, or the day after it, and stands beside the name of that release.
+
+    `files` has the name and the text of each file. Each copy comes with the name of its file.
+    """
+    ends = list(_list_ends(releases))
+    ends_by_day: dict[str, list[_End]] = {}
     for end in ends:
         for day in (end.day, next_date(end.day)):
-            by_day.setdefault(day, []).append(end)
-    documents = {end.release.documents[0] for end in ends}
-    cited = {document for document in documents if any(document in text for _, text in files)}
+            ends_by_day.setdefault(day, []).append(end)
+    cited_documents = set()
+    for document in {end.document for end in ends}:
+        if any(document in text for _, text in files):
+            cited_documents.add(document)
+
     for file, text in files:
         if OWN_DATES in text:
             continue
-        in_message, item = False, ""
+        item = ""  # The YAML list item that the line is in (a row, rule or example), up to this line.
+        in_message = False
         for number, line in enumerate(text.split("\n"), 1):
             if line.lstrip().startswith("#"):
                 continue
             item = line if line.lstrip().startswith("- ") else f"{item} {line}"
+            # A message goes on until the next key.
             in_message = bool(_MESSAGE.search(line)) or (in_message and not _KEY.match(line))
-            for written, reference in (*_in_values(line, item, by_day, cited), *(_in_message(line, ends, cited) if in_message else ())):
+            copies = list(_copies_in_values(line, item, ends_by_day, cited_documents))
+            if in_message:
+                copies += _copies_in_message(line, ends, cited_documents)
+            for written, reference in copies:
                 yield file, Copy(number, written, reference)
 
 
-def _in_values(line: str, item: str, by_day: dict[str, list[_End]], cited: set[str]) -> Iterator[tuple[str, str]]:
-    """Yield the copies in a line. `item` is the row, rule or example that it belongs to, up to this line."""
-    for found in _DATE.finditer(line):
-        ends = by_day.get(found["day"], [])
-        if found["key"] in _EXAMPLE_KEYS:
-            # An entry keeps its history, so an example about the past, or about what was known then, stays true when a date moves.
-            ends = [end for end in ends if end.day > end.release.as_of and "known:" not in item and end.release.documents[0] in cited]
-        named = [end for end in ends if _is_named(end.release, item, cited)]
-        if named:
-            yield found["day"], named[0].reference(found["day"])
+def _list_ends(releases: Sequence[DatedRelease]) -> Iterator[_End]:
+    """Yield the current end dates. Each end has a history, because a vendor can move it."""
+    for release in releases:
+        for name, history in release.ends.items():
+            current_day = history[-1].until
+            if current_day:
+                yield _End(release, name, current_day)
 
 
-def _in_message(line: str, ends: Sequence[_End], cited: set[str]) -> Iterator[tuple[str, str]]:
+def _copies_in_values(line: str, item: str, ends_by_day: dict[str, list[_End]], cited_documents: set[str]) -> Iterator[tuple[str, str]]:
+    """Yield each copied date that is the value of a key such as `until`, with its reference."""
+    for match in _DATE.finditer(line):
+        day = match["day"]
+        ends = ends_by_day.get(day, [])
+        if match["key"] in _EXAMPLE_KEYS:
+            # An entry keeps its history, so an example about what was known then, or about the past, stays true when a date moves.
+            if "known:" in item:
+                continue
+            future_ends = [end for end in ends if end.day > end.release.as_of]
+            ends = [end for end in future_ends if end.document in cited_documents]
+        named_ends = [end for end in ends if _is_named(end.release, item, cited_documents)]
+        if named_ends:
+            yield day, named_ends[0].reference(day)
+
+
+def _copies_in_message(line: str, ends: Sequence[_End], cited_documents: set[str]) -> Iterator[tuple[str, str]]:
+    """Yield each copied date in a sentence, with its reference. A month, such as "October 2031", counts only beside the release's name."""
     years = _YEAR.findall(line)
     references: dict[str, str] = {}
     for end in (end for end in ends if end.day[:4] in years):
         in_words = day_in_words(end.day)
         spellings = [end.day, in_words]
-        if _is_named(end.release, line, cited):
-            spellings.append(in_words.partition(" ")[2])
+        if _is_named(end.release, line, cited_documents):
+            month_and_year = in_words.partition(" ")[2]
+            spellings.append(month_and_year)
         for written in spellings:
+            # Not in quotes, and not the tail of another date: "October 2031" in "1 October 2031".
             if re.search(rf"(?<![\d\"'])(?<!\d ){written}", line):
                 references.setdefault(written, end.reference(end.day))
     yield from references.items()
 
 
-def _is_named(release: DatedRelease, line: str, cited: set[str]) -> bool:
-    """Whether a line has the id of a release, or its number. A short number counts only in a pack that cites its document."""
+def _is_named(release: DatedRelease, line: str, cited_documents: set[str]) -> bool:
+    """Whether a line has the id of a release (`rhel-9`), or its number (`9`)."""
     number = ".".join(map(str, numbers_in(str(release.value))[:2])).removesuffix(".0")
     names = [str(release.value)] if FIELDS[release.field].kind == "name" else []
-    if number and (_YEAR.fullmatch(number) or release.documents[0] in cited):
+    # A number that is no year could mean anything, so it counts only in a pack that cites the release's document.
+    if number and (_YEAR.fullmatch(number) or release.documents[0] in cited_documents):
         names.append(number)
     return any(re.search(rf"(?<![\w.-]){re.escape(name)}(?![\d-])", line) for name in names)
 
 
 def unread_release_flaws(releases: Sequence[DatedRelease], packs: Sequence[Pack], severity: str) -> Iterator[Flaw]:
     """Yield a flaw for each of these releases that has end dates, if no rule that can apply to it reads its row in a table."""
+    # The clauses that read each table row, by the row's id and end date.
     readers: dict[tuple[str, str | None], list[Clause]] = {}
     for pack in packs:
         tables = {matrix.id: matrix for matrix in pack.matrices}
@@ -127,7 +170,12 @@ def unread_release_flaws(releases: Sequence[DatedRelease], packs: Sequence[Pack]
 
 def _leaves_out(clause: Clause, release: DatedRelease) -> bool:
     """Whether a rule is limited to some releases, and this is none of them."""
-    parts = list(walk(clause.applies))
-    negated = [inner for part in parts if isinstance(part, Not) for inner in walk(part)]
-    tests = [part for part in parts if isinstance(part, Is | Order) and part.field == release.field and part not in negated]
-    return bool(tests) and not any(fits(test, {release.field: release.value}) for test in tests)
+    comparisons: list[Is | Order] = []
+    negated_parts: list[Condition] = []
+    for part in walk(clause.applies):
+        if isinstance(part, Not):
+            negated_parts += walk(part)
+        elif isinstance(part, Is | Order) and part.field == release.field:
+            comparisons.append(part)
+    limits = [comparison for comparison in comparisons if comparison not in negated_parts]
+    return bool(limits) and not any(fits(limit, {release.field: release.value}) for limit in limits)

@@ -1,7 +1,11 @@
-"""Finds supported deployments that have no upgrade path when their support ends.
+"""Finds deployments that are supported today, and have no upgrade path when their support ends (`policy lint --dead-ends`).
 
-It reports one flaw per value of a main field whose support ends within `YEARS`. The sample deployment for a value has only the facts
-that it needs, and other facts count as unknown. So "no path" is certain, but a path may not exist for every real deployment.
+For example, with only SUSE's life cycle: "a deployment with `nodes.os.release` sles-15 is supported from 2026-11-26 until 2031-07-31,
+and no change in the cost model keeps it supported". The cost model lists the changes that a plan may make.
+
+For each value of the main fields (a product with its release, a cluster service, an operating system), it builds a supported sample
+deployment, finds the day on which that loses support, and asks the planner for a change that helps. The sample has only the facts that
+it needs, and other facts count as unknown. So "no path" is certain, but a path may not exist for every real deployment.
 """
 
 from __future__ import annotations
@@ -11,7 +15,7 @@ from functools import cache, partial
 from typing import NamedTuple
 
 from supportable.authoring.checks.flaws import NOTE, Flaw
-from supportable.authoring.checks.reachability import Start, in_words, shown, starts
+from supportable.authoring.checks.reachability import Start, in_words, list_requirements, starts, witness_of
 from supportable.authoring.testing.witnesses import Witness, WitnessQuery, deployment_from, not_failed
 from supportable.facts.conditions import Any
 from supportable.facts.dates import NO_DATE, add_days
@@ -85,22 +89,18 @@ def _find_expiring_deployments(packs: Sequence[Pack], day: str, limit: int) -> I
     today = [select(pack, (), day, day) for pack in packs]
     supported = _build_query_for_support(today)
     ends = _EndOfSupportFinder(packs, day)
-    for start in starts(_list_requirements(today)):
+    for start in starts(list_requirements(today)):
         witness = supported.ask(start, limit).witness
         if witness is None:
             continue
         deployment = deployment_from(witness)
-        if end := ends.of(deployment):
+        if end := ends.find_end(deployment):
             yield _Expiring(start, witness, deployment, end)
-
-
-def _list_requirements(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:
-    return [(clause, pack) for pack in packs for clause in pack.clauses if clause.kind == "requirement"]
 
 
 def _build_query_for_support(packs: Sequence[Pack]) -> WitnessQuery:
     """Return a search for deployments to which a requirement applies, and which fail none."""
-    requirements = [clause for clause, _ in _list_requirements(packs)]
+    requirements = [clause for clause, _ in list_requirements(packs)]
     one_applies = Any(tuple(clause.applies for clause in requirements))
     matrices = {matrix.id: matrix for pack in packs for matrix in pack.matrices}
     return WitnessQuery([one_applies, *map(not_failed, requirements)], tuple(matrices.values()))
@@ -132,27 +132,33 @@ def _group_by_cause(found: Sequence[_DeadEnd]) -> list[list[_DeadEnd]]:
 class _EndOfSupportFinder:
     """Finds the first date on which a supported deployment loses support, by today's policy data."""
 
-    def __init__(self, packs: Sequence[Pack], day: str) -> None:
-        last = f"{int(day[:4]) + YEARS}{day[4:]}"
-        self.days = tuple(sorted({date for pack in packs for date in calendar_of(pack).as_of if day < date <= last and date != NO_DATE}))
-        self.packs, self.known = packs, day
-        self.requirements: dict[str, list[tuple[Clause, Pack]]] = {}
+    def __init__(self, packs: Sequence[Pack], today: str) -> None:
+        last_day = f"{int(today[:4]) + YEARS}{today[4:]}"
+        change_days = {day for pack in packs for day in calendar_of(pack).as_of} - {NO_DATE}
+        self._days = sorted(day for day in change_days if today < day <= last_day)
+        self._packs, self._today = packs, today
+        self._requirements_by_day: dict[str, list[tuple[Clause, Pack]]] = {}
 
-    def of(self, deployment: Deployment) -> str | None:
+    def find_end(self, deployment: Deployment) -> str | None:
         """Return the date, or `None` if there is none within `YEARS`."""
-        return next((day for day in self.days if any(self._fails(clause, pack, deployment) for clause, pack in self._on(day))), None)
+        for day in self._days:
+            if any(_fails(clause, pack, deployment) for clause, pack in self._requirements_on(day)):
+                return day
+        return None
 
-    def _on(self, day: str) -> list[tuple[Clause, Pack]]:
-        if day not in self.requirements:
-            selected = [select(pack, (), day, self.known) for pack in self.packs]
-            self.requirements[day] = _list_requirements(selected)
-        return self.requirements[day]
+    def _requirements_on(self, day: str) -> list[tuple[Clause, Pack]]:
+        if day not in self._requirements_by_day:
+            packs = [select(pack, (), day, self._today) for pack in self._packs]
+            self._requirements_by_day[day] = list_requirements(packs)
+        return self._requirements_by_day[day]
 
-    def _fails(self, clause: Clause, pack: Pack, deployment: Deployment) -> bool:
-        matrices = {matrix.id: matrix for matrix in pack.matrices}
-        if evaluate(clause.applies, deployment, matrices).truth is FALSE:
-            return False
-        return evaluate_clause(clause, deployment, matrices)[1].truth is FALSE
+
+def _fails(clause: Clause, pack: Pack, deployment: Deployment) -> bool:
+    matrices = {matrix.id: matrix for matrix in pack.matrices}
+    if evaluate(clause.applies, deployment, matrices).truth is FALSE:
+        return False
+    requires = evaluate_clause(clause, deployment, matrices)[1]
+    return requires.truth is FALSE
 
 
 def _flaw(issuer: str, similar: Sequence[_DeadEnd], day: str) -> Flaw:
@@ -162,7 +168,7 @@ def _flaw(issuer: str, similar: Sequence[_DeadEnd], day: str) -> Flaw:
         f"{issuer}: a deployment with {values} is supported from {day} until {add_days(first.end, -1)}, and no change in the cost "
         "model keeps it supported"
     )
-    facts = first.witness or shown(first.start)
+    facts = first.witness or witness_of(first.start)
     return Flaw(
         severity=NOTE,
         kind="dead end",

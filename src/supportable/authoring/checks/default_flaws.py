@@ -1,4 +1,9 @@
-"""Finds defaults of two packs that can both give a field a value, with nothing but the order of the packs to decide between them."""
+"""Finds defaults of two packs that clash.
+
+A default is the value that is assumed for a field which the evidence does not show, `when` some condition holds. Of several defaults
+for a field, the one with the lower `rank` wins. If two packs have one with the same rank, and both conditions can hold at once, nothing
+but the order of the packs decides between them.
+"""
 
 from __future__ import annotations
 
@@ -15,14 +20,18 @@ from supportable.verdict.deciding import candidate_values
 
 def default_flaws(folder: str, entries: Sequence[Default]) -> Iterator[Flaw]:
     """Yield a flaw for each default of the pack in a folder, and each default of another pack that it can clash with."""
-    for own in (entry for entry in entries if _folder_of(entry) == folder):
-        for other in (entry for entry in entries if entry.rank == own.rank and _folder_of(entry) != folder):
-            shared = [field for field in own.values if field in other.values]
-            if shared and _can_hold(All((own.when, other.when)), {}):
+    own_defaults = [entry for entry in entries if _folder_of(entry) == folder]
+    for own in own_defaults:
+        for other in entries:
+            if other.rank != own.rank or _folder_of(other) == folder:
+                continue
+            shared_fields = [field for field in own.values if field in other.values]
+            if shared_fields and _can_hold(All((own.when, other.when)), {}):
+                field = shared_fields[0]
                 yield Flaw(
                     severity=ERROR,
                     kind="defaults clash",
-                    message=f"this default and the one at {other.place} can both assume `{shared[0]}`, and both have rank {own.rank}",
+                    message=f"this default and the one at {other.place} can both assume `{field}`, and both have rank {own.rank}",
                     hint="give the one that overrides the other a lower `rank`, or narrow its `when`",
                     place=own.place,
                 )
@@ -33,7 +42,7 @@ def _folder_of(entry: Default) -> str:
 
 
 def _can_hold(condition: Condition, known: Known) -> bool:
-    """Return whether the fields that are not known yet have values with which a condition holds."""
+    """Whether a condition can hold, given the `known` values. It tries each relevant value of the next unknown field, and recurses."""
     truth = truth_for(condition, known)
     field = next((atom.field for atom in atoms_of(condition) if atom.field not in known), None)
     if truth in (TRUE, FALSE) or field is None:

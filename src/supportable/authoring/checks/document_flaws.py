@@ -1,4 +1,9 @@
-"""Runs the cases of a pack's documents, and checks which rules the pack calls tested."""
+"""Runs a pack's cases: deployments with the status that the vendor's document gives them, written down without looking at the rules.
+
+A case is a flaw if `check` answers otherwise: "`CONTOSO1`, 1, gives limited or not-supported, but the answer is supported: ...".
+
+A rule counts as tested once a case from its own document makes it fail. The list `tested` in `upkeep.yaml` must name just these rules.
+"""
 
 from __future__ import annotations
 
@@ -34,17 +39,18 @@ def run_cases(cases: Sequence[DocumentCase], pack: Pack, answering: Answering) -
     tested: set[str] = set()
     for case in cases:
         answer = answering(case.deployment, case.day)
-        if flaw := _disagreement(case, answer, pack):
+        if flaw := _find_disagreement(case, answer, pack):
             flaws.append(flaw)
         elif answer.status in _REFUSALS:
             tested.update(problem.clause for problem in answer.findings if case.document in _documents_of(problem, pack))
     return CaseRun(tuple(flaws), frozenset(tested))
 
 
-def _disagreement(case: DocumentCase, answer: Answer, pack: Pack) -> Flaw | None:
+def _find_disagreement(case: DocumentCase, answer: Answer, pack: Pack) -> Flaw | None:
     expected = f"`{case.document}`, {case.section}, gives {' or '.join(case.statuses)}"
     hint = "read the section again, and correct the rule or the case"
     if answer.status not in case.statuses:
+        # `missed` marks a case on which the pack is known to give no verdict yet.
         if case.missed and answer.status in _NO_VERDICT:
             return None
         message = f"{expected}, but the answer is {answer.status}: {answer.headline}"
@@ -73,10 +79,10 @@ def _documents_of(problem: Problem, pack: Pack) -> set[str]:
 
 def tested_flaws(listed: frozenset[str], tested: frozenset[str], upkeep: Place) -> Iterator[Flaw]:
     """Compare the rules that `upkeep.yaml` lists as tested with those that the cases test."""
-    if unearned := sorted(listed - tested):
-        message = f"listed as tested, but no case of its document makes it fail: {', '.join(unearned)}"
+    if untested := sorted(listed - tested):
+        message = f"listed as tested, but no case of its document makes it fail: {', '.join(untested)}"
         hint = "add a case from the document, or remove the rule from `tested`"
-        yield Flaw(severity=ERROR, kind="rule not tested", message=message, hint=hint, place=upkeep, clauses=tuple(unearned))
+        yield Flaw(severity=ERROR, kind="rule not tested", message=message, hint=hint, place=upkeep, clauses=tuple(untested))
     if unlisted := sorted(tested - listed):
         message = f"tested by a case, but not listed: {', '.join(unlisted)}"
         hint = "add the rule to `tested`, so that answers say so"

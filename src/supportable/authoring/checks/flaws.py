@@ -1,6 +1,6 @@
-"""The kinds of flaw that a pack can have even though it loads.
+"""The kinds of flaw that a pack (a folder with a vendor's rules) can have even though it loads, such as a rule that can never fail.
 
-An error makes `policy lint` fail; a note does not.
+The modules beside this one find them. An error makes `policy lint` fail; a note does not.
 """
 
 from __future__ import annotations
@@ -54,9 +54,9 @@ KINDS = {
 
 
 class Flaw(NamedTuple):
-    """A flaw: its message, a hint, the clauses concerned, and the facts that demonstrate it.
+    """A flaw: one of `KINDS`, its message, a hint on how to fix it, and the ids of the clauses (rules) concerned.
 
-    `facts` is a witness (see `witnesses`), or empty if no deployment can demonstrate the flaw.
+    `facts` describes a deployment that shows the flaw, if there is one, as pairs of `(field, item)` and value: see `testing/witnesses.py`.
     """
 
     severity: str

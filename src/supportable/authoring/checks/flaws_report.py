@@ -1,9 +1,15 @@
-"""Renders the results of `policy lint` as text or JSON (schema `supportable/lint/1`)."""
+"""Renders the results of `policy lint` as text or JSON (schema `supportable/lint/1`).
+
+The text has each flaw with a hint on how to fix it, and a summary line for each pack. Then come the typical systems (common setups
+whose status must not change), and the results of `--deep` and `--dead-ends` for each issuer (the vendor that published a policy).
+A flaw may have a witness: a small deployment file that shows it.
+"""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
+from itertools import count
 from typing import Any, NamedTuple
 
 from supportable.authoring.checks.dead_ends import YEARS
@@ -21,7 +27,10 @@ _UNSHOWN_HINT = (
 
 
 class Checked(NamedTuple):
-    """The results for one pack: its size, example problems, flaws, remaining tasks, and forbidden topics that no evidence shows."""
+    """The results for one pack, with its numbers of clauses, examples and cases.
+
+    `problems` are the examples that fail. `unshown` are the topics, such as BitLocker, that the pack forbids but no evidence can reveal.
+    """
 
     pack: str
     clauses: int
@@ -34,7 +43,11 @@ class Checked(NamedTuple):
 
 
 class Compared(NamedTuple):
-    """The results of `--deep` for one issuer: flaws, values that cannot reach the best tier, and search statistics."""
+    """The results of `--deep` for one issuer.
+
+    Of the `values` tried (products, releases and cluster services), `stuck` cannot reach the best grade of support. Of the `searches` for
+    conflicts between documents, `unfinished` reached their limit; so did the search for each of the `unfinished_values`.
+    """
 
     issuer: str
     flaws: tuple[Flaw, ...]
@@ -65,70 +78,82 @@ class FoundFlaws(NamedTuple):
 
     @property
     def flaws(self) -> tuple[Flaw, ...]:
-        parts = [
-            *(result.flaws for result in self.checked),
-            *(result.flaws for result in self.compared),
-            *(result.flaws for result in self.ending),
-            self.systems,
-        ]
-        return tuple(flaw for some in parts for flaw in some)
+        results: list[Checked | Compared | Ending] = [*self.checked, *self.compared, *self.ending]
+        flaws = [flaw for result in results for flaw in result.flaws]
+        return (*flaws, *self.systems)
 
 
 def clean(found: FoundFlaws) -> bool:
     """Return whether there are no errors."""
-    return not any(flaw.severity == ERROR for flaw in found.flaws) and not any(result.problems for result in found.checked)
+    has_error = any(flaw.severity == ERROR for flaw in found.flaws)
+    has_failing_example = any(result.problems for result in found.checked)
+    return not has_error and not has_failing_example
 
 
 def witnesses(found: FoundFlaws) -> dict[str, str]:
     """Return the deployment files that demonstrate flaws, by deployment name."""
     flaws = [flaw for flaw in found.flaws if flaw.facts]
-    return {name: witness_file(flaw.facts, name) for name, flaw in ((f"flaw-{number}", flaw) for number, flaw in enumerate(flaws, 1))}
+    return {f"flaw-{number}": witness_file(flaw.facts, f"flaw-{number}") for number, flaw in enumerate(flaws, 1)}
 
 
 def render(found: FoundFlaws, notes: bool, width: int) -> str:
     """Return the results as text. Notes are always counted, but listed only if `notes` is set."""
-    checked, compared, as_of = found.checked, found.compared, found.as_of
     lines: list[str] = []
-    hidden = 0
-    for result in checked:
-        lines += [line for problem in result.problems for line in str(problem).splitlines()]
-        lines += _flaws(result.flaws, notes, width)
-        lines += [line for text in result.to_do for line in wrap_lines(f"{result.pack}: to do: {text}", width, 0, 2)]
-        if notes and result.unshown:
-            lines += wrap_lines(f"{result.pack}: {_unshown(result.unshown)}: {', '.join(result.unshown)}", width, 0, 2)
-            lines += wrap_lines(f"hint: {_UNSHOWN_HINT}", width, 0, 2)
-        count = sum(flaw.severity == NOTE for flaw in result.flaws)
-        hidden += count
-        wrong = len(result.problems) + len(result.flaws) - count
-        noted = f", {counted(count, 'note')}" if count else ""
-        sizes = [counted(result.clauses, "clause"), counted(result.examples, "example")]
-        if result.cases:
-            sizes.append(counted(result.cases, "case"))
-        lines.append(f"{result.pack}: {', '.join(sizes)}, {counted(wrong, 'problem')}{noted}")
+    note_count = 0
+    for result in found.checked:
+        lines += _pack_lines(result, notes, width)
+        note_count += _count_notes(result.flaws)
     if found.systems:
-        lines += _flaws(found.systems, notes=True, width=width)
+        lines += _flaw_lines(found.systems, notes=True, width=width)
         lines.append(f"typical systems: {len(found.systems)} with an unexpected status")
-    for issuer in compared:
-        lines += _flaws(issuer.flaws, notes, width)
-        hidden += sum(flaw.severity == NOTE for flaw in issuer.flaws)
-        lines += _compared(issuer, as_of, width)
-    for issuer_ends in found.ending:
-        lines += _flaws(issuer_ends.flaws, notes, width)
-        hidden += len(issuer_ends.flaws)
-        lines += wrap_lines(_ending(issuer_ends, as_of), width, 0, 2)
-    if not notes and (unshown := sorted({topic for result in checked for topic in result.unshown})):
-        listed = f": {', '.join(unshown)}" if len(unshown) <= _UNSHOWN_MAX else " (`--notes` lists them)"
-        lines += wrap_lines(f"{_unshown(unshown)}{listed}", width, 0, 2)
-    if hidden and not notes:
-        lines.append("use `--notes` to show the notes")
+    for compared in found.compared:
+        lines += _flaw_lines(compared.flaws, notes, width)
+        lines += _deep_summary(compared, found.as_of, width)
+        note_count += _count_notes(compared.flaws)
+    for ending in found.ending:
+        lines += _flaw_lines(ending.flaws, notes, width)
+        lines += wrap_lines(_dead_ends_summary(ending, found.as_of), width, 0, 2)
+        note_count += len(ending.flaws)
+    if not notes:
+        topics = sorted({topic for result in found.checked for topic in result.unshown})
+        if topics:
+            names = f": {', '.join(topics)}" if len(topics) <= _UNSHOWN_MAX else " (`--notes` lists them)"
+            lines += wrap_lines(f"{_count_unshown(topics)}{names}", width, 0, 2)
+        if note_count:
+            lines.append("use `--notes` to show the notes")
     return "\n".join(lines) + "\n"
 
 
-def _unshown(topics: Sequence[str]) -> str:
+def _pack_lines(result: Checked, notes: bool, width: int) -> Iterator[str]:
+    """Yield what is wrong with one pack or left to do, and then its summary."""
+    for problem in result.problems:
+        yield from str(problem).splitlines()
+    yield from _flaw_lines(result.flaws, notes, width)
+    for task in result.to_do:
+        yield from wrap_lines(f"{result.pack}: to do: {task}", width, 0, 2)
+    if notes and result.unshown:
+        yield from wrap_lines(f"{result.pack}: {_count_unshown(result.unshown)}: {', '.join(result.unshown)}", width, 0, 2)
+        yield from wrap_lines(f"hint: {_UNSHOWN_HINT}", width, 0, 2)
+
+    note_count = _count_notes(result.flaws)
+    counts = [counted(result.clauses, "clause"), counted(result.examples, "example")]
+    if result.cases:
+        counts.append(counted(result.cases, "case"))
+    counts.append(counted(len(result.problems) + len(result.flaws) - note_count, "problem"))
+    if note_count:
+        counts.append(counted(note_count, "note"))
+    yield f"{result.pack}: {', '.join(counts)}"
+
+
+def _count_notes(flaws: Sequence[Flaw]) -> int:
+    return sum(flaw.severity == NOTE for flaw in flaws)
+
+
+def _count_unshown(topics: Sequence[str]) -> str:
     return f"evidence cannot show {counted(len(topics), 'forbidden topic')}"
 
 
-def _ending(ending: Ending, as_of: str) -> str:
+def _dead_ends_summary(ending: Ending, as_of: str) -> str:
     text = (
         f"{ending.issuer}, on {as_of}: of {counted(ending.values, 'value')} whose support ends within {YEARS} years, "
         f"{counted(len(ending.flaws), 'dead end')}"
@@ -136,29 +161,31 @@ def _ending(ending: Ending, as_of: str) -> str:
     return text + (f"; search limit reached: {'; '.join(ending.unfinished)}" if ending.unfinished else "")
 
 
-def _flaws(flaws: Sequence[Flaw], notes: bool, width: int) -> Iterator[str]:
+def _flaw_lines(flaws: Sequence[Flaw], notes: bool, width: int) -> Iterator[str]:
+    # All flaws of the kind "no way out" have the same hint, so only the last one shows it.
     last_blocked = next((flaw for flaw in reversed(flaws) if flaw.kind == "no way out"), None)
     for flaw in flaws:
-        if flaw.severity == ERROR or notes:
-            where = f"{flaw.place}: " if flaw.place else ""
-            if flaw.kind == "no way out":
-                yield from wrap_lines(f"{flaw.severity}: {flaw.message}; blocked by: {', '.join(flaw.clauses)}", width, 0, 2)
-                if flaw is last_blocked:
-                    yield from wrap_lines(f"hint: {flaw.hint}", width, 0, 2)
-                continue
-            yield f"{where}{flaw.severity}: {flaw.message}"
-            yield from wrap_lines(f"hint: {flaw.hint}", width, 0, 2)
-            if flaw.facts:
-                yield from wrap_lines(f"example: {witness_in_short(flaw.facts)}", width, 0, 2)
+        if flaw.severity != ERROR and not notes:
+            continue
+        if flaw.kind == "no way out":
+            yield from wrap_lines(f"{flaw.severity}: {flaw.message}; blocked by: {', '.join(flaw.clauses)}", width, 0, 2)
+            if flaw is last_blocked:
+                yield from wrap_lines(f"hint: {flaw.hint}", width, 0, 2)
+            continue
+        where = f"{flaw.place}: " if flaw.place else ""
+        yield f"{where}{flaw.severity}: {flaw.message}"
+        yield from wrap_lines(f"hint: {flaw.hint}", width, 0, 2)
+        if flaw.facts:
+            yield from wrap_lines(f"example: {witness_in_short(flaw.facts)}", width, 0, 2)
 
 
-def _compared(compared: Compared, as_of: str, width: int) -> Iterator[str]:
+def _deep_summary(compared: Compared, as_of: str, width: int) -> Iterator[str]:
     errors = sum(flaw.severity == ERROR for flaw in compared.flaws)
-    ends = sum(flaw.kind == "no way out" for flaw in compared.flaws)
-    noted = len(compared.flaws) - errors - ends
+    blocked = sum(flaw.kind == "no way out" for flaw in compared.flaws)
+    disagreements = len(compared.flaws) - errors - blocked
     text = (
         f"{compared.issuer}, all documents together, on {as_of}: {counted(errors, 'problem')}, "
-        f"{counted(noted, 'note')} on documents that disagree; "
+        f"{counted(disagreements, 'note')} on documents that disagree; "
         f"{compared.stuck} of {compared.values} values cannot reach the best tier"
     )
     if compared.unfinished or compared.unfinished_values:
@@ -169,53 +196,55 @@ def _compared(compared: Compared, as_of: str, width: int) -> Iterator[str]:
 
 def render_json(found: FoundFlaws) -> str:
     """Return the results as JSON."""
-    checked, compared, as_of = found.checked, found.compared, found.as_of
-    numbers = iter(range(1, 1_000_000))
-    document = {
-        "schema": SCHEMA,
-        "packs": [
-            {
-                "pack": result.pack,
-                "clauses": result.clauses,
-                "examples": result.examples,
-                "cases": result.cases,
-                "problems": [{"message": p.message, "place": str(p.place) if p.place else None, "hint": p.hint} for p in result.problems],
-                "flaws": [_flaw(flaw, numbers) for flaw in result.flaws],
-                "to_do": list(result.to_do),
-                "topics_not_in_evidence": list(result.unshown),
-            }
-            for result in checked
-        ],
-        "deep": [
-            {
-                "issuer": result.issuer,
-                "as_of": as_of,
-                "flaws": [_flaw(flaw, numbers) for flaw in result.flaws],
-                "values_without_a_way_out": result.stuck,
-                "values": result.values,
-                "searches": result.searches,
-                "unfinished": result.unfinished,
-                "unfinished_values": list(result.unfinished_values),
-            }
-            for result in compared
-        ],
-        "ends": [
-            {
-                "issuer": ending.issuer,
-                "as_of": as_of,
-                "flaws": [_flaw(flaw, numbers) for flaw in ending.flaws],
-                "values": ending.values,
-                "unfinished": list(ending.unfinished),
-            }
-            for ending in found.ending
-        ],
-        "typical_systems": {"flaws": [_flaw(flaw, numbers) for flaw in found.systems]},
-    }
+    # One counter runs through all sections, so that each witness has the name that `witnesses` gives it.
+    witness_numbers = count(1)
+    packs = [_pack_as_data(result, witness_numbers) for result in found.checked]
+    deep = [_deep_as_data(compared, found.as_of, witness_numbers) for compared in found.compared]
+    ends = [_ending_as_data(ending, found.as_of, witness_numbers) for ending in found.ending]
+    systems = [_flaw_as_data(flaw, witness_numbers) for flaw in found.systems]
+    document = {"schema": SCHEMA, "packs": packs, "deep": deep, "ends": ends, "typical_systems": {"flaws": systems}}
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
 
-def _flaw(flaw: Flaw, numbers: Iterator[int]) -> dict[str, Any]:
-    name = f"flaw-{next(numbers)}" if flaw.facts else None
+def _pack_as_data(result: Checked, witness_numbers: Iterator[int]) -> dict[str, Any]:
+    problems = [{"message": p.message, "place": str(p.place) if p.place else None, "hint": p.hint} for p in result.problems]
+    return {
+        "pack": result.pack,
+        "clauses": result.clauses,
+        "examples": result.examples,
+        "cases": result.cases,
+        "problems": problems,
+        "flaws": [_flaw_as_data(flaw, witness_numbers) for flaw in result.flaws],
+        "to_do": list(result.to_do),
+        "topics_not_in_evidence": list(result.unshown),
+    }
+
+
+def _deep_as_data(compared: Compared, as_of: str, witness_numbers: Iterator[int]) -> dict[str, Any]:
+    return {
+        "issuer": compared.issuer,
+        "as_of": as_of,
+        "flaws": [_flaw_as_data(flaw, witness_numbers) for flaw in compared.flaws],
+        "values_without_a_way_out": compared.stuck,
+        "values": compared.values,
+        "searches": compared.searches,
+        "unfinished": compared.unfinished,
+        "unfinished_values": list(compared.unfinished_values),
+    }
+
+
+def _ending_as_data(ending: Ending, as_of: str, witness_numbers: Iterator[int]) -> dict[str, Any]:
+    return {
+        "issuer": ending.issuer,
+        "as_of": as_of,
+        "flaws": [_flaw_as_data(flaw, witness_numbers) for flaw in ending.flaws],
+        "values": ending.values,
+        "unfinished": list(ending.unfinished),
+    }
+
+
+def _flaw_as_data(flaw: Flaw, witness_numbers: Iterator[int]) -> dict[str, Any]:
+    name = f"flaw-{next(witness_numbers)}" if flaw.facts else None
     return {
         "severity": flaw.severity,
         "kind": flaw.kind,

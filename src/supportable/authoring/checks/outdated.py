@@ -1,6 +1,7 @@
-"""Collects the flaws of outdated packs, such as missing releases and superseded documents.
+"""Runs the checks that compare all packs to find what is out of date, and sorts their flaws by pack.
 
-They are errors in a built-in pack and notes in a user's own, whose author may have other reasons.
+For example, a table lists RHEL 8 and 9 while another pack knows that RHEL 10 is in support, or two packs cite different revisions of
+one document. Most of these flaws are errors in a built-in pack and notes in a user's own, whose author may have other reasons.
 """
 
 from __future__ import annotations
@@ -22,16 +23,23 @@ def newest_day(packs: Iterable[Pack]) -> str:
 
 
 def outdated_flaws(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], shipped: Collection[str], day: str) -> dict[str, list[Flaw]]:
-    """Return each pack's flaws on a date, by default the newest on which a document was retrieved."""
+    """Return the flaws by pack id on a day; if that is empty, on the newest day on which a document was retrieved.
+
+    `upkeep` has each pack's `upkeep.yaml`, and `shipped` the ids of the built-in packs.
+    """
     day = day or newest_day(packs)
-    selected = [select(pack, (), day, day) for pack in packs]
+    in_force = [select(pack, (), day, day) for pack in packs]
     severity = {pack.id: ERROR if pack.id in shipped else NOTE for pack in packs}
-    holder = {clause.id: pack.id for pack in selected for clause in pack.clauses}
     looked_for = [entry for own in upkeep.values() for entry in own.looked_for]
-    found: dict[str, list[Flaw]] = {pack.id: [] for pack in packs}
-    for flaw in (*release_gaps(selected, looked_for), *table_gaps(selected, looked_for, severity)):
-        found[holder[flaw.clauses[0]]].append(flaw)
-    wide = (*wide_tables(selected, severity), *tables_without_releases(selected, severity))
-    for pack, flaw in (*old_packs(packs, severity), *old_revisions(selected, upkeep, severity), *wide, *unknown_evaluators(packs)):
-        found[pack].append(flaw)
-    return found
+    flaws: dict[str, list[Flaw]] = {pack.id: [] for pack in packs}
+
+    # A gap belongs to the pack of the clause that it names.
+    pack_of_clause = {clause.id: pack.id for pack in in_force for clause in pack.clauses}
+    for flaw in (*release_gaps(in_force, looked_for), *table_gaps(in_force, looked_for, severity)):
+        flaws[pack_of_clause[flaw.clauses[0]]].append(flaw)
+
+    table_flaws = (*wide_tables(in_force, severity), *tables_without_releases(in_force, severity))
+    revision_flaws = (*old_packs(packs, severity), *old_revisions(in_force, upkeep, severity))
+    for pack_id, flaw in (*revision_flaws, *table_flaws, *unknown_evaluators(packs)):
+        flaws[pack_id].append(flaw)
+    return flaws

@@ -1,4 +1,8 @@
-"""Runs the example questions of a pack's phrases: `matches` must state what the phrase states, and `not` must not."""
+"""Runs the example questions of a pack's phrases.
+
+A phrase turns words in a user's question into facts: "IPaddr2" implies that the cluster service is Pacemaker. Its examples under
+`matches` must trigger it, and those under `not` must not.
+"""
 
 from __future__ import annotations
 
@@ -15,17 +19,19 @@ from supportable.language.phrases import COUNTS, Phrase
 
 def phrase_flaws(folder: str) -> Iterator[Flaw]:
     """Yield a flaw for each example question that is not parsed as its phrase in this pack folder specifies."""
-    for phrase in (phrase for phrase in _every_phrase() if phrase.place.file.startswith(f"{folder}/")):
-        for question, wanted in (*((text, True) for text in phrase.matches), *((text, False) for text in phrase.does_not_match)):
-            if _counts_in(phrase, question) != wanted:
-                yield Flaw(
-                    severity=ERROR,
-                    kind="phrase example fails",
-                    message=f"the phrase {'does not match' if wanted else 'matches'} `{question}`",
-                    hint='see how it is parsed: supportable ask "..." --full',
-                    place=phrase.place,
-                    clauses=(),
-                )
+    own_phrases = [phrase for phrase in _every_phrase() if phrase.place.file.startswith(f"{folder}/")]
+    for phrase in own_phrases:
+        for question in phrase.matches:
+            if not _is_triggered(phrase, question):
+                yield _flaw(phrase, f"the phrase does not match `{question}`")
+        for question in phrase.does_not_match:
+            if _is_triggered(phrase, question):
+                yield _flaw(phrase, f"the phrase matches `{question}`")
+
+
+def _flaw(phrase: Phrase, message: str) -> Flaw:
+    hint = 'see how it is parsed: supportable ask "..." --full'
+    return Flaw(severity=ERROR, kind="phrase example fails", message=message, hint=hint, place=phrase.place)
 
 
 @per_catalogue
@@ -33,12 +39,16 @@ def _every_phrase() -> list[Phrase]:
     return [phrase for key in ("phrases", "implied", "pairs") for phrase in phrases_for(key)]
 
 
-def _counts_in(phrase: Phrase, question: str) -> bool:
-    fields = {field for field, _ in (*(phrase.sets or ()), *phrase.differ) if field not in COUNTS} | set(phrase.other.values())
+def _is_triggered(phrase: Phrase, question: str) -> bool:
+    """Whether parsing a question sets one of the phrase's fields; for a phrase that sets none, whether it matches the words."""
+    settings = phrase.sets or ()
+    fields = {field for field, _ in (*settings, *phrase.differ) if field not in COUNTS}
+    fields.update(phrase.other.values())
     if not fields:
         text = text_of(question)
         context = Context(text, named_in(text), clustered=phrase.clustered is not False)
         return bool(context.matches(phrase)) if phrase.say else context.allows(phrase)
-    stated = stated_facts(parse(question).deployment)
-    # `without X` is no use of X, unless that is what the phrase says.
-    return any(field in stated and (stated[field] is not False or (field, False) in (phrase.sets or ())) for field in fields)
+    facts = stated_facts(parse(question).deployment)
+    stated_fields = [field for field in fields if field in facts]
+    # "Without X" sets X to false. That counts only if the phrase itself sets it to false.
+    return any(facts[field] is not False or (field, False) in settings for field in stated_fields)

@@ -1,7 +1,9 @@
-"""Finds products for which no deployment reaches the best tier, and the clauses that block it.
+"""Finds products for which no deployment gets a vendor's best tier (grade of support), and the clauses that block it.
 
-It checks each value of the main fields: a product with its release, a cluster service, or an operating system. Values to which no
-requirement can apply are skipped, because silence is not a dead end.
+A release whose support has ended is the usual case: whatever the other facts are, the clause with its end date fails.
+
+The search starts from each value of the main fields: a product with its release, a cluster service, or an operating system. It then
+looks for other facts with which no requirement fails. A value to which no requirement can apply is skipped: the vendor is silent on it.
 """
 
 from __future__ import annotations
@@ -21,10 +23,11 @@ from supportable.verdict.deciding import FactRef
 WAYS_MAX = 4_000
 """The most partial combinations of facts tried for one value."""
 
-SINGLE = ("cluster.service", "nodes.os.release")
+OTHER_MAIN_FIELDS = ("cluster.service", "nodes.os.release")
 """The main fields other than product and release."""
 
 Start = Mapping[FactRef, Value | Absence]
+"""The facts that a search starts from, by field and item, such as `{("cluster.service", None): "pacemaker"}`."""
 
 
 class Reachability(NamedTuple):
@@ -40,35 +43,50 @@ class Reachability(NamedTuple):
 
 
 def reachability_of(packs: Sequence[Pack], day: str, limit: int = WAYS_MAX) -> Reachability:
-    """Return the values of the main fields for which no combination of all other facts meets every requirement of the issuer."""
-    requirements = [(clause, pack) for pack in packs for clause in pack.clauses if clause.kind == "requirement"]
+    """Return the values of the main fields for which no combination of all other facts meets every requirement of one vendor."""
+    requirements = list_requirements(packs)
+    clauses = [clause for clause, _ in requirements]
     matrices = tuple({table.id: table for pack in packs for table in pack.matrices}.values())
-    applicability = WitnessQuery([Any(tuple(clause.applies for clause, _ in requirements))], matrices)
-    every = WitnessQuery([*applicability.conditions, *(not_failed(clause) for clause, _ in requirements)], matrices)
-    found: dict[tuple[object, ...], tuple[list[Start], list[Clause]]] = {}
+    one_applies = Any(tuple(clause.applies for clause in clauses))
+    applicability = WitnessQuery([one_applies], matrices)
+    best_tier = WitnessQuery([one_applies, *map(not_failed, clauses)], matrices)
+    groups: dict[tuple[object, ...], tuple[list[Start], list[Clause]]] = {}
     unfinished: list[str] = []
     looked_at = 0
     for start in starts(requirements):
         if applicability.ask(start, limit, smallest=False).witness is None:
             continue
         looked_at += 1
-        search = every.ask(start, limit, smallest=False)
+        search = best_tier.ask(start, limit, smallest=False)
         if search.witness is not None:
             continue
         if not search.whole:
             unfinished.append(in_words(start))
             continue
-        against = [requirements[number - 1][0] for number in search.against if number]
-        core = _core(against, applicability.conditions, matrices, start, limit)
-        key = tuple(start), start.get((PRODUCT, None)) if (RELEASE, None) in start else None
-        found.setdefault((*key, *(clause.id for clause in core)), ([], core))[0].append(start)
-    flaws = (_flaw(packs[0].issuer, similar, core, day) for similar, core in found.values())
-    stuck = tuple(shown(start) for similar, _ in found.values() for start in similar)
+        # Condition 0 of the query is `one_applies`; the clauses follow.
+        suspects = [clauses[number - 1] for number in search.against if number]
+        blockers = _reduce_blockers(suspects, [one_applies], matrices, start, limit)
+        # Values of the same fields with the same blockers make one flaw, but releases only within their product.
+        product = start.get((PRODUCT, None)) if (RELEASE, None) in start else None
+        key = (tuple(start), product, *(clause.id for clause in blockers))
+        similar_starts, _ = groups.setdefault(key, ([], blockers))
+        similar_starts.append(start)
+    flaws = (_flaw(packs[0].issuer, similar, blockers, day) for similar, blockers in groups.values())
+    stuck = tuple(witness_of(start) for similar, _ in groups.values() for start in similar)
     return Reachability(flaws=tuple(flaws), stuck=stuck, looked_at=looked_at, unfinished=tuple(unfinished))
 
 
-def _flaw(issuer: str, similar: Sequence[Start], core: Sequence[Clause], day: str) -> Flaw:
-    others = [_value(list(start.values())[-1]) for start in similar[1:]]
+def list_requirements(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:
+    """Return the requirements of some packs, each with its pack."""
+    requirements: list[tuple[Clause, Pack]] = []
+    for pack in packs:
+        requirements += [(clause, pack) for clause in pack.clauses if clause.kind == "requirement"]
+    return requirements
+
+
+def _flaw(issuer: str, similar: Sequence[Start], blockers: Sequence[Clause], day: str) -> Flaw:
+    # Similar starts differ only in their last value, such as the release of a product.
+    others = [_value_text(list(start.values())[-1]) for start in similar[1:]]
     values = ", ".join([in_words(similar[0]), *others])
     message = f"{issuer}: no deployment with {values} reaches the best tier on {day}"
     return Flaw(
@@ -76,68 +94,84 @@ def _flaw(issuer: str, similar: Sequence[Start], core: Sequence[Clause], day: st
         kind="no way out",
         message=message,
         hint=_HINT,
-        place=core[0].place if core else None,
-        clauses=tuple(clause.id for clause in core),
-        facts=shown(similar[0]),
+        place=blockers[0].place if blockers else None,
+        clauses=tuple(clause.id for clause in blockers),
+        facts=witness_of(similar[0]),
     )
 
 
 _HINT = "expected if the issuer has ended support; otherwise check the listed clauses"
 
 
-def _core(against: Sequence[Clause], also: Sequence[Condition], matrices: Sequence[Matrix], start: Start, limit: int) -> list[Clause]:
-    """Return an irreducible set of clauses that block the best tier."""
-    core = list(against)
-    for clause in against:
-        fewer = [other for other in core if other is not clause]
-        if WitnessQuery([*also, *map(not_failed, fewer)], matrices).ask(start, limit, smallest=False).impossible:
-            core = fewer
-    return core
+def _reduce_blockers(
+    suspects: Sequence[Clause], other_conditions: Sequence[Condition], matrices: Sequence[Matrix], start: Start, limit: int
+) -> list[Clause]:
+    """Drop each suspect without which the best tier is still out of reach, and return the rest."""
+    blockers = list(suspects)
+    for clause in suspects:
+        fewer = [other for other in blockers if other is not clause]
+        if WitnessQuery([*other_conditions, *map(not_failed, fewer)], matrices).ask(start, limit, smallest=False).impossible:
+            blockers = fewer
+    return blockers
 
 
 def starts(requirements: Sequence[tuple[Clause, Pack]]) -> Iterator[Start]:
     """Yield the facts to start from: products with their releases, then each value of the other main fields."""
-    for product, releases in _products(requirements).items():
-        for release in releases or (None,):
-            yield {(PRODUCT, None): product, **({(RELEASE, None): release} if release is not None else {})}
-    read = {cell.field for clause, pack in requirements for cell in conditions_read(clause, pack.matrices) if isinstance(cell, Is | Order)}
-    for field in SINGLE:
-        for value in FIELDS[field].values if field in read else ():
-            listing = FIELDS[field].listing
-            # However many items there are, all have the value.
-            yield {(field, None): value} if listing is None else {(field, "1"): value, (field, "2"): value}
+    for product, releases in _releases_by_product(requirements).items():
+        if not releases:
+            yield {(PRODUCT, None): product}
+        for release in releases:
+            yield {(PRODUCT, None): product, (RELEASE, None): release}
+    compared_fields = {comparison.field for clause, pack in requirements for comparison in _comparisons(clause, pack)}
+    for field in OTHER_MAIN_FIELDS:
+        if field not in compared_fields:
+            continue
+        for value in FIELDS[field].values:
+            if FIELDS[field].listing is None:
+                yield {(field, None): value}
+            else:
+                # All nodes have the value: item "1" is the first, and item "2" stands for the rest.
+                yield {(field, "1"): value, (field, "2"): value}
 
 
-def _products(requirements: Sequence[tuple[Clause, Pack]]) -> dict[Value, tuple[Value, ...]]:
-    """Return the products that requirements name, each with all releases of the families that those requirements test."""
-    found: dict[Value, dict[Value, None]] = {}
+def _comparisons(clause: Clause, pack: Pack) -> list[Is | Order]:
+    return [condition for condition in conditions_read(clause, pack.matrices) if isinstance(condition, Is | Order)]
+
+
+def _releases_by_product(requirements: Sequence[tuple[Clause, Pack]]) -> dict[Value, tuple[Value, ...]]:
+    """Return the products that requirements name. If they test one release of a product, it comes with all releases of that family."""
+    releases_by_product: dict[Value, list[Value]] = {}
     for clause, pack in requirements:
-        products = _named(clause.applies)
-        families = [
-            family
-            for atom in conditions_read(clause, pack.matrices)
-            if isinstance(atom, Is | Order) and atom.field == RELEASE
-            for value in (atom.values if isinstance(atom, Is) else (atom.bound,))
-            for family in FIELDS[RELEASE].families
-            if value in family
-        ]
-        for product in products:
-            found.setdefault(product, {}).update(dict.fromkeys(value for family in families for value in family))
-    return {product: tuple(releases) for product, releases in found.items()}
+        releases = list(_releases_of_tested_families(clause, pack))
+        for product in _products_named(clause.applies):
+            releases_by_product.setdefault(product, []).extend(releases)
+    return {product: tuple(dict.fromkeys(releases)) for product, releases in releases_by_product.items()}
 
 
-def _named(condition: Condition) -> tuple[Value, ...]:
+def _releases_of_tested_families(clause: Clause, pack: Pack) -> Iterator[Value]:
+    for comparison in _comparisons(clause, pack):
+        if comparison.field != RELEASE:
+            continue
+        values = comparison.values if isinstance(comparison, Is) else (comparison.bound,)
+        for value in values:
+            for family in FIELDS[RELEASE].families:
+                if value in family:
+                    yield from family
+
+
+def _products_named(condition: Condition) -> tuple[Value, ...]:
+    """Return the products to which a condition is limited, by the first of its parts that names any."""
     match condition:
         case All(parts):
-            return next((named for named in map(_named, parts) if named), ())
+            return next((named for named in map(_products_named, parts) if named), ())
         case Is(field, values) if field == PRODUCT:
             return tuple(value for value in values if value is not ABSENT)
         case _:
             return ()
 
 
-def shown(start: Start) -> Witness:
-    """Return the starting facts as a witness, with the sizes of their listings."""
+def witness_of(start: Start) -> Witness:
+    """Return the starting facts as those of a sample deployment, with two nodes if a fact is about nodes."""
     listings = dict.fromkeys(FIELDS[field].listing for field, _ in start)
     sizes: Witness = tuple(((listing, None), 2) for listing in listings if listing is not None)
     return (*sizes, *start.items())
@@ -146,8 +180,8 @@ def shown(start: Start) -> Witness:
 def in_words(start: Start) -> str:
     """Describe the starting facts, each once."""
     named = dict.fromkeys((field, value) for (field, _), value in start.items())
-    return ", ".join(f"`{field}` {_value(value)}" for field, value in named)
+    return ", ".join(f"`{field}` {_value_text(value)}" for field, value in named)
 
 
-def _value(value: Value | Absence) -> str:
+def _value_text(value: Value | Absence) -> str:
     return "none" if value is ABSENT else str(value)

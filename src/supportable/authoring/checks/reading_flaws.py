@@ -1,6 +1,11 @@
-"""Finds superseded documents, outdated pack revisions, and tables that are used beyond their scope.
+"""Finds packs that rest on an old reading of a vendor's document, or read more into it than it says.
 
-A statement such as "A works on B", made about all releases of A together, does not cover the next release. `severity` is by pack.
+- `old_revisions`: one pack read a page as of 2020, and another cites its text of 2025.
+- `old_packs`: a pack has the revision 2025-12-30, but a document in it was retrieved on 2025-12-31.
+- `wide_tables` and `tables_without_releases`: a row allows SQL Server on Windows Server 2019 without naming a release, and so would
+  also allow a release that came out after the document.
+
+Each yields its flaws with the id of their pack. `severity` says, by pack id, whether they are errors or notes.
 """
 
 from __future__ import annotations
@@ -10,6 +15,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.answer.evaluation.required_questions import can_answer
 from supportable.authoring.checks.flaws import Flaw
+from supportable.authoring.checks.reachability import list_requirements
 from supportable.authoring.checks.release_gaps import required_tables
 from supportable.evidence.names import name_of
 from supportable.facts.assembly import assemble
@@ -31,27 +37,28 @@ _SOURCE = Source("example")
 
 
 def old_revisions(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
-    """Yield, with its pack, a flaw for each document of which another pack has read a newer revision."""
-    cited: dict[str, list[tuple[str, Pack, Document]]] = {}
+    """Yield a flaw for each document of which another pack has read a newer revision."""
+    readings_by_document: dict[str, list[tuple[str, Pack, Document]]] = {}
     for pack in packs:
         for document in pack.documents:
             day = read_revision(document)
             if day:
-                cited.setdefault(_text_of(document, upkeep.get(pack.id, Upkeep())), []).append((day, pack, document))
-    for many in cited.values():
-        newest, other, newer = max(many, key=lambda entry: entry[0])
+                identity = _identity_of(document, upkeep.get(pack.id, Upkeep()))
+                readings_by_document.setdefault(identity, []).append((day, pack, document))
+    for readings in readings_by_document.values():
+        newest_day, newest_pack, newest_document = max(readings, key=lambda reading: reading[0])
         # Within a pack an older revision is cited on purpose, for what the newer one dropped.
-        up_to_date = {pack.id for day, pack, _ in many if day == newest}
-        for day, pack, document in many:
+        up_to_date = {pack.id for day, pack, _ in readings if day == newest_day}
+        for day, pack, document in readings:
             if pack.id in up_to_date:
                 continue
-            message = f"`{document.id}` was read as of {day}; `{other.id}` cites the text of {newest} as `{newer.id}`"
+            message = f"`{document.id}` was read as of {day}; `{newest_pack.id}` cites the text of {newest_day} as `{newest_document.id}`"
             hint = "read the newer text, update the affected clauses, and set `revision`"
             place = next((clause.place for clause in pack.clauses if clause.citation.document == document.id), None)
             yield pack.id, Flaw(severity=severity[pack.id], kind="newer revision known", message=message, hint=hint, place=place)
 
 
-def _text_of(document: Document, upkeep: Upkeep) -> str:
+def _identity_of(document: Document, upkeep: Upkeep) -> str:
     """Return a key that identifies a document across packs: its source file, or else its address."""
     source = source_of(document, upkeep)
     if source is not None:
@@ -63,7 +70,7 @@ def _text_of(document: Document, upkeep: Upkeep) -> str:
 
 def read_revision(document: Document) -> str:
     """Return the newest full date in a document's revision or publication date, or an empty string."""
-    # An import of dates reads no text, so it makes no other pack's reading old.
+    # The day on which end dates were imported does not count: nobody read the text then.
     revision = document.revision.partition(DATES_UPDATED)[0]
     return max(_DAY.findall(f"{revision} {document.published or ''}"), default="")
 
@@ -79,25 +86,29 @@ def old_packs(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tu
 
 
 def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
-    """Yield, with its pack, a flaw for each table that answers for every release of a product though it names none."""
+    """Yield a flaw for each clause or table row that allows every release of a product though it names none.
+
+    Only clauses that settle a required question about a release count: one that every answer must cover, such as `product-on-system`.
+    """
     questions = {question.id: question for question in required_questions() if RELEASE in question.requires}
-    requirements = _requirements(packs)
-    distinguished: set[tuple[str, Value]] = set()
+    requirements = _list_requirements(packs)
+    # By vendor, the products for which some table does tell releases apart.
+    products_with_releases: set[tuple[str, Value]] = set()
     for clause, pack in requirements:
         if required_tables(clause, pack, RELEASE):
-            distinguished.update((pack.issuer, product) for product in _products(clause))
+            products_with_releases.update((pack.issuer, product) for product in _products(clause))
     for clause, pack in requirements:
-        answered = [question.id for question in questions.values() if can_answer(question, clause, pack)]
-        declared = [question for question in answered if question in clause.answers]
-        if declared and RELEASE not in fields_read(clause, pack.matrices):
-            wide = [product for product in _products(clause) if (pack.issuer, product) in distinguished]
+        answered_ids = [question.id for question in questions.values() if can_answer(question, clause, pack)]
+        declared_ids = [question for question in answered_ids if question in clause.answers]
+        if declared_ids and RELEASE not in fields_read(clause, pack.matrices):
+            wide = [product for product in _products(clause) if (pack.issuer, product) in products_with_releases]
             if wide:
-                what = f"`{clause.id}` answers `{declared[0]}` for every release of {name_of(PRODUCT, wide[0])} together"
-                yield pack.id, _wide(severity[pack.id], what, "other tables distinguish the releases", clause)
-        elif answered:
+                what = f"`{clause.id}` answers `{declared_ids[0]}` for every release of {name_of(PRODUCT, wide[0])} together"
+                yield pack.id, _too_wide_flaw(severity[pack.id], what, "other tables distinguish the releases", clause)
+        elif answered_ids:
             for table, row, release in _wide_rows(clause, pack):
                 what = f"row `{row.id}` of `{table.id}` allows {name_of(RELEASE, release)}, which neither the row nor its clause names"
-                yield pack.id, _wide(severity[pack.id], what, "", clause)
+                yield pack.id, _too_wide_flaw(severity[pack.id], what, "", clause)
 
 
 def tables_without_releases(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
@@ -108,41 +119,42 @@ def tables_without_releases(packs: Sequence[Pack], severity: Mapping[str, str]) 
 
 
 def _without_releases(question: RequiredQuestion, packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
-    every = _requirements(packs)
-    answering = [(clause, pack) for clause, pack in every if can_answer(question, clause, pack)]
-    for clause, pack in every:
+    requirements = _list_requirements(packs)
+    answering = [(clause, pack) for clause, pack in requirements if can_answer(question, clause, pack)]
+    for clause, pack in requirements:
         if RELEASE in fields_read(clause, pack.matrices):
             continue
-        others = [other for other in answering if other[0] is not clause]
+        others = [(other, other_pack) for other, other_pack in answering if other is not clause]
         products = [product for product in _products(clause) if fits(question.when, {PRODUCT: product})]
         for table in required_tables(clause, pack, SYSTEM):
             if unanswered := _find_unanswered(products, table, others):
                 product, system = unanswered
                 what = f"`{table.id}` allows {system} for every release of {product} together"
-                yield pack.id, _wide(severity[pack.id], what, "no other clause distinguishes the releases on that system", clause)
+                yield pack.id, _too_wide_flaw(severity[pack.id], what, "no other clause distinguishes the releases on that system", clause)
 
 
 def _find_unanswered(products: Sequence[Value], table: Matrix, others: Sequence[tuple[Clause, Pack]]) -> tuple[str, str] | None:
     """Return the names of a product and a listed system, if no other clause applies to the product's newest release there."""
     column = table.columns.index(SYSTEM)
-    systems = [system for row in table.rows if row.listed for system in _values(row.cells[column])]
+    listed_rows = [row for row in table.rows if row.listed]
+    systems = [system for row in listed_rows for system in _values_named(row.cells[column])]
     for product in products:
         for system in systems:
-            made = _deployment({PRODUCT: product, RELEASE: _newest(product), SYSTEM: system})
-            if not any(_scope(clause, pack, made) is TRUE for clause, pack in others):
+            deployment = _one_node_deployment({PRODUCT: product, RELEASE: _newest_release(product), SYSTEM: system})
+            if not any(_applies_to(clause, pack, deployment) is TRUE for clause, pack in others):
                 return name_of(PRODUCT, str(product)), name_of(SYSTEM, str(system))
     return None
 
 
-def _newest(product: Value) -> str:
+def _newest_release(product: Value) -> str:
     return FIELDS[RELEASE].family(str(product))[-1]
 
 
-def _scope(clause: Clause, pack: Pack, made: Deployment) -> Truth:
-    return evaluate(clause.applies, made, {matrix.id: matrix for matrix in pack.matrices}).truth
+def _applies_to(clause: Clause, pack: Pack, deployment: Deployment) -> Truth:
+    return evaluate(clause.applies, deployment, {matrix.id: matrix for matrix in pack.matrices}).truth
 
 
-def _wide(severity: str, what: str, why: str, clause: Clause) -> Flaw:
+def _too_wide_flaw(severity: str, what: str, why: str, clause: Clause) -> Flaw:
     hint = "list the releases that the document names; a statement about the product as a whole does not cover each release"
     message = f"{what}, and {why}" if why else what
     return Flaw(
@@ -150,11 +162,9 @@ def _wide(severity: str, what: str, why: str, clause: Clause) -> Flaw:
     )
 
 
-def _requirements(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:
-    found = []
-    for pack in packs:
-        found += [(clause, pack) for clause in pack.clauses if clause.kind == "requirement" and not clause.life_cycle]
-    return found
+def _list_requirements(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:
+    """Return the requirements with their packs, except life cycles, which only say when releases end."""
+    return [(clause, pack) for clause, pack in list_requirements(packs) if not clause.life_cycle]
 
 
 def _products(clause: Clause) -> list[Value]:
@@ -172,35 +182,39 @@ def _wide_rows(clause: Clause, pack: Pack) -> Iterator[tuple[Matrix, Row, str]]:
     in_scope = set(_names_in_scope(RELEASE, clause))
     for table in required_tables(clause, pack, RELEASE):
         column = table.columns.index(RELEASE)
-        named = {value for row in table.rows for value in _values(row.cells[column])}
+        named = {value for row in table.rows for value in _values_named(row.cells[column])}
         newest = [family[-1] for family in FIELDS[RELEASE].families if not named.isdisjoint(family)]
         unnamed = [release for release in newest if release not in in_scope]
         for row in table.rows:
             if not row.listed or row.cells[column] is not None:
                 continue
-            without = table._replace(rows=tuple(other for other in table.rows if other != row))
+            table_without_row = table._replace(rows=tuple(other for other in table.rows if other != row))
             for release in unnamed:
-                made = _deployment({**_facts(table, row), RELEASE: release})
-                if _scope(clause, pack, made) is not FALSE and _allows(table, made) and not _allows(without, made):
+                deployment = _one_node_deployment({**_sample_facts(table, row), RELEASE: release})
+                if (
+                    _applies_to(clause, pack, deployment) is not FALSE
+                    and _allows(table, deployment)
+                    and not _allows(table_without_row, deployment)
+                ):
                     yield table, row, release
 
 
-def _allows(table: Matrix, made: Deployment) -> bool:
-    return evaluate(InMatrix(table.id), made, {table.id: table}, made.nodes[0]).truth is TRUE
+def _allows(table: Matrix, deployment: Deployment) -> bool:
+    return evaluate(InMatrix(table.id), deployment, {table.id: table}, deployment.nodes[0]).truth is TRUE
 
 
-def _values(cell: object) -> tuple[Value | Absence, ...]:
+def _values_named(cell: object) -> tuple[Value | Absence, ...]:
     if isinstance(cell, Is):
         return cell.values
     return (cell.bound,) if isinstance(cell, Order) else ()
 
 
-def _facts(table: Matrix, row: Row) -> dict[str, Value | Absence]:
+def _sample_facts(table: Matrix, row: Row) -> dict[str, Value | Absence]:
     """Return facts that a row lists: of each cell the first value that it names."""
-    return {column: _values(cell)[0] for column, cell in zip(table.columns, row.cells, strict=True) if _values(cell)}
+    return {column: _values_named(cell)[0] for column, cell in zip(table.columns, row.cells, strict=True) if _values_named(cell)}
 
 
-def _deployment(facts: Mapping[str, Value | Absence]) -> Deployment:
+def _one_node_deployment(facts: Mapping[str, Value | Absence]) -> Deployment:
     found: list[Observation | Listed] = [Listed("nodes", ("a",), _SOURCE)]
     for field, value in facts.items():
         item = "a" if FIELDS[field].listing else None

@@ -1,7 +1,9 @@
-"""Finds releases in support that the documents omit although they cover other releases of the product.
+"""Finds releases that are still in support, and that a pack omits although it covers other releases of the product.
 
-A policy that lists releases is silent on the next one, so the answer is "not covered" until the pack is updated. Clauses are grouped
-into subjects by issuer, product and required fields. A closed table ("what is not listed is not supported") covers every release.
+For example, a rule about fencing applies to RHEL 8 and 9. It is silent on RHEL 10, so lint notes that no clause "covers RHEL 10".
+
+Another rule may fill the gap, so rules are judged in groups with one `Subject`. A gap is no flaw if `looked_for` in `upkeep.yaml`
+records that somebody searched for a newer document and found none.
 """
 
 from __future__ import annotations
@@ -28,22 +30,18 @@ from supportable.verdict.pack_runs import outcome_of
 
 _SOURCE = Source("example")
 RELEASES = ("workload.release", "nodes.os.release")
-_EXACTLY = frozenset(
-    name
-    for name in FIELDS
-    if name.startswith("nodes.os.") or name in ("workload.release", "workload.service_pack", "workload.cumulative_update")
-)
+_SYSTEM_FIELDS = frozenset(name for name in FIELDS if name.startswith("nodes.os."))
+_VERSION_FIELDS = _SYSTEM_FIELDS | {"workload.release", "workload.service_pack", "workload.cumulative_update"}
 """Fields that only refine an operating system or release, and are not a separate subject."""
 
-
-_SAYS = {
+_MESSAGES = {
     "release not covered": "neither `{}` nor any other clause on the same subject covers {}, in support on that date",
     "release in no table": "neither the table of `{}` nor any other on the same subject lists {}, in support on that date",
 }
 
 
 class Subject(NamedTuple):
-    """The requirements of one issuer that test the same fields for a product."""
+    """The requirements of one issuer (vendor) that test the same fields for a product, such as all rules on fencing."""
 
     issuer: str
     products: frozenset[object]
@@ -54,12 +52,12 @@ class Subject(NamedTuple):
 def release_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor] = ()) -> Iterator[Flaw]:
     """Yield a note for each subject and the releases in support to which none of its clauses applies."""
     for field in RELEASES:
-        supported = _supported(field, packs)
-        for subject in _subjects(packs):
+        supported = _find_supported_releases(field, packs)
+        for subject in _group_by_subject(packs):
             if not all(field in _fields_of_scope(clause, pack) for clause, pack in subject.clauses):
                 continue
-            covered = {release for release, made in supported.items() if _may_apply(subject, made)}
-            missing = _missing(field, supported, covered, _recorded_searches(subject, looked_for))
+            covered = {release for release, deployment in supported.items() if _may_apply(subject, deployment)}
+            missing = _find_omitted(field, supported, covered, _recorded_searches(subject, looked_for))
             if missing:
                 first, _ = subject.clauses[0]
                 yield _flaw(NOTE, "release not covered", first, field, missing)
@@ -68,15 +66,15 @@ def release_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor] = ()) ->
 def table_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor], severity: Mapping[str, str]) -> Iterator[Flaw]:
     """Yield a flaw for each subject whose tables name releases of a product and leave out one in support; `severity` is by pack."""
     for field in RELEASES:
-        supported = _supported(field, packs)
+        supported = _find_supported_releases(field, packs)
         # A table of systems and a table of systems by product release have the same subject.
-        for subject in _subjects(packs, apart=_EXACTLY):
+        for subject in _group_by_subject(packs, ignored_fields=_VERSION_FIELDS):
             with_tables = [(clause, pack) for clause, pack in subject.clauses if required_tables(clause, pack, field)]
             covered: set[str] = set()
             for clause, pack in with_tables:
                 for table in required_tables(clause, pack, field):
-                    covered |= {release for release, made in supported.items() if _names(table, field, made)}
-            missing = _missing(field, supported, covered, _recorded_searches(subject, looked_for))
+                    covered |= {release for release, deployment in supported.items() if _covers_release(table, field, deployment)}
+            missing = _find_omitted(field, supported, covered, _recorded_searches(subject, looked_for))
             if missing:
                 clause, pack = with_tables[0]
                 yield _flaw(severity[pack.id], "release in no table", clause, field, missing)
@@ -84,41 +82,45 @@ def table_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor], severity:
 
 def _flaw(severity: str, kind: str, clause: Clause, field: str, releases: Sequence[str]) -> Flaw:
     names = ", ".join(name_of(field, release) for release in releases)
-    message = _SAYS[kind].format(clause.id, names)
+    message = _MESSAGES[kind].format(clause.id, names)
     hint = "read the newest revision of the document, or record the unsuccessful search in `upkeep.yaml`"
     return Flaw(severity=severity, kind=kind, message=message, hint=hint, place=clause.place, clauses=(clause.id,))
 
 
-def _subjects(packs: Sequence[Pack], apart: frozenset[str] = frozenset()) -> list[Subject]:
-    """Group requirements by issuer, product and required fields, ignoring the fields in `apart`."""
-    found: dict[tuple[str, frozenset[object], frozenset[str]], list[tuple[Clause, Pack]]] = {}
+def _group_by_subject(packs: Sequence[Pack], ignored_fields: frozenset[str] = frozenset()) -> list[Subject]:
+    """Group requirements by issuer, product and required fields. Life cycles, which say when releases end, are left out."""
+    groups: dict[tuple[str, frozenset[object], frozenset[str]], list[tuple[Clause, Pack]]] = {}
     for pack in packs:
         for clause in pack.clauses:
             if clause.kind != "requirement" or clause.life_cycle:
                 continue
-            products = {part.values for part in walk(clause.applies) if isinstance(part, Is) and part.field == "workload.product"}
-            fields = frozenset(fields_required(clause, pack)) - apart
-            tested = walk(clause.requires or clause.applies)
-            if any(isinstance(part, Count) for part in tested):
+            comparisons = [part for part in walk(clause.applies) if isinstance(part, Is)]
+            products = {part.values for part in comparisons if part.field == "workload.product"}
+            fields = frozenset(fields_required(clause, pack)) - ignored_fields
+            required_parts = walk(clause.requires or clause.applies)
+            if any(isinstance(part, Count) for part in required_parts):
                 fields |= {"number of nodes"}
             key = (pack.issuer, frozenset(products), fields)
-            found.setdefault(key, []).append((clause, pack))
-    return [Subject(*key, tuple(many)) for key, many in found.items()]
+            groups.setdefault(key, []).append((clause, pack))
+    return [Subject(*key, tuple(clauses)) for key, clauses in groups.items()]
 
 
 def _fields_of_scope(clause: Clause, pack: Pack) -> list[str]:
+    """Return the fields that decide where a clause applies."""
     return fields_read(clause._replace(requires=None), pack.matrices)
 
 
 def required_tables(clause: Clause, pack: Pack, field: str) -> list[Matrix]:
     """Return the tables in a clause's `requires` that have a column for a field."""
     matrix_ids = matrices_read(clause._replace(applies=Always(TRUE)))
-    return [matrix for matrix in pack.matrices if matrix.id in matrix_ids and field in matrix.columns]
+    tables = [matrix for matrix in pack.matrices if matrix.id in matrix_ids]
+    return [table for table in tables if field in table.columns]
 
 
-def _names(table: Matrix, field: str, made: Deployment) -> bool:
+def _covers_release(table: Matrix, field: str, deployment: Deployment) -> bool:
     """Whether a table covers a deployment's release."""
     if table.unlisted is not UNKNOWN:
+        # The table decides every release, for example by "what is not listed is not supported".
         return True
     column = table.columns.index(field)
     for row in table.rows:
@@ -126,18 +128,18 @@ def _names(table: Matrix, field: str, made: Deployment) -> bool:
         if cell is None:
             # An empty cell stands for any release.
             return True
-        if any(evaluate(cell, made, {}, item).truth is TRUE for item in (None, *made.nodes)):
+        if any(evaluate(cell, deployment, {}, item).truth is TRUE for item in (None, *deployment.nodes)):
             return True
     return False
 
 
-def _missing(field: str, supported: Mapping[str, Deployment], covered: set[str], sought: Sequence[LookedFor]) -> list[str]:
-    """Return the omitted releases of covered families, except those with a recorded search."""
-    families = {_family(field, release) for release in covered}
+def _find_omitted(field: str, supported: Mapping[str, Deployment], covered: set[str], searches: Sequence[LookedFor]) -> list[str]:
+    """Return the uncovered releases of products that have a covered one, except those with a recorded search for a document."""
+    families = {_family_number(field, release) for release in covered}
     missing = []
-    for release, made in supported.items():
-        is_omitted = release not in covered and _family(field, release) in families
-        if is_omitted and not any(would_cover(entry, made, field) for entry in sought):
+    for release, deployment in supported.items():
+        is_omitted = release not in covered and _family_number(field, release) in families
+        if is_omitted and not any(would_cover(entry, deployment, field) for entry in searches):
             missing.append(release)
     return missing
 
@@ -147,28 +149,31 @@ def _recorded_searches(subject: Subject, looked_for: Sequence[LookedFor]) -> lis
     return [entry for entry in looked_for if not names.isdisjoint(entry.clauses)]
 
 
-def _supported(field: str, packs: Sequence[Pack]) -> dict[str, Deployment]:
+def _find_supported_releases(field: str, packs: Sequence[Pack]) -> dict[str, Deployment]:
     """Return the long-term releases in support, each with a deployment of which nothing else is known."""
     found = {}
     for release in long_term_only(field, FIELDS[field].values):
+        # A fact about nodes needs a node to belong to.
         item = "a" if FIELDS[field].listing else None
         observed = Observation(field=field, value=release, source=_SOURCE, item=item)
         stated: list[Observation | Listed] = [observed, Listed("nodes", ("a",), _SOURCE)]
         # The life cycle of an operating system may depend on the product that runs on it; its own is that with any other.
         product = [Observation(field="workload.product", value="other", source=_SOURCE)] if item else []
-        if _in_support(assemble("example", [*stated, *product]), packs):
+        if _is_in_support(assemble("example", [*stated, *product]), packs):
             found[release] = assemble("example", stated)
     return found
 
 
-def _family(field: str, release: str) -> int:
+def _family_number(field: str, release: str) -> int:
     return next(number for number, family in enumerate(FIELDS[field].families) if release in family)
 
 
-def _in_support(deployment: Deployment, packs: Sequence[Pack]) -> bool:
+def _is_in_support(deployment: Deployment, packs: Sequence[Pack]) -> bool:
     """Whether a life cycle that the packs hold names the release, and none says that it has ended."""
-    cycles = [(clause, pack) for pack in packs for clause in pack.clauses if clause.life_cycle]
-    if not any(_matches(row, deployment) for row in _listed_rows(cycles)):
+    cycles: list[tuple[Clause, Pack]] = []
+    for pack in packs:
+        cycles += [(clause, pack) for clause in pack.clauses if clause.life_cycle]
+    if not any(_row_names_release(row, deployment) for row in _listed_rows(cycles)):
         return False
     outcomes = (outcome_of(clause, deployment, pack.matrices) for clause, pack in cycles if clause.kind == "requirement")
     return CODE_FALSE not in outcomes
@@ -182,7 +187,7 @@ def _listed_rows(clauses: Sequence[tuple[Clause, Pack]]) -> Iterator[Row]:
                 yield from (row for row in matrix.rows if row.listed)
 
 
-def _matches(row: Row, deployment: Deployment) -> bool:
+def _row_names_release(row: Row, deployment: Deployment) -> bool:
     """Whether a row names the release; a cell about something else, such as a service pack, does not matter."""
     for item in (None, *deployment.nodes):
         truths = [evaluate(cell, deployment, {}, item).truth for cell in row.cells if cell is not None]

@@ -1,7 +1,10 @@
-"""Finds requirements whose scope is not that of their document, by changing one value of a failing example.
+"""Finds rules that may be narrower or wider than the vendor's document, by changing one value in an example that fails the rule.
 
-A rule is too narrow if the failure becomes "supported" on the next release, and too wide if it refuses a value that it never names.
-Either can be right. `reviewed` in `upkeep.yaml` records that somebody has compared it with the document.
+- Too narrow: a limit on latency applies only to RHEL 9, and so "what `contoso.rule` refuses is supported on rhel-8, rhel-10".
+- Too wide: a rule requires `cluster.no_quorum_policy: stop`, and its failing example has `ignore`. It "also refuses values that it never
+  names", such as `freeze`, which the document may not have considered.
+
+Either can be right. An entry under `reviewed` in the pack's `upkeep.yaml` records that somebody has compared it with the document.
 """
 
 from __future__ import annotations
@@ -22,7 +25,7 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.policy.engine.clauses import Clause, Example, Level, Pack, conditions_read, fields_in, fields_read, matrices_read
 from supportable.policy.parsing.upkeep import Reviewed
 
-_RELEASES = ("nodes.os.release", "workload.release")
+_RELEASE_FIELDS = ("nodes.os.release", "workload.release")
 
 
 def scope_flaws(pack: Pack, reviewed: Sequence[Reviewed], answering: Answering, *, day: str, severity: str) -> Iterator[Flaw]:
@@ -30,28 +33,33 @@ def scope_flaws(pack: Pack, reviewed: Sequence[Reviewed], answering: Answering, 
     for clause in pack.clauses:
         if clause.caps is None or clause.life_cycle or pack.tier(clause.caps).level is Level.FULL:
             continue
-        entries = [entry for entry in reviewed if clause.id in entry.clauses]
-        known = {value for entry in entries for value in entry.values}
+        reviews = [review for review in reviewed if clause.id in review.clauses]
+        reviewed_values = {value for review in reviews for value in review.values}
         examples = _FailingExamples(clause, pack)
-        if lifted := [release for release in examples.supported_nearby(answering, day) if release not in known]:
-            message = f"what `{clause.id}` refuses is supported on {', '.join(lifted)}"
+
+        releases = [release for release in examples.find_supported_neighbours(answering, day) if release not in reviewed_values]
+        if releases:
+            message = f"what `{clause.id}` refuses is supported on {', '.join(releases)}"
             hint = (
                 "add these releases to `applies`, even if their document words the rule more softly; "
-                f"if the restriction has ended, {_review(clause, lifted)}"
+                f"if the restriction has ended, {_review_hint(clause, releases)}"
             )
             yield Flaw(severity, "lifted on the next release", message, hint, clause.place, (clause.id,))
-        if any(not entry.values for entry in entries):
+
+        # A review without `values` confirms that the document excludes everything else.
+        if any(not review.values for review in reviews):
             continue
-        if refused := [value for value in examples.refused_unnamed() if value not in known]:
-            message = f"`{clause.id}` also refuses values that it never names: {', '.join(refused)}"
+        values = [value for value in examples.find_unnamed_refusals() if value not in reviewed_values]
+        if values:
+            message = f"`{clause.id}` also refuses values that it never names: {', '.join(values)}"
             hint = (
                 "if the document does not exclude them, narrow `applies` or allow them in `requires`; "
-                f"if it does, {_review(clause, refused)}"
+                f"if it does, {_review_hint(clause, values)}"
             )
             yield Flaw(severity, "closed list", message, hint, clause.place, (clause.id,))
 
 
-def _review(clause: Clause, values: Sequence[str]) -> str:
+def _review_hint(clause: Clause, values: Sequence[str]) -> str:
     """Say how to record that the outcome for these values was compared with the document."""
     entry = f"{{clauses: [{clause.id}], values: [{', '.join(values)}], why: REASON}}"
     return f"write `reviewed: [{entry}]` in `upkeep.yaml`, next to `pack.yaml`"
@@ -64,54 +72,70 @@ class _FailingExamples:
         self._clause = clause
         self._tables = tuple(matrix for matrix in pack.matrices if matrix.id in matrices_read(clause))
         self._examples = [example for example in clause.examples if example.kind == "fails"]
-        self._required = fields_in(clause.requires, self._tables)
+        self._required_fields = fields_in(clause.requires, self._tables)
 
-    def supported_nearby(self, answering: Answering, day: str) -> list[str]:
+    def find_supported_neighbours(self, answering: Answering, day: str) -> list[str]:
         """Return the neighbouring releases on which the rule does not apply, and an example is then supported."""
-        read = fields_read(self._clause, self._tables)
-        if set(read) <= set(IDENTIFYING_FIELDS):
+        fields = fields_read(self._clause, self._tables)
+        if set(fields) <= set(IDENTIFYING_FIELDS):
             # The rule only says which products go together.
             return []
-        found: dict[str, None] = {}
-        for field in (field for field in _RELEASES if field in read and field not in self._required):
-            for example, release in self._stating(field):
+        releases: list[str] = []
+        for field in _RELEASE_FIELDS:
+            is_only_in_applies = field in fields and field not in self._required_fields
+            if not is_only_in_applies:
+                continue
+            for example, release in self._examples_with_value(field):
                 for neighbour in _neighbours(field, release):
-                    changed = _with_value(example, field, neighbour)
-                    if neighbour in found or self._outcome(changed) != "not-applicable":
+                    variant = _with_value(example, field, neighbour)
+                    if neighbour in releases or self._outcome(variant) != "not-applicable":
                         continue
-                    if answering(example_deployment(changed), example.as_of or day).status == SUPPORTED:
-                        found[neighbour] = None
-        return list(found)
+                    if answering(example_deployment(variant), example.as_of or day).status == SUPPORTED:
+                        releases.append(neighbour)
+        return releases
 
-    def refused_unnamed(self) -> list[str]:
+    def find_unnamed_refusals(self) -> list[str]:
         """Return the values that fail in place of an example's own, although neither the rule nor its failing examples name them."""
-        found: dict[str, None] = {}
-        for field in self._listed_fields():
-            stating = self._stating(field)
-            named = self._named(field)
-            considered = {*named, *(own for _, own in stating)}
-            unnamed = [value for value in FIELDS[field].values if value not in considered]
-            if FIELDS[field].ordered:
-                families = {family_of(value, field) for value in named}
-                unnamed = [value for value in unnamed if family_of(value, field) in families]
-            for example, own in stating:
-                if self._is_the_cause(example, field):
-                    others = (value for value in unnamed if value not in found and _may_replace(field, own, value))
-                    found |= {value: None for value in others if self._outcome(_with_value(example, field, value)) == "fails"}
-        return list(found)
+        refusals: list[str] = []
+        for field in self._fields_with_a_list():
+            examples = self._examples_with_value(field)
+            unnamed_values = self._unnamed_values(field, [value for _, value in examples])
+            for example, own_value in examples:
+                if not self._is_the_cause(example, field):
+                    continue
+                for value in unnamed_values:
+                    is_worth_trying = value not in refusals and _may_replace(field, own_value, value)
+                    if is_worth_trying and self._outcome(_with_value(example, field, value)) == "fails":
+                        refusals.append(value)
+        return refusals
 
-    def _listed_fields(self) -> list[str]:
-        """Return the required fields that take names. One that only offers a way out, as in "Hyper-V or validated", is no list."""
-        choices = (part for part in walk(self._clause.requires or Always(TRUE)) if isinstance(part, Any))
-        read_by_choices = (fields_in(choice, self._tables) for choice in choices)
-        ways_out = {field for fields in read_by_choices if len(fields) > 1 for field in fields}
-        return [field for field in self._required if field in FIELDS and FIELDS[field].kind == "name" and field not in ways_out]
+    def _unnamed_values(self, field: str, example_values: Sequence[str]) -> list[str]:
+        """Return the values that are neither in the rule nor in its examples; of releases, only those of a product that it names."""
+        named_values = self._named_values(field)
+        considered_values = {*named_values, *example_values}
+        values = [value for value in FIELDS[field].values if value not in considered_values]
+        if not FIELDS[field].ordered:
+            return values
+        families = {family_of(value, field) for value in named_values}
+        return [value for value in values if family_of(value, field) in families]
+
+    def _fields_with_a_list(self) -> list[str]:
+        """Return the required fields whose values are names, and for which the rule therefore lists what it allows."""
+        # A field that is only one of several ways to meet the rule, as in "Hyper-V or validated", has no such list.
+        alternatives: set[str] = set()
+        for part in walk(self._clause.requires or Always(TRUE)):
+            if isinstance(part, Any):
+                part_fields = fields_in(part, self._tables)
+                if len(part_fields) > 1:
+                    alternatives.update(part_fields)
+        fields = [field for field in self._required_fields if field not in alternatives]
+        return [field for field in fields if _takes_names(field)]
 
     def _is_the_cause(self, example: Example, field: str) -> bool:
-        """Return whether an example would hold with one of the values that the rule names."""
-        return any(self._outcome(_with_value(example, field, value)) == "holds" for value in self._named(field))
+        """Whether an example fails because of this field: it would hold with one of the values that the rule names."""
+        return any(self._outcome(_with_value(example, field, value)) == "holds" for value in self._named_values(field))
 
-    def _named(self, field: str) -> list[str]:
+    def _named_values(self, field: str) -> list[str]:
         """Return a field's values that a condition lists. A bound, such as "2016 or later", considers its whole family."""
         named: set[object] = set()
         for test in conditions_read(self._clause, self._tables):
@@ -121,12 +145,19 @@ class _FailingExamples:
                 named.update(FIELDS[field].family(family_of(test.bound, field)))
         return [value for value in FIELDS[field].values if value in named]
 
-    def _stating(self, field: str) -> list[tuple[Example, str]]:
-        """Return the examples that give a field exactly one value, with that value."""
-        written = ((example, {node.text for node in _values_of(example.deployment, field)}) for example in self._examples)
-        return [(example, min(texts)) for example, texts in written if len(texts) == 1 and min(texts) in FIELDS[field].values]
+    def _examples_with_value(self, field: str) -> list[tuple[Example, str]]:
+        """Return the examples that give a field exactly one value (the same on all nodes), each with that value."""
+        examples = []
+        for example in self._examples:
+            values = {node.text for node in _values_of(example.deployment, field)}
+            if len(values) == 1:
+                [value] = values
+                if value in FIELDS[field].values:
+                    examples.append((example, value))
+        return examples
 
     def _outcome(self, example: Example) -> str:
+        """Return `holds`, `fails`, `unknown` or `not-applicable`, or an empty string if the example is invalid."""
         try:
             return ReadyExample(example, example_deployment(example)).kind(self._clause, self._tables)
         except DeploymentFileError:
@@ -134,7 +165,16 @@ class _FailingExamples:
             return ""
 
 
+def _takes_names(field: str) -> bool:
+    return field in FIELDS and FIELDS[field].kind == "name"
+
+
 def _neighbours(field: str, release: str) -> tuple[str, ...]:
+    """Return the previous and the next release of the same product.
+
+    >>> _neighbours("nodes.os.release", "rhel-9")
+    ('rhel-8', 'rhel-10')
+    """
     family = FIELDS[field].family(family_of(release, field))
     place = family.index(release) if release in family else 0
     return (*family[max(place - 1, 0) : place], *family[place + 1 : place + 2])
@@ -149,7 +189,7 @@ def _may_replace(field: str, own: str, value: str) -> bool:
 
 
 def _values_of(node: object, field: str, path: str = "") -> Iterator[Scalar]:
-    """Yield the values that an example writes for a field."""
+    """Yield the values that an example's YAML has for a field. `path` is the dotted name of `node`, such as `nodes.os`."""
     if isinstance(node, Scalar) and path == field:
         yield node
     elif isinstance(node, Items):
@@ -165,12 +205,12 @@ def _with_value(example: Example, field: str, value: str) -> Example:
     """Return an example with another value wherever it writes one for the field."""
     written = list(_values_of(example.deployment, field))
 
-    def changed(node: Node) -> Node:
+    def replace_in(node: Node) -> Node:
         if isinstance(node, Items):
-            return node._replace(items=[changed(item) for item in node.items])
+            return node._replace(items=[replace_in(item) for item in node.items])
         if isinstance(node, Table):
-            return node._replace(pairs=[(key, changed(child)) for key, child in node.pairs])
+            return node._replace(pairs=[(key, replace_in(child)) for key, child in node.pairs])
         return node._replace(text=value) if node in written else node
 
     assert isinstance(example.deployment, Table)
-    return example._replace(deployment=changed(example.deployment))
+    return example._replace(deployment=replace_in(example.deployment))

@@ -1,4 +1,8 @@
-"""Finds the typical systems whose answer has lost the status that `systems.yaml` expects."""
+"""Finds typical systems whose answer has changed.
+
+`systems.yaml` lists common setups, each with the status that `check` should give it. If a change to a pack turns one from "supported"
+into "not covered", for example, that is a flaw until the pack or the expected status is corrected.
+"""
 
 from __future__ import annotations
 

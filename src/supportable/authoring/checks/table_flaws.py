@@ -1,13 +1,16 @@
-"""Finds table rows that contradict, overlap or repeat each other, and gaps in ranges.
+"""Finds rows of a pack's tables that contradict, overlap or repeat each other, and gaps in ranges.
 
-A row is a box over the value classes of its columns, so coverage and overlap are computed exactly. A narrower row that rules something
-out is an exception to a wider one, not a flaw.
+A row either lists a combination of values as allowed, or rules it out (`listed` is false). For example, if one row lists service packs
+up to 2 and another those from 5, the note says that they "omit `workload.service_pack` 3, which lies between them".
+
+To compare rows exactly, each column gets a short list of sample values: at least one for every case that its cells tell apart. A cell
+is then a bit mask over that list, and a row is a "box": one mask for each column. With the samples 0 to 3, "at least 2" is 0b1100.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import product
+from itertools import permutations, product
 
 from supportable.authoring.checks.flaws import ERROR, NOTE, Flaw
 from supportable.authoring.testing.witnesses import Witness, clause_of
@@ -18,17 +21,20 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
-from supportable.verdict.deciding import domains
+from supportable.verdict.deciding import FactRef, domains
 
 BOXES_MAX = 20_000
 """The most pieces that a row is cut into when subtracting other rows."""
 
 Box = tuple[int, ...]
-"""For each column the values that a row admits, as the bits of a number."""
+"""For each column, the bit mask of the sample values that a row matches. A box with a mask of 0 is empty."""
+
+_KeyedFlaw = tuple[tuple[str, ...], Flaw]
+"""A flaw, with a key that is the same for that flaw in each dated version of the table."""
 
 
 class Grid:
-    """The value classes of each column of a table, and its rows as boxes over them."""
+    """The sample values of each column of a table, and the box of each row."""
 
     def __init__(self, matrix: Matrix) -> None:
         domain = domains([(clause_of(InMatrix(matrix.id)), (matrix,))], Deployment("table"))
@@ -37,172 +43,202 @@ class Grid:
         self.boxes = {row.id: self._box(row) for row in matrix.rows}
 
     def _box(self, row: Row) -> Box:
-        return tuple(
-            sum((cell is None or holds(cell, value) is TRUE) << place for place, value in enumerate(values))
-            for cell, values in zip(row.cells, self.values, strict=True)
-        )
+        masks = []
+        for cell, values in zip(row.cells, self.values, strict=True):
+            mask = 0
+            for bit, value in enumerate(values):
+                if cell is None or holds(cell, value) is TRUE:  # An empty cell matches anything.
+                    mask |= 1 << bit
+            masks.append(mask)
+        return tuple(masks)
 
     def facts(self, box: Box) -> Witness:
-        """Return one combination of a box that is not empty."""
-        found = [
-            (column, next(value for place, value in enumerate(values) if mask >> place & 1))
-            for column, mask, values in zip(self.matrix.columns, box, self.values, strict=True)
-        ]
-        listings = dict.fromkeys(FIELDS[column].listing for column, _ in found)
-        sizes: list[tuple[tuple[str, str | None], Value | Absence]] = [((listing, None), 1) for listing in listings if listing is not None]
-        return (*sizes, *(((column, None if FIELDS[column].listing is None else "1"), value) for column, value in found))
+        """Return the facts of a deployment that lies in a box, which must not be empty. It has one node, if a column is about nodes."""
+        listing_sizes: dict[FactRef, Value | Absence] = {}
+        facts: list[tuple[FactRef, Value | Absence]] = []
+        for column, mask, values in zip(self.matrix.columns, box, self.values, strict=True):
+            first_value = next(value for bit, value in enumerate(values) if mask >> bit & 1)
+            listing = FIELDS[column].listing
+            if listing is None:
+                facts.append(((column, None), first_value))
+            else:
+                listing_sizes[listing, None] = 1
+                facts.append(((column, "1"), first_value))
+        return (*listing_sizes.items(), *facts)
 
 
 def _intersection(box: Box, other: Box) -> Box:
     return tuple(a & b for a, b in zip(box, other, strict=True))
 
 
-def _within(box: Box, other: Box) -> bool:
+def _is_within(box: Box, other: Box) -> bool:
     return all(a & ~b == 0 for a, b in zip(box, other, strict=True))
 
 
-def left_of(box: Box, others: Sequence[Box]) -> Box | None:
+def find_uncovered(box: Box, others: Sequence[Box]) -> Box | None:
     """Return a part of a box that none of the others covers, or `None`.
 
-    >>> left_of((0b111,), [(0b001,), (0b100,)]), left_of((0b11,), [(0b01,), (0b10,)])
+    >>> find_uncovered((0b111,), [(0b001,), (0b100,)]), find_uncovered((0b11,), [(0b01,), (0b10,)])
     ((2,), None)
     """
     pieces = [box]
     for other in others:
-        pieces = [part for piece in pieces for part in _cut(piece, other)]
+        pieces = [part for piece in pieces for part in _subtract(piece, other)]
         if len(pieces) > BOXES_MAX:
             return pieces[0]
     return pieces[0] if pieces else None
 
 
-def _cut(piece: Box, other: Box) -> Iterator[Box]:
-    """Subtract a box from a piece, yielding disjoint parts."""
+def _subtract(piece: Box, other: Box) -> Iterator[Box]:
+    """Yield boxes that do not overlap, and together are what is left of `piece` without `other`."""
     if not all(_intersection(piece, other)):
         yield piece
         return
-    head: Box = ()
-    for place, (own, taken) in enumerate(zip(piece, other, strict=True)):
-        if own & ~taken:
-            yield (*head, own & ~taken, *piece[place + 1 :])
-        head = (*head, own & taken)
+    # Each part is inside `other` in the columns so far, and outside it in this column.
+    inside_so_far: Box = ()
+    for number, (mask, other_mask) in enumerate(zip(piece, other, strict=True)):
+        outside = mask & ~other_mask
+        if outside:
+            yield (*inside_so_far, outside, *piece[number + 1 :])
+        inside_so_far = (*inside_so_far, mask & other_mask)
 
 
 def table_flaws(matrix: Matrix, place: Place | None = None) -> list[Flaw]:
     """Return the distinct flaws of a table over all its dates."""
-    found: dict[tuple[str, ...], Flaw] = {}
-    shadowed: dict[str, list[bool]] = {}
-    for table in _tables(matrix):
+    flaws: dict[tuple[str, ...], Flaw] = {}
+    # A row is redundant only if it is so in every version of the table that has it.
+    is_redundant: dict[str, bool] = {}
+    for table in _list_versions(matrix):
         grid = Grid(table)
-        for key, flaw in _row_pair_flaws(grid, place):
-            found.setdefault(key, flaw)
+        for key, flaw in (*_row_pair_flaws(grid, place), *_hole_flaws(grid, place)):
+            flaws.setdefault(key, flaw)
         for row in table.rows:
-            others = [
-                grid.boxes[other.id]
-                for other in table.rows
-                if other.id != row.id and other.listed == row.listed and not _ends_sooner(row, other, matrix)
-            ]
-            box = grid.boxes[row.id]
-            shadowed.setdefault(row.id, []).append(not all(box) or left_of(box, others) is None)
-        for key, flaw in _holes(grid, place):
-            found.setdefault(key, flaw)
-    for name, repeats in shadowed.items():
-        if all(repeats):
-            message = f"row `{name}` is redundant with other rows"
-            flaw = _flaw(ERROR, "table row repeats", matrix, place, message, "remove it, or fix its cells")
-            found.setdefault(("repeats", name), flaw)
-    return list(found.values())
+            is_redundant[row.id] = _adds_nothing(row, grid, matrix) and is_redundant.get(row.id, True)
+    for row_id in is_redundant:
+        if is_redundant[row_id]:
+            message = f"row `{row_id}` is redundant with other rows"
+            flaws["repeats", row_id] = _flaw(ERROR, "table row repeats", matrix, place, message, "remove it, or fix its cells")
+    return list(flaws.values())
+
+
+def _adds_nothing(row: Row, grid: Grid, matrix: Matrix) -> bool:
+    """Whether a row matches nothing, or only combinations of which other rows say the same."""
+    other_boxes = []
+    for other in grid.matrix.rows:
+        if other.id != row.id and other.listed == row.listed and not _ends_sooner(row, other, matrix):
+            other_boxes.append(grid.boxes[other.id])
+    box = grid.boxes[row.id]
+    return not all(box) or find_uncovered(box, other_boxes) is None
 
 
 def _ends_sooner(row: Row, other: Row, matrix: Matrix) -> bool:
-    """Whether a row, once it has ended, rules out something while the other still lists it."""
-    return row.listed and not matrix.lapses and (row.dates.until or NO_DATE) < (other.dates.until or NO_DATE)
+    """Whether a row, once it has ended, rules out something while the other still lists it. Then its end date is no repetition."""
+    rules_out_after_its_end = row.listed and not matrix.lapses
+    if not rules_out_after_its_end:
+        return False
+    return (row.dates.until or NO_DATE) < (other.dates.until or NO_DATE)
 
 
-def _tables(matrix: Matrix) -> Iterator[Matrix]:
+def _list_versions(matrix: Matrix) -> Iterator[Matrix]:
     """Yield each dated version of a table, or the table itself if it has no dates."""
     if not matrix.dated:
         yield matrix
         return
-    # Mistakes only show while rows are in force, so expired rows are dropped.
-    starts = sorted(
-        {row.dates.since or "0001-01-01" for row in matrix.rows} | {next_date(row.dates.until) for row in matrix.rows if row.dates.until}
-    )
-    known = sorted({day for row in matrix.rows for day in (row.dates.published, row.dates.withdrawn) if day} | {NO_DATE})
+    change_days: set[str] = set()
+    publication_days = {NO_DATE}
+    for row in matrix.rows:
+        change_days.add(row.dates.since or "0001-01-01")
+        if row.dates.until:
+            change_days.add(next_date(row.dates.until))
+        publication_days.update(day for day in (row.dates.published, row.dates.withdrawn) if day)
     seen = set()
-    for as_of, day in product(starts, known):
-        table = matrix.on(as_of, day)
+    for as_of, known in product(sorted(change_days), sorted(publication_days)):
+        table = matrix.on(as_of, known)
+        # Mistakes only show while rows are in force, so expired rows are dropped.
         current_rows = tuple(row for row in table.rows if not row.over)
         if current_rows and current_rows not in seen:
             seen.add(current_rows)
             yield table._replace(rows=current_rows)
 
 
-_Keyed = tuple[tuple[str, ...], Flaw]
-
-
-def _row_pair_flaws(grid: Grid, place: Place | None) -> Iterator[_Keyed]:
+def _row_pair_flaws(grid: Grid, place: Place | None) -> Iterator[_KeyedFlaw]:
+    """Yield the flaws where one row lists a combination, and another rules it out."""
     table = grid.matrix
-    for listed in (row for row in table.rows if row.listed):
-        for out in (row for row in table.rows if not row.listed):
-            box, other = grid.boxes[listed.id], grid.boxes[out.id]
-            common = _intersection(box, other)
-            if not all(common) or (_within(other, box) and not _within(box, other)):
-                continue
-            facts = grid.facts(common)
-            if _within(box, other):
-                message = f"row `{listed.id}` has no effect: row `{out.id}` rules out all of it"
-                flaw = _flaw(
-                    ERROR, "table rows contradict", table, place, message, "keep one of them, or narrow the one that rules out", facts
-                )
-            else:
-                message = f"row `{listed.id}` lists, and row `{out.id}` rules out, the same combination; ruling out takes precedence"
-                flaw = _flaw(NOTE, "table rows overlap", table, place, message, "narrow one of them if that is not intended", facts)
-            yield ("pair", listed.id, out.id), flaw
+    allowing_rows = [row for row in table.rows if row.listed]
+    excluding_rows = [row for row in table.rows if not row.listed]
+    for allowing, excluding in product(allowing_rows, excluding_rows):
+        allowed, excluded = grid.boxes[allowing.id], grid.boxes[excluding.id]
+        common = _intersection(allowed, excluded)
+        if not all(common):
+            continue
+        if _is_within(allowed, excluded):
+            message = f"row `{allowing.id}` has no effect: row `{excluding.id}` rules out all of it"
+            hint = "keep one of them, or narrow the one that rules out"
+            flaw = _flaw(ERROR, "table rows contradict", table, place, message, hint, grid.facts(common))
+        elif _is_within(excluded, allowed):
+            continue  # A narrower row that rules something out is an exception to the wider one, not a flaw.
+        else:
+            message = f"row `{allowing.id}` lists, and row `{excluding.id}` rules out, the same combination; ruling out takes precedence"
+            flaw = _flaw(
+                NOTE, "table rows overlap", table, place, message, "narrow one of them if that is not intended", grid.facts(common)
+            )
+        yield ("pair", allowing.id, excluding.id), flaw
 
 
-def _holes(grid: Grid, place: Place | None) -> Iterator[_Keyed]:
+def _hole_flaws(grid: Grid, place: Place | None) -> Iterator[_KeyedFlaw]:
     """Yield the gaps in one column between two rows that are equal in all other columns."""
     table = grid.matrix
     rows = [row for row in table.rows if row.listed]
     for number, column in enumerate(table.columns):
         if not FIELDS[column].comparable:
             continue
-        for low, high in product(rows, rows):
-            cells = low.cells[number], high.cells[number]
-            if low is high or not all(isinstance(cell, Is | Order) for cell in cells) or not any(isinstance(cell, Order) for cell in cells):
+        comparable_rows = [row for row in rows if isinstance(row.cells[number], Is | Order)]
+        for low, high in permutations(comparable_rows, 2):
+            # Single values, such as service packs 1 and 3, leave no gap: one of the cells must be a range.
+            if isinstance(low.cells[number], Is) and isinstance(high.cells[number], Is):
                 continue
-            box, other = grid.boxes[low.id], grid.boxes[high.id]
-            if any(a != b for place_of, (a, b) in enumerate(zip(box, other, strict=True)) if place_of != number) or not all(box):
-                continue
-            between = _between(grid.values[number], column, box[number], other[number])
-            hole = (*box[:number], between, *box[number + 1 :])
-            rest = left_of(hole, [grid.boxes[row.id] for row in table.rows]) if between else None
-            if rest is not None:
-                facts = grid.facts(rest)
+            hole = _find_hole(grid, number, grid.boxes[low.id], grid.boxes[high.id])
+            if hole is not None:
+                facts = grid.facts(hole)
                 value = next(value for (name, _), value in facts if name == column)
                 message = f"rows `{low.id}` and `{high.id}` omit `{column}` {value}, which lies between them"
-                yield (
-                    ("hole", low.id, high.id, column),
-                    _flaw(NOTE, "table has a hole", table, place, message, "add a row for it if the document lists it", facts),
-                )
+                flaw = _flaw(NOTE, "table has a hole", table, place, message, "add a row for it if the document lists it", facts)
+                yield ("hole", low.id, high.id, column), flaw
 
 
-def _between(values: Sequence[Value | Absence], column: str, low: int, high: int) -> int:
-    """Return the values above all of one row and below all of another, as bits; none where the rows meet or belong to two families."""
+def _find_hole(grid: Grid, number: int, low: Box, high: Box) -> Box | None:
+    """Return a box that no row matches, and that lies between two boxes in the column with this number."""
+    before, after = low[:number], low[number + 1 :]
+    if before != high[:number] or after != high[number + 1 :] or not all(low):
+        return None
+    between = _mask_between(grid.values[number], grid.matrix.columns[number], low[number], high[number])
+    if not between:
+        return None
+    return find_uncovered((*before, between, *after), [grid.boxes[row.id] for row in grid.matrix.rows])
+
+
+def _mask_between(values: Sequence[Value | Absence], column: str, low_mask: int, high_mask: int) -> int:
+    """Return the mask of the values that are above all of one mask and below all of another."""
     keys = [None if value is ABSENT else FIELDS[column].order_key(value) for value in values]
-    lows = [keys[place] for place in range(len(keys)) if low >> place & 1]
-    highs = [keys[place] for place in range(len(keys)) if high >> place & 1]
-    if not lows or not highs or None in lows or None in highs:
+    low_keys = [key for bit, key in enumerate(keys) if low_mask >> bit & 1]
+    high_keys = [key for bit, key in enumerate(keys) if high_mask >> bit & 1]
+    both_keys = (*low_keys, *high_keys)
+    if not low_keys or not high_keys or None in both_keys:
         return 0
-    families = {key[0] for key in (*lows, *highs) if FIELDS[column].kind == "name" and isinstance(key, tuple)}
+    # The key of a name begins with its family, such as Exchange or SQL Server. Releases of two families have no order.
+    families: set[object] = set()
+    if FIELDS[column].kind == "name":
+        families = {key[0] for key in both_keys if isinstance(key, tuple)}
     if len(families) > 1:
         return 0
-    first, last = max(lows), min(highs)  # type: ignore[type-var]
-    found = 0
-    for place, key in enumerate(keys):
-        if key is not None and (not families or key[0] in families) and first < key < last:  # type: ignore[operator, index]
-            found |= 1 << place
-    return found
+    lower_bound, upper_bound = max(low_keys), min(high_keys)  # type: ignore[type-var]
+    mask = 0
+    for bit, key in enumerate(keys):
+        if key is None or (families and key[0] not in families):  # type: ignore[index]
+            continue
+        if lower_bound < key < upper_bound:  # type: ignore[operator]
+            mask |= 1 << bit
+    return mask
 
 
 def _flaw(severity: str, kind: str, table: Matrix, place: Place | None, message: str, hint: str, facts: Witness = ()) -> Flaw:

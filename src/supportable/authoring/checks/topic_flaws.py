@@ -1,4 +1,9 @@
-"""What `policy lint` notes about topics: rules that lack examples, conditions that are only text, and topics that no rule reads."""
+"""Finds flaws in topic rules: missing examples, conditions that are only text, and topics that no rule reads.
+
+A topic is something that a system uses, such as BitLocker. A topic rule says what one clause of a vendor's document means for it, and
+may allow it only `provided` that something holds. That is plain text, so if it says "at most two nodes", which the facts could decide,
+lint asks for a condition under `checked`.
+"""
 
 from __future__ import annotations
 
@@ -16,6 +21,7 @@ from supportable.policy.tables.defaults import list_ordinary_topics
 NO_EXAMPLE, UNREAD = "topic rule without examples", "topic without a rule"
 ONLY_TEXT = "condition not evaluated"
 
+# What a fact could decide: "SP2", "two", "at most one", "latency", "synchronous"
 _MEASURABLE = re.compile(
     r"\b(?:(?:SP|CU|RU|KB|U|v)?\d+(?:\.\d+)*|two|three|four|five|six|seven|eight|nine|ten|odd|even|(?:at (?:most|least)|only|exactly) one|"
     r"release|version|(?:cumulative|latest) update|service pack|latency|\d+ms|round.trip|a?synchronous(?:ly)?|mode)\b",
@@ -33,7 +39,12 @@ def with_tested_topics(pack: Pack) -> Pack:
 
 def missing_examples(pack: Pack) -> Iterator[Flaw]:
     """Yield the groups without an `example`, and the rules with conditions of their own that lack examples."""
-    for place, parent in {rule.group.place: rule.part_of for rule in pack.topic_rules if rule.group and not rule.group.example}.items():
+    # A group has the rules that are part of one clause, and is reported once.
+    groups_without_example = {}
+    for rule in pack.topic_rules:
+        if rule.group and not rule.group.example:
+            groups_without_example[rule.group.place] = rule.part_of
+    for place, parent in groups_without_example.items():
         hint = "add `example:`, a deployment to which that clause applies"
         yield Flaw(NOTE, NO_EXAMPLE, f"the topic rules of `{parent}` have no example", hint, place, (parent,))
     for rule in pack.topic_rules:
@@ -63,15 +74,17 @@ def missing_kinds(rule: TopicRule) -> list[str]:
         needed = ["fails" if rule.caps else "holds"]
     else:
         needed = []
-    return [kind for kind in needed if all(example.kind != kind for example in rule.examples)]
+    present = {example.kind for example in rule.examples}
+    return [kind for kind in needed if kind not in present]
 
 
 def unread_topics(topics: Iterable[str], packs: Iterable[Pack]) -> list[str]:
-    """Return the topics that no rule of these packs reads, and that need one everywhere."""
+    """Return the topics that no rule of these packs reads, except those that a vocabulary lists as `ordinary_topics`."""
     unread = set(topics) - list_ordinary_topics()
-    for pack in packs if unread else ():
-        for rule in pack.topic_rules:
-            unread -= {*rule.unless_uses, *fields_in(rule.applies, pack.matrices), *fields_in(rule.requires, pack.matrices)}
+    if unread:  # `packs` may load each pack only when it is asked for.
+        for pack in packs:
+            for rule in pack.topic_rules:
+                unread -= {*rule.unless_uses, *fields_in(rule.applies, pack.matrices), *fields_in(rule.requires, pack.matrices)}
     return topics_in(unread)
 
 

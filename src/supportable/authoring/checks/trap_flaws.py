@@ -1,4 +1,8 @@
-"""Finds the traps whose fault fails no rule, so that no interview would offer it."""
+"""Finds traps that no rule objects to.
+
+A trap is something that often ends support without showing in the evidence, so the user is asked about it. Its `fault` is the bad
+answer with its facts: "The interconnect is a direct cable, without a switch." If those facts fail no rule, it would never be offered.
+"""
 
 from __future__ import annotations
 
@@ -17,21 +21,22 @@ from supportable.verdict.explain import Explainer
 
 def trap_flaws(traps: Sequence[Trap], packs: Iterable[Pack]) -> Iterator[Flaw]:
     """Yield a flaw for each fault that can fail no rule of these packs. Only as many packs are read as that takes."""
-    left = {trap.place: trap.fault for trap in traps if trap.fault}
+    harmless_faults = {trap.place: trap.fault for trap in traps if trap.fault}
     for pack in packs:
-        left = {place: fault for place, fault in left.items() if not _can_fail(fault, pack)}
-        if not left:
+        harmless_faults = {place: fault for place, fault in harmless_faults.items() if not _can_fail(fault, pack)}
+        if not harmless_faults:
             return
-    for place, fault in left.items():
+    for place, fault in harmless_faults.items():
         hint = "give `facts` the values that a requirement forbids, or remove `fault`"
         yield Flaw(ERROR, "trap fails no rule", f'no rule fails by the facts of "{fault.text}"', hint, place)
 
 
 def _can_fail(fault: Choice, pack: Pack) -> bool:
-    supposed = supposing(Deployment("trap"), fault.as_values())
-    if supposed.nodes:
-        supposed = supposed.with_all_nodes(supposed.nodes)
-    explainer = Explainer(derive(supposed), pack.matrices)
+    """Whether a rule that lowers support reads one of the fault's facts, and may fail if nothing else is known."""
+    deployment = supposing(Deployment("trap"), fault.as_values())
+    if deployment.nodes:
+        deployment = deployment.with_all_nodes(deployment.nodes)
+    explainer = Explainer(derive(deployment), pack.matrices)
     for clause in (*pack.clauses, *all_topic_clauses(pack)):
         fields = (*fields_in(clause.applies, pack.matrices), *fields_in(clause.requires, pack.matrices))
         if clause.caps and not fault.facts.keys().isdisjoint(fields):
