@@ -1,8 +1,11 @@
-"""Finds, for each changed requirement of a pack, a deployment whose verdict changes.
+"""Finds, for each changed requirement of a pack, a deployment whose verdict changes: a witness.
 
-Levels differ exactly if a changed requirement fails in one pack while everything that caps as low holds in the other, or if it applies
-while nothing does in the other. If all these searches complete without a result, the packs are proven equivalent. A witness is valid
-only for its date: packs can agree on one date and differ on another.
+For example, if the end date in a table row moves from June 2025 to June 2026, a deployment that matches the row goes from unsupported
+to full support on 2026-01-01. A witness is valid only for its date, so the packs are compared on each date on which one of them changes.
+
+A failing requirement caps support at a level, and the lowest level wins. So two verdicts differ exactly if a changed requirement fails
+in one pack while nothing as severe fails in the other, or if it applies while nothing does in the other. If all these searches complete
+without a result, the packs are proven equivalent.
 """
 
 from __future__ import annotations
@@ -12,7 +15,7 @@ from typing import NamedTuple
 
 from supportable.authoring.testing.witnesses import TRIES_MAX, Witness, WitnessQuery, deployment_from, fails, not_failed
 from supportable.facts.conditions import Condition, Matrix, Not, with_renamed_matrices
-from supportable.facts.dates import add_days
+from supportable.facts.dates import NO_DATE, add_days
 from supportable.policy.engine.clauses import Clause, Level, Pack, calendar_of, select
 from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.judge import Verdict, judge
@@ -51,32 +54,43 @@ class Effects(NamedTuple):
     @property
     def whole(self) -> bool:
         """Whether the search was exhaustive, so that a negative result is certain."""
-        return len(self.days) == self.of_days and all(effect.whole or effect.witness is not None for effect in self.effects)
+        if len(self.days) != self.of_days:
+            return False
+        return all(effect.whole for effect in self.effects if effect.witness is None)
 
 
 def pack_effects(before: Pack, after: Pack, day: str, limit: int = TRIES_MAX) -> Effects:
     """Return the effect of every requirement whose meaning differs on some date."""
-    calendars = calendar_of(before), calendar_of(after)
-    others = sorted({date for calendar in calendars for date in (*calendar.as_of, *calendar.known)} - {day, "9999-12-31"})
-    # The packs do not change before the first of these dates.
-    others = [*([add_days(others[0], -1)] if others else []), *others]
-    # Future dates matter more than past ones. Within each group, the nearest comes first.
-    others.sort(key=lambda date: (date < day, date if date > day else "".join(chr(200 - ord(letter)) for letter in date)))
-    days = (day, *others)[:DAYS_MAX]
-    found: dict[str, Effect] = {}
+    all_days = (day, *_list_other_days(before, after, day))
+    days = all_days[:DAYS_MAX]
+    effects: dict[str, Effect] = {}
     searches = 0
     for date in days:
-        sides = _sides(select(before, (), date, date), select(after, (), date, date))
-        for name in _changed(*sides):
-            seen = found.get(name)
-            if seen is not None and seen.witness is not None:
+        sides = _make_sides(select(before, (), date, date), select(after, (), date, date))
+        for clause_id in _list_changed_ids(*sides):
+            earlier = effects.get(clause_id)
+            if earlier is not None and earlier.witness is not None:
                 continue
-            effect, made = _effect(name, date, sides, limit)
-            searches += made
-            found[name] = effect if seen is None else effect._replace(whole=effect.whole and seen.whole)
-    order = [clause.id for clause in (*after.clauses, *before.clauses)]
-    effects = tuple(found[name] for name in dict.fromkeys(order) if name in found)
-    return Effects(effects=effects, days=days, of_days=len(others) + 1, searches=searches)
+            effect, new_searches = _find_effect(clause_id, date, sides, limit)
+            searches += new_searches
+            if earlier is not None and not earlier.whole:
+                effect = effect._replace(whole=False)
+            effects[clause_id] = effect
+    clause_ids = dict.fromkeys(clause.id for clause in (*after.clauses, *before.clauses))
+    in_order = tuple(effects[clause_id] for clause_id in clause_ids if clause_id in effects)
+    return Effects(effects=in_order, days=days, of_days=len(all_days), searches=searches)
+
+
+def _list_other_days(before: Pack, after: Pack, day: str) -> list[str]:
+    """Return the dates on which a pack changes: future ones first, because they matter more, and in each group the nearest first."""
+    calendars = calendar_of(before), calendar_of(after)
+    dates = sorted({date for calendar in calendars for date in (*calendar.as_of, *calendar.known)} - {day, NO_DATE})
+    if dates:
+        # One more date stands for all the time before the first change.
+        dates.insert(0, add_days(dates[0], -1))
+    future_dates = [date for date in dates if date > day]
+    past_dates = [date for date in dates if date <= day]
+    return [*future_dates, *reversed(past_dates)]
 
 
 class _Side:
@@ -100,38 +114,42 @@ class _Side:
 _Sides = tuple[_Side, _Side]
 
 
-def _sides(before: Pack, after: Pack) -> _Sides:
+def _make_sides(before: Pack, after: Pack) -> _Sides:
     """Return both packs with differing tables renamed, so that one query can use both versions."""
-    old = {matrix.id: _rows(matrix) for matrix in before.matrices}
-    differing = {matrix.id: f"{matrix.id} (after)" for matrix in after.matrices if matrix.id in old and old[matrix.id] != _rows(matrix)}
+    old_contents = {matrix.id: _contents_of(matrix) for matrix in before.matrices}
+    new_ids = {}
+    for matrix in after.matrices:
+        if matrix.id in old_contents and old_contents[matrix.id] != _contents_of(matrix):
+            new_ids[matrix.id] = f"{matrix.id} (after)"
     clauses = tuple(
         clause._replace(
-            applies=with_renamed_matrices(clause.applies, differing),
-            requires=None if clause.requires is None else with_renamed_matrices(clause.requires, differing),
+            applies=with_renamed_matrices(clause.applies, new_ids),
+            requires=None if clause.requires is None else with_renamed_matrices(clause.requires, new_ids),
         )
         for clause in after.clauses
     )
-    tables = tuple(matrix._replace(id=differing.get(matrix.id, matrix.id)) for matrix in after.matrices)
+    tables = tuple(matrix._replace(id=new_ids.get(matrix.id, matrix.id)) for matrix in after.matrices)
     return _Side(before), _Side(after._replace(clauses=clauses, matrices=tables))
 
 
-def _rows(table: Matrix) -> object:
+def _contents_of(table: Matrix) -> object:
     return table.columns, table.unlisted, [(row.cells, row.listed) for row in table.rows]
 
 
-def _changed(first: _Side, other: _Side) -> list[str]:
+def _list_changed_ids(first: _Side, other: _Side) -> list[str]:
     names = dict.fromkeys([*other.requirements, *first.requirements])
     return [name for name in names if first.meaning(name) != other.meaning(name)]
 
 
-def _effect(name: str, day: str, sides: _Sides, limit: int) -> tuple[Effect, int]:
+def _find_effect(name: str, day: str, sides: _Sides, limit: int) -> tuple[Effect, int]:
+    """Return the effect of the requirement with this id on one day, and the number of searches that it took."""
     whole, searches = True, 0
     tables = tuple({**sides[0].tables, **sides[1].tables}.values())
-    for conditions, proves in _goals(name, sides):
+    for conditions, is_part_of_proof in _goals(name, sides):
         searches += 1
         search = WitnessQuery(tuple(dict.fromkeys(conditions)), tables).ask(limit=limit)
-        # The first, stricter queries prove nothing if they have no result.
-        whole = whole and (search.whole or not proves)
+        if is_part_of_proof and not search.whole:
+            whole = False
         if search.witness is not None:
             deployment = deployment_from(search.witness)
             before, after = (judge(deployment, [compile_pack(side.pack)])[0] for side in sides)
@@ -141,13 +159,17 @@ def _effect(name: str, day: str, sides: _Sides, limit: int) -> tuple[Effect, int
 
 def _goals(name: str, sides: _Sides) -> Iterator[tuple[list[Condition], bool]]:
     """Yield the conditions for a changed verdict, and whether each query is part of the proof that there is none."""
+    # Both directions are tried: `here` is a pack that has the requirement, and `there` is the other one.
     ways = [(here, there, here.requirements[name]) for here, there in (sides, sides[::-1]) if name in here.requirements]
+    # The clearest witness: it fails here, and nothing else fails in either pack. If there is none, that proves nothing.
     for here, there, clause in ways:
         others = [not_failed(requirement) for requirement in here.requirements.values() if requirement.id != name]
         yield [fails(clause), *others, *map(not_failed, there.requirements.values())], False
+    # It fails here, and nothing as severe fails there.
     for here, there, clause in ways:
         for level in range(here.level(clause), Level.FULL):
             as_low = [requirement for requirement in there.requirements.values() if there.level(requirement) <= level]
             yield [fails(clause), *map(not_failed, as_low)], True
+    # It applies here, and there is no verdict there.
     for _, there, clause in ways:
         yield [clause.applies, *(Not(requirement.applies) for requirement in there.requirements.values())], True

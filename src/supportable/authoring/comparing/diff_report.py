@@ -1,6 +1,7 @@
-"""Renders a pack comparison as text or JSON (schema `supportable/pack-diff/1`).
+"""Renders the result of `policy diff`, which compares two packs, as text or JSON (schema `supportable/pack-diff/1`).
 
-Levels are computed from these two packs alone.
+It lists the changes by kind (documents, clauses, table rows and so on). Then it gives the effect of each changed requirement, with a
+witness if there is one: a small deployment whose level of support changes. Levels are computed from these two packs alone.
 """
 
 from __future__ import annotations
@@ -26,13 +27,15 @@ from supportable.verdict.judge import Verdict
 
 SCHEMA = "supportable/pack-diff/1"
 _CONDITIONS = (Always, _All, _Any, Count, Every, InMatrix, Is, Not, Order, Present, Same, Some)
-_PLURAL = {"pack": "Pack", "tier": "Tiers", "document": "Documents", "clause": "Clauses", "table": "Tables", "row": "Table rows"}
+_HEADINGS = {"pack": "Pack", "tier": "Tiers", "document": "Documents", "clause": "Clauses", "table": "Tables", "row": "Table rows"}
+_DATE_NAMES = ("from", "until", "published", "withdrawn")
 _OUTCOMES = {"true": "holds", "false": "does not hold", "unknown": "is unknown", "not-applicable": "does not apply"}
 
 
 def witness_name(effects: Effects, effect: Effect) -> str:
     """Return the name of an effect's witness deployment."""
-    return f"change-{[effect.clause for effect in effects.effects if effect.witness is not None].index(effect.clause) + 1}"
+    clause_ids = [other.clause for other in effects.effects if other.witness is not None]
+    return f"change-{clause_ids.index(effect.clause) + 1}"
 
 
 def witnesses(effects: Effects) -> dict[str, str]:
@@ -45,19 +48,22 @@ def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[C
     """Return the comparison as text."""
     lines = wrap_lines(f"{names[0]} -> {names[1]}: {_tally(changes)}", width, 0, 2)
     says = {clause.id: f" ({clause.kind}): {clause.says}" for pack in packs for clause in pack.clauses}
-    for what, title in _PLURAL.items():
-        own = [change for change in changes if change.what == what]
-        lines += ["", title] if own else []
-        for change in own:
+    for what, title in _HEADINGS.items():
+        section = [change for change in changes if change.what == what]
+        if section:
+            lines += ["", title]
+        for change in section:
             about = says.get(change.id, "") if what == "clause" else ""
             lines += wrap_lines(f"{change.how} {change.id}{about}", width, 2, 4)
             if change.what == "clause" and not change.means:
                 lines += wrap_lines("wording only", width, 4, 6)
-            lines += [line for part in change.parts for line in _part(part, width)]
+            lines += [line for part in change.parts for line in _part_lines(part, width)]
     lines += ["", "Effect on verdicts, using only these two packs"]
     for effect in effects.effects:
-        lines += _effect(effect, width)
-    lines += [*([""] if effects.effects else []), *wrap_lines(conclusion(effects), width, 2, 4)]
+        lines += _effect_lines(effect, width)
+    if effects.effects:
+        lines.append("")
+    lines += wrap_lines(conclusion(effects), width, 2, 4)
     return "\n".join(lines) + "\n"
 
 
@@ -69,11 +75,10 @@ def _tally(changes: Sequence[Change]) -> str:
 def conclusion(effects: Effects) -> str:
     """State whether any verdict changes, and how certain that is."""
     number = sum(effect.witness is not None for effect in effects.effects)
-    days = (
-        f"on {effects.days[0]}"
-        if len(effects.days) == 1
-        else (f"on {effects.days[0]} and on the {len(effects.days) - 1} dates on which either pack changes")
-    )
+    requested_day, *other_days = effects.days
+    days = f"on {requested_day}"
+    if other_days:
+        days += f" and on the {len(other_days)} dates on which either pack changes"
     if len(effects.days) < effects.of_days:
         days += f" (of {effects.of_days - 1}; the others were not compared)"
     if number:
@@ -88,7 +93,7 @@ def conclusion(effects: Effects) -> str:
     return f"no changed verdict was found {days}, but some searches reached their limit"
 
 
-def _effect(effect: Effect, width: int) -> Iterator[str]:
+def _effect_lines(effect: Effect, width: int) -> Iterator[str]:
     if effect.witness is None or effect.before is None or effect.after is None:
         rest = "changes no verdict by itself" if effect.whole else "not fully checked (search limit reached)"
         yield from wrap_lines(f"{effect.clause}: {rest}", width, 2, 4)
@@ -115,10 +120,11 @@ def because(verdict: Verdict, effect: Effect) -> str:
     )
 
 
-def _part(part: Part, width: int) -> Iterator[str]:
+def _part_lines(part: Part, width: int) -> Iterator[str]:
     # A cell's text starts with its column, which is already shown.
     before, after = ([line.removeprefix(f"{part.name} ") for line in in_words(side)] for side in (part.before, part.after))
-    if len(before) == len(after) == 1 and len(part.name) + len(before[0]) + len(after[0]) < width - 12:
+    fits_in_one_line = len(before) == len(after) == 1 and len(part.name) + len(before[0]) + len(after[0]) < width - 12
+    if fits_in_one_line:
         yield f"    {part.name}: {before[0]} -> {after[0]}"
         return
     yield f"    {part.name}"
@@ -134,7 +140,11 @@ def _part(part: Part, width: int) -> Iterator[str]:
 
 
 def in_words(value: object) -> list[str]:
-    """Format part of a pack as readable lines."""
+    """Format part of a pack as readable lines.
+
+    >>> in_words(Dates(until="2026-06-30")), in_words(None)
+    (['until 2026-06-30'], ['nothing'])
+    """
     match value:
         case None | "" | ():
             return ["nothing"]
@@ -143,16 +153,14 @@ def in_words(value: object) -> list[str]:
         case Truth():
             return [{Truth.TRUE: "holds", Truth.FALSE: "fails", Truth.UNKNOWN: "unknown"}[value]]
         case Dates():
-            return [", ".join(f"{name} {day}" for name, day in zip(_DATES, value, strict=True) if day is not None) or "no dates"]
+            days = [f"{name} {day}" for name, day in zip(_DATE_NAMES, value, strict=True) if day is not None]
+            return [", ".join(days) or "no dates"]
         case _ if isinstance(value, _CONDITIONS):
             return condition_lines(_condition(value))
         case tuple() | list():
             return ["; ".join(_item_text(item) for item in value)]
         case _:
             return [str(value)]
-
-
-_DATES = ("from", "until", "published", "withdrawn")
 
 
 def _condition(value: object) -> Condition:
@@ -169,16 +177,7 @@ def render_json(names: tuple[str, str], changes: Sequence[Change], effects: Effe
         "schema": SCHEMA,
         "before": names[0],
         "after": names[1],
-        "changes": [
-            {
-                "what": change.what,
-                "id": change.id,
-                "how": change.how,
-                "changes_meaning": change.how in (ADDED, REMOVED) or change.means,
-                "parts": [{"part": part.name, "before": in_words(part.before), "after": in_words(part.after)} for part in change.parts],
-            }
-            for change in changes
-        ],
+        "changes": [_change_as_data(change) for change in changes],
         "judged_otherwise": effects.changes_a_verdict,
         "whole": effects.whole,
         "conclusion": conclusion(effects),
@@ -186,6 +185,16 @@ def render_json(names: tuple[str, str], changes: Sequence[Change], effects: Effe
         "effects": [_effect_as_data(effects, effect) for effect in effects.effects],
     }
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
+
+
+def _change_as_data(change: Change) -> Mapping[str, Any]:
+    return {
+        "what": change.what,
+        "id": change.id,
+        "how": change.how,
+        "changes_meaning": change.how in (ADDED, REMOVED) or change.means,
+        "parts": [{"part": part.name, "before": in_words(part.before), "after": in_words(part.after)} for part in change.parts],
+    }
 
 
 def _effect_as_data(effects: Effects, effect: Effect) -> Mapping[str, Any]:

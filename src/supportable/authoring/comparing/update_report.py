@@ -1,4 +1,8 @@
-"""What an update changed in a pack, in a few lines."""
+"""Tells the user in a few lines what `policy update` changed in a pack.
+
+After the old and the new revision, there is one line for each rule, table, table row or grade that was added, removed or changed.
+Rules that were only reworded are just counted.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +28,7 @@ def change_lines(before: Pack | None, after: Pack) -> Iterator[str]:
     yield f"{after.id}: revision {before.revision}, now {after.revision}"
     before = with_all_topics(before)
     changes = [change for change in pack_changes(before, after) if change.what in _NOUNS]
-    listed = [change for change in changes if change.means or change.what != "clause"]
+    listed = [change for change in changes if not _is_rewording(change)]
     says = {clause.id: clause.says for pack in (before, after) for clause in pack.clauses}
     for change in listed[:CHANGES_MAX]:
         yield printable(f"  {change.how} {_NOUNS[change.what]} {change.id}{_detail(change)} {says.get(change.id, '')}".rstrip(": "))
@@ -36,13 +40,27 @@ def change_lines(before: Pack | None, after: Pack) -> Iterator[str]:
         yield "  no rule changed"
 
 
+def _is_rewording(change: Change) -> bool:
+    return change.what == "clause" and not change.means
+
+
 def _detail(change: Change) -> str:
     parts = "; ".join(map(_part_in_words, change.parts))
     return f" ({parts}):" if change.how == CHANGED else ":"
 
 
 def _part_in_words(part: Part) -> str:
+    """Describe a changed part. Only dates and grades are shown with their values.
+
+    >>> _part_in_words(Part("dates", Dates(), Dates(until="2026-06-30")))
+    'until none, now 2026-06-30'
+    """
     if isinstance(part.before, Dates) and isinstance(part.after, Dates):
-        days = zip(("from", "until", "published", "withdrawn"), part.before, part.after, strict=True)
-        return "; ".join(f"{name} {old or 'none'}, now {new or 'none'}" for name, old, new in days if old != new)
-    return f"grade {part.before}, now {part.after}" if part.name == "caps" else _PARTS.get(part.name, part.name)
+        texts = []
+        for name, old, new in zip(("from", "until", "published", "withdrawn"), part.before, part.after, strict=True):
+            if old != new:
+                texts.append(f"{name} {old or 'none'}, now {new or 'none'}")
+        return "; ".join(texts)
+    if part.name == "caps":
+        return f"grade {part.before}, now {part.after}"
+    return _PARTS.get(part.name, part.name)

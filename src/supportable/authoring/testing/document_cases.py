@@ -1,6 +1,11 @@
-"""Parses the cases of a document: deployments with the status that the document gives them, in `cases/DOCUMENT.yaml` of a pack.
+"""Parses a pack's `cases/DOCUMENT.yaml`: deployments with the status that the vendor's document gives them.
 
-A rule's examples are written with the rule and repeat its mistakes. Cases are written from the document alone.
+    given: {workload: Exchange SE DAG, os: Windows Server 2022, nodes: 2}
+    cases:
+      - {section: '1', facts: {service: Windows Failover Clustering}, status: supported}
+
+`given` has the facts that all cases share. A rule's own examples are written with the rule and repeat its mistakes; cases are written
+from the document alone.
 """
 
 from __future__ import annotations
@@ -79,7 +84,8 @@ def _statuses(entry: Table, problems: Problems) -> tuple[Status, ...]:
 
 def _deployment(given: Table | None, facts: Table, problems: Problems) -> Deployment:
     """Read a case's facts as a deployment file. Each of its keys replaces the same key of `given`."""
-    kept = [(key, value) for key, value in (given.pairs if given else ()) if facts.get(key.text) is None]
+    given_pairs = given.pairs if given else []
+    kept = [(key, value) for key, value in given_pairs if facts.get(key.text) is None]
     mistakes: list[ErrorDetail] = []
     found = list(open_reader("deployment_file").observe(Table([*kept, *facts.pairs], facts.place), mistakes))
     # A mistake in `given` would otherwise be reported for each case.

@@ -1,4 +1,4 @@
-"""Reads the facts of an example in a pack."""
+"""Turns an example in a pack, such as `{cluster: {service: pacemaker}}`, into a deployment. It has the syntax of a deployment file."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Evaluates a clause's examples with the reference evaluator, and counts the mutants that they detect."""
+"""Runs the examples of a clause (a rule of a pack), and counts the mutants that they detect.
+
+An example is a small deployment with the outcome that its author expects, its `kind`: a rule that requires two nodes may have
+`fails: [{nodes: [{name: a}]}]`. A mutant is a copy of the rule with one small mistake. An example detects it by getting another outcome.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +22,7 @@ STALE_EXAMPLE = "fix the example or the clause"
 """The hint for a valid example whose outcome differs from the expected one."""
 
 _KINDS = ("fails", "unknown", "holds", "not-applicable", "unknown")
+"""The kind of example for each code that `outcome_of` returns. The last code is `UNKNOWN_BUT_HARMLESS`."""
 _WORDS = {"fails": "false", "unknown": "unknown", "holds": "true", "not-applicable": "not applicable"}
 
 
@@ -26,11 +31,12 @@ class ReadyExample:
 
     def __init__(self, example: Example, deployment: Deployment) -> None:
         self.example, self._deployment = example, deployment
-        self._rows: dict[str, tuple[Row, bool]] = {}
+        self._tested_rows: dict[str, tuple[Row, bool]] = {}
         """By row id: the version of the row that was tested last, and whether it may match."""
 
     def kind(self, clause: Clause, matrices: Iterable[Matrix]) -> str:
         """Return the example's actual outcome for a clause, on the example's dates."""
+        # Rows that cannot match are dropped first, for speed: each example is evaluated for many mutants.
         tables = [matrix._replace(rows=tuple(filter(self._may_match, matrix.rows))) for matrix in matrices]
         if (as_of := self.example.as_of) is not None:
             tables = [table.on(as_of, self.example.known or as_of) for table in tables]
@@ -38,10 +44,10 @@ class ReadyExample:
 
     def _may_match(self, row: Row) -> bool:
         """Whether a row could match the deployment. If one of its cells is false for every item, the row has no effect."""
-        tested, may_match = self._rows.get(row.id, (None, False))
+        tested, may_match = self._tested_rows.get(row.id, (None, False))
         if tested is not row:
             may_match = all(self._may_hold(cell) for cell in row.cells if cell is not None)
-            self._rows[row.id] = row, may_match
+            self._tested_rows[row.id] = row, may_match
         return may_match
 
     def _may_hold(self, cell: Is | Order | Present) -> bool:
@@ -73,7 +79,7 @@ class ExampleRun:
     def check(
         self, clause: Clause, examples: Iterable[Example], matrices: tuple[Matrix, ...], read: Callable[[Example], Deployment]
     ) -> Ready:
-        """Evaluate a clause's examples, and return those that could be parsed."""
+        """Evaluate a clause's examples, and record those that are invalid or have another outcome. Return the valid ones."""
         ready: Ready = []
         for example in examples:
             self.examples += 1
@@ -82,9 +88,10 @@ class ExampleRun:
             except DeploymentFileError as error:
                 self.problems.extend(error.problems)
         tables = _tables_of(clause, matrices)
-        for judged in ready:
-            example = judged.example
-            if (kind := judged.kind(clause, tables)) != example.kind:
+        for ready_example in ready:
+            example = ready_example.example
+            kind = ready_example.kind(clause, tables)
+            if kind != example.kind:
                 message = f"example `{example.kind}` of `{clause.id}` evaluates to {_WORDS[kind]}"
                 self.problems.append(ErrorDetail(message, example.place, STALE_EXAMPLE))
         return ready
@@ -110,13 +117,13 @@ class MutantDetector:
 
     def __init__(self, ready: Ready) -> None:
         self._ready = ready
-        self._last = 0
+        self._last_detector = 0
 
     def notices(self, mutant: Clause, matrices: tuple[Matrix, ...]) -> bool:
         """Return whether any example detects this mutant."""
         tables = _tables_of(mutant, matrices)
-        for number in sorted(range(len(self._ready)), key=lambda number: abs(number - self._last)):
+        for number in sorted(range(len(self._ready)), key=lambda number: abs(number - self._last_detector)):
             if self._ready[number].kind(mutant, tables) != self._ready[number].example.kind:
-                self._last = number
+                self._last_detector = number
                 return True
         return False

@@ -1,12 +1,13 @@
-"""Generates mutants of a clause: copies with one small mistake, to test whether its examples detect it.
+"""Generates mutants of a clause (a rule of a pack): copies with one small mistake, to test whether its examples detect it.
 
-A mutant changes a literal to a neighbour, flips an operator, drops a part of `all` or `any`, drops a list value, swaps `every` and
-`some`, changes a matrix cell, or drops a row. An undetected mutant is a gap in the examples.
+"At least service pack 2" becomes "at least 3", "above 2", "at most 2" and "exactly 2". Other mutants negate a condition, drop a part of
+`all` or `any`, drop a list value, swap `every` and `some`, or change or drop a row of a matrix (a table).
+If every example still has its expected outcome, one is missing, and the mutant's hint says which.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.facts.conditions import (
@@ -49,7 +50,7 @@ REQUIREMENT_HINT = (
     "add a `holds` and a `fails` example that differ only in this part, one on each side of its boundary, and one well inside it"
 )
 
-_TURNED = {
+_WRONG_OPERATORS = {
     "at_least": ("above", "at_most"),
     "at_most": ("below", "at_least"),
     "above": ("at_least", "below"),
@@ -75,7 +76,11 @@ def mutants(clause: Clause, pack: Pack) -> Iterator[Mutant]:
 
 
 def changed_conditions(condition: Condition) -> Iterator[tuple[Condition, str]]:
-    """Yield every single-change variant of a condition, with a description of the change."""
+    """Yield every single-change variant of a condition, with a description of the change.
+
+    >>> [change for _, change in changed_conditions(Count("nodes", "at_least", 2))]
+    ['number of nodes above 2', 'number of nodes at_most 2', 'number of nodes at_least 3']
+    """
     match condition:
         case Is() | Order() | Count():
             yield from _changed_comparisons(condition)
@@ -108,7 +113,7 @@ def _changed_comparisons(condition: Is | Order | Count) -> Iterator[tuple[Condit
                 for number, value in enumerate(values):
                     yield Is(field, values[:number] + values[number + 1 :]), f"{field} without {value}"
         case Order(field, operator, bound):
-            for other in _TURNED[operator]:
+            for other in _WRONG_OPERATORS[operator]:
                 yield Order(field, other, bound), f"{field} {other} {bound}"
             yield Is(field, (bound,)), f"{field} exactly {bound}"
             for near in _neighbours(field, bound):
@@ -116,7 +121,7 @@ def _changed_comparisons(condition: Is | Order | Count) -> Iterator[tuple[Condit
         case Count(operator="even" | "odd"):
             yield Not(condition), "negated"
         case Count(listing, operator, bound):
-            for other in _TURNED[operator]:
+            for other in _WRONG_OPERATORS[operator]:
                 yield Count(listing, other, bound), f"number of {listing} {other} {bound}"
             yield Count(listing, operator, bound + 1), f"number of {listing} {operator} {bound + 1}"
 
@@ -135,11 +140,12 @@ def _changed_parts(condition: All | Any) -> Iterator[tuple[Condition, str]]:
 
 
 def _neighbours(field: str, bound: object) -> list[str | int]:
-    kind = FIELDS[field]
-    if kind.kind == "integer":
+    """Return the bounds that are off by one: the next number, or the previous and the next release."""
+    kind = FIELDS[field].kind
+    if kind == "integer":
         return [int(str(bound)) + 1]
-    for family in kind.families:
-        if kind.kind == "name" and bound in family:
+    for family in FIELDS[field].families:
+        if kind == "name" and bound in family:
             # Vendors draw their lines between long-term releases.
             releases = family if bound in short_term_releases(field) else long_term_only(field, family)
             place = releases.index(str(bound))
@@ -148,43 +154,58 @@ def _neighbours(field: str, bound: object) -> list[str | int]:
 
 
 def _matrix_mutants(matrix: Matrix) -> Iterator[tuple[Matrix, str, str]]:
+    """Yield each changed table, with a description of the change and a hint."""
     for number, row in enumerate(matrix.rows):
         if row.imported:
-            # Nobody typed it, and it arrives without examples.
+            # Nobody typed an imported row, and it arrives without examples.
             continue
-        rest = (*matrix.rows[:number], *matrix.rows[number + 1 :])
-        yield matrix._replace(rows=rest), f"row {row.id} dropped", "add an example that only this row matches"
+        before, after = matrix.rows[:number], matrix.rows[number + 1 :]
+        other_rows = (*before, *after)
+        yield matrix._replace(rows=other_rows), f"row {row.id} dropped", "add an example that only this row matches"
         for changed, change, hint in _row_mutants(row, matrix):
-            hidden = changed.dates.published != row.dates.published and any(_hides(other, changed, row) for other in rest)
-            hidden = hidden or any(_is_superseded(other, changed, row) for other in rest)
-            if not hidden and not any(_rules_out_anyway(other, changed, row) for other in rest):
-                rows = (*matrix.rows[:number], changed, *matrix.rows[number + 1 :])
-                yield matrix._replace(rows=rows), f"row {row.id}: {change}", hint
+            if not _is_undetectable(changed, row, other_rows):
+                yield matrix._replace(rows=(*before, changed, *after)), f"row {row.id}: {change}", hint
 
 
-def _hides(other: Row, changed: Row, row: Row) -> bool:
-    """Whether publishing a row too early is undetectable, because the row that it replaces says the same."""
-    until = row.dates.until or NO_DATE
-    earlier = (changed.dates.published or "") < (row.dates.published or "")
-    same = (other.cells, other.listed, other.dates.since) == (row.cells, row.listed, row.dates.since)
-    return earlier and same and other.dates.withdrawn == row.dates.published and (other.dates.until or NO_DATE) <= until
+def _is_undetectable(changed: Row, row: Row, other_rows: Sequence[Row]) -> bool:
+    """Whether a date of a row was moved to where another row decides the same anyway, so that no example could notice."""
+    old, new = row.dates, changed.dates
+    if (new.published or "") < (old.published or ""):
+        return any(_is_predecessor(other, row) for other in other_rows)
+    if (new.withdrawn or "") > (old.withdrawn or ""):
+        return old.until is None and any(_is_successor(other, row) for other in other_rows)
+    if (new.until or "") > (old.until or NO_DATE):
+        return any(_rules_out(other, changed) for other in other_rows)
+    return False
 
 
-def _is_superseded(other: Row, changed: Row, row: Row) -> bool:
-    """Whether withdrawing an open-ended row too late is undetectable, because its replacement decides anyway."""
-    later = (changed.dates.withdrawn or "") > (row.dates.withdrawn or "")
-    same = (other.cells, other.listed, other.dates.since) == (row.cells, row.listed, row.dates.since)
-    return later and same and row.dates.until is None and other.dates.published == row.dates.withdrawn
+def _is_predecessor(other: Row, row: Row) -> bool:
+    """Whether `row` replaced another version of itself, which did not end later."""
+    if not _are_versions_of_one_row(other, row) or other.dates.withdrawn != row.dates.published:
+        return False
+    return (other.dates.until or NO_DATE) <= (row.dates.until or NO_DATE)
 
 
-def _rules_out_anyway(other: Row, changed: Row, row: Row) -> bool:
-    """Whether extending a row is undetectable, because another row rules out the added period anyway."""
-    longer = (changed.dates.until or "") > (row.dates.until or NO_DATE)
-    wider = all(theirs is None or theirs == ours for theirs, ours in zip(other.cells, row.cells, strict=True))
-    return longer and not other.listed and wider and (other.dates.since or "") <= (changed.dates.until or "")
+def _is_successor(other: Row, row: Row) -> bool:
+    return _are_versions_of_one_row(other, row) and other.dates.published == row.dates.withdrawn
+
+
+def _are_versions_of_one_row(other: Row, row: Row) -> bool:
+    """Whether two rows say the same from the same day on. A vendor that moves an end date withdraws one, and publishes the other."""
+    return (other.cells, other.listed, other.dates.since) == (row.cells, row.listed, row.dates.since)
+
+
+def _rules_out(other: Row, row: Row) -> bool:
+    """Whether another row rules out everything that `row` matches, and has begun by the last day of `row`."""
+    if other.listed:
+        return False
+    is_as_wide = all(theirs is None or theirs == ours for theirs, ours in zip(other.cells, row.cells, strict=True))
+    has_begun = (other.dates.since or "") <= (row.dates.until or "")
+    return is_as_wide and has_begun
 
 
 def _row_mutants(row: Row, matrix: Matrix) -> Iterator[tuple[Row, str, str]]:
+    """Yield a row with one date moved by a day, or with one cell emptied or changed; each with a description and a hint."""
     for name, day in row.dates._asdict().items():
         if day is not None:
             hint = _date_hint(name, day)
@@ -211,7 +232,8 @@ def _date_hint(name: str, day: str) -> str:
 def _open_cell_hint(field: str, row: Row, matrix: Matrix) -> str:
     """Describe an example that tells a row from one that matches every value of a field."""
     meaning = f"the row then matches every `{field}`"
-    if row.listed and row.dates.until and not matrix.lapses and matrix.unlisted is not FALSE:
+    has_expiry_effect = row.listed and not matrix.lapses and matrix.unlisted is not FALSE
+    if has_expiry_effect and row.dates.until:
         # Once it has expired, the open row rules out everything. Before that, other expired rows can hide it.
         after = add_days(row.dates.until, 1)
         return f"{meaning}; add an `unknown` example of this row without that field, with `as_of: {after}`"

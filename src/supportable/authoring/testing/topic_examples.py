@@ -1,7 +1,9 @@
-"""Runs the examples of topic rules, and their mutants.
+"""Runs the examples of topic rules, and their mutants (copies of a rule with one small mistake, which an example should detect).
 
-A group of rules has one `example` within its clause's scope. A rule without conditions of its own is tested on that; the examples of
-another rule give only the facts that differ from it. The rule's topics are stated in each, and no others unless the example names them.
+A topic is something that a system uses, such as BitLocker, and a topic rule says what one clause of a document means for it. The rules
+of a clause form a group with one `example`, a deployment to which the clause applies. A rule without conditions of its own is tested on
+that; the examples of another rule give only the facts that differ from it. Each example uses the rule's topics, and no others unless it
+names them.
 """
 
 from __future__ import annotations
@@ -21,29 +23,39 @@ from supportable.policy.engine.clauses import Clause, Example, Pack, TopicRule, 
 from supportable.policy.engine.topics import all_topic_clauses, with_unused
 
 _SAMPLES: dict[str, Value] = {"boolean": True, "integer": 1, "date": "2000-01-01"}
+"""By kind of field, a value that says that a topic is in use."""
 
 
 def run_topic_examples(pack: Pack, run: ExampleRun, *, mutate: bool) -> None:
     """Run the examples of a pack's topic rules, and add the results to `run`."""
-    parents = {clause.id: clause for clause in pack.clauses}
-    groups = {rule.group.place: (rule.part_of, rule.group) for rule in pack.topic_rules if rule.group is not None}
-    of_scope: dict[Condition, tuple[Clause, Ready]] = {}
-    for parent, group in groups.values():
-        scope = scope_of(parents[parent])
-        examples = [*([group.example] if group.example else []), *group.examples]
-        of_scope.setdefault(scope.applies, (scope, []))[1].extend(run.check(scope, examples, pack.matrices, example_deployment))
-    tested = tested_scopes(pack)
-    for scope, ready in of_scope.values() if mutate else ():
-        _mutate(scope, () if scope.applies in tested else scope_mutants(scope), ready, pack, run)
+    _run_group_examples(pack, run, mutate=mutate)
     for rule, clause in zip(pack.topic_rules, all_topic_clauses(pack), strict=True):
         ready = run.check(clause, examples_of_rule(rule), pack.matrices, partial(rule_deployment, rule, clause, pack))
         # Examples that are made from a matrix would change with its cells, so they cannot detect a wrong one.
-        _mutate(clause, rule_mutants(rule, clause) if mutate and not rule.matrix else (), ready, pack, run)
-    # A mistake in the example of a group shows in each of its rules.
+        if mutate and not rule.matrix:
+            _count_mutants(clause, rule_mutants(rule, clause), ready, pack, run)
+    # A mistake in the example of a group shows in each of its rules, but is reported once.
     run.problems[:] = dict.fromkeys(run.problems)
 
 
-def _mutate(clause: Clause, mutants: Iterable[TopicMutant], ready: Ready, pack: Pack, run: ExampleRun) -> None:
+def _run_group_examples(pack: Pack, run: ExampleRun, *, mutate: bool) -> None:
+    """Test the scope of each group: where its clause applies. Groups with the same scope pool their examples against its mutants."""
+    parents = {clause.id: clause for clause in pack.clauses}
+    groups = {rule.group.place: (rule.part_of, rule.group) for rule in pack.topic_rules if rule.group is not None}
+    pools: dict[Condition, tuple[Clause, Ready]] = {}
+    for parent_id, group in groups.values():
+        scope = scope_of(parents[parent_id])
+        examples = [group.example, *group.examples] if group.example else list(group.examples)
+        _, ready = pools.setdefault(scope.applies, (scope, []))
+        ready.extend(run.check(scope, examples, pack.matrices, example_deployment))
+    if mutate:
+        tested_elsewhere = tested_scopes(pack)
+        for scope, ready in pools.values():
+            if scope.applies not in tested_elsewhere:
+                _count_mutants(scope, scope_mutants(scope), ready, pack, run)
+
+
+def _count_mutants(clause: Clause, mutants: Iterable[TopicMutant], ready: Ready, pack: Pack, run: ExampleRun) -> None:
     """Count mutants, skipping those for which no distinguishing deployment is found: no example could detect them."""
     examples = MutantDetector(ready)
     for mutant in mutants:
@@ -63,7 +75,7 @@ def tested_scopes(pack: Pack) -> set[Condition]:
 
 
 def examples_of_rule(rule: TopicRule) -> list[Example]:
-    """Return the examples of a rule as whole deployments, the automatic one included."""
+    """Return the examples of a rule as whole deployments. For a rule without conditions, the group's example is one of them."""
     base = rule.group and rule.group.example
     if base is None:
         return list(rule.examples)
@@ -82,18 +94,25 @@ def over(base: Example, example: Example) -> Example:
 
 
 def _merged(base: Node | None, own: Node, key: str = "") -> Node:
-    """Merge mappings key by key, and listings item by item. The last item of `base` is reused for any further ones."""
+    """Merge mappings key by key, and listings such as `nodes` item by item. The last item of `base` is reused for any further ones."""
     if isinstance(base, Table) and isinstance(own, Table):
-        inherited = [pair for pair in base.pairs if own.get(pair[0].text) is None]
-        return own._replace(pairs=[*inherited, *((name, _merged(base.get(name.text), node, name.text)) for name, node in own.pairs)])
-    if key in LISTINGS and isinstance(base, Items) and isinstance(own, Items) and base.items:
-        return own._replace(items=[_merged(base.items[min(at, len(base.items) - 1)], item) for at, item in enumerate(own.items)])
+        inherited = [(name, node) for name, node in base.pairs if own.get(name.text) is None]
+        overridden = [(name, _merged(base.get(name.text), node, name.text)) for name, node in own.pairs]
+        return own._replace(pairs=[*inherited, *overridden])
+    if key not in LISTINGS:
+        return own
+    if isinstance(base, Items) and isinstance(own, Items) and base.items:
+        last = len(base.items) - 1
+        return own._replace(items=[_merged(base.items[min(number, last)], item) for number, item in enumerate(own.items)])
     return own
 
 
 def rule_deployment(rule: TopicRule, clause: Clause, pack: Pack, example: Example) -> Deployment:
     """Return the deployment of a whole example, with the rule's topics stated."""
     written = example_deployment(example)
-    stated = {topic: Known(_SAMPLES.get(FIELDS[topic].kind, next(iter(FIELDS[topic].values), "1"))) for topic in rule.uses}
-    deployment = written.with_own_facts({**stated, **written.facts})
+    topic_facts = {}
+    for topic in rule.uses:
+        first_value = next(iter(FIELDS[topic].values), "1")
+        topic_facts[topic] = Known(_SAMPLES.get(FIELDS[topic].kind, first_value))
+    deployment = written.with_own_facts({**topic_facts, **written.facts})
     return with_unused(deployment, topics_in(fields_read(clause, pack.matrices)))

@@ -1,6 +1,8 @@
-"""Generates mutants of topic rules and their scopes, and searches for deployments that distinguish them from the original.
+"""Generates mutants of topic rules: copies with one small mistake, to test whether the rule's examples detect it.
 
-A rule's mutants change only its own conditions. A shared scope is mutated once.
+A topic rule says what one clause of a document means for systems that use something, such as BitLocker. Its mutants change only its own
+conditions; the clause's scope, which all its rules share, is mutated once. Some mutants mean the same as the original, so
+`distinguishing_witnesses` searches for a deployment that tells the two apart.
 """
 
 from __future__ import annotations
@@ -33,17 +35,23 @@ class TopicMutant(NamedTuple):
 
 
 def own_conditions(rule: TopicRule) -> tuple[Condition | None, Condition | None]:
-    """Return the `applies` and `requires` that are written in a rule. A check inherits the rest from the rule that it checks."""
+    """Return the `applies` and `requires` that the author wrote in a rule, each `None` if there is none."""
+    # A rule that checks the `provided` of another one inherits where it applies.
     if rule.checks and rule.caps:
         return None, rule.requires
-    written = rule.applies.parts[len(rule.uses) :] if isinstance(rule.applies, All) else ()
-    return written[-1] if written else None, None if rule.requires == Always(FALSE) else rule.requires
+    # `rule.applies` has one part for each topic, and then the author's own condition.
+    own_parts = rule.applies.parts[len(rule.uses) :] if isinstance(rule.applies, All) else ()
+    applies = own_parts[-1] if own_parts else None
+    # A rule that simply forbids its topics requires "never".
+    requires = None if rule.requires == Always(FALSE) else rule.requires
+    return applies, requires
 
 
 def rule_mutants(rule: TopicRule, clause: Clause) -> Iterator[TopicMutant]:
     """Yield the mutants of a rule, whose clause is given as `all_topic_clauses` makes it."""
     applies, requires = own_conditions(rule)
     if applies is not None and isinstance(clause.applies, All) and isinstance(rule.applies, All):
+        # The clause applies in its parent's scope, where the rule applies, and unless certain other topics are used.
         scope, _, *unless = clause.applies.parts
         within = (scope, *rule.applies.parts[:-1], *unless)
         for new, change in changed_conditions(applies):

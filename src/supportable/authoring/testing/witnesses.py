@@ -1,7 +1,11 @@
-"""Searches for a witness: a minimal deployment that satisfies some conditions.
+"""Searches for a witness: a small deployment that meets some conditions, and so proves that they can hold together.
 
-Each field is tried with one value per class that the conditions distinguish. A listing has at most two different items (the second
-represents all further ones), so "none exists" is certain only for such deployments.
+>>> from supportable.facts.conditions import Order
+>>> find([Order("workload.service_pack", "at_least", 2)], ()).witness
+((('workload.service_pack', None), 2),)
+
+The search backtracks: it asks the evaluator which fact is missing, and tries one value for each case that the conditions tell apart.
+A listing, such as the nodes, has at most two different items, so "none exists" is certain only for such deployments.
 """
 
 from __future__ import annotations
@@ -27,7 +31,12 @@ ITEMS_MAX = 200
 """The most items in a witness's listing, whatever number a condition names."""
 
 Witness = tuple[tuple[FactRef, Value | Absence], ...]
-"""The facts of a deployment: fields, numbers of items of listings, and the fields of the first and of all further items."""
+"""The facts of a deployment, as pairs of a slot and its value. A slot is a field and an item:
+
+- `("cluster.service", None)`: a field of the whole deployment;
+- `("nodes", None)`: the number of nodes;
+- `("nodes.virtual", "1")`: a field of the first node; with "2", of all further nodes.
+"""
 
 
 class Search(NamedTuple):
@@ -48,7 +57,7 @@ class Search(NamedTuple):
 
 
 class _Exhausted(Exception):
-    pass
+    """A search has reached its limit of tries."""
 
 
 def deployment_from(witness: Iterable[tuple[FactRef, Value | Absence]], name: str = "witness") -> Deployment:
@@ -66,17 +75,16 @@ def deployment_from(witness: Iterable[tuple[FactRef, Value | Absence]], name: st
             items[item][field] = fact
     listings = {}
     for listing, size in sizes.items():
-        own = [{field: fact for field, fact in items[index].items() if field.startswith(f"{listing}.")} for index in ("1", "2")]
-        made = (own[min(number, 1)] for number in range(size))
-        listings[listing] = Listing(
-            tuple(item_of(f"{listing.removesuffix('s')} {number}", item_facts) for number, item_facts in enumerate(made, 1)),
-            True,
-            "",
-        )
+        prefix, noun = f"{listing}.", listing.removesuffix("s")
+        first_facts = {field: fact for field, fact in items["1"].items() if field.startswith(prefix)}
+        further_facts = {field: fact for field, fact in items["2"].items() if field.startswith(prefix)}
+        members = tuple(item_of(f"{noun} {number}", first_facts if number == 1 else further_facts) for number in range(1, size + 1))
+        listings[listing] = Listing(members, True, "")
     return deployment_of(name, facts, listings)
 
 
 def _slot(field: str, item: str | None) -> FactRef:
+    """Return the slot for a field of an item that `deployment_from` has named, such as "node 1"."""
     if item is None:
         return field, None
     return field, "1" if item.endswith(" 1") else "2"
@@ -124,14 +132,16 @@ class WitnessQuery:
         ).run
         self._domain = domains([(clause, tables) for clause in clauses], Deployment("witness"))
         self._sizes = _sizes_of(self.conditions)
-        self._looked_up: dict[tuple[object, ...], Evaluation] = {}
+        self._table_results: dict[tuple[object, ...], Evaluation] = {}
+        # The state of the running search, which `ask` resets.
         self._tries = 0
         self._limit = 0
         self._against: set[int] = set()
 
     def values(self, slot: FactRef) -> tuple[Value | Absence, ...]:
         """Return the values to try for a slot: one per class or, for a listing, the relevant sizes."""
-        return self._sizes.get(slot[0], (1, 2, 0)) if slot[0] in LISTINGS else self._domain(slot)
+        field, _ = slot
+        return self._sizes.get(field, (1, 2, 0)) if field in LISTINGS else self._domain(slot)
 
     def ask(self, start: Mapping[FactRef, Value | Absence] | None = None, limit: int = TRIES_MAX, smallest: bool = True) -> Search:
         """Search for a witness that includes the facts of `start`. With `smallest`, it has no other unneeded fact."""
@@ -143,14 +153,18 @@ class WitnessQuery:
             return Search(witness=None, whole=False, tries=self._tries, against=tuple(sorted(self._against)))
         if found is None:
             return Search(witness=None, whole=True, tries=self._tries, against=tuple(sorted(self._against)))
-        return Search(tuple((self._fewer(found, given) if smallest else found).items()), True, self._tries)
+        if smallest:
+            found = self._drop_unneeded(found, given)
+        return Search(witness=tuple(found.items()), whole=True, tries=self._tries)
 
     def _codes(self, assignment: Assignment) -> Sequence[int]:
-        made = deployment_from(assignment.items())
-        listings = {name: (tuple(item.values for item in listing.items), listing.complete) for name, listing in made.listings.items()}
-        return self._run(made.values, listings).outcomes
+        """Return whether each condition is true, false or unknown with these facts, as the codes of the compiled evaluator."""
+        deployment = deployment_from(assignment.items())
+        listings = {name: (tuple(item.values for item in listing.items), listing.complete) for name, listing in deployment.listings.items()}
+        return self._run(deployment.values, listings).outcomes
 
     def _extend(self, assignment: Assignment) -> Assignment | None:
+        """Add facts until every condition holds, or return `None` if no further facts can achieve that."""
         self._tries += 1
         if self._tries > self._limit:
             raise _Exhausted
@@ -179,17 +193,22 @@ class WitnessQuery:
         if not isinstance(condition, InMatrix):
             return evaluate(condition, deployment, self.matrices, item, partial(self._evaluate, deployment))
         columns = self.matrices[condition.matrix].columns
-        facts = [(item if item is not None and FIELDS[column].listing else deployment).fact(column) for column in columns]
+        if item is None:
+            facts = [deployment.fact(column) for column in columns]
+        else:
+            facts = [item.fact(column) if FIELDS[column].listing else deployment.fact(column) for column in columns]
         key = (condition.matrix, item and item.name, *facts)
-        if key not in self._looked_up:
-            self._looked_up[key] = evaluate(condition, deployment, self.matrices, item)
-        return self._looked_up[key]
+        if key not in self._table_results:
+            self._table_results[key] = evaluate(condition, deployment, self.matrices, item)
+        return self._table_results[key]
 
-    def _fewer(self, found: Assignment, given: Assignment) -> Assignment:
+    def _drop_unneeded(self, found: Assignment, given: Assignment) -> Assignment:
         for slot in reversed(list(found)):
             if slot in given:
                 continue
-            if slot[0] in LISTINGS and any(name.startswith(f"{slot[0]}.") for name, _ in found):
+            field, _ = slot
+            # The number of nodes stays as long as a fact about a node does.
+            if field in LISTINGS and any(name.startswith(f"{field}.") for name, _ in found):
                 continue
             without = {other: value for other, value in found.items() if other != slot}
             if all(code == CODE_TRUE for code in self._codes(without)):
@@ -198,6 +217,7 @@ class WitnessQuery:
 
 
 def _sizes_of(conditions: Iterable[Condition]) -> dict[str, tuple[Value | Absence, ...]]:
+    """Return the sizes to try for each listing that is counted: 1 and 2, those around each bound, and at last 0."""
     sizes: dict[str, list[int]] = {}
     for condition in (part for whole in conditions for part in walk(whole)):
         if isinstance(condition, Count):
