@@ -1,4 +1,9 @@
-"""The import and export commands for life cycles and catalogues.
+"""The commands that import a pack from other people's data, and export one.
+
+- `import_dates` reads life cycles (the releases of a product, with their end dates) in the formats of endoflife.date or OpenEoX, or a
+  user's own table of end dates.
+- `import_catalogue` reads a vendor's list of supported combinations, with a mapping from its columns to our fields.
+- `export_dates` writes an imported life cycle as OpenEoX documents.
 
 Nothing is written unless every input is valid, the generated pack loads, and its examples pass.
 """
@@ -25,6 +30,7 @@ from supportable.authoring.sources.checkouts import checkout_around
 from supportable.errors import CatalogueError, ErrorDetail, LifeCycleError, PackError, Place, UsageError
 from supportable.facts.catalogue import Scope
 from supportable.files.yaml_checks import Problems
+from supportable.policy.engine.clauses import Pack
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.folders.pack_writing import write_folder
 from supportable.policy.packs import parse_files
@@ -55,17 +61,17 @@ def _load_waiting_vocabulary(folder: Path) -> None:
 
 
 def _read_inputs(paths: Sequence[Path], retrieved: str, *, has_date: bool) -> tuple[list[LifeCycle], list[DateList]]:
-    """Return the life cycles of built-in products, and the lists with others."""
+    """Return the life cycles of built-in products, and the lists of end dates for the user's own applications."""
     problems = Problems()
     life_cycles, lists = [], []
     for path in paths:
-        of_file = Problems()
-        read = _read_input(path, of_file)
-        problems.extend(of_file)
+        file_problems = Problems()
+        read = _read_input(path, file_problems)
+        problems.extend(file_problems)
         if isinstance(read, DateList):
             lists.append(read)
         elif read is not None:
-            life_cycles.append(read if has_date or read.published else _dated(read, path, retrieved))
+            life_cycles.append(read if has_date or read.published else _with_git_dates(read, path, retrieved))
     if problems:
         raise LifeCycleError(problems)
     return life_cycles, lists
@@ -88,7 +94,7 @@ def _read_input(path: Path, problems: Problems) -> LifeCycle | DateList | None:
 def _import_life_cycles(life_cycles: Sequence[LifeCycle], folder: Path, retrieved: str, published: str | None, revision: str | None) -> str:
     life_cycles = joined(life_cycles)
     _check_documents(life_cycles)
-    _check_together(life_cycles)
+    _check_one_pack_can_hold(life_cycles)
     name = folder.resolve().name
     files = pack_files(name, life_cycles, retrieved, published, revision)
     run = run_examples(parse_files([(f"{name}/{file}", text.encode()) for file, text in files.items()], name))
@@ -101,7 +107,7 @@ def _import_life_cycles(life_cycles: Sequence[LifeCycle], folder: Path, retrieve
     return notes + _import_report(life_cycles, folder, run.examples)
 
 
-def _dated(life_cycle: LifeCycle, path: Path, retrieved: str) -> LifeCycle:
+def _with_git_dates(life_cycle: LifeCycle, path: Path, retrieved: str) -> LifeCycle:
     """Return a life cycle dated by its file's git history, if the file is in a checkout."""
     checkout = checkout_around(path)
     if checkout is None:
@@ -120,17 +126,16 @@ def export_dates(name: str, packs: Sequence[str], folder: Path) -> str:
     if not found:
         hint = "only the dates of built-in products can be exported; create such a pack with `supportable policy import-dates`"
         raise UsageError(f"the pack `{name}` contains no imported life cycle", hint=hint)
-    entered = [row.dates.published for table in pack.matrices for row in table.rows if row.dates.published]
-    updated = max(entered or [document.published or document.retrieved or "" for document in pack.documents])[:10]
+    updated = _last_update_of(pack)
     files: dict[str, str] = {}
     lines = []
     for product, rows in found.items():
         files |= {file_name(product, row): document_of(row, updated) for row in rows}
-        sold = sum(row.added_until is not None for row in rows)
+        extended_count = sum(row.added_until is not None for row in rows)
         lines.append(f"{product}: {len(rows)} releases")
-        if sold:
+        if extended_count:
             lines.append(
-                f"{sold} of them have a later date for extended support; it is written as `end_of_life`, but the format cannot "
+                f"{extended_count} of them have a later date for extended support; it is written as `end_of_life`, but the format cannot "
                 "say who gets it"
             )
     write_folder(folder, files)
@@ -141,6 +146,16 @@ def export_dates(name: str, packs: Sequence[str], folder: Path) -> str:
     return "\n".join(lines) + "\n"
 
 
+def _last_update_of(pack: Pack) -> str:
+    """Return the day on which the newest table row was published, or else the newest document."""
+    rows = [row for table in pack.matrices for row in table.rows]
+    days = [row.dates.published for row in rows if row.dates.published]
+    if not days:
+        for document in pack.documents:
+            days.append(document.published or document.retrieved or "")
+    return max(days)[:10]
+
+
 def import_catalogue(path: Path, mapping_path: Path, folder: Path, retrieved: str) -> str:
     """Create a pack from a catalogue, or raise `CatalogueError` with all problems of the mapping or the rows."""
     problems = Problems()
@@ -149,19 +164,24 @@ def import_catalogue(path: Path, mapping_path: Path, folder: Path, retrieved: st
     rows = read_rows(path, problems)
     entries = parse_entries(mapping, rows, problems) if mapping is not None and not problems else ()
     if problems or mapping is None:
-        raise CatalogueError(
-            problem._replace(place=problem.place if problem.place and problem.place.file else Place(path.name)) for problem in problems
-        )
+        raise CatalogueError(_with_file(problem, path) for problem in problems)
     name = folder.resolve().name
     files = catalogue_packs.pack_files(name, mapping, entries, retrieved)
     run = run_examples(parse_files([(f"{name}/{file}", text.encode()) for file, text in files.items()], name))
     if run.problems:
         raise PackError(run.problems)
     notes = save_pack(folder, files)
-    same = len(rows) - len(entries)
-    twice = f" ({same} skipped as duplicates)" if same else ""
-    summary = f"{mapping.source.title}: {len(entries)} rows{twice}"
+    duplicates = len(rows) - len(entries)
+    skipped = f" ({duplicates} skipped as duplicates)" if duplicates else ""
+    summary = f"{mapping.source.title}: {len(entries)} rows{skipped}"
     return f"{notes}{summary}\nwrote the pack `{folder}` ({run.examples} examples); use it with `--pack {folder}`\n"
+
+
+def _with_file(problem: ErrorDetail, path: Path) -> ErrorDetail:
+    """Return a problem that names a file: its own, or else `path`."""
+    if problem.place and problem.place.file:
+        return problem
+    return problem._replace(place=Place(path.name))
 
 
 def _check_documents(life_cycles: Sequence[LifeCycle]) -> None:
@@ -178,18 +198,18 @@ def _check_documents(life_cycles: Sequence[LifeCycle]) -> None:
             )
 
 
-def _check_together(life_cycles: Sequence[LifeCycle]) -> None:
+def _check_one_pack_can_hold(life_cycles: Sequence[LifeCycle]) -> None:
     if not life_cycles:
-        raise UsageError("no file was given", None, "specify a CSV table, or endoflife.date product files or API responses")
+        raise UsageError("no file was given", hint="specify a CSV table, or endoflife.date product files or API responses")
     names = [life_cycle.product.name for life_cycle in life_cycles]
     issuers = list(dict.fromkeys(life_cycle.product.issuer for life_cycle in life_cycles))
     if len(issuers) > 1:
         raise UsageError(
-            f"a pack has one issuer, but these files have {' and '.join(issuers)}", None, "import the files of each issuer separately"
+            f"a pack has one issuer, but these files have {' and '.join(issuers)}", hint="import the files of each issuer separately"
         )
     if len(set(names)) < len(names):
         twice = next(name for name in names if names.count(name) > 1)
-        raise UsageError(f"two files describe the product `{twice}`", None, "specify only one of them")
+        raise UsageError(f"two files describe the product `{twice}`", hint="specify only one of them")
 
 
 def _import_report(life_cycles: Sequence[LifeCycle], folder: Path, examples: int) -> str:
@@ -198,7 +218,8 @@ def _import_report(life_cycles: Sequence[LifeCycle], folder: Path, examples: int
         ends = sorted(row.until for row in life_cycle.rows if row.until is not None)
         span = f", end-of-support dates from {ends[0]} to {ends[-1]}" if ends else ""
         lines.append(f"{life_cycle.product.name}: {len(life_cycle.rows)} releases{span}")
-        known = sorted(day for row in life_cycle.rows for day in (row.known, row.added_known) if day is not None)
+        commit_days = [day for row in life_cycle.rows for day in (row.known, row.added_known)]
+        known = sorted(day for day in commit_days if day is not None)
         if known:
             lines.append(f"  each date counts as known from the oldest commit that contains it: {known[0]} to {known[-1]}")
         if life_cycle.undated:

@@ -1,4 +1,9 @@
-"""`policy lint`: checks the examples, cases, tables and clauses of packs, and finds contradictions and outdated rules."""
+"""`policy lint`: runs every check in `checks/` on some packs (folders with a vendor's rules), and returns the report.
+
+It finds mistakes in packs that load, such as an example with the wrong outcome, a rule that can never fail, or a table that lacks the
+newest release; `checks/flaws.py` lists all kinds. Some checks need only the pack itself. Others need the packs that are not being
+linted too, because one of those may have the rule that reads a topic, or a newer revision of a document.
+"""
 
 from __future__ import annotations
 
@@ -78,6 +83,11 @@ class _LoadedPack(NamedTuple):
     def is_built_in(self) -> bool:
         return self.folder.parent == SHIPPED
 
+    @property
+    def severity(self) -> str:
+        """The severity of breaking a convention, which only built-in packs must follow."""
+        return ERROR if self.is_built_in else NOTE
+
 
 def policy_lint(
     names: Sequence[str],
@@ -94,6 +104,8 @@ def policy_lint(
 ) -> Lint:
     """Load packs and check every example, table row and clause.
 
+    `names` are the packs to lint (all if empty), and `packs` are further folders to load beside the built-in ones.
+
     Built-in packs, and with `notes` all packs, are also checked for being outdated: releases in support on `support_on` (by default the
     newest retrieval date) that no table lists, documents of which another pack cites a newer revision, and tables used beyond their
     scope. Any built-in pack can change the status of a typical system, so linting one checks them all.
@@ -109,8 +121,8 @@ def policy_lint(
         checked = _add_flaws(checked, _find_outdated_parts(linted, packs, support_on))
 
     issuers = _group_by_issuer(linted)
-    compared = [_compared(issuer_packs, as_of) for issuer_packs in issuers] if deep else []
-    ending = [_ending(issuer_packs, as_of) for issuer_packs in issuers] if ends else []
+    compared = [_compare_documents(issuer_packs, as_of) for issuer_packs in issuers] if deep else []
+    ending = [_find_dead_ends(issuer_packs, as_of) for issuer_packs in issuers] if ends else []
 
     found = flaws_report.FoundFlaws(checked, compared, ending, as_of, _check_typical_systems(linted, cache))
     report = flaws_report.render_json(found) if form == "json" else flaws_report.render(found, notes, width)
@@ -127,8 +139,8 @@ def _load_with_upkeep(folders: Sequence[Path], load: Callable[[Path], Pack]) -> 
 def _check_each_pack(linted: Sequence[_LoadedPack], packs: Sequence[Path | str]) -> list[Checked]:
     """Run each pack's examples and cases, and find the flaws of its own clauses and tables."""
     users_folders = [loaded.folder for loaded in linted if not loaded.is_built_in]
-    answering = _answering([*packs, *users_folders])
-    checked = [_with_answers(_checked(pack, folder), pack, folder, upkeep, answering) for folder, pack, upkeep in linted]
+    answering = _make_answering([*packs, *users_folders])
+    checked = [_with_answers(_check_pack(loaded), loaded, answering) for loaded in linted]
     shown = showable()
     return [result._replace(unshown=unshown_topics(loaded.pack, shown)) for result, loaded in zip(checked, linted, strict=True)]
 
@@ -168,11 +180,14 @@ def _find_unread_topics(linted: Sequence[_LoadedPack], packs: Sequence[Path | st
     unread = unread_topics(chain.from_iterable(topics_of_each), [loaded.pack for loaded in linted])
     others = [folder for folder in _list_other_folders(linted, packs) if (folder / "topics").is_dir()]
     unread = unread_topics(unread, map(without_examples, others))
-    return [[unread_flaw(topic) for topic in unread if topic in topics] for topics in topics_of_each]
+    flaws_of_each = []
+    for topics in topics_of_each:
+        flaws_of_each.append([unread_flaw(topic) for topic in unread if topic in topics])
+    return flaws_of_each
 
 
 def _find_harmless_traps(own: _LoadedPack, linted: Sequence[_LoadedPack], packs: Sequence[Path | str]) -> list[Flaw]:
-    """Return the traps of a pack whose fault fails no rule of any pack."""
+    """Return the traps of a pack (questions to the user about common mistakes) whose bad answer fails no rule of any pack."""
     of_pack = [trap for trap in traps() if trap.place.file.partition("/")[0] == own.folder.resolve().name]
     others = map(without_examples, _list_other_folders(linted, packs))
     return list(trap_flaws(of_pack, chain((loaded.pack for loaded in (own, *linted)), others)))
@@ -184,48 +199,51 @@ def _list_topics(pack_name: str) -> list[str]:
     return [topic.name for topic in vocabulary.topics] if vocabulary else []
 
 
-def _ending(packs: Sequence[Pack], as_of: str) -> Ending:
+def _find_dead_ends(packs: Sequence[Pack], as_of: str) -> Ending:
     found = dead_ends(packs, as_of, load_model(None, as_of), make=planner_for)
     return Ending(issuer=packs[0].issuer, flaws=found.flaws, values=found.looked_at, unfinished=found.unfinished)
 
 
-def _checked(pack: Pack, folder: Path) -> Checked:
+def _check_pack(loaded: _LoadedPack) -> Checked:
+    """Run a pack's examples, and the checks that need no whole answer."""
+    folder, pack, _ = loaded
     run = run_examples(pack)
-    left = tuple(to_do(pack, load_work_lists(folder)))
-    flaws = [*(flaw for matrix in pack.matrices for flaw in table_flaws(matrix)), *clause_flaws(with_tested_topics(pack)).flaws]
-    flaws += [
-        *_missing_messages(pack),
-        *_unknown_questions(pack),
-        *missing_examples(pack),
-        *default_flaws(folder.absolute().name, defaults()),
-    ]
-    flaws += [*phrase_flaws(folder.absolute().name), *wording_flaws(pack, ERROR if folder.parent == SHIPPED else NOTE)]
-    flaws += unevaluated_conditions(pack, ERROR if folder.parent == SHIPPED else NOTE)
-    flaws += _date_flaws(pack, folder)
-    # The clause for a tier may be among the sentences that are not encoded yet.
-    flaws = [flaw._replace(severity=NOTE) if left and flaw.kind == "no clause leads there" else flaw for flaw in flaws]
+    tasks = tuple(to_do(pack, load_work_lists(folder)))
+    flaws = [flaw for matrix in pack.matrices for flaw in table_flaws(matrix)]
+    for flaw in clause_flaws(with_tested_topics(pack)).flaws:
+        # While tasks remain, the clause for a tier may be among the sentences that are not encoded yet.
+        is_excused = tasks and flaw.kind == "no clause leads there"
+        flaws.append(flaw._replace(severity=NOTE) if is_excused else flaw)
+    flaws += _missing_messages(pack)
+    flaws += _unknown_questions(pack)
+    flaws += missing_examples(pack)
+    flaws += default_flaws(folder.absolute().name, defaults())
+    flaws += phrase_flaws(folder.absolute().name)
+    flaws += wording_flaws(pack, loaded.severity)
+    flaws += unevaluated_conditions(pack, loaded.severity)
+    flaws += _date_flaws(pack, folder, loaded.severity)
     return Checked(
         pack=pack.id,
         clauses=len(pack.clauses) + len(pack.topic_rules),
         examples=run.examples,
         problems=tuple(run.problems),
         flaws=tuple(flaws),
-        to_do=left,
+        to_do=tasks,
     )
 
 
-def _date_flaws(pack: Pack, folder: Path) -> list[Flaw]:
-    severity = ERROR if folder.parent == SHIPPED else NOTE
+def _date_flaws(pack: Pack, folder: Path, severity: str) -> list[Flaw]:
     files = read_files(folder, ("clauses/*.yaml", "matrices/*.yaml", "topics/*.yaml", "cases/*.yaml"))
     texts = [(name, data.decode(errors="replace")) for name, data in files]
     releases = own_releases(files_in_use(folder))
     readers = [pack]
+    # The other packs are loaded only if this one does not read all its end dates itself.
     if any(unread_release_flaws(releases, readers, severity)):
         readers += map(without_examples, pack_folders())
     return [*copied_date_flaws(texts, dated_releases(), severity), *unread_release_flaws(releases, readers, severity)]
 
 
-def _answering(packs: Sequence[Path | str]) -> Answering:
+def _make_answering(packs: Sequence[Path | str]) -> Answering:
     """Return a function that answers as `check` does, with the built-in packs and `packs`."""
     extra, cache = tuple(dict.fromkeys(map(Path, packs))), Cache(None)
 
@@ -241,10 +259,10 @@ def _answering(packs: Sequence[Path | str]) -> Answering:
     return answer
 
 
-def _with_answers(result: Checked, pack: Pack, folder: Path, upkeep: Upkeep, answering: Answering) -> Checked:
+def _with_answers(result: Checked, loaded: _LoadedPack, answering: Answering) -> Checked:
     """Add the flaws that show in whole answers: cases that disagree, and rules whose scope may not be that of their document."""
-    severity = ERROR if folder.parent == SHIPPED else NOTE
-    scopes = scope_flaws(pack, upkeep.reviewed, answering, day=newest_day([pack]), severity=severity)
+    folder, pack, upkeep = loaded
+    scopes = scope_flaws(pack, upkeep.reviewed, answering, day=newest_day([pack]), severity=loaded.severity)
     cases = load_document_cases(folder, pack)
     run = run_cases(cases, pack, answering)
     listing = tested_flaws(pack.tested, run.tested, Place(f"{folder.resolve().name}/upkeep.yaml"))
@@ -287,15 +305,17 @@ def _find_outdated_parts(linted: Sequence[_LoadedPack], packs: Sequence[Path | s
     return [flaws.get(loaded.pack.id, []) for loaded in linted]
 
 
-def _compared(packs: Sequence[Pack], as_of: str) -> Compared:
-    selected = [select(pack, (), as_of, as_of) for pack in packs]
-    both, ways = disagreements(selected), reachability_of(selected, as_of)
+def _compare_documents(packs: Sequence[Pack], as_of: str) -> Compared:
+    """Run the checks of `--deep` on the packs of one issuer."""
+    in_force = [select(pack, (), as_of, as_of) for pack in packs]
+    conflicts = disagreements(in_force)
+    reachability = reachability_of(in_force, as_of)
     return Compared(
         issuer=packs[0].issuer,
-        flaws=(*both.flaws, *ways.flaws),
-        stuck=len(ways.stuck),
-        values=ways.looked_at,
-        searches=both.searches,
-        unfinished=both.unfinished,
-        unfinished_values=ways.unfinished,
+        flaws=(*conflicts.flaws, *reachability.flaws),
+        stuck=len(reachability.stuck),
+        values=reachability.looked_at,
+        searches=conflicts.searches,
+        unfinished=conflicts.unfinished,
+        unfinished_values=reachability.unfinished,
     )

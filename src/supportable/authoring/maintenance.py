@@ -1,4 +1,9 @@
-"""The pack maintenance commands: results for typical systems, the tables of `docs/generated/packs.md`, and document freshness."""
+"""The commands that tell a maintainer how complete and how current the packs are.
+
+- Coverage: the answers for the typical systems (the common setups in `systems.yaml`), and how many rules evidence can decide.
+- The tables of `docs/generated/packs.md`.
+- Freshness: whether a cited document has changed since it was read, by a local git clone of the vendor's documentation.
+"""
 
 from __future__ import annotations
 
@@ -66,46 +71,51 @@ def pack_table(packs: Sequence[Path | str] = (), cache: Path | None = None) -> s
 
 
 def compare_documents(names: Sequence[str], packs: Sequence[Path | str], sources: Path | None) -> Freshness:
-    """Compare each cited document with the clones in `sources`."""
+    """Compare each cited document with the clones in `sources`. One that is in no repository is listed for a manual check."""
     checkouts = find_checkouts(sources) if sources is not None else {}
     if sources is not None and not checkouts:
         raise UsageError(f"there is no clone in `{sources}`", None, "omit `--sources` to get the `git clone` commands")
-    found, unwatched = [], []
+    found, manual_documents = [], []
     for folder in named_folders(names, packs):
         pack = with_all_topics(without_examples(folder))
         upkeep = load_upkeep(folder, pack)
         for document in pack.documents:
             if (source := source_of(document, upkeep)) is not None:
-                found.append(_followed(pack, source, checkout_of(source.repository, checkouts)))
+                found.append(_compare_with_clone(pack, source, checkout_of(source.repository, checkouts)))
             else:
-                unwatched.append(ManualDocument(document.retrieved, pack.id, document.id, document.title, document.address))
-    clones = [
-        Clone(repository, documents, checkout.day("HEAD") if (checkout := checkout_of(repository, checkouts)) else "")
-        for repository, documents in sorted(Counter(document.source.repository for document in found).items())
-    ]
-    return Freshness(found, sorted(unwatched), clones, str(sources or "sources"))
+                manual_documents.append(ManualDocument(document.retrieved, pack.id, document.id, document.title, document.address))
+    document_counts = Counter(comparison.source.repository for comparison in found)
+    clones = []
+    for repository, count in sorted(document_counts.items()):
+        checkout = checkout_of(repository, checkouts)
+        clones.append(Clone(repository, count, checkout.day("HEAD") if checkout else ""))
+    return Freshness(found, sorted(manual_documents), clones, str(sources or "sources"))
 
 
-def _text(checkout: Checkout, source: DocumentSource, commit: str) -> str | None:
+def _text_at(checkout: Checkout, source: DocumentSource, commit: str) -> str | None:
     """Return a document with the files that it includes."""
     text = checkout.text(source.path, commit)
-    return None if text is None else "\n\n".join([text, *(checkout.text(part, commit) or "" for part in source.parts)])
+    if text is None:
+        return None
+    included_texts = [checkout.text(part, commit) or "" for part in source.parts]
+    return "\n\n".join([text, *included_texts])
 
 
-def _followed(pack: Pack, source: DocumentSource, checkout: Checkout | None) -> DocumentComparison:
+def _compare_with_clone(pack: Pack, source: DocumentSource, checkout: Checkout | None) -> DocumentComparison:
+    """Compare a document at the commit that the pack cites with the newest commit of the clone."""
     newest = checkout.newest(source.branch) if checkout is not None else ""
     if checkout is None or not newest:
         what = f"branch {source.branch} in the clone" if checkout is not None else "clone"
         return DocumentComparison(pack.id, source, NOT_COMPARED, note=f"there is no {what} of {source.repository}")
     day = checkout.day(newest)
-    then = _text(checkout, source, source.commit) if source.commit and checkout.has(source.commit) else None
+    cited_text = _text_at(checkout, source, source.commit) if source.commit and checkout.has(source.commit) else None
     if day < read_revision(pack.document(source.document)):
         # The quotations can still be checked against the cited commit.
-        cited = compare_document(pack, source, then, then) if then else DocumentComparison(pack.id, source, NOT_COMPARED)
+        cited = compare_document(pack, source, cited_text, cited_text) if cited_text else DocumentComparison(pack.id, source, NOT_COMPARED)
         return cited._replace(state=NOT_COMPARED, note=f"the clone of {source.repository} ends on {day}, before the cited revision")
-    now = _text(checkout, source, newest)
-    moved = checkout.moved_to(source.path, newest) if now is None else ""
-    return compare_document(pack, source, then, now, f"moved to {moved}" if moved else "")
+    newest_text = _text_at(checkout, source, newest)
+    moved = checkout.moved_to(source.path, newest) if newest_text is None else ""
+    return compare_document(pack, source, cited_text, newest_text, f"moved to {moved}" if moved else "")
 
 
 def freshness(names: Sequence[str], packs: Sequence[Path | str], sources: Path | None, form: str, width: int) -> tuple[str, str]:

@@ -1,5 +1,6 @@
-"""`policy new` and `policy diff`: start a pack from a document, and compare two packs.
+"""`policy new`, which starts a pack from the text of a vendor's document, and `policy diff`, which compares two packs.
 
+From `policy.txt`, a new pack gets `pack.yaml`, an empty `clauses/policy.yaml`, and the work list `sentences/policy.txt`.
 Nothing is ever overwritten. A new pack is parsed before it is written, so that it is known to load.
 """
 
@@ -20,13 +21,14 @@ _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 
 
 def new_pack(source: Path, folder: Path, about: DocumentInfo, words: int) -> str:
-    """Create a pack from the text of a document, and return a summary with the next steps."""
+    """Create a pack from the text of a document, and return the next steps. The work list shows `words` words of each sentence."""
     name = folder.resolve().name
     document = about.document or _slug(source.stem)
-    for text, what in ((name, "pack name"), (document, "document id")):
-        if not _NAME.fullmatch(text):
-            hint = "use letters, digits, dots and hyphens" + ("" if what == "pack name" else "; specify another with `--id`")
-            raise UsageError(f"`{text}` is not a valid {what}", None, hint)
+    hint = "use letters, digits, dots and hyphens"
+    if not _NAME.fullmatch(name):
+        raise UsageError(f"`{name}` is not a valid pack name", hint=hint)
+    if not _NAME.fullmatch(document):
+        raise UsageError(f"`{document}` is not a valid document id", hint=f"{hint}; specify another with `--id`")
     files = first_files(about._replace(pack=name, document=document), _text_of(source), words)
     if not files:
         raise UsageError(f"`{source}` contains no sentences", None, "specify a file with the text of the document")
@@ -80,6 +82,7 @@ def _text_of(source: Path) -> str:
     if len(data) > BYTES_MAX:
         raise SupportableError(f"`{source}` is too large for a document", None, f"at most {BYTES_MAX // 1_000_000} MB of text")
     text = data.decode("utf-8", "replace")
-    if b"\0" in data or data.startswith(b"%PDF") or text.count("\N{REPLACEMENT CHARACTER}") * 20 > len(text):
+    is_garbled = text.count("\N{REPLACEMENT CHARACTER}") * 20 > len(text)  # More than 5 % is not UTF-8.
+    if b"\0" in data or data.startswith(b"%PDF") or is_garbled:
         raise UsageError(f"`{source}` is not text", None, "save the document as plain text first, one paragraph per line")
     return text

@@ -1,6 +1,7 @@
-"""The part of `policy import-dates` that makes a pack from a user's lists of end dates.
+"""The part of `policy import-dates` that makes a pack from a user's lists of end dates, such as a CSV table of in-house applications.
 
-Nothing is written unless the pack loads, its examples pass, and each release is recognised by its name.
+Rows about built-in products are skipped. Nothing is written unless the pack loads, its examples pass, and each release is recognised
+by its name.
 """
 
 from __future__ import annotations
@@ -32,13 +33,13 @@ def import_lists(lists: Sequence[DateList], folder: Path, retrieved: str, publis
     name = folder.resolve().name
     if name in (shipped.name for shipped in (BASE, *pack_folders())):
         raise UsageError(f"a pack called `{name}` would replace the built-in one", hint="specify another folder, such as `-o own-dates`")
-    if len({identifier_of(listed.file) for listed in lists}) < len(lists):
+    if len({identifier_of(date_list.file) for date_list in lists}) < len(lists):
         raise UsageError("two files have the same name", hint="rename one of them, because answers cite a file by its name")
-    lists = [skip_built_in(listed) for listed in lists]
+    lists = [skip_built_in(date_list) for date_list in lists]
     problems = Problems()
     products = gather_products(lists, problems)
-    for listed in lists:
-        _check_has_date(listed, problems)
+    for date_list in lists:
+        _check_has_date(date_list, problems)
     if problems:
         raise LifeCycleError(problems)
 
@@ -57,13 +58,14 @@ def import_lists(lists: Sequence[DateList], folder: Path, retrieved: str, publis
     return notes + _write_report(lists, products, folder)
 
 
-def _check_has_date(listed: DateList, problems: Problems) -> None:
-    if any(row.until for row in listed.rows):
+def _check_has_date(date_list: DateList, problems: Problems) -> None:
+    """Add a problem if a list has no usable end date. If all its rows were skipped, say why the first one was."""
+    if any(row.until for row in date_list.rows):
         return
-    if listed.rows or not listed.left_out:
-        problems.add("no release in this file has an end-of-support date", Place(listed.file), "import it when one is announced")
+    if date_list.rows or not date_list.left_out:
+        problems.add("no release in this file has an end-of-support date", Place(date_list.file), "import it when one is announced")
         return
-    first = listed.left_out[0]
+    first = date_list.left_out[0]
     hint = "list applications that `supportable policy list` does not have, each with a date"
     problems.add(f"no release in this file can be used; `{first.cycle}`: {first.reason}", first.place, hint)
 
@@ -77,6 +79,6 @@ def _write_report(lists: Sequence[DateList], products: Sequence[OwnProduct], fol
             without_day = "ended, without a date" if release.has_ended_without_day else "no end announced"
             end = day_in_words(release.until) if release.until else without_day
             lines.append(f"  {release.name.removeprefix(product.name).strip()}: {end}")
-    lines += [f"skipped: {skipped.place}: `{skipped.cycle}`: {skipped.reason}" for listed in lists for skipped in listed.left_out]
+    lines += [f"skipped: {skipped.place}: `{skipped.cycle}`: {skipped.reason}" for date_list in lists for skipped in date_list.left_out]
     lines.append(f"wrote the pack `{folder}`; use it with `--pack {shlex.quote(str(folder))}`")
     return "\n".join(lines) + "\n"

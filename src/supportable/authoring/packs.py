@@ -1,6 +1,7 @@
-"""The commands that list, show, explain and mutate packs, report coverage and gaps, and print schemas.
+"""The `policy` commands that list, show, explain and mutate packs, report coverage and gaps, and print schemas. Each returns its text.
 
-A pack given by its folder is loaded alongside the built-in ones, and replaces one with the same name.
+A pack is a folder with a vendor's rules, which the code calls clauses. `names` selects packs by name or path, and `packs` are further
+folders: each is loaded alongside the built-in packs, and replaces one with the same name.
 """
 
 from __future__ import annotations
@@ -47,14 +48,18 @@ def without_examples(folder: Path) -> Pack:
 
 def named_folders(names: Sequence[str], packs: Sequence[Path | str]) -> list[Path]:
     """Resolve pack names or paths to folders (all packs if none is given); raise `UsageError` for an unknown one."""
-    folders = {Path(name).resolve().name: Path(name) for name in names if (Path(name) / "pack.yaml").is_file()}
-    every = {folder.resolve().name: folder for folder in pack_folders(tuple(Path(path) for path in [*packs, *folders.values()]))}
-    wanted = [Path(name).resolve().name if Path(name) in folders.values() else name for name in names]
+    given_folders = {Path(name).resolve().name: Path(name) for name in names if (Path(name) / "pack.yaml").is_file()}
+    extra_folders = tuple(map(Path, [*packs, *given_folders.values()]))
+    all_folders = {folder.resolve().name: folder for folder in pack_folders(extra_folders)}
+    if not names:
+        return list(all_folders.values())
+    wanted = [Path(name).resolve().name if Path(name) in given_folders.values() else name for name in names]
     for name in wanted:
-        if name not in every:
-            near = nearest(name, every)
-            raise UsageError(f"unknown pack `{name}`", None, f"did you mean `{near}`?" if near else "all packs: `supportable policy list`")
-    return [folder for name, folder in every.items() if not names or name in wanted]
+        if name not in all_folders:
+            near = nearest(name, all_folders)
+            hint = f"did you mean `{near}`?" if near else "all packs: `supportable policy list`"
+            raise UsageError(f"unknown pack `{name}`", hint=hint)
+    return [folder for name, folder in all_folders.items() if name in wanted]
 
 
 def named_packs(names: Sequence[str], packs: Sequence[Path | str]) -> list[Pack]:
@@ -63,15 +68,16 @@ def named_packs(names: Sequence[str], packs: Sequence[Path | str]) -> list[Pack]
 
 
 def run_examples(pack: Pack, mutate: bool = False) -> ExampleRun:
-    """Evaluate every example with the reference evaluator; with `mutate`, also against every mutant."""
+    """Evaluate every example; with `mutate`, also against every mutant: a copy of a rule with one small mistake."""
     from supportable.authoring.testing.mutants import mutants
     from supportable.authoring.testing.topic_examples import run_topic_examples
 
     run = ExampleRun()
     for clause in pack.clauses:
         examples = MutantDetector(run.check(clause, clause.examples, pack.matrices, example_deployment))
-        for mutant in mutants(clause, pack) if mutate and clause.kind == "requirement" else ():
-            run.count(clause.id, mutant.change, mutant.hint, noticed=examples.notices(mutant.clause, mutant.matrices))
+        if mutate and clause.kind == "requirement":
+            for mutant in mutants(clause, pack):
+                run.count(clause.id, mutant.change, mutant.hint, noticed=examples.notices(mutant.clause, mutant.matrices))
     run_topic_examples(pack, run, mutate=mutate)
     return run
 
@@ -79,16 +85,17 @@ def run_examples(pack: Pack, mutate: bool = False) -> ExampleRun:
 def policy_mutate(names: Sequence[str], packs: Sequence[Path | str], width: int) -> tuple[str, bool]:
     """Mutate every requirement and report the mutants that its examples do not detect, with the examples to add."""
     lines: list[str] = []
-    whole = True
+    all_detected = True
     for pack in named_packs(names, packs):
         run = run_examples(pack, mutate=True)
         for (clause, hint), alike in groupby(run.survivors, key=lambda survivor: (survivor.clause, survivor.hint)):
             lines += [f"{clause}: not detected: {survivor.change}" for survivor in alike]
             lines += wrap_lines(f"hint: {hint}", width, 0, 2)
         total = run.caught + len(run.survivors)
-        lines.append(f"{pack.id}: {run.caught} of {total} mutants detected ({100 * run.caught / total if total else 100:.1f} %)")
-        whole = whole and not run.survivors
-    return "\n".join(lines) + "\n", whole
+        percent = 100 * run.caught / total if total else 100
+        lines.append(f"{pack.id}: {run.caught} of {total} mutants detected ({percent:.1f} %)")
+        all_detected = all_detected and not run.survivors
+    return "\n".join(lines) + "\n", all_detected
 
 
 def policy_coverage(document: str | None, source: Path, packs: Sequence[Path | str], width: int) -> tuple[str, bool]:
@@ -137,7 +144,13 @@ def policy_gaps(documents: Sequence[str], packs: Sequence[Path | str], as_of: st
 
 def not_found_of_makers(packs: Iterable[Pack]) -> list[str]:
     """Return the documents about a cluster software that were searched for and not found."""
-    return [entry.text for pack in packs for entry in pack.looked_for if [field for field, _ in entry.about] == ["cluster.service"]]
+    texts = []
+    for pack in packs:
+        for search in pack.looked_for:
+            fields = [field for field, _ in search.about]
+            if fields == ["cluster.service"]:
+                texts.append(search.text)
+    return texts
 
 
 SCHEMAS = ("deployment", "pack", "verdict", "packet", "timeline", "plan", "fleet-plan", "other-readings")
@@ -157,22 +170,27 @@ def explain(words: Sequence[str], question: PolicyQuery, width: int) -> str:
     """Explain the clause or document with this id on the question's dates, or list the clauses that match these keywords."""
     from supportable.authoring.showing import clause_search, packs_report, whole_document
 
-    clause_id = " ".join(words)
+    wanted = " ".join(words)
+    dates = (question.as_of, question.known)
     # Only the full explanation of a clause needs the examples, which are slow to load.
-    every = whole_packs(question.packs, (), question.cache)
-    of_document = whole_document.find_clauses(every, clause_id)
-    found = clause_search.clauses_about([pack.pack for pack in compiled_packs(question)], words) if "." not in clause_id else []
-    # A plain word stays a keyword if other documents have it too.
-    is_keyword = clause_id.isalpha() and len({match.clause.citation.document for match in found}) > 1
-    if of_document and not is_keyword:
-        return whole_document.render(of_document, width, (question.as_of, question.known))
-    if found:
-        return clause_search.render(found, width)
-    ids = [[clause.id for clause in pack.clauses] + [rule.id for rule in pack.topic_rules] for pack in every]
-    for folder, own in zip(pack_folders(tuple(map(Path, question.packs))), ids, strict=True):
-        if clause_id in own:
-            pack = with_all_topics(load_pack(folder))
-            clause = next(clause for clause in pack.clauses if clause.id == clause_id)
-            return packs_report.explain(clause, pack, width, (question.as_of, question.known))
-    near = nearest(clause_id, [known for own in ids for known in own])
-    raise UsageError(f"unknown clause `{clause_id}`", None, f"did you mean `{near}`?" if near else "all clauses: `supportable policy show`")
+    packs = whole_packs(question.packs, (), question.cache)
+    document_clauses = whole_document.find_clauses(packs, wanted)
+    # A dot marks an id, such as `contoso.rule`.
+    matches = clause_search.clauses_about([pack.pack for pack in compiled_packs(question)], words) if "." not in wanted else []
+    # A plain word that is the id of a document stays a keyword if other documents have that word too.
+    is_keyword = wanted.isalpha() and len({match.clause.citation.document for match in matches}) > 1
+    if document_clauses and not is_keyword:
+        return whole_document.render(document_clauses, width, dates)
+    if matches:
+        return clause_search.render(matches, width)
+
+    all_ids: list[str] = []
+    for folder, pack in zip(pack_folders(tuple(map(Path, question.packs))), packs, strict=True):
+        ids = [clause.id for clause in pack.clauses] + [rule.id for rule in pack.topic_rules]
+        if wanted in ids:
+            with_examples = with_all_topics(load_pack(folder))
+            clause = next(clause for clause in with_examples.clauses if clause.id == wanted)
+            return packs_report.explain(clause, with_examples, width, dates)
+        all_ids += ids
+    near = nearest(wanted, all_ids)
+    raise UsageError(f"unknown clause `{wanted}`", hint=f"did you mean `{near}`?" if near else "all clauses: `supportable policy show`")

@@ -1,6 +1,10 @@
-"""`policy freshness --fetch` and `--accept`: compares documents with their live text, and records the results in the packs.
+"""`policy freshness --fetch` and `--accept`: compares the documents that packs cite with their live text, and records the results.
 
-A fetch leaves the hashes of what it showed in the lock file. Accepting takes those, so it never covers a text that nobody was shown.
+A pack's lock file has up to two snapshots (hashes of the text) for each document: the `accepted` one and a `pending` one.
+
+1. `Reviewer.compare` fetches each document. An unchanged text is accepted at once; a changed one becomes pending. `save` records that.
+2. The author reads the changes and corrects the rules.
+3. `Reviewer.accept` makes the pending snapshots the accepted ones. It fetches nothing, so it never covers a text that nobody was shown.
 """
 
 from __future__ import annotations
@@ -56,7 +60,10 @@ class _PackFolder:
         self.entries = {document.id: self._stored.get(document.id, Entry()) for document in self.pack.documents}
 
     def save(self, today: str) -> int:
-        """Write the lock file, then the dates that follow from it; return how many advanced. The next run completes an interrupted one."""
+        """Write the lock file, then advance in `pack.yaml` the date on which each document was last current. Return how many advanced.
+
+        If it is interrupted between the two, the next run completes it.
+        """
         if lock_text(self.entries) != lock_text(self._stored):
             save_text(self._lock, lock_text(self.entries))
         days = {}
@@ -73,18 +80,20 @@ class _PackFolder:
     def lost_quotations(self, document: str) -> list[str]:
         """Return the rules that still quote words which the text under review has lost."""
         accepted, pending = self.entries[document]
-        lost = (pending.missing if pending else frozenset()) - (accepted.missing if accepted else frozenset())
-        quotations = citations_of(self.pack, document).quotations
-        return sorted({clause for quotation in quotations if quotation.digest in lost for clause in quotation.clauses})
+        missing_now = pending.missing if pending else frozenset()
+        missing_before = accepted.missing if accepted else frozenset()
+        lost_digests = missing_now - missing_before
+        lost = [quotation for quotation in citations_of(self.pack, document).quotations if quotation.digest in lost_digests]
+        return sorted({clause for quotation in lost for clause in quotation.clauses})
 
 
 class Reviewer:
-    """One run over some packs."""
+    """One run of the command over the selected documents."""
 
     def __init__(self, selection: Selection, today: str) -> None:
         self._selection, self._today = selection, today
         self._folders = [_PackFolder(folder) for folder in named_folders(selection.names, selection.packs)]
-        self._documents = _selected(self._folders, selection.documents)
+        self._documents = _select_documents(self._folders, selection.documents)
 
     def compare(self, *, fetch: bool, saved: Path | None, progress: Callable[[str], None], warn: Callable[[str], None]) -> Review:
         """Compare the documents that have a file in `saved`, and with `fetch` all others too. Nothing is written before `save`."""
@@ -93,21 +102,28 @@ class Reviewer:
             require_library("protego")
         pages = self._saved_pages(saved, warn) if saved else {}
         downloader = Downloader() if fetch else None
-        documents = [(folder, document) for folder, document in self._documents if fetch or document.id in pages]
+        documents = self._documents
+        if not fetch:
+            documents = [(folder, document) for folder, document in documents if document.id in pages]
         results = []
         for number, (folder, document) in enumerate(documents, 1):
             progress(f"document {number} of {len(documents)}: {document.id}")
             accepted = folder.entries[document.id].accepted
             watched = Watched(folder.pack, document, folder.upkeep, accepted, downloader)
             result = watched.read_saved(*pages[document.id]) if document.id in pages else watched.fetch(self._today)
-            folder.entries[document.id] = Entry(result.snapshot) if result.state is State.UNCHANGED else Entry(accepted, result.snapshot)
+            if result.state is State.UNCHANGED:
+                folder.entries[document.id] = Entry(accepted=result.snapshot)
+            else:
+                folder.entries[document.id] = Entry(accepted=accepted, pending=result.snapshot)
             results.append(result)
         return Review(self._today, results, self._accept_command())
 
     def is_saved_page(self, file: Path, folder: Path) -> bool:
         """Return whether `compare` would read a file as one of the pages in a folder."""
         names = {document.id.casefold() for _, document in self._documents}
-        return file.exists() and any(page.stem.casefold() in names and page.samefile(file) for page in folder.glob("*"))
+        if not file.exists():
+            return False
+        return any(page.stem.casefold() in names and page.samefile(file) for page in folder.glob("*"))
 
     def save(self) -> int:
         """Write the lock files and dates, and return the number of dates that advanced."""
@@ -120,10 +136,12 @@ class Reviewer:
             pending = folder.entries[document.id].pending
             if pending is None:
                 continue
-            if not self._selection.documents and (rules := folder.lost_quotations(document.id)):
+            # Naming a document with `--document` accepts it even if quotations are lost.
+            rules = [] if self._selection.documents else folder.lost_quotations(document.id)
+            if rules:
                 refusals.append(f"Not accepted: {document.id} lacks the words quoted by {', '.join(rules)}.")
             else:
-                folder.entries[document.id] = Entry(pending)
+                folder.entries[document.id] = Entry(accepted=pending)
                 accepted += 1
         advanced = self.save()
         if not accepted and not refusals:
@@ -144,7 +162,8 @@ class Reviewer:
         ids = {document.id.casefold(): document.id for _, document in self._documents}
         hint = "specify a folder with files named ID.html or ID.txt, where ID is that of the document"
         try:
-            files = sorted((file.stat().st_mtime, file) for file in folder.iterdir() if file.is_file() and not file.name.startswith("."))
+            regular_files = (file for file in folder.iterdir() if file.is_file())
+            files = sorted((file.stat().st_mtime, file) for file in regular_files if not file.name.startswith("."))
         except OSError as error:
             raise UsageError(f"`{folder}` cannot be read: {reason_of(error)}", None, hint) from None
         pages = {}
@@ -154,14 +173,16 @@ class Reviewer:
             elif file.stat().st_size > SIZE_MAX:
                 raise UsageError(f"`{file}` is larger than {SIZE_MAX >> 20} MiB", None, "save the page as HTML only, or as text")
             else:
-                reply = Reply(file.name, _read(file), "text/html" if file.suffix.casefold() in (".html", ".htm") else "")
-                pages[ids[file.stem.casefold()]] = _SavedPage(reply, min(date.fromtimestamp(saved_at).isoformat(), self._today))
+                media_type = "text/html" if file.suffix.casefold() in (".html", ".htm") else ""
+                reply = Reply(file.name, _read(file), media_type)
+                day = min(date.fromtimestamp(saved_at).isoformat(), self._today)
+                pages[ids[file.stem.casefold()]] = _SavedPage(reply, day)
         if not pages:
             raise UsageError(f"`{folder}` has no saved page of these documents", None, hint)
         return pages
 
 
-def _selected(folders: Sequence[_PackFolder], names: Sequence[str]) -> list[tuple[_PackFolder, Document]]:
+def _select_documents(folders: Sequence[_PackFolder], names: Sequence[str]) -> list[tuple[_PackFolder, Document]]:
     documents = [(folder, document) for folder in folders for document in folder.pack.documents]
     known = {document.id.casefold() for _, document in documents}
     for name in names:

@@ -1,6 +1,7 @@
-"""Generates a new, empty pack from the text of a document, and lists the author's remaining tasks.
+"""Generates a new, empty pack from the text of a vendor's document, and lists the author's remaining tasks.
 
-A new pack loads but has no clauses. Its list of sentences is only a work list and does not affect the pack's meaning.
+A new pack loads but has no clauses (rules). It comes with a work list, which has a line for each sentence of the document: its hash and
+its first words. A sentence is done once a clause, a table row or `no_rule` names its hash. The list does not affect the pack's meaning.
 """
 
 from __future__ import annotations
@@ -47,42 +48,44 @@ def first_files(about: DocumentInfo, text: str, words: int = WORDS_MAX) -> dict[
     found = sentences(text)
     if not found:
         return {}
-    room = max(len(sentence.hash) for sentence in found)
-    lines = [f"{sentence.hash:<{room}}  {_start(sentence.text, words)}".rstrip() for sentence in found]
+    hash_width = max(len(sentence.hash) for sentence in found)
+    lines = [f"{sentence.hash:<{hash_width}}  {_first_words(sentence.text, words)}".rstrip() for sentence in found]
     return {
-        "pack.yaml": _head(about),
-        f"clauses/{about.document}.yaml": _CLAUSES.replace("DOCUMENT", _quoted(about.document)).replace("PREFIX", about.document.lower()),
-        f"sentences/{about.document}.txt": "\n".join([*_LIST.replace("DOCUMENT", about.document).splitlines(), *lines]) + "\n",
+        "pack.yaml": _pack_yaml(about),
+        f"clauses/{about.document}.yaml": _CLAUSES_TEMPLATE.replace("DOCUMENT", _quoted(about.document)).replace(
+            "PREFIX", about.document.lower()
+        ),
+        f"sentences/{about.document}.txt": "\n".join([*_WORK_LIST_HEADER.replace("DOCUMENT", about.document).splitlines(), *lines]) + "\n",
     }
 
 
-def _start(text: str, words: int) -> str:
+def _first_words(text: str, words: int) -> str:
     shown = "".join(char if char.isprintable() else " " for char in text).split()
     return " ".join(shown[:words]) + (" ..." if 0 < words < len(shown) else "")
 
 
-def _head(about: DocumentInfo) -> str:
+def _pack_yaml(about: DocumentInfo) -> str:
     """Return the text of `pack.yaml`, with markers for missing values."""
 
-    def given(text: str, what: str) -> str:
+    def value_or_to_do(text: str, what: str) -> str:
         return _quoted(text or f"{TO_DO}: {what}")
 
     lines = [
         f"pack: {_quoted(about.pack)}",
-        f"issuer: {given(about.issuer, 'who published the document, one word in lower case')}",
-        f"subject: {given('', 'what the pack is about, in one sentence')}",
+        f"issuer: {value_or_to_do(about.issuer, 'who published the document, one word in lower case')}",
+        f"subject: {value_or_to_do('', 'what the pack is about, in one sentence')}",
         f"revision: {_quoted(about.retrieved)}",
         "tiers:",
         "  # The issuer's own grades, best first; each maps to full, limited or unsupported. Add any others that the document has.",
-        f"  - id: supported\n    label: {given('', 'the wording of the document for the best grade')}\n    level: full",
-        f"    why: {given('', 'why this label means full support')}",
-        f"  - id: not-supported\n    label: {given('', 'the wording of the document for no support')}\n    level: unsupported",
-        f"    why: {given('', 'why this label means no support')}",
+        f"  - id: supported\n    label: {value_or_to_do('', 'the wording of the document for the best grade')}\n    level: full",
+        f"    why: {value_or_to_do('', 'why this label means full support')}",
+        f"  - id: not-supported\n    label: {value_or_to_do('', 'the wording of the document for no support')}\n    level: unsupported",
+        f"    why: {value_or_to_do('', 'why this label means no support')}",
         "documents:",
         f"  - id: {_quoted(about.document)}",
-        f"    title: {given(about.title, 'the title of the document')}",
-        f"    address: {given(about.address, 'where the document can be found')}",
-        f"    revision: {given(about.revision, 'the revision that was read')}",
+        f"    title: {value_or_to_do(about.title, 'the title of the document')}",
+        f"    address: {value_or_to_do(about.address, 'where the document can be found')}",
+        f"    revision: {value_or_to_do(about.revision, 'the revision that was read')}",
         f"    published: {_quoted(about.published)}" if about.published else _NOT_DATED,
         f"    retrieved: {_quoted(about.retrieved)}",
         "    confidence: full",
@@ -92,23 +95,27 @@ def _head(about: DocumentInfo) -> str:
 
 _NOT_DATED = "    # published: 2026-01-31   # the date of the revision, if it has one"
 _PLAIN = re.compile(r"[a-z][a-z-]*")
-_WORDS = ("none", "null", "true", "false", "yes", "no", "on", "off", "y", "n")
+_YAML_KEYWORDS = ("none", "null", "true", "false", "yes", "no", "on", "off", "y", "n")
 
 
 def _quoted(text: str) -> str:
-    """Format any string as a YAML scalar."""
-    if _PLAIN.fullmatch(text) and text not in _WORDS:
+    """Format any string as a YAML scalar.
+
+    >>> _quoted("acme"), _quoted("no")
+    ('acme', '"no"')
+    """
+    if _PLAIN.fullmatch(text) and text not in _YAML_KEYWORDS:
         return text
     printable = "".join(char if char.isprintable() else " " for char in text)
     return '"' + printable.replace("\\", "\\\\").replace('"', '\\"') + '"'
 
 
-_LIST = """\
+_WORK_LIST_HEADER = """\
 # The sentences of DOCUMENT in their order: the hash of each, and its first words.
 # A sentence is done when its hash is in the `sentences` of a clause or table row, or in `no_rule` with a reason.
 # `supportable policy lint FOLDER` counts the rest. The words help you find the sentence; do not publish other people's text.
 """
-_CLAUSES = """\
+_CLAUSES_TEMPLATE = """\
 document: DOCUMENT
 
 # What every clause of this file is about, for example {workload.product: sql-server}. Narrow it before you encode anything.
@@ -163,8 +170,9 @@ class Uncovered(NamedTuple):
 def left_over(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> Iterator[Uncovered]:
     """Yield for each work list the sentences that neither a clause, nor a row, nor `no_rule` names."""
     for document, listed in lists.items():
-        covered = {sentence for clause in pack.clauses if clause.citation.document == document for sentence in clause.citation.sentences}
-        covered |= {digest for of, digest, _ in pack.row_sentences if of == document}
+        citations = [clause.citation for clause in pack.clauses if clause.citation.document == document]
+        covered = {sentence for citation in citations for sentence in citation.sentences}
+        covered |= {sentence for row_document, sentence, _ in pack.row_sentences if row_document == document}
         covered |= {rule.sentence for rule in pack.no_rules if rule.document == document}
         yield Uncovered(document, tuple(sentence for sentence in listed if sentence.hash not in covered), len(listed))
 

@@ -1,6 +1,7 @@
-"""Installs newer packs from a release of the program, an archive or a folder.
+"""`policy update`: installs newer packs from a release of the program, an archive or a folder.
 
-Nothing is written unless every newer pack loads in this version and its examples pass.
+A pack is newer by the `revision` in its `pack.yaml`, usually a date. Updates go into a folder of their own, and the built-in packs stay
+as they are, so `--undo` only removes that folder. Nothing is written unless every newer pack loads in this version and its examples pass.
 """
 
 from __future__ import annotations
@@ -40,27 +41,36 @@ def update_packs(source: Path, folder: Path, *, today: str, signed_by: str = "")
     before = {name: _in_use(installed / name) for name in newer}
     loaded = checked_packs(newer, today=today)
     lines = [line for name, pack in loaded.items() for line in change_lines(before[name], pack)]
-    if left := [name for name in offered if name not in newer]:
-        names = f": {', '.join(left)}" if len(left) <= 5 else ""
-        lines.append(f"{counted(len(left), 'pack')} skipped, because the installed revision is the same or newer{names}")
+    skipped = [name for name in offered if name not in newer]
+    if skipped:
+        names = f": {', '.join(skipped)}" if len(skipped) <= 5 else ""
+        lines.append(f"{counted(len(skipped), 'pack')} skipped, because the installed revision is the same or newer{names}")
     if newer:
+        # The whole folder is replaced, so the packs that stay are written again too.
         packs = {pack.parent.name: files_of(pack.parent, RECEIPT) for pack in sorted(installed.glob("*/pack.yaml"))}
         for name, files in newer.items():
-            packs[name] = {**files, **({RECEIPT: receipt(_parts(name, files), signed_by)} if signed_by else {})}
+            packs[name] = dict(files)
+            if signed_by:
+                packs[name][RECEIPT] = receipt(_files_to_parse(name, files), signed_by)
         write_folder(folder, {f"{name}/{part}": data for name, files in packs.items() for part, data in files.items()}, replace=True)
         lines.append(f"{counted(len(newer), 'pack')} updated; `supportable policy update --undo` restores the built-in packs")
-        lines += [] if signed_by else [_UNSIGNED]
+        if not signed_by:
+            lines.append(_UNSIGNED)
     return "\n".join(lines) + "\n"
 
 
 def _is_newer(installed: Path, files: PackFiles, *, today: str, signed: bool) -> bool:
     """Return whether a pack should replace the installed one. A signed one also does at the same revision, if anything differs."""
-    offered, here = revision_in(files["pack.yaml"]), revision_of(installed)
+    offered_revision, installed_revision = revision_in(files["pack.yaml"]), revision_of(installed)
     # Earlier versions accepted a revision from the future; it must not keep real updates out.
-    here = "" if is_future(installed.name, here, today) else here
-    if offered <= revision_of(SHIPPED / installed.name):
+    if is_future(installed.name, installed_revision, today):
+        installed_revision = ""
+    if offered_revision <= revision_of(SHIPPED / installed.name):
         return False
-    return offered > here or (signed and offered == here and not (is_signed(installed) and files_of(installed) == files))
+    if signed and offered_revision == installed_revision:
+        is_already_installed = is_signed(installed) and files_of(installed) == files
+        return not is_already_installed
+    return offered_revision > installed_revision
 
 
 def is_future(name: str, revision: str, today: str) -> bool:
@@ -70,6 +80,7 @@ def is_future(name: str, revision: str, today: str) -> bool:
 
 
 def _in_use(installed: Path) -> Pack | None:
+    """Return the installed or the built-in pack of this name, whichever is newer."""
     folder = max((SHIPPED / installed.name, installed), key=revision_of)
     with suppress(SupportableError):  # a pack that no longer loads is simply replaced
         return load_pack(folder) if revision_of(folder) else None
@@ -84,7 +95,7 @@ def checked_packs(packs: Mapping[str, PackFiles], *, today: str) -> dict[str, Pa
             raise SupportableError(f"the pack `{name}` has the revision {revision}, which is after today ({today})", None, hint)
     # One pack may use a value that another defines. Vocabulary errors are reported below, with their pack.
     with suppress(PackError):
-        add_stored(*(_parts(name, files) for name, files in packs.items()))
+        add_stored(*(_files_to_parse(name, files) for name, files in packs.items()))
     return {name: _validated(name, files) for name, files in packs.items()}
 
 
@@ -115,7 +126,8 @@ def packs_in(source: Path) -> dict[str, dict[str, bytes]]:
             unread[PurePosixPath(entry.name)] = entry.reason
     places = sorted(path.parent for path in members if path.name == "pack.yaml")
     # The program's source archive also contains test packs.
-    places = [place for place in places if place.parent.name == "packs"] or places
+    in_packs_folder = [place for place in places if place.parent.name == "packs"]
+    places = in_packs_folder or places
     if not places:
         why = next((f": {reason}" for reason in unread.values()), "")
         hint = "specify a release of supportable (its .whl), an archive or a folder with packs"
@@ -128,15 +140,16 @@ def packs_in(source: Path) -> dict[str, dict[str, bytes]]:
         if damaged is not None:
             raise SupportableError(f"a part of the pack `{place.name}` could not be read: {damaged}", None, "fetch the file again")
         parts = {path.relative_to(place): data for path, data in members.items() if place in path.parents}
-        found[place.name] = {str(path): data for path, data in sorted(parts.items()) if any(_matches(path, part) for part in _PARTS)}
+        found[place.name] = {str(path): data for path, data in sorted(parts.items()) if _is_pack_file(path)}
     return found
 
 
-def _matches(path: PurePosixPath, pattern: str) -> bool:
-    return len(path.parts) == pattern.count("/") + 1 and path.match(pattern)
+def _is_pack_file(path: PurePosixPath) -> bool:
+    # `match` compares from the right, so the depth is checked too.
+    return any(len(path.parts) == pattern.count("/") + 1 and path.match(pattern) for pattern in _PARTS)
 
 
-def _parts(name: str, files: PackFiles) -> Files:
+def _files_to_parse(name: str, files: PackFiles) -> Files:
     return [(f"{name}/{part}", data) for part, data in files.items() if part != "upkeep.yaml"]
 
 
@@ -144,22 +157,23 @@ def _validated(name: str, files: PackFiles) -> Pack:
     """Return a parsed pack, or raise a one-line error if it does not load or fails its examples."""
     problems: Sequence[ErrorDetail]
     try:
-        pack = parse_files(_parts(name, files), name)
+        pack = parse_files(_files_to_parse(name, files), name)
         problems = run_examples(pack).problems
     except PackError as error:
         problems = error.problems
     if not problems:
         return pack
     # Skip the general notice about a newer revision, and report the specific problem.
-    reported = [problem for problem in problems if problem not in newer_than_shipped(_parts(name, files), name)]
-    unknown = [problem for problem in reported if problem.hint != STALE_EXAMPLE]
-    if unknown:
+    reported = [problem for problem in problems if problem not in newer_than_shipped(_files_to_parse(name, files), name)]
+    load_problems = [problem for problem in reported if problem.hint != STALE_EXAMPLE]
+    if load_problems:
         what = f"this version of supportable cannot load the pack `{name}`"
         hint = "install a newer version of supportable, which includes newer packs"
     else:
         what = f"the pack `{name}` fails its own examples"
         hint = f"{STALE_EXAMPLE}, or contact the pack's author; `supportable policy lint FOLDER` lists all problems"
-    first, more = (unknown or reported)[0], f" (and {len(reported) - 1} more)" if len(reported) > 1 else ""
+    first = (load_problems or reported)[0]
+    more = f" (and {len(reported) - 1} more)" if len(reported) > 1 else ""
     raise SupportableError(f"{what}: {first.message}{more}", first.place or Place(name), f"{hint}; nothing was changed")
 
 

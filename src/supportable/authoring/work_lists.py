@@ -1,6 +1,9 @@
-"""Loads the maintenance files that accompany the packs: sentence lists, cases of documents, typical systems and scopes.
+"""Loads the files that help to maintain the packs. They are optional and do not affect a pack's meaning.
 
-They are optional and do not affect a pack's meaning.
+- `sentences/DOCUMENT.txt` in a pack: the work list, with the sentences that its rules should cover.
+- `cases/DOCUMENT.yaml` in a pack: deployments with the status that the document gives them.
+- `systems.yaml`: common setups with their expected status.
+- `scope.yaml`: what the built-in packs cover, by product.
 """
 
 from __future__ import annotations
