@@ -1,7 +1,11 @@
 """Stores accepted risks, and finds the systems whose problems are all accepted.
 
-An acceptance names a problem by its text without the names of nodes. It is compared with the current answers whenever it is read, so
-nothing has to be updated when a problem changes, a system gets another owner or the date passes. Only our own rewording is followed.
+An *acceptance* is somebody's decision to live with a problem until a day, on one system or on all that have it. It names the problem by
+its text without the names of nodes. It is compared with the current answers whenever it is read, so nothing has to be updated when a
+problem changes, a system gets another owner or the date passes. Only when a policy rewords a problem does `follow_wording` update it.
+
+The queries use these tables (see `answers.py`): `k` acceptances; `a` answers, each shared by many systems; `p` the problems of an answer,
+in answer_terms; and `s`, which is one system, or in answer_owners all systems with one owner and answer.
 """
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
@@ -39,6 +43,7 @@ class Acceptance(NamedTuple):
 
 _COLUMNS = ", ".join(f"k.{name}" for name in Acceptance._fields)
 _PROBLEMS = f"p.tenant = a.tenant AND p.answer = a.id AND p.kind = '{RISK}' AND p.day = ''"
+"""`p` is a problem of the answer `a`."""
 _COVERS = "k.tenant = p.tenant AND k.problem = p.term AND k.system IN ('', {system}) AND k.owner IN ('', s.owner)"
 """The acceptance `k` is about the problem `p` of the system `s`."""
 _NOT_WORSE = f"(k.status = '{NOT_SUPPORTED}' OR a.status != '{NOT_SUPPORTED}')"
@@ -46,7 +51,10 @@ _NOT_WORSE = f"(k.status = '{NOT_SUPPORTED}' OR a.status != '{NOT_SUPPORTED}')"
 
 
 def _all_accepted(system: str) -> tuple[str, str, str]:
-    """Return the condition that the system `s` with the answer `a` has problems and all are accepted today, followed by its values."""
+    """Return the condition that the system `s` with the answer `a` has problems and all are accepted today, followed by its values.
+
+    `system` is SQL: `s.id` also counts the system's own acceptances, and `''` only those for all systems.
+    """
     covers = f"{_COVERS.format(system=system)} AND k.until >= ?"
     some = f"SELECT 1 FROM answer_terms p CROSS JOIN acceptances k WHERE {_PROBLEMS} AND {covers} AND {_NOT_WORSE}"
     others = f"SELECT 1 FROM answer_terms p WHERE {_PROBLEMS} AND NOT EXISTS (SELECT 1 FROM acceptances k WHERE {covers})"
@@ -77,11 +85,12 @@ def is_accepted(tenant: str) -> tuple[str, ...]:
 
     Its subquery does not depend on `s`, so it runs once, however many systems are tested.
     """
-    (together, *first), (singly, *second) = _accepted_together(tenant), _accepted_singly(tenant)
+    together, *together_values = _accepted_together(tenant)
+    singly, *singly_values = _accepted_singly(tenant)
     members = f"""SELECT m.id FROM (SELECT DISTINCT s.tenant, s.owner, s.answer FROM {together}) whole CROSS JOIN systems m
         WHERE m.tenant = whole.tenant AND m.owner = whole.owner AND m.answer = whole.answer"""
     # The concatenation keeps SQLite from looking up all these ids again for each answer.
-    return f"s.id || '' IN ({members} UNION ALL SELECT s.id FROM {singly})", *first, *second
+    return f"s.id || '' IN ({members} UNION ALL SELECT s.id FROM {singly})", *together_values, *singly_values
 
 
 def any_accepted(database: Database, tenant: str) -> bool:
@@ -93,12 +102,15 @@ def accepted_until(database: Database, tenant: str, ids: Sequence[str]) -> dict[
     """Return, for those of some systems whose problems are all accepted, the last day on which that holds."""
     last_days: dict[str, str] = {}
     condition, *values = _all_accepted("s.id")
-    for start in range(0, len(ids) if any_accepted(database, tenant) else 0, _IDS_AT_ONCE):
+    if not any_accepted(database, tenant):
+        return {}
+    for start in range(0, len(ids), _IDS_AT_ONCE):
         part = ids[start : start + _IDS_AT_ONCE]
         query = f"""
             SELECT s.id, max(k.until) FROM systems s CROSS JOIN answers a CROSS JOIN answer_terms p CROSS JOIN acceptances k
             WHERE s.tenant = ? AND s.id IN ({", ".join("?" * len(part))}) AND a.tenant = s.tenant AND a.id = s.answer AND {condition}
             AND {_PROBLEMS} AND {_COVERS.format(system="s.id")} GROUP BY s.id, p.term"""
+        # Each problem is accepted until its latest acceptance ends, and the system until the first of these days.
         for system, until in database.rows(query, tenant, *part, *values):
             last_days[system] = min(until, last_days.get(system, until))
     return last_days
@@ -108,14 +120,19 @@ def accepted_counts(database: Database, tenant: str, owners: Sequence[str] | Non
     """Return how many listed systems have only accepted problems, by owner and answer id. Systems are not read one by one."""
     if not any_accepted(database, tenant):
         return {}
-    (together, *first), (singly, *second) = _accepted_together(tenant), _accepted_singly(tenant)
+    together, *together_values = _accepted_together(tenant)
+    singly, *singly_values = _accepted_singly(tenant)
     is_listed = "NOT EXISTS (SELECT 1 FROM joined_systems j WHERE j.tenant = s.tenant AND j.system = s.id)"
-    # Where both have an answer, the later count is of all its systems, and replaces the other.
+    # If both queries return an owner and answer, the second has counted all their systems, so it replaces the first.
     rows = (
-        *database.rows(f"SELECT s.owner, a.id, count(*) FROM {singly} AND {is_listed} GROUP BY 1, 2", *second),
-        *database.rows(f"SELECT s.owner, a.id, s.systems - s.kept FROM {together} AND s.systems > s.kept", *first),
+        *database.rows(f"SELECT s.owner, a.id, count(*) FROM {singly} AND {is_listed} GROUP BY 1, 2", *singly_values),
+        *database.rows(f"SELECT s.owner, a.id, s.systems - s.kept FROM {together} AND s.systems > s.kept", *together_values),
     )
-    return {(owner, answer): systems for owner, answer, systems in rows if owners is None or owner in owners}
+    counts = {}
+    for owner, answer, systems in rows:
+        if owners is None or owner in owners:
+            counts[owner, answer] = systems
+    return counts
 
 
 def listed(database: Database, tenant: str) -> list[Acceptance]:
@@ -176,7 +193,7 @@ def remove(database: Database, tenant: str, acceptance: str) -> None:
 
 
 def take_ended(database: Database, tenant: str) -> list[Acceptance]:
-    """Return the acceptances whose last day has passed, each only once; in the caller's transaction."""
+    """Return the acceptances whose last day has passed, and mark them so that they are returned only once. The caller commits."""
     where, values = "tenant = ? AND until < ? AND end_announced = 0", (tenant, clock.today())
     ended = [Acceptance(*row) for row in database.rows(f"SELECT {_COLUMNS} FROM acceptances k WHERE {where} ORDER BY id", *values)]
     if ended:

@@ -1,11 +1,16 @@
-"""Writes the current answer of every system, and records what changed. The queries are in `selection.py`.
+"""Stores whether each system is supported, after it was judged. The queries are in `selection.py`.
 
-A *source* is a fleet or a stored deployment. It has *systems*, and records the date and policies by which they were judged. Systems of one
-source with the same summary share a row of *answers*, which holds their number; *answer_owners* holds it for each owner, and *answer_terms*
-has the values that filters search for. So the cost of a count depends on the number of different answers, not of systems.
+A *source* is a fleet (an uploaded inventory, with one system a row) or a saved deployment (one system). Its *basis* is what its answers
+were computed from: the facts, the mapping of columns, the date and the policies. A *summary* is the part of an answer that lists show.
 
-Answer ids sort in the order of lists: the worst status first, then by the next end of support. Beside each count, the column `kept` is the
-number of those systems that are joined into a deployment (`joined.py`).
+    sources        the basis of each source, and the date on which it is `due` to be judged again
+    answers        each different summary of a source, with the number of systems that have it
+    answer_owners  that number for each owner
+    answer_terms   the values of an answer that filters search for, such as its products
+    systems        the name and owner of each system, and the id of its answer
+
+So 1,000 equal rows of a fleet share one row of `answers`, and a count need not read the systems. Beside each count, the column `kept` is
+the number of those systems that are joined into a deployment, which lists show in their place (`joined.py`).
 """
 
 from __future__ import annotations
@@ -13,31 +18,34 @@ from __future__ import annotations
 import re
 import time
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import cache
+from collections.abc import Iterable, Mapping, Sequence
 from hashlib import sha256
 from typing import NamedTuple
 
-from supportable.fleet.answers_compared import KINDS
-from supportable.serve import clock
 from supportable.serve.identifying.identity import Identity, identity_from_json, identity_to_json
-from supportable.serve.notify import causes, events, removals, settling
-from supportable.serve.notify.answer_changes import Transition, moved_date_change
+from supportable.serve.notify import events, settling
 from supportable.serve.notify.reminders import record_reminders
 from supportable.serve.storage import acceptances, joined
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.differences import (
+    StoredSystem,
+    SystemsById,
+    has_come_to_end_soon,
+    list_differences,
+    list_removals,
+    list_transitions,
+    record_changes,
+)
 from supportable.serve.storage.folder import LOCAL
 from supportable.serve.storage.names import NAME_MAX, Named, index_names
 from supportable.serve.storage.sources import Basis, Notes, Source, basis_of
 from supportable.serve.storage.summaries import (
     STATUSES,
     Summary,
-    change_of,
     list_reworded,
     summary_from_json,
     summary_to_json,
     term,
-    under_later_policy,
 )
 
 NO_OWNER = "(none)"
@@ -45,7 +53,7 @@ NO_OWNER = "(none)"
 
 
 class JudgedSystem(NamedTuple):
-    """A system of a source. `answer` is the index of its summary; `facts` is a fleet's row as JSON, and empty for a deployment."""
+    """A system to store. `answer` is its index in the list of summaries; `facts` is a fleet's row as JSON, and empty for a deployment."""
 
     key: str
     name: str
@@ -56,36 +64,17 @@ class JudgedSystem(NamedTuple):
 
 
 class StoreOptions(NamedTuple):
-    """`due` is the first date on which the answers can change. `notify` records events. Sources judged in one pass share a `run`."""
+    """`due` is the first date on which the answers can change. With `notify`, changes are also queued for mail and webhooks.
+
+    `run` is set in a pass over many sources, so that the record of changes lists them together.
+    """
 
     due: str = ""
     notify: bool = False
     run: str = ""
 
 
-class _Row(NamedTuple):
-    answer: str
-    name: str
-    owner: str
-    facts: str
-    names: str
-
-
-class _Step(NamedTuple):
-    """A system whose answer or group differs: `was` is `None` if it is new, `now` if it is gone. `change` is the result of `change_of`."""
-
-    system: str
-    row: _Row
-    earlier_owner: str
-    was: Summary | None
-    now: Summary | None
-    cause: str
-    change: tuple[str, str] | None
-
-
-_Rows = Mapping[str, _Row]
 _DEFAULT_OPTIONS = StoreOptions()
-_NO_ROW = _Row("", "", "", "", "")
 
 
 def new_run() -> str:
@@ -99,15 +88,22 @@ def listed_owner(owner: str) -> str:
 
 
 def system_id(source: Source, key: str) -> str:
-    """Return the id of a system, which is stable for as long as its key is."""
+    """Return the id of a system, which is stable for as long as its key is. The key of a deployment's only system is empty."""
     return sha256(ascii((source.id, key)).encode()).hexdigest()[:20]
 
 
 def _answer_id(source: Source, summary: Summary) -> str:
-    end = summary.endings[0].day.replace("-", "") if summary.endings else "99999999"
-    name = (summary.product or summary.system).lower()
-    product = "".join(re.sub(other, "", name)[:4].ljust(4, "0") for other in ("[^a-z]", "[^0-9]"))
-    return f"{list(STATUSES).index(summary.status)}{end}{product}{sha256(ascii((source.id, summary)).encode()).hexdigest()[:16]}"
+    """Return an id that sorts in the order of lists: the worst status first, then by the next end of support, then by product.
+
+    `groups.py` and an index read the first two parts by their position: one digit, and then eight.
+    """
+    status_rank = list(STATUSES).index(summary.status)
+    next_end = summary.endings[0].day.replace("-", "") if summary.endings else "99999999"
+    product = (summary.product or summary.system).lower()
+    letters = re.sub("[^a-z]", "", product)[:4].ljust(4, "0")
+    digits = re.sub("[^0-9]", "", product)[:4].ljust(4, "0")
+    digest = sha256(ascii((source.id, summary)).encode()).hexdigest()[:16]
+    return f"{status_rank}{next_end}{letters}{digits}{digest}"
 
 
 def store_answers(
@@ -120,67 +116,88 @@ def store_answers(
     how: StoreOptions = _DEFAULT_OPTIONS,
 ) -> None:
     """Replace the systems of a source, in the caller's transaction. Only rows that differ are written."""
-    tenant, ids = source.tenant, [_answer_id(source, summary) for summary in summaries]
+    tenant = source.tenant
+    answer_ids = [_answer_id(source, summary) for summary in summaries]
     new = {
-        system_id(source, key): _Row(ids[answer], name, listed_owner(owner), facts, identity_to_json(identity))
+        system_id(source, key): StoredSystem(answer_ids[answer], name, listed_owner(owner), facts, identity_to_json(identity))
         for key, name, owner, answer, facts, identity in systems
     }
-    used = {row.answer for row in new.values()}
-    answers = {name: summary for name, summary in zip(ids, summaries, strict=True) if name in used}
-    due = _advance_due(how.due, answers.values(), basis.day)
+    used_ids = {row.answer for row in new.values()}
+    new_answers = {answer: summary for answer, summary in zip(answer_ids, summaries, strict=True) if answer in used_ids}
+    due = _advance_due(how.due, new_answers.values(), basis.day)
+
     database.begin()
-    before = basis_of(database, source)
+    old_basis = basis_of(database, source)
+    _store_source(database, source, basis, notes, due)
+    old_answers, old = _load_answers(database, source), _load_systems(database, source)
+    if source.deployment:
+        acceptances.take_over(database, tenant, system_id(source, ""), deployment=source.deployment)
+    if old == new:
+        if old_basis is None:
+            return
+        if not any(has_come_to_end_soon(summary, old_basis.day, basis.day) for summary in new_answers.values()):
+            return
+
+    # Systems refer to answers, so new answers are added first and old ones are deleted last.
+    _add_answers(database, source, {answer: summary for answer, summary in new_answers.items() if answer not in old_answers})
+    _store_systems(database, source, old, new)
+    _store_counts(database, tenant, old.values(), new.values())
+    unused = ((tenant, answer) for answer in old_answers if answer not in new_answers)
+    database.write_each("DELETE FROM answers WHERE tenant = ? AND id = ?", unused)
+    if source.fleet or joined.of_system(database, tenant, system_id(source, "")):
+        joined.count_hidden(database, tenant)
+
+    run = how.run or new_run()
+    differences = list_differences(old_basis, basis, old=old, new=new, summaries=old_answers | new_answers)
+    has_same_facts = False
+    if old_basis:
+        record_changes(database, source, run, differences)
+        has_same_facts = (old_basis.facts, old_basis.mapping) == (basis.facts, basis.mapping)
+        if has_same_facts and old_basis.policy != basis.policy:
+            # An accepted risk names its problem by its text, which a policy may reword.
+            # The summaries in `differences` would not do here: they no longer show whether a date has moved.
+            pairs = {(old[system].answer, row.answer) for system, row in new.items() if system in old}
+            reworded = {texts for was, now in pairs for texts in list_reworded(old_answers[was], new_answers[now])}
+            acceptances.follow_wording(database, tenant, sorted(reworded))
+    if how.notify and tenant == LOCAL:
+        # The events of a daily pass are held until it ends, so that the whole pass makes one message.
+        stage = events.HELD if how.run or has_same_facts else events.READY
+        recorded_run = run if old_basis else ""
+        settling.announce(database, source, list(list_transitions(database, source, recorded_run, differences, basis.day)), stage)
+        events.record(database, list(list_removals(database, source, differences)), stage)
+        record_reminders(database, basis.day, stage, source.id)
+
+
+def _store_source(database: Database, source: Source, basis: Basis, notes: Notes, due: str) -> None:
     database.write(
         """INSERT INTO sources (tenant, id, fleet, deployment, facts, mapping, day, policy, notes, due)
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, id) DO UPDATE SET due = excluded.due,
         facts = excluded.facts, mapping = excluded.mapping, day = excluded.day, policy = excluded.policy, notes = excluded.notes""",
-        *(tenant, source.id, source.fleet or None, source.deployment or None, *basis, notes.stored, due),
+        *(source.tenant, source.id, source.fleet or None, source.deployment or None, *basis, notes.stored, due),
     )
-    rows = database.rows("SELECT id, summary FROM answers WHERE tenant = ? AND source = ?", tenant, source.id)
-    earlier = {name: summary_from_json(text) for name, text in rows}
+
+
+def _load_answers(database: Database, source: Source) -> dict[str, Summary]:
+    rows = database.rows("SELECT id, summary FROM answers WHERE tenant = ? AND source = ?", source.tenant, source.id)
+    return {answer: summary_from_json(text) for answer, text in rows}
+
+
+def _load_systems(database: Database, source: Source) -> SystemsById:
     query = """
         SELECT s.id, s.answer, s.name, s.owner, s.facts, s.names FROM answers a CROSS JOIN systems s
         WHERE a.tenant = ? AND a.source = ? AND s.tenant = a.tenant AND s.answer = a.id"""
-    old = {row[0]: _Row(*row[1:]) for row in database.each(query, tenant, source.id)}
-    if source.deployment:
-        acceptances.take_over(database, tenant, system_id(source, ""), deployment=source.deployment)
-    if old == new and not (before and any(_ends_soon_since(summary, before.day, basis.day) for summary in answers.values())):
-        return
-    _add_answers(database, source, {name: summary for name, summary in answers.items() if name not in earlier})
-    _store_systems(database, source, old, new)
-    _store_counts(database, tenant, old.values(), new.values())
-    database.write_each("DELETE FROM answers WHERE tenant = ? AND id = ?", ((tenant, name) for name in earlier if name not in answers))
-    if source.fleet or joined.of_system(database, tenant, system_id(source, "")):
-        joined.count_hidden(database, tenant)
-    run, steps = how.run or new_run(), _steps(before, basis, old=old, new=new, summaries=earlier | answers)
-    if before:
-        _record_changes(database, source, run, steps)
-    if before and before.policy != basis.policy and (before.facts, before.mapping) == (basis.facts, basis.mapping):
-        # The steps' own summaries no longer show whether a date has moved.
-        pairs = {(old[system].answer, row.answer) for system, row in new.items() if system in old}
-        reworded = {texts for was, now in pairs for texts in list_reworded(earlier[was], answers[now])}
-        acceptances.follow_wording(database, tenant, sorted(reworded))
-    if how.notify and tenant == LOCAL:
-        is_pass = how.run or (before is not None and (before.facts, before.mapping) == (basis.facts, basis.mapping))
-        stage = events.HELD if is_pass else events.READY
-        settling.announce(database, source, list(_transitions(database, source, run if before else "", steps, basis.day)), stage)
-        events.record(database, list(_removals(database, source, steps)), stage)
-        record_reminders(database, basis.day, stage, source.id)
+    return {row[0]: StoredSystem(*row[1:]) for row in database.each(query, source.tenant, source.id)}
 
 
 def _advance_due(due: str, summaries: Iterable[Summary], day: str) -> str:
-    """Return the date on which a source is judged again. An answer that stays the same can still change its group."""
+    """Return the date on which a source is judged again: `due`, or the earlier day on which an answer moves to "Ends soon"."""
     return min([due, *(summary.find_soon_day(day) for summary in summaries)])
-
-
-def _ends_soon_since(summary: Summary, earlier: str, day: str) -> bool:
-    return summary.find_soon_day(earlier) <= day
 
 
 def confirm_answer(database: Database, source: Source, basis: Basis, summary: Summary, *, owner: str, due: str) -> bool:
     """Move a deployment's answer to a new date and policy if nothing else about it would change; return whether it was moved."""
-    before = basis_of(database, source)
-    if before and _ends_soon_since(summary, before.day, basis.day):
+    old_basis = basis_of(database, source)
+    if old_basis and has_come_to_end_soon(summary, old_basis.day, basis.day):
         return False
     due = _advance_due(due, [summary], basis.day)
     statement = """
@@ -206,8 +223,8 @@ def _add_answers(database: Database, source: Source, answers: Mapping[str, Summa
     database.write_each("INSERT INTO answer_terms VALUES (?, ?, ?, ?, ?)", terms)
 
 
-def _store_systems(database: Database, source: Source, old: _Rows, new: _Rows) -> None:
-    """Write the systems that differ, index their names, and note which of them belong to another system."""
+def _store_systems(database: Database, source: Source, old: SystemsById, new: SystemsById) -> None:
+    """Write the systems that differ, index the names of their nodes, and queue the rows that are the same cluster as another system."""
     tenant = source.tenant
     changed = {system: row for system, row in new.items() if old.get(system) != row}
     database.write_each(
@@ -217,20 +234,26 @@ def _store_systems(database: Database, source: Source, old: _Rows, new: _Rows) -
         ((tenant, system, answer, name, name.casefold()[:NAME_MAX], *more) for system, (answer, name, *more) in changed.items()),
     )
     database.write_each("DELETE FROM systems WHERE tenant = ? AND id = ?", ((tenant, system) for system in old if system not in new))
-    renamed = [
-        Named(system, row.name, row.owner, source.fleet, source.deployment, identity_from_json(row.names))
-        for system, row in changed.items()
-        if system not in old or (old[system].owner, old[system].names) != (row.owner, row.names)
-    ]
-    # A system of an earlier schema has no names yet. Its duplicates are offered, because people have worked with each of them.
-    joined.queue_matches(database, tenant, [system for system in renamed if system.id not in old or old[system.id].names])
-    replaced = [system.id for system in renamed if system.id in old]
-    index_names(database, tenant, {system.id: system.identity for system in renamed}, replaced=replaced)
+
+    to_index = []
+    for system, row in changed.items():
+        if system not in old or (old[system].owner, old[system].names) != (row.owner, row.names):
+            to_index.append(Named(system, row.name, row.owner, source.fleet, source.deployment, identity_from_json(row.names)))
+    to_match = []
+    for named in to_index:
+        # A system that an earlier schema stored has no names yet. It is not joined with its duplicates unasked, because people have
+        # worked with each of them.
+        if named.id not in old or old[named.id].names:
+            to_match.append(named)
+    joined.queue_matches(database, tenant, to_match)
+    replaced = [system.id for system in to_index if system.id in old]
+    index_names(database, tenant, {system.id: system.identity for system in to_index}, replaced=replaced)
 
 
-def _store_counts(database: Database, tenant: str, old: Iterable[_Row], new: Iterable[_Row]) -> None:
+def _store_counts(database: Database, tenant: str, old: Iterable[StoredSystem], new: Iterable[StoredSystem]) -> None:
     """Write how many systems have each answer, in total and by owner."""
-    before, after = (Counter((row.owner, row.answer) for row in rows) for rows in (old, new))
+    before = Counter((row.owner, row.answer) for row in old)
+    after = Counter((row.owner, row.answer) for row in new)
     database.write_each(
         "INSERT INTO answer_owners VALUES (?, ?, ?, ?, 0) ON CONFLICT (tenant, owner, answer) DO UPDATE SET systems = excluded.systems",
         ((tenant, *pair, count) for pair, count in after.items() if before[pair] != count),
@@ -242,68 +265,3 @@ def _store_counts(database: Database, tenant: str, old: Iterable[_Row], new: Ite
         totals[answer] += count
     changed = ((count, tenant, answer, count) for answer, count in totals.items())
     database.write_each("UPDATE answers SET systems = ? WHERE tenant = ? AND id = ? AND systems != ?", changed)
-
-
-def _steps(before: Basis | None, after: Basis, *, old: _Rows, new: _Rows, summaries: Mapping[str, Summary]) -> list[_Step]:
-    """Return the systems that arrived, left, or have another answer or group."""
-    days = (before.day if before else after.day, after.day)
-    soon_by_date = {name for name, summary in summaries.items() if _ends_soon_since(summary, *days)}
-
-    @cache
-    def compared(old_answer: str, new_answer: str, same_row: bool) -> tuple[Summary | None, Summary | None, str, tuple[str, str] | None]:
-        was, now = summaries.get(old_answer), summaries.get(new_answer)
-        if old_answer == new_answer:
-            return was, now, causes.DAY, change_of(was, now, days)
-        cause = causes.cause_of(before, after, was, now, same_row=same_row) if before else causes.FACTS
-        if was and now and before and before.policy != after.policy and cause in (causes.POLICY, causes.DAY):
-            was = under_later_policy(was, now)
-        change = change_of(was, now, days)
-        if change is None and was and now and cause == causes.POLICY:
-            change = moved_date_change(was, now)
-        return was, now, cause, change
-
-    steps = []
-    for system, row in {**old, **new}.items():
-        earlier, later = old.get(system, _NO_ROW), new.get(system, _NO_ROW)
-        if earlier.answer != later.answer or later.answer in soon_by_date:
-            same_row = bool(row.facts) and earlier.facts == later.facts
-            steps.append(_Step(system, row, earlier.owner or row.owner, *compared(earlier.answer, later.answer, same_row)))
-    return steps
-
-
-def _record_changes(database: Database, source: Source, run: str, steps: Iterable[_Step]) -> None:
-    """Record every answer that changed. Nothing else writes these rows, and this runs in the transaction of the change."""
-    at, rows = clock.now(), []
-    for system, row, _, was, now, cause, change in steps:
-        if change is not None:
-            kind, why = change
-            change_id = f"{run}{KINDS.index(kind)}{row.name.casefold()[:40]} {system}"
-            statuses = (was.status if was else "", now.status if now else "")
-            rows.append(
-                (source.tenant, change_id, run, at, source.id, source.fleet, system, row.name, row.owner, kind, cause, why, *statuses)
-            )
-    if rows:
-        database.write_each("INSERT INTO changes VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", rows)
-
-
-def _transitions(database: Database, source: Source, run: str, steps: Sequence[_Step], day: str) -> Iterator[Transition]:
-    """Yield the steps of the systems that are still there."""
-    described = {cause: causes.described(database, source, cause) for cause in {step.cause for step in steps}}
-    for system, row, earlier_owner, was, now, cause, _ in steps:
-        if now is not None:
-            yield Transition(system, row.name, source.deployment, was, now, earlier_owner, row.owner, (described[cause],), run, day)
-
-
-def _removals(database: Database, source: Source, steps: Sequence[_Step]) -> Iterator[events.Event]:
-    """Yield an event for each listed row that left with a problem, unless its nodes arrived under another name."""
-
-    def machines(row: _Row) -> set[tuple[str, str]]:
-        return {(row.owner, node) for node in identity_from_json(row.names).nodes}
-
-    gone = [(step, step.was) for step in steps if step.now is None and step.was and step.was.problems]
-    arrived = {machine for step in steps if gone and step.was is None for machine in machines(step.row)}
-    for step, last in gone:
-        own = machines(step.row)
-        is_renamed = bool(own) and own <= arrived
-        if not (is_renamed or joined.of_system(database, source.tenant, step.system)):
-            yield removals.removal_event(step.row.name, step.row.owner, last, causes.described(database, source, step.cause).words)

@@ -1,4 +1,4 @@
-"""Checks, backs up, restores and moves the data of a console.
+"""Checks, backs up, restores and moves the data of a console (the web server): its own database, and the store of support cases.
 
 A backup is a zip of two SQLite files, whichever database it came from, so it can be checked without a server and restored into either.
 A revoked token must not come back with it, so it holds no keys, except the digests of enrolled nodes' tokens: those can only report.
@@ -29,7 +29,7 @@ from supportable.serve.storage.database import Database, open_database, open_url
 from supportable.serve.storage.folder import CASES, DATABASE, LOCAL, STORE_IN_POSTGRESQL, Folder, locked_folder
 
 NOT_BACKED_UP = ("keys", "replies")
-"""The tables that hold secrets or their digests. Only rows that have a `node` are kept."""
+"""The tables that hold secrets or their digests. A backup keeps only the rows that have a `node`: the tokens of enrolled nodes."""
 
 
 class Contents(NamedTuple):
@@ -60,12 +60,14 @@ def with_last_store(folder: Folder) -> Folder:
 
 
 def check_folder(folder: Folder) -> Contents:
-    """Check the database, the digest of every reading and export, and the hash chain of every case; raise with all problems."""
+    """Check the database, the digests of all stored facts and exports, and the hash chain of every case; raise with all problems."""
     schema = require_console(folder)
     with open_database(folder.database) as database:
-        damage = [] if folder.url else [f"{DATABASE}: {row[0]}" for row in database.rows("PRAGMA integrity_check") if row[0] != "ok"]
-        damage += _changed_contents(database, "readings", ("deployment", "number"), "known")
-        damage += _changed_contents(database, "fleet_files", ("fleet", "role"), "data")
+        damage: list[str] = []
+        if not folder.url:
+            damage += [f"{DATABASE}: {row[0]}" for row in database.rows("PRAGMA integrity_check") if row[0] != "ok"]
+        damage += _find_digest_mismatches(database, "readings", ("deployment", "number"), "known")
+        damage += _find_digest_mismatches(database, "fleet_files", ("fleet", "role"), "data")
         deployments, fleets = database.rows("SELECT (SELECT count(*) FROM deployments), (SELECT count(*) FROM fleets)")[0]
     with closing(open_store(folder.cases_of(LOCAL))) as store:
         cases = [row.case for row in store.cases()]
@@ -75,7 +77,7 @@ def check_folder(folder: Folder) -> Contents:
     return Contents(schema=schema, deployments=deployments, fleets=fleets, cases=len(cases))
 
 
-def _changed_contents(database: Database, table: str, key: tuple[str, str], column: str) -> Iterator[str]:
+def _find_digest_mismatches(database: Database, table: str, key: tuple[str, str], column: str) -> Iterator[str]:
     """Yield a message for each row that does not match its digest. Rows are read one by one, to limit memory and SQLite's locks."""
     owner, part = key
     query = f"SELECT digest, {column} FROM {table} WHERE tenant = ? AND {owner} = ? AND {part} = ?"  # noqa: S608 - our own names
@@ -122,7 +124,8 @@ def save_backup(folder: Folder, target: Path, *, replace: bool = False) -> Conte
 
 
 @contextmanager
-def _unpacked(backup: Path, below: Path | None) -> Iterator[Folder]:
+def _unpack(backup: Path, below: Path | None) -> Iterator[Folder]:
+    """Unpack a backup into a temporary folder, which is created in `below` or else in the system's default place."""
     with _temporary_folder(below) as folder:
         try:
             with zipfile.ZipFile(backup) as archive:
@@ -140,7 +143,7 @@ def _unpacked(backup: Path, below: Path | None) -> Iterator[Folder]:
 
 def check_backup(backup: Path) -> Contents:
     """Check a backup as `check_folder` checks live data."""
-    with _unpacked(backup, None) as unpacked:
+    with _unpack(backup, None) as unpacked:
         return check_folder(unpacked)
 
 
@@ -149,15 +152,16 @@ def restore_backup(backup: Path, folder: Folder) -> Contents:
     if folder.url:
         with open_url(folder.url) as target:
             require_empty(target, with_cases=True)
-        with _unpacked(backup, None) as unpacked:
+        with _unpack(backup, None) as unpacked:
             contents = check_folder(unpacked)
             load_snapshot(unpacked.path, folder.url)
         return contents
     with locked_folder(folder):
-        if existing := [name for name in (DATABASE, CASES) if (folder.path / name).exists()]:
+        existing = [name for name in (DATABASE, CASES) if (folder.path / name).exists()]
+        if existing:
             hint = "move the data away, or specify a new folder with `--data`; nothing was changed"
             raise UsageError(f"`{folder.path}` already has {' and '.join(existing)}", None, hint)
-        with _unpacked(backup, folder.path) as unpacked:
+        with _unpack(backup, folder.path) as unpacked:
             contents = check_folder(unpacked)
             for name in (CASES, DATABASE):
                 (unpacked.path / name).replace(folder.path / name)

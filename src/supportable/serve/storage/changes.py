@@ -1,7 +1,10 @@
-"""Reads the record of changes, which `answers.py` writes.
+"""Reads the record of changes: which system's answer became worse, open or better, or is new or gone. `differences.py` writes it.
 
-A *run* is one judging of a source, or one pass over many deployments, that changed answers. Only these parts of a selection apply here,
-because a system that was removed has no others: tenant, owners, fleet, every_row, ids, change and run.
+A *run* is one judging of a fleet or deployment, or one pass over many deployments, that changed answers. The id of a change begins with
+the id of its run, which is digits that count down. So sorting by id lists the newest run first.
+
+Only these fields of a `Selection` (a filter for systems) apply here, because a system that was removed has no others: tenant, owners,
+fleet, every_row, ids, change and run.
 """
 
 # ruff: noqa: S608 - statements are built from constant parts; values are always bound
@@ -16,8 +19,9 @@ from supportable.serve.storage.selection import Selection, Where
 
 
 class Change(NamedTuple):
-    """`kind` is one of `KINDS`, and `cause` is facts, mapping, policy or day. A status is empty if the system did not exist at that
-    time.
+    """One system's change. `kind` is one of `KINDS`, and `cause` is the input that changed: facts, mapping, policy or day.
+
+    A status is empty if the system did not exist at that time.
     """
 
     id: str
@@ -48,13 +52,17 @@ def _where(chosen: Selection) -> Where:
     return where.equal(c_fleet=chosen.fleet, c_kind=chosen.change, c_run=chosen.run).without_saved_rows("c.system", chosen)
 
 
+def _end_of_run(run: str) -> str:
+    """Return a text that sorts after the ids of a run's changes, and before those of older runs: a colon sorts after all digits."""
+    return f"{run}:"
+
+
 def changes(database: Database, chosen: Selection, *, after: str = "", limit: int) -> list[Change]:
     """Return the changes that follow an id: the newest run first, and within a run the worst change first."""
     where = _where(chosen)
-    # An id begins with its run.
     where.add("c.id > ?", max(after, chosen.run))
     if chosen.run:
-        where.add("c.id < ?", f"{chosen.run}:")
+        where.add("c.id < ?", _end_of_run(chosen.run))
     columns = ", ".join(f"c.{name}" for name in Change._fields[:-1])
     there = "EXISTS (SELECT 1 FROM systems s WHERE s.tenant = c.tenant AND s.id = c.system)"
     query = f"SELECT {columns}, {there} FROM changes c WHERE {where} ORDER BY c.id LIMIT ?"
@@ -64,10 +72,15 @@ def changes(database: Database, chosen: Selection, *, after: str = "", limit: in
 def runs(database: Database, chosen: Selection, *, limit: int) -> list[Run]:
     """Return the newest runs."""
     newest: list[Run] = []
-    while len(newest) < limit and (first := changes(database, chosen, after=f"{newest[-1].first.run}:" if newest else "", limit=1)):
-        where = _where(chosen._replace(run=first[0].run))
-        counts = {
-            row[0]: row[1] for row in database.rows(f"SELECT c.kind, count(*) FROM changes c WHERE {where} GROUP BY 1", *where.values)
-        }
-        newest.append(Run(first[0], {kind: counts[kind] for kind in KINDS if kind in counts}))
+    after = ""
+    while len(newest) < limit:
+        following = changes(database, chosen, after=after, limit=1)
+        if not following:
+            break
+        worst = following[0]
+        where = _where(chosen._replace(run=worst.run))
+        rows = database.rows(f"SELECT c.kind, count(*) FROM changes c WHERE {where} GROUP BY 1", *where.values)
+        counts = {row[0]: row[1] for row in rows}
+        newest.append(Run(worst, {kind: counts[kind] for kind in KINDS if kind in counts}))
+        after = _end_of_run(worst.run)
     return newest

@@ -1,7 +1,15 @@
-"""When and on which machines the evidence of a saved deployment was collected.
+"""Stores when and on which machines the evidence of a saved deployment was collected, as parts of the JSON of `knowledge.py`.
 
-The date of an upload is stored with its facts. That of a node's report is not, because a report that changes no fact adds no reading.
-What to do about failed items is stored for both, because it qualifies the answer.
+A `Collected` record describes one bundle or support archive. It is either an *upload*, which a person sent, or *live*: a report that a
+node sent itself. The records are stored in four parts, each with a function that writes it and one that reads it back:
+
+    dates_to_store      stored_dates     the date, and the *remedies*: what to do about items that the collector failed to get
+    losses_to_store     stored_losses    the *losses*: archives that could not be read to their end
+    set_aside_to_store  with_set_aside   the uploads that do not count in full, such as one that a newer upload replaced
+    machines_to_store   with_machines    host name, node id and addresses, which tell the nodes apart
+
+The date of a live report is not stored with the facts, because a report that changes no fact adds no step to the deployment's history.
+`dates_of_reports` reads it from the table of reports.
 """
 
 from __future__ import annotations
@@ -19,7 +27,7 @@ from supportable.facts.item_names import item_key
 from supportable.serve.identifying.citations import is_live, report_folder
 from supportable.serve.storage.database import Database
 
-_OF_MACHINE = ("machine", "host", "cluster", "node_id", "addresses", "configured", "time", "zone")
+_MACHINE_FIELDS = ("machine", "host", "cluster", "node_id", "addresses", "configured", "time", "zone")
 
 
 def dates_to_store(deployment: Deployment) -> list[tuple[str, ...]]:
@@ -31,8 +39,11 @@ def dates_to_store(deployment: Deployment) -> list[tuple[str, ...]]:
 
 def incomplete_reports(deployment: Deployment) -> list[tuple[str, ...]]:
     """Return the reports in which an item failed, as they are stored: without their date."""
-    incomplete = [record for record in deployment.collected if record.remedies and is_live(record.source)]
-    return sorted({(record.machine, record.source.file, "", *record.remedies) for record in incomplete})
+    stored: set[tuple[str, ...]] = set()
+    for record in deployment.collected:
+        if record.remedies and is_live(record.source):
+            stored.add((record.machine, record.source.file, "", *record.remedies))
+    return sorted(stored)
 
 
 def _cited_uploads(deployment: Deployment) -> list[Collected]:
@@ -43,7 +54,8 @@ def _cited_uploads(deployment: Deployment) -> list[Collected]:
     facts = [*deployment.facts.values(), *(fact for node in deployment.nodes for fact in node.facts.values())]
     files = {source.file for fact in facts for source in fact.sources}
     files.update(observation.source.file for observation in deployment.unattributed)
-    return [record for record in uploaded.values() if record.use.is_current and any(map(record.holds, files))]
+    current = [record for record in uploaded.values() if record.use.is_current]
+    return [record for record in current if any(map(record.holds, files))]
 
 
 def stored_dates(stored: Iterable[Sequence[str]]) -> tuple[Collected, ...]:
@@ -64,6 +76,7 @@ def stored_losses(stored: Iterable[Sequence[Any]]) -> tuple[Collected, ...]:
     """Parse what `losses_to_store` returned."""
     records = []
     for machine, file, date, losses in stored:
+        # An entry with more than three values is a failed item, which `stored_configuration_losses` reads.
         of_archives = tuple(Loss(*loss[:3]) for loss in losses if not any(loss[3:]))
         records.append(Collected(machine, Source(file), date=date, losses=of_archives))
     return tuple(records)
@@ -85,6 +98,7 @@ def set_aside_to_store(deployment: Deployment) -> list[tuple[str, ...]]:
     stored: list[tuple[str, ...]] = []
     # The last upload of one name counts.
     for record in {record.folder: record for record in deployment.collected}.values():
+        # Its machine was no member of the cluster when it was read, but is one now.
         has_joined = record.use is ReportUse.OUTSIDE and item_key(NODES, record.machine) in nodes
         if record.use is not ReportUse.WHOLE and not has_joined:
             stored.append((record.machine, record.source.file, record.date, record.kind.name, record.use.value))
@@ -107,7 +121,7 @@ def machines_to_store(deployment: Deployment) -> dict[str, dict[str, object]]:
     stored: dict[str, dict[str, object]] = {}
     for record in _cited_uploads(deployment):
         if record.host:
-            plain = {name: getattr(record, name) for name in _OF_MACHINE}
+            plain = {name: getattr(record, name) for name in _MACHINE_FIELDS}
             stored[record.source.file] = {**plain, "kind": record.kind.name, "belonging": record.belonging.value}
     return dict(sorted(stored.items()))
 

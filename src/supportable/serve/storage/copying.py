@@ -1,4 +1,6 @@
-"""Copies all data of a console into two SQLite files, and from such files into PostgreSQL.
+"""Copies all data of a console (the web server) into a *snapshot*, and from a snapshot into PostgreSQL.
+
+A snapshot is a folder with two SQLite files: the console's own tables, and its support cases.
 
 Backups and moves both go through these files. The tables to copy are read from the SQLite side, so new ones need no entry here.
 """
@@ -33,9 +35,11 @@ def save_snapshot(folder: Folder, target: Path) -> None:
     with ExitStack() as stack:
         console = stack.enter_context(open_session(folder.database))
         address = where if "://" in where else Path(where).expanduser()
-        cases = stack.enter_context(open_session(address)) if isinstance(address, str) or address.exists() else None
+        has_case_store = isinstance(address, str) or address.exists()
+        cases = stack.enter_context(open_session(address)) if has_case_store else None
         with open_database(folder.database) as gate:
-            # The console's tables cannot change between the two snapshots, so both show the moment of the second.
+            # This third connection holds the write lock, so that the console's tables cannot change between the two snapshots.
+            # Both therefore show the moment of the second.
             gate.begin()
             console.snapshot()
             if cases:
@@ -58,6 +62,7 @@ def _tables(file: SqliteSession) -> list[Table]:
 
 
 def _save(source: SqliteSession | PostgresqlSession, copy: SqliteSession, *, schema: str) -> None:
+    """Copy a whole database into a SQLite file. For PostgreSQL, the file must have the tables already; `schema` is as in `Table`."""
     if isinstance(source, SqliteSession):
         source.copy_to(copy)
         return
@@ -78,7 +83,7 @@ def _clear(session: SqliteSession | PostgresqlSession, tables: Sequence[Table]) 
 
 
 def require_empty(target: PostgresqlSession, *, with_cases: bool) -> None:
-    """Refuse a database that has a console, or cases where others would be added."""
+    """Refuse a database that has the data of a console; `with_cases`, also one that has cases."""
     cases = f"{case_postgresql.SCHEMA}.cases"
     has_cases = with_cases and target.has_table(cases) and target.rows(f"SELECT 1 FROM {cases} LIMIT 1")  # noqa: S608 - a constant
     if target.schema() or has_cases:
@@ -106,19 +111,20 @@ def load_snapshot(snapshot: Path, url: str, *, with_cases: bool = True) -> None:
 
 
 def _load(source: SqliteSession, target: PostgresqlSession, *, schema: str) -> None:
+    """Copy each table into PostgreSQL, and check that it reads back the same."""
     for table in _tables(source):
-        there = table._replace(schema=schema)
-        if not target.has_table(there.sql_name):
+        target_table = table._replace(schema=schema)
+        if not target.has_table(target_table.sql_name):
             raise StoreError(f"the table `{table.name}` does not belong to a console", None, "drop it in a copy; nothing was changed")
-        target.load(there, map(storable, source.each(table.query)))
-        if _checksum(map(storable, source.each(table.query))) != _checksum(target.dump(there)):
+        target.load(target_table, map(storable, source.each(table.query)))
+        if _checksum(map(storable, source.each(table.query))) != _checksum(target.dump(target_table)):
             raise StoreError(f"the table `{table.name}` differs after it was copied", None, "nothing was changed; please report this")
 
 
 def _checksum(rows: Iterable[Sequence[object]]) -> int:
     """Return a checksum of rows that does not depend on their order."""
-    return sum(int.from_bytes(sha256(ascii([_short(value) for value in row]).encode()).digest()) for row in rows)
+    return sum(int.from_bytes(sha256(ascii([_digest_if_bytes(value) for value in row]).encode()).digest()) for row in rows)
 
 
-def _short(value: object) -> object:
+def _digest_if_bytes(value: object) -> object:
     return sha256(value).digest() if isinstance(value, bytes) else value

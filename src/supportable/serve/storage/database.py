@@ -1,4 +1,4 @@
-"""The console database, in a SQLite file or in PostgreSQL. Both behave alike: see `Database`.
+"""The database of the console (the web server), in a SQLite file or in PostgreSQL. `open_database` gives a `Database` for either.
 
 Statements are portable SQL with `?` placeholders. Where the two differ, say what you mean: order every list completely, put NULLS FIRST
 or LAST where a sorted column can be NULL, and use `lower()` with LIKE, which ignores case only in SQLite.
@@ -13,7 +13,6 @@ import unicodedata
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from importlib.util import find_spec
-from itertools import chain, count
 from pathlib import Path
 from sqlite3 import Row as Row
 from typing import TYPE_CHECKING, Literal
@@ -28,6 +27,7 @@ if TYPE_CHECKING:
     from supportable.serve.storage.postgresql import PostgresqlSession
 
 BUSY_S = 20
+"""How many seconds a statement waits for a lock."""
 POOLS: dict[str, Pool] = {}
 """The connection pools of a running server, by URL. Commands and workers connect directly."""
 
@@ -129,13 +129,17 @@ class Database:
         self.write("INSERT INTO settings VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value", name, value)
 
     def free_id(self, table: Literal["deployments", "fleets"], tenant: str, *, name: str) -> str:
-        """Return an unused id made from a name; it stays unused until `commit`."""
+        """Return an unused id made from a name: "Café Nord" gives `cafe-nord`, or else `cafe-nord-2`. It stays unused until `commit`."""
         self.begin()
         letters = unicodedata.normalize("NFKD", name.casefold()).encode("ascii", "ignore").decode()
         stem = re.sub(r"[^a-z0-9]+", "-", letters)[:60].strip("-") or table[:-1]
         query = f"SELECT id FROM {table} WHERE tenant = ? AND id >= ? AND id < ?"  # noqa: S608 - one of two names
         taken = {row[0] for row in self.rows(query, tenant, stem, f"{stem}~")}
-        return next(candidate for candidate in chain([stem], (f"{stem}-{number}" for number in count(2))) if candidate not in taken)
+        candidate, number = stem, 1
+        while candidate in taken:
+            number += 1
+            candidate = f"{stem}-{number}"
+        return candidate
 
 
 def open_session(address: Path | str) -> AbstractContextManager[SqliteSession | PostgresqlSession]:
@@ -145,9 +149,11 @@ def open_session(address: Path | str) -> AbstractContextManager[SqliteSession | 
 
 def open_url(url: str) -> AbstractContextManager[PostgresqlSession]:
     """Open a PostgreSQL database at the level below `Database`."""
-    if url not in POOLS and (missing := [name for name in ("psycopg", "psycopg_pool") if find_spec(name) is None]):
-        hint = f"run `{install_command('server')}`"
-        raise StoreError(f"a database in PostgreSQL needs the package `{missing[0]}`", None, hint)
+    if url not in POOLS:
+        missing = [name for name in ("psycopg", "psycopg_pool") if find_spec(name) is None]
+        if missing:
+            hint = f"run `{install_command('server')}`"
+            raise StoreError(f"a database in PostgreSQL needs the package `{missing[0]}`", None, hint)
     from supportable.serve.storage.postgresql import open_postgresql
 
     return open_postgresql(url, BUSY_S, POOLS.get(url))
@@ -191,11 +197,11 @@ def upgrade(address: Path | str) -> Path | None:
             session.migrate(known_schema(session), len(STEPS))
             session.commit()
         return None
-    before = address.with_name(f"{address.stem}.schema-{version}.sqlite") if version else None
-    (before or address).touch(0o600)
+    copy_path = address.with_name(f"{address.stem}.schema-{version}.sqlite") if version else None
+    (copy_path or address).touch(0o600)
     with open_sqlite(address, BUSY_S) as file:
-        if before is not None:
-            with open_sqlite(before, BUSY_S) as copy:
+        if copy_path is not None:
+            with open_sqlite(copy_path, BUSY_S) as copy:
                 file.copy_to(copy)
         file.migrate(version, len(STEPS))
-    return before
+    return copy_path

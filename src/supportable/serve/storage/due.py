@@ -1,4 +1,8 @@
-"""Which stored answers have to be judged again. Those that cannot have changed are moved on to the new date without judging."""
+"""Which stored answers have to be judged again.
+
+Each fleet or deployment has a row in `sources` with the `day` and the `policy` (a digest of all policies) of its answers, and the first
+date on which they can change, `due`. Until that date they are moved on to each new day without judging. An empty `due` means at once.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,15 @@
-"""Hides the secrets that earlier versions copied from an inventory into mappings, samples and the names of systems."""
+"""Hides the secrets that earlier versions copied from an uploaded inventory (a *fleet*), such as the cells of a column "Password".
+
+They can be in three places:
+- in the *mapping*, the YAML that says what each column means, whose comments list sample values (`hide_in_mapping`);
+- in the *profile* of an export: its sample values, proposed mapping and previews of clusters (`hide_in_profile`);
+- in the names of systems, if such a column was the mapping's `key`, which names each row (`hide_stored_names`, `hide_keys`).
+
+Such a name is replaced by a *pseudonym*: `hidden-` and twelve hex digits, computed from the name and a random key of this server.
+
+>>> hide_in_mapping('# Password: "hunter2"') == f"# Password: {SECRET}"
+True
+"""
 
 from __future__ import annotations
 
@@ -18,11 +29,14 @@ from supportable.serve.storage.sources import Source
 
 _HEADER = r'(?P<header>"(?:[^"\\\n]|\\.)*"|[\w.-]+)'
 _SAMPLES = (
+    # Such as `# Password: "hunter2"`
     re.compile(rf'(?m)^(?P<label> *# {_HEADER}(?: \(as [\w.-]+\))?: )"[^\r\n]*'),
+    # Such as `OS: nodes.os.release  # not recognised: "Plan 9"`
     re.compile(rf'(?m)^(?P<label> *{_HEADER}: .*?# not recognised: )"[^\r\n]*'),
 )
 """The comments in which a proposed mapping lists the values of a column."""
 _MACHINE = re.compile(rf"(?m)^ *{_HEADER}: nodes\.name\b")
+"""The column that names the machines, as in `Host: nodes.name`."""
 _KEY = re.compile(rf"(?m)^key: {_HEADER}\s")
 
 
@@ -70,8 +84,10 @@ def hide_stored_names(database: Database) -> None:
         database.begin()
         names = _list_names(database, source)
         if _has_secret_key(mapping) and not samples.isdisjoint(names):
+            # The systems still have secret names.
             names += _list_former_names(database, source)
         elif _has_secret_key(profile["proposed"]):
+            # The proposed mapping may have been in use before, and have left secrets in the record of changes.
             names = _list_names_before_remapping(database, source, samples)
         else:
             names = []
@@ -81,12 +97,15 @@ def hide_stored_names(database: Database) -> None:
 
 def _has_secret_key(mapping: str) -> bool:
     """Whether a column of secrets alone names the systems, as in earlier proposals. `hide_keys` sees to other mappings."""
-    key = _KEY.findall(mapping)
-    return any(map(is_secret_column, key)) and _MACHINE.findall(mapping) in (key, [])
+    key_columns = _KEY.findall(mapping)
+    return any(map(is_secret_column, key_columns)) and _MACHINE.findall(mapping) in (key_columns, [])
 
 
 def hide_keys(database: Database, source: Source, shown: Mapping[str, str], key: str) -> None:
-    """Rename the systems that are still stored under a secret key. `shown` has each such key with pseudonyms."""
+    """Rename the systems that are still stored under a secret.
+
+    `shown` maps each row's key that contains a secret to the same key with pseudonyms. `key` is from `load_pseudonym_key`.
+    """
     query = "SELECT 1 FROM systems WHERE tenant = ? AND id = ?"
     stored = {old: new for old, new in shown.items() if database.row(query, source.tenant, system_id(source, old))}
     if stored:
@@ -94,7 +113,7 @@ def hide_keys(database: Database, source: Source, shown: Mapping[str, str], key:
 
 
 def follow_moved_ids(database: Database, tenant: str, parts: Mapping[str, str]) -> dict[str, str]:
-    """Return the parts of an address with today's ids, so that links to a renamed system keep working."""
+    """Return the parameters of a URL's path with today's ids, so that links to a renamed system or deployment keep working."""
     current = dict(parts)
     for part, table, prefix in (("system", "systems", ""), ("deployment", "deployments", "deployments/")):
         query = f"SELECT 1 FROM {table} WHERE tenant = ? AND id = ?"  # noqa: S608 - one of two names
@@ -105,12 +124,17 @@ def follow_moved_ids(database: Database, tenant: str, parts: Mapping[str, str]) 
 
 
 def _setting_for(tenant: str, old_id: str, key: str) -> str:
+    """Return the name of the setting that holds the new id. The old id may spell the secret, so only its pseudonym is used."""
     return f"moved {tenant} {make_pseudonym(old_id, key)}"
 
 
 def _make_pseudonyms(names: list[str], key: str) -> dict[str, str]:
-    secrets = [name for name in names if not PSEUDONYM.search(name) and not re.match(NO_CLUSTER, name)]
-    return {name: make_pseudonym(name, key) for name in secrets}
+    """Return a pseudonym for each name, except those that have one and those that mean "no cluster", such as `n/a`."""
+    pseudonyms = {}
+    for name in names:
+        if not PSEUDONYM.search(name) and not re.match(NO_CLUSTER, name):
+            pseudonyms[name] = make_pseudonym(name, key)
+    return pseudonyms
 
 
 def _rename(database: Database, source: Source, new_names: Mapping[str, str], key: str) -> None:
@@ -120,7 +144,7 @@ def _rename(database: Database, source: Source, new_names: Mapping[str, str], ke
 
 
 def _list_secret_samples(profile: Mapping[str, Any]) -> set[str]:
-    """Only earlier versions sampled such columns."""
+    """Return the sample values of the columns of secrets. Only a profile of an earlier version has any."""
     secrets = set()
     for header, samples in profile["columns"].items():
         if is_secret_column(header):
@@ -134,7 +158,7 @@ def _list_names(database: Database, source: Source) -> list[str]:
 
 
 def _list_former_names(database: Database, source: Source, *, until_run: str = "") -> list[str]:
-    """Return the names of the rows that have left the fleet. The ids of runs count down."""
+    """Return the names of the rows that have left the fleet, as recorded up to a run. A greater id is an older run."""
     query = """
         SELECT DISTINCT c.name FROM changes c WHERE c.tenant = ? AND c.source = ? AND c.run >= ?
         AND NOT EXISTS (SELECT 1 FROM systems s WHERE s.tenant = c.tenant AND s.id = c.system)"""

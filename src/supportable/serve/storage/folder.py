@@ -1,4 +1,7 @@
-"""Where a console stores its data: a folder that only its owner can read, and optionally a PostgreSQL database."""
+"""Where the console (the web server) stores its data: a folder that only its owner can read, and optionally a PostgreSQL database.
+
+Without PostgreSQL, the folder has two SQLite files: the console's own tables, and the *store* of support cases.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +49,9 @@ class Folder(NamedTuple):
 
     def cases_of(self, tenant: str) -> str:
         """Return the address of a tenant's case store. Tenants cannot share one, because attachments are fetched by digest alone."""
-        return self.store or self.url or str(self.path / CASES) if tenant == LOCAL else str(self.path / "tenants" / tenant / CASES)
+        if tenant == LOCAL:
+            return self.store or self.url or str(self.path / CASES)
+        return str(self.path / "tenants" / tenant / CASES)
 
 
 @contextmanager

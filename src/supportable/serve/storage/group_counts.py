@@ -1,4 +1,8 @@
-"""Counts a selection of systems by group. Like the other counts, these read answers and not systems wherever the filter allows it."""
+"""Counts the systems that a filter selects by *group*: Act now, Ends soon, Unknown or Fine.
+
+Systems with the same answer share one row `a` of `answers`, and the queries read those rows wherever the filter allows it. `counted`
+chooses the tables; its `weight` is the SQL for the number of systems that one row stands for.
+"""
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
@@ -14,14 +18,17 @@ from supportable.serve.storage.summaries import STATUSES
 
 
 def by_status(database: Database, chosen: Selection, *, maximum: int = 0) -> dict[Group, dict[str, int]]:
-    """Return the systems of each group by status, worst first. Systems with a common name are counted up to `maximum`."""
+    """Return the systems of each group by status, worst first. A search for a name with many matches stops counting at `maximum`."""
     tables, where, weight = counted(chosen)
     group, values = group_of(chosen.tenant, chosen.cutoffs)
     limit = f"LIMIT {maximum:d}" if maximum and chosen.common_name else ""
     rows = f"SELECT {group} AS own_group, a.status, {weight} AS systems FROM {tables} WHERE {where} {limit}"
     query = f"SELECT own_group, status, sum(systems) FROM ({rows}) counted GROUP BY 1, 2"
     counts = {(name, status): count for name, status, count in database.rows(query, *values, *where.values)}
-    return {name: {status: counts[name, status] for status in STATUSES if (name, status) in counts} for name in Group}
+    by_group = {}
+    for name in Group:
+        by_group[name] = {status: counts[name, status] for status in STATUSES if (name, status) in counts}
+    return by_group
 
 
 def by_owner(database: Database, chosen: Selection) -> dict[str, dict[Group, int]]:

@@ -1,6 +1,11 @@
-"""`Answer.group` as SQL on a stored answer `a`, whose group changes as days pass. Each system is in exactly one.
+"""The SQL that puts a stored answer `a` into its group. It must agree with `Summary.group`. The first that applies counts:
 
-Known bad news comes first, whatever its age. Good news counts only if it was checked and is recent.
+1. Act now: the status is bad, however old the evidence is.
+2. Ends soon: the next end of support is not after `Cutoffs.soon`.
+3. Unknown: the answer's source (its fleet or deployment) is *overdue*, because no export or node's report has arrived for too long.
+4. Fine: the status is good, and nothing puts it in doubt. All others are Unknown.
+
+The group changes as days pass, so it is not stored.
 """
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
@@ -31,14 +36,15 @@ class Cutoffs(NamedTuple):
     export: str = ""
 
     def is_overdue(self, seen_by: str, seen_at: str) -> bool:
-        """Whether a source that was last seen at this time is overdue. Nothing is expected of one without `seen_by`."""
+        """Whether a source is overdue. `seen_by` is `report`, `export`, `LOST` if neither is left, or empty if none is expected."""
         if seen_by == LOST:
             return True
-        return bool(seen_by) and seen_at < (self.report if seen_by == "report" else self.export)
+        cutoff = self.report if seen_by == "report" else self.export
+        return bool(seen_by) and seen_at < cutoff
 
 
 def needs_action(answer_id: str) -> bool:
-    """Whether an answer is in the first group. Its id begins with the position of its status."""
+    """Whether an answer is in the group Act now. Its id begins with the position of its status in `STATUSES`."""
     return list(STATUSES)[int(answer_id[0])] in ACTION_STATUSES
 
 

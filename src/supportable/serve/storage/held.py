@@ -1,4 +1,7 @@
-"""Stores the export of a fleet that was not imported, until somebody confirms or discards it or a usable one arrives."""
+"""Holds back an *export* (a new upload of a fleet's inventory) that looks wrong, for example because it is much smaller than the last.
+
+The fleet keeps its previous files meanwhile. The export is held until somebody confirms or discards it, or a usable one arrives.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +51,7 @@ def by_fleet(database: Database, tenant: str) -> dict[str, HeldExport]:
 
 
 def store(database: Database, tenant: str, export: HeldExport, files: Iterable[tuple[str, Path, str]]) -> None:
-    """Replace the held export of a fleet. `files` has the role, path and digest of each."""
+    """Replace the held export of a fleet. `files` has the role (such as `export`), path and digest of each."""
     discard(database, tenant, export.fleet)
     database.write("INSERT INTO held_exports VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", tenant, *map(str, export))
     for role, path, digest in files:

@@ -1,6 +1,11 @@
-"""Which systems are joined into deployments, wait for that, or are kept apart; and when each source was last seen.
+"""Stores which systems are the same cluster, and when each was last seen.
 
-`schema_identity.py` describes the tables. A joined system keeps its id and its own answer, but lists show its deployment in its place.
+One cluster can arrive twice: as a row in the export of a *fleet* (an inventory), and as a saved *deployment* to which its nodes report.
+The row is then *joined* into the deployment: it keeps its id and its own answer, but lists show only the deployment. A row that certainly
+matches another system first *waits* to be joined. Two systems that somebody declared to be different are *kept apart*.
+
+So that counts can leave joined systems out, the column `kept` of `answers` and `answer_owners` holds their number.
+`schema_identity.py` describes the other tables.
 """
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
@@ -22,11 +27,10 @@ _COLUMNS = "j.system, j.deployment, j.fleet, j.name, j.owner, j.facts, j.export,
 
 
 class Joined(NamedTuple):
-    """A system that is joined into a `deployment`.
+    """A system that is joined into a `deployment`. `step` is the number of the step in the deployment's history that joined it.
 
     For a row of a `fleet`, `facts` is the row as the deployment last took it over from the file `export`; they are not used while it is
-    `missing` from the export. For another deployment, `fleet` is empty, `name` is its id, and `facts` records what the join moved. `step`
-    is the reading that joined it.
+    `missing` from the export. For another deployment, `fleet` is empty, `name` is its id, and `facts` records what the join moved.
     """
 
     system: str
@@ -44,7 +48,7 @@ class Joined(NamedTuple):
 def add(database: Database, tenant: str, part: Joined) -> None:
     """Hide a system behind a deployment, or update what is stored about it."""
     if of_system(database, tenant, part.system) is None:
-        _count_one(database, tenant, part.system, 1)
+        _adjust_kept(database, tenant, part.system, 1)
     statement = """
         INSERT INTO joined_systems (tenant, system, deployment, fleet, name, owner, facts, export, seen_at, step, missing)
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, system) DO UPDATE SET deployment = excluded.deployment,
@@ -57,10 +61,11 @@ def add(database: Database, tenant: str, part: Joined) -> None:
 def remove(database: Database, tenant: str, system: str) -> None:
     """List a system by itself again, if it is joined."""
     if database.write("DELETE FROM joined_systems WHERE tenant = ? AND system = ?", tenant, system):
-        _count_one(database, tenant, system, -1)
+        _adjust_kept(database, tenant, system, -1)
 
 
-def _count_one(database: Database, tenant: str, system: str, change: int) -> None:
+def _adjust_kept(database: Database, tenant: str, system: str, change: int) -> None:
+    """Add 1 or -1 to the number of joined systems that have this system's answer."""
     for owner, answer in database.rows("SELECT owner, answer FROM systems WHERE tenant = ? AND id = ?", tenant, system):
         database.write("UPDATE answers SET kept = kept + ? WHERE tenant = ? AND id = ?", change, tenant, answer)
         database.write(
@@ -68,20 +73,20 @@ def _count_one(database: Database, tenant: str, system: str, change: int) -> Non
         )
 
 
-def _joined(row: Row) -> Joined:
+def _load_joined(row: Row) -> Joined:
     return Joined(*row)._replace(missing=bool(row["missing"]))
 
 
 def of_system(database: Database, tenant: str, system: str) -> Joined | None:
     """Return how a system is joined into a deployment, if it is."""
     row = database.row(f"SELECT {_COLUMNS} FROM joined_systems j WHERE j.tenant = ? AND j.system = ?", tenant, system)
-    return None if row is None else _joined(row)
+    return None if row is None else _load_joined(row)
 
 
 def parts_of(database: Database, tenant: str, deployment: str) -> list[Joined]:
     """Return the systems that are joined into a deployment."""
     query = f"SELECT {_COLUMNS} FROM joined_systems j WHERE j.tenant = ? AND j.deployment = ? ORDER BY j.fleet, j.name, j.system"
-    return [_joined(row) for row in database.rows(query, tenant, deployment)]
+    return [_load_joined(row) for row in database.rows(query, tenant, deployment)]
 
 
 def behind_their_rows(database: Database) -> list[tuple[str, str]]:
@@ -107,7 +112,7 @@ def count_hidden(database: Database, tenant: str) -> None:
 
 
 def queue_matches(database: Database, tenant: str, arrived: Sequence[Named]) -> None:
-    """Note the rows that certainly belong to another system, now that these systems of one source have new names.
+    """Put on the waiting list each row that is certainly another system, now that these systems of one source have new node names.
 
     Call it before their names are indexed. Two deployments are never joined without asking: somebody created each of them.
     """
@@ -160,6 +165,7 @@ def forget_apart(database: Database, tenant: str, system: str, others: Iterable[
 
 def lost_at(database: Database, tenant: str, deployment: str) -> str:
     """Return when a deployment lost its last row or report, unless evidence has arrived since; else an empty string."""
+    # The steps that the query skips bring no new evidence.
     query = """
         SELECT at, how FROM readings WHERE tenant = ? AND deployment = ?
         AND how NOT IN ('answered', 'corrected', 'renamed', 'waived', 'undone') ORDER BY number DESC LIMIT 1"""
@@ -173,11 +179,14 @@ def record_seen(database: Database, tenant: str, deployment: str) -> None:
         BY_REPORT: "SELECT max(heard_at) FROM node_reports WHERE tenant = ? AND deployment = ?",
         BY_EXPORT: "SELECT max(seen_at) FROM joined_systems WHERE tenant = ? AND deployment = ? AND fleet != ''",
     }
-    times = ((database.rows(query, tenant, deployment)[0][0], by) for by, query in newest.items())
-    seen = next(((at, by) for at, by in times if at), ("", ""))
+    seen_at, seen_by = "", ""
+    for kind, query in newest.items():
+        if at := database.rows(query, tenant, deployment)[0][0]:
+            seen_at, seen_by = at, kind
+            break
     if lost := lost_at(database, tenant, deployment):
-        seen = (seen[0] or lost, LOST)
-    database.write("UPDATE sources SET seen_at = ?, seen_by = ? WHERE tenant = ? AND deployment = ?", *seen, tenant, deployment)
+        seen_at, seen_by = seen_at or lost, LOST
+    database.write("UPDATE sources SET seen_at = ?, seen_by = ? WHERE tenant = ? AND deployment = ?", seen_at, seen_by, tenant, deployment)
 
 
 def record_export(database: Database, tenant: str, fleet: str) -> None:
@@ -185,10 +194,12 @@ def record_export(database: Database, tenant: str, fleet: str) -> None:
     query = """
         SELECT f.at FROM fleets f JOIN sources r ON r.tenant = f.tenant AND r.fleet = f.id
         WHERE f.tenant = ? AND f.id = ? AND r.seen_at != f.at"""
-    if (arrived := database.row(query, tenant, fleet)) is None:
+    fleet_row = database.row(query, tenant, fleet)
+    if fleet_row is None:
         return
-    database.write("UPDATE sources SET seen_at = ?, seen_by = ? WHERE tenant = ? AND fleet = ?", arrived[0], BY_EXPORT, tenant, fleet)
+    arrived_at = fleet_row[0]
+    database.write("UPDATE sources SET seen_at = ?, seen_by = ? WHERE tenant = ? AND fleet = ?", arrived_at, BY_EXPORT, tenant, fleet)
     in_export = "tenant = ? AND fleet = ? AND EXISTS (SELECT 1 FROM systems s WHERE s.tenant = j.tenant AND s.id = j.system)"
-    database.write(f"UPDATE joined_systems AS j SET seen_at = ? WHERE {in_export}", arrived[0], tenant, fleet)
+    database.write(f"UPDATE joined_systems AS j SET seen_at = ? WHERE {in_export}", arrived_at, tenant, fleet)
     for (deployment,) in database.rows(f"SELECT DISTINCT deployment FROM joined_systems j WHERE {in_export}", tenant, fleet):
         record_seen(database, tenant, deployment)

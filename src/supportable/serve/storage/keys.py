@@ -1,6 +1,8 @@
 """Keys: sign-in links that work once, the sessions of browsers, and tokens for programs.
 
-Only digests are stored, and every key expires. Using one writes nothing, except that an enrolled node's report renews its token.
+The `make_...` functions return a random secret, and `find_key` finds its key again. Only the secret's digest is stored, and every key
+expires. Using one writes nothing, except that a report renews the token of an *enrolled* node: one that got its own token by sending
+its first bundle of evidence with an `enrol` token.
 """
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
@@ -44,7 +46,7 @@ _SELECT = f"SELECT substr(digest, 1, 16), tenant, person, account, name, may, en
 
 
 class Key(NamedTuple):
-    """A key without its secret; `id` is the beginning of its digest."""
+    """A key without its secret. `id` is the beginning of its digest, and `may` is what it allows, such as `send` or `enrol`."""
 
     id: str
     tenant: str
@@ -60,55 +62,60 @@ def _digest(secret: str) -> str:
     return sha256(secret.encode(errors="replace")).hexdigest()
 
 
-def _valid(database: Database, kind: str, condition: str, *values: object) -> list[Key]:
+def _digest_range(key_id: str) -> tuple[str, str]:
+    """Return the bounds of the digests that begin with an id, which has 16 of their 64 hex digits."""
+    return key_id, key_id + "f" * 48
+
+
+def _find_unexpired(database: Database, kind: str, condition: str, *values: object) -> list[Key]:
     rows = database.rows(f"{_SELECT} WHERE kind = ? AND ends_at > ? AND {condition} ORDER BY made_at, digest", kind, now(), *values)
     scope_at = -len(Scope._fields)
     return [Key._make((*row[:scope_at], Scope._make(row[scope_at:]))) for row in rows]
 
 
-def _make(database: Database, who: Who, *, kind: str, lasts: timedelta, name: str = "", scope: Scope = UNBOUND) -> str:
+def _make_key(database: Database, who: Who, *, kind: str, lasts: timedelta, name: str = "", scope: Scope = UNBOUND) -> str:
     prefix = ""
     if kind == TOKEN:
         prefix = ENROLMENT_PREFIX if who.may == "enrol" else "sup_"
     secret = prefix + token_urlsafe(32)
     database.write("DELETE FROM keys WHERE ends_at <= ?", now())
     row = {"digest": _digest(secret), "kind": kind, "tenant": who.tenant, "person": who.person, "name": name, "may": who.may}
+    row |= {"made_at": now(), "ends_at": now(lasts)}
     # Empty columns of schema 3 are left out, so that `serve token` and `serve link` work before the server has migrated its data.
-    row |= {
-        "made_at": now(),
-        "ends_at": now(lasts),
-        **{key: value for key, value in {"account": who.account, **scope._asdict()}.items() if value},
-    }
+    later_columns = {"account": who.account, **scope._asdict()}
+    row |= {column: value for column, value in later_columns.items() if value}
     database.write(f"INSERT INTO keys ({', '.join(row)}) VALUES ({', '.join('?' * len(row))})", *row.values())
     return secret
 
 
 def make_link(database: Database, who: Who) -> str:
     """Return the secret of a link that signs in once."""
-    return _make(database, who, kind=LINK, lasts=LINK_LASTS)
+    return _make_key(database, who, kind=LINK, lasts=LINK_LASTS)
 
 
 def make_session(database: Database, who: Who, lasts: timedelta) -> str:
     """Return the secret of a browser's cookie."""
-    return _make(database, who, kind=BROWSER, lasts=lasts)
+    return _make_key(database, who, kind=BROWSER, lasts=lasts)
 
 
 def make_token(database: Database, who: Who, *, name: str, days: int, scope: Scope = UNBOUND) -> str:
     """Return a new token of the kind `who.may`."""
     if not 1 <= days <= TOKEN_DAYS_MAX:
         raise UsageError(f"a token cannot last {days} days", None, f"every token expires: give 1 to {TOKEN_DAYS_MAX} days")
-    return _make(database, who, kind=TOKEN, lasts=timedelta(days=days), name=name, scope=scope)
+    return _make_key(database, who, kind=TOKEN, lasts=timedelta(days=days), name=name, scope=scope)
 
 
 def find_key(database: Database, secret: str, *, kind: str) -> Key | None:
     """Return the key with a secret; `None` if it is unknown, expired or of another kind."""
-    return next(iter(_valid(database, kind, "digest = ?", _digest(secret))), None)
+    return next(iter(_find_unexpired(database, kind, "digest = ?", _digest(secret))), None)
 
 
 def use_link(database: Database, link: str) -> Who | None:
     """Use up a link, and return whom it signs in. Of two requests at the same moment only one succeeds."""
     key = find_key(database, link, kind=LINK)
-    return Who(key.tenant, key.person, key.may) if key is not None and end_key(database, link) else None
+    if key is None or not end_key(database, link):
+        return None
+    return Who(key.tenant, key.person, key.may)
 
 
 def end_key(database: Database, secret: str) -> bool:
@@ -118,34 +125,34 @@ def end_key(database: Database, secret: str) -> bool:
 
 def tokens_of(database: Database, tenant: str, *, account: str | None = None) -> list[Key]:
     """Return the valid tokens of an account or, with `None`, of everybody; the oldest first."""
-    return _valid(database, TOKEN, "tenant = ? AND account = coalesce(?, account)", tenant, account)
+    return _find_unexpired(database, TOKEN, "tenant = ? AND account = coalesce(?, account)", tenant, account)
 
 
 def token_with_id(database: Database, tenant: str, token: str) -> Key | None:
     """Return a valid token by its id."""
-    candidates = _valid(database, TOKEN, "digest BETWEEN ? AND ? AND tenant = ?", token, token + "f" * 48, tenant)
+    candidates = _find_unexpired(database, TOKEN, "digest BETWEEN ? AND ? AND tenant = ?", *_digest_range(token), tenant)
     return next((key for key in candidates if key.id == token), None)
 
 
 def tokens_of_node(database: Database, tenant: str, scope: Scope) -> list[Key]:
     """Return the tokens that a node of a deployment got by enrolling."""
-    return _valid(database, TOKEN, "tenant = ? AND deployment = ? AND node = ?", tenant, scope.deployment, scope.node)
+    return _find_unexpired(database, TOKEN, "tenant = ? AND deployment = ? AND node = ?", tenant, scope.deployment, scope.node)
 
 
 def renew(database: Database, token: Key) -> None:
     """Restart the lifetime of an enrolled node's token."""
-    database.write("UPDATE keys SET ends_at = ? WHERE digest BETWEEN ? AND ?", now(NODE_TOKEN_LASTS), token.id, token.id + "f" * 48)
+    database.write("UPDATE keys SET ends_at = ? WHERE digest BETWEEN ? AND ?", now(NODE_TOKEN_LASTS), *_digest_range(token.id))
 
 
 def move_node(database: Database, token: Key, deployment: str) -> None:
     """Make an enrolled node report to another deployment."""
     statement = "UPDATE keys SET deployment = ?, name = ? WHERE digest BETWEEN ? AND ?"
-    database.write(statement, deployment, f"{token.scope.node} of {deployment}", token.id, token.id + "f" * 48)
+    database.write(statement, deployment, f"{token.scope.node} of {deployment}", *_digest_range(token.id))
 
 
 def revoke(database: Database, token: Key) -> None:
     """Delete a token."""
-    database.write("DELETE FROM keys WHERE digest BETWEEN ? AND ?", token.id, token.id + "f" * 48)
+    database.write("DELETE FROM keys WHERE digest BETWEEN ? AND ?", *_digest_range(token.id))
 
 
 def bind_tokens(database: Database, tenant: str, scope: Scope, deployment: str) -> None:

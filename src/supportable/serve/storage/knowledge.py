@@ -1,13 +1,20 @@
-"""Converts what is known about a deployment to the JSON that the database stores, and back.
+"""Converts what is known about a deployment (one cluster or machine) to the JSON that the database stores, and back.
 
-It has the facts, their sources, the waivers, and the names of the files that were read. The files themselves are not stored, because they
-may contain secrets.
+A `Reading` is what was read from the user's files: the facts with their sources, the waivers (a vendor's written exceptions), and the
+names of the files. The files themselves are not stored, because they may contain secrets.
+
+>>> from supportable.evidence.plain_values import deployment_from as deployment_with
+>>> reading = Reading(deployment_with({}, name="moss"), read=(("moss.yaml", "deployment-file"),), unread=())
+>>> knowledge_from_json(knowledge_to_json(Knowledge(reading))).reading.read
+(('moss.yaml', 'deployment-file'),)
+
+JSON that earlier versions stored must still load, so all keys that are read with `get` may be missing.
 """
 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
 from supportable.evidence.names import name_of
@@ -53,13 +60,13 @@ FILES_LISTED = 300
 
 
 class Dispute(NamedTuple):
-    """What an undated source and a report say of one fact. The fact itself is unknown, and has neither value."""
+    """Two values of one field that disagree: one from a source without a date, and one from a report. The fact is then unknown."""
 
     entered: Observation
     reported: Observation
 
     def is_behind(self, field: str, fact: Fact) -> bool:
-        """Whether a fact is unknown because of this."""
+        """Whether this dispute is the reason why a fact is unknown."""
         return field == self.entered.field and fact == fact_of(self)
 
 
@@ -75,9 +82,9 @@ class Knowledge(NamedTuple):
 def has_facts(deployment: Deployment) -> bool:
     """Whether a deployment has any fact."""
     items = [item for listing in deployment.listings.values() for item in listing.items]
-    return bool(
-        without_assumed(deployment).facts or deployment.unattributed or any(item.facts or not is_placeholder(item) for item in items)
-    )
+    if without_assumed(deployment).facts or deployment.unattributed:
+        return True
+    return any(item.facts or not is_placeholder(item) for item in items)
 
 
 def without_assumed(deployment: Deployment) -> Deployment:
@@ -101,13 +108,8 @@ def with_collected(known: Knowledge, collected: Iterable[Collected]) -> Knowledg
 def knowledge_to_json(known: Knowledge) -> str:
     """Return the JSON to store; refuse a deployment that is too large."""
     reading = known.reading
-    words = [
-        [phrase.words, phrase.text, [[name, None if value is ABSENT else value] for name, value in phrase.fields], phrase.source]
-        + ([phrase.warning] if phrase.warning else [])
-        + ([phrase.disputed] if phrase.disputed else [])
-        for phrase in reading.deployment.words
-    ]
-    plain = {
+    words = [_store_phrase(phrase) for phrase in reading.deployment.words]
+    plain: dict[str, object] = {
         "deployment": plain_of(reading.deployment),
         "words": words,
         "read": reading.read,
@@ -118,22 +120,17 @@ def knowledge_to_json(known: Knowledge) -> str:
         "waivers": [waiver._asdict() for waiver in reading.waivers],
         "nobody_knows": known.marked_unknown,
     }
-    # Of lines in words, only the values that they name are stored.
-    for key, observations in (("mentioned", reading.asides.mentioned), ("outsiders", reading.asides.outsiders)):
-        if listed := [observation[:4] for observation in observations if observation.value is not ABSENT]:
-            plain[key] = listed
-    if notes := notes_to_store(known):
-        plain["notes"] = notes
-    if dates := dates_to_store(reading.deployment):
-        plain["collected"] = dates
-    if losses := losses_to_store(reading.deployment):
-        plain["lost"] = losses
-    if set_aside := set_aside_to_store(reading.deployment):
-        plain["set_aside"] = set_aside
-    if machines := machines_to_store(reading.deployment):
-        plain["machines"] = machines
-    if disputes := _disputes_to_store(known):
-        plain["disputes"] = disputes
+    optional = {
+        "mentioned": _store_observations(reading.asides.mentioned),
+        "outsiders": _store_observations(reading.asides.outsiders),
+        "notes": notes_to_store(known),
+        "collected": dates_to_store(reading.deployment),
+        "lost": losses_to_store(reading.deployment),
+        "set_aside": set_aside_to_store(reading.deployment),
+        "machines": machines_to_store(reading.deployment),
+        "disputes": _disputes_to_store(known),
+    }
+    plain.update({key: value for key, value in optional.items() if value})
     text = json.dumps(plain, separators=(",", ":"))
     check_size((len(listing.items) for listing in reading.deployment.listings.values()), len(text))
     return text
@@ -168,7 +165,7 @@ def _load_dispute(sides: Iterable[list[Any]]) -> Dispute:
 
 
 def check_size(lists: Iterable[int], size_bytes: int = 0) -> None:
-    """Refuse a deployment whose lists are too long, or whose facts are too large."""
+    """Refuse a deployment that is too large. `lists` has the length of each of its lists, such as its nodes."""
     if size_bytes > BYTES_MAX or max(lists, default=0) > ITEMS_MAX:
         message = (
             f"a deployment in the console can have up to {ITEMS_MAX} nodes, changes or contracts, and {BYTES_MAX // 10**6} MB of facts"
@@ -181,50 +178,73 @@ def knowledge_from_json(text: str) -> Knowledge:
     plain = json.loads(text)
     deployment = deployment_from(plain["deployment"])
     written_for = {unread.words: unread.field for unread in deployment.words}
-    words = tuple(
-        Interpretation(
-            words=typed,
-            text=meaning,
-            fields=tuple((name, ABSENT if value is None else value) for name, value in fields),
-            source=Source(*source),
-            field=written_for.get(typed, ""),
-            warning="".join(optional[:1]),
-            disputed="".join(optional[1:]),
-        )
-        for typed, meaning, fields, source, *optional in plain["words"]
-    )
-    waivers = tuple(
-        Waiver(
-            **{
-                **waiver,
-                "ending": Ending(*waiver["ending"]),
-                "deployments": tuple(waiver["deployments"]),
-                "source": Source(*waiver["source"]),
-            }
-        )
-        for waiver in plain["waivers"]
-    )
+    words = tuple(_load_phrase(phrase, written_for) for phrase in plain["words"])
+    waivers = tuple(map(_load_waiver, plain["waivers"]))
     collected = (*stored_dates(plain.get("collected", ())), *stored_losses(plain.get("lost", ())))
     collected = with_set_aside(collected, plain.get("set_aside", ()))
     collected = with_machines(collected, plain.get("machines", {}))
     unsettled = (*deployment.unsettled, *stored_configuration_losses(plain.get("lost", ())))
+    asides = Asides(
+        mentioned=_load_observations(plain.get("mentioned", ())),
+        outsiders=_load_observations(plain.get("outsiders", ())),
+        keys=KeyNotes(texts=tuple(plain.get("notes", ()))),
+    )
+    read = tuple((file, reader) for file, reader in plain["read"])
+    unread = tuple(Unread(*entry) for entry in plain["unread"])
+    unrecognised = tuple(_load_unknown_value(*entry) for entry in plain.get("unrecognised", ()))
     reading = Reading(
         deployment=mark_namesakes(deployment._replace(unsettled=unsettled, words=words, collected=collected)),
-        read=tuple((file, reader) for file, reader in plain["read"]),
-        unread=tuple(Unread(*entry) for entry in plain["unread"]),
+        read=read,
+        unread=unread,
         waivers=waivers,
         silent=tuple(plain["silent"]),
-        unrecognised=tuple(_load_unknown_value(*entry) for entry in plain.get("unrecognised", ())),
-        asides=Asides(
-            mentioned=_observations(plain.get("mentioned", ())),
-            outsiders=_observations(plain.get("outsiders", ())),
-            keys=KeyNotes(texts=tuple(plain.get("notes", ()))),
-        ),
+        unrecognised=unrecognised,
+        asides=asides,
     )
-    return Knowledge(reading, tuple(plain["nobody_knows"]), plain["more_unread"], tuple(map(_load_dispute, plain.get("disputes", ()))))
+    disputes = tuple(map(_load_dispute, plain.get("disputes", ())))
+    return Knowledge(reading, tuple(plain["nobody_knows"]), plain["more_unread"], disputes)
 
 
-def _observations(listed: Iterable[list[Any]]) -> tuple[Observation, ...]:
+def _store_phrase(phrase: Interpretation) -> list[object]:
+    """Return a phrase that the user typed, with what it was taken to mean. JSON's null stands for `ABSENT`."""
+    fields = [[name, None if value is ABSENT else value] for name, value in phrase.fields]
+    stored: list[object] = [phrase.words, phrase.text, fields, phrase.source]
+    if phrase.warning:
+        stored.append(phrase.warning)
+    if phrase.disputed:
+        stored.append(phrase.disputed)
+    return stored
+
+
+def _load_phrase(stored: list[Any], written_for: Mapping[str, str]) -> Interpretation:
+    """Parse what `_store_phrase` returned. `written_for` has the field for which each unrecognised value was written."""
+    words, text, fields, source, *optional = stored
+    return Interpretation(
+        words=words,
+        text=text,
+        fields=tuple((name, ABSENT if value is None else value) for name, value in fields),
+        source=Source(*source),
+        field=written_for.get(words, ""),
+        warning="".join(optional[:1]),
+        disputed="".join(optional[1:]),
+    )
+
+
+def _load_waiver(stored: Mapping[str, Any]) -> Waiver:
+    records: dict[str, Any] = {
+        "ending": Ending(*stored["ending"]),
+        "deployments": tuple(stored["deployments"]),
+        "source": Source(*stored["source"]),
+    }
+    return Waiver(**{**stored, **records})
+
+
+def _store_observations(observations: Iterable[Observation]) -> list[object]:
+    """Return the values that lines of free text name, but not the text itself."""
+    return [(entry.field, entry.value, entry.source, entry.item) for entry in observations if entry.value is not ABSENT]
+
+
+def _load_observations(listed: Iterable[list[Any]]) -> tuple[Observation, ...]:
     return tuple(Observation(field, value, Source(*source), item) for field, value, source, item in listed)
 
 

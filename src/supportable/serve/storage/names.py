@@ -1,4 +1,9 @@
-"""The index of the names of nodes and clusters, and the search in it for systems that are the same cluster."""
+"""The index of the names of nodes and clusters, and the search in it for systems that are the same cluster.
+
+One cluster can be stored twice: as a row of a fleet (an uploaded inventory) and as a saved deployment. The host names of its nodes show
+that. The table `system_names` has one entry for each node of a system, and one for its cluster's name, all in lower case.
+In the queries, `s` is a system, `a` its answer, and `r` its source: the fleet or deployment.
+"""
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
@@ -31,35 +36,37 @@ class Named(NamedTuple):
     identity: Identity
 
 
-def _named(rows: Iterable[Iterable[str]]) -> Iterator[Named]:
+def _load_systems(rows: Iterable[Iterable[str]]) -> Iterator[Named]:
     for system, name, owner, fleet, deployment, names in rows:
         yield Named(system, name, owner, fleet, deployment, identity_from_json(names))
 
 
-def _entries(identity: Identity) -> set[tuple[str, str]]:
+def _list_entries(identity: Identity) -> set[tuple[str, str]]:
     """Return the name and kind of each entry in the index."""
-    nodes = {(node[:NAME_MAX], NODE) for node in identity.nodes}
-    return nodes | {(identity.cluster.casefold()[:NAME_MAX], CLUSTER)} if identity.cluster else nodes
+    entries = {(node[:NAME_MAX], NODE) for node in identity.nodes}
+    if identity.cluster:
+        entries.add((identity.cluster.casefold()[:NAME_MAX], CLUSTER))
+    return entries
 
 
 def index_names(database: Database, tenant: str, systems: Mapping[str, Identity], *, replaced: Iterable[str]) -> None:
     """Write the names of systems. `replaced` are those that may have entries already."""
     database.write_each("DELETE FROM system_names WHERE tenant = ? AND system = ?", ((tenant, system) for system in replaced))
-    entries = ((tenant, *entry, system) for system, identity in systems.items() for entry in sorted(_entries(identity)))
+    entries = ((tenant, *entry, system) for system, identity in systems.items() for entry in sorted(_list_entries(identity)))
     database.write_each("INSERT INTO system_names VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING", entries)
 
 
 def with_id(database: Database, tenant: str, system: str) -> Named | None:
     """Return a system by its id."""
     query = f"SELECT {_COLUMNS} FROM systems s CROSS JOIN answers a CROSS JOIN sources r WHERE s.tenant = ? AND s.id = ? AND {_WITH_SOURCE}"
-    return next(_named(database.rows(query, tenant, system)), None)
+    return next(_load_systems(database.rows(query, tenant, system)), None)
 
 
 def with_name(database: Database, tenant: str, name: str) -> list[Named]:
     """Return the systems that lists show under a name, ignoring case."""
     tables = "systems s CROSS JOIN answers a CROSS JOIN sources r"
     query = f"SELECT {_COLUMNS} FROM {tables} WHERE s.tenant = ? AND s.folded = ? AND {_WITH_SOURCE} ORDER BY s.id"
-    return list(_named(database.rows(query, tenant, name.casefold()[:NAME_MAX])))
+    return list(_load_systems(database.rows(query, tenant, name.casefold()[:NAME_MAX])))
 
 
 def having(database: Database, tenant: str, kind: str, names: Collection[str], *, owner: str = "") -> list[Named]:
@@ -72,7 +79,7 @@ def having(database: Database, tenant: str, kind: str, names: Collection[str], *
             SELECT {_COLUMNS} FROM system_names n CROSS JOIN systems s CROSS JOIN answers a CROSS JOIN sources r
             WHERE n.tenant = ? AND n.kind = ? AND n.name IN ({", ".join("?" * len(some))})
             AND s.tenant = n.tenant AND s.id = n.system AND ? IN ('', s.owner) AND {_WITH_SOURCE}"""
-        systems_by_id |= {system.id: system for system in _named(database.rows(query, tenant, kind, *some, owner))}
+        systems_by_id |= {system.id: system for system in _load_systems(database.rows(query, tenant, kind, *some, owner))}
     return [systems_by_id[system] for system in sorted(systems_by_id)]
 
 
@@ -89,7 +96,7 @@ def sharing_a_name(database: Database, tenant: str) -> list[Named]:
         SELECT {_COLUMNS} FROM systems s CROSS JOIN answers a CROSS JOIN sources r WHERE s.tenant = ? AND {_WITH_SOURCE} AND s.id IN (
             SELECT system FROM listed WHERE name IN (SELECT name FROM listed GROUP BY name HAVING min(source) != max(source))
         ) ORDER BY s.folded, s.id"""
-    return list(_named(database.rows(query, tenant, tenant, tenant, tenant)))
+    return list(_load_systems(database.rows(query, tenant, tenant, tenant, tenant)))
 
 
 def certain_pairs(systems: Iterable[Named], others: Iterable[Named]) -> Iterator[tuple[Named, Named]]:
@@ -99,8 +106,13 @@ def certain_pairs(systems: Iterable[Named], others: Iterable[Named]) -> Iterator
         for node in other.identity.nodes:
             by_node.setdefault((other.owner, node), []).append(other)
     for system in systems:
-        groups = (by_node.get((system.owner, node), []) for node in system.identity.nodes)
-        candidates = {other.id: other for group in groups if len(group) < _COMMON_FROM for other in group if other.id != system.id}
+        candidates = {}
+        for node in system.identity.nodes:
+            with_node = by_node.get((system.owner, node), [])
+            if len(with_node) < _COMMON_FROM:
+                for other in with_node:
+                    candidates[other.id] = other
+        candidates.pop(system.id, None)
         for other in candidates.values():
             if (similarity := likeness(system.identity, other.identity)) and similarity.certain:
                 yield system, other

@@ -1,7 +1,12 @@
-"""The orders in which systems can be listed, as columns of a system `s`, its answer `a` and its source `r`.
+"""The orders in which systems can be listed, as SQL on a system `s`, its answer `a` and its source `r` (a fleet or deployment).
 
-Each order ends in the system's id, so a position in a list is a value for each column. Each follows indexes, so that the first page of a
-long list needs no sorting.
+A *position* in a list is a value for each column of its order, and the next page begins after it. Each order ends in the system's id, so
+a position is unique. Each follows indexes, so that the first page of a long list needs no sorting.
+
+>>> ORDERS["-status"].clause
+'ORDER BY a.id DESC, s.folded DESC, s.id DESC'
+
+An answer's id begins with the rank of its status, and `folded` is a system's name in lower case.
 """
 
 from __future__ import annotations
@@ -12,7 +17,7 @@ from supportable.serve.storage.groups import NEXT_END
 
 _ANSWERS_FIRST, _SYSTEMS_FIRST = "answers a CROSS JOIN systems s", "systems s CROSS JOIN answers a"
 _LAST_SEEN = "coalesce(nullif(r.seen_at, ''), '~')"
-"""The oldest first, and at the end those of which nothing is expected."""
+"""When the last report or export arrived. A source that expects none has no time, and `~` sorts it last."""
 
 
 class Order(NamedTuple):
@@ -50,7 +55,7 @@ ORDERS = _ASCENDING | {f"-{name}": order._replace(descending=True) for name, ord
 DEFAULT_SORT = "status"
 """The order of the API."""
 BY_GROUP = "group"
-"""The order that people see."""
+"""The order that people see: Act now, Ends soon, Unknown, Fine."""
 WITHIN_GROUPS = {BY_GROUP: "ends", f"-{BY_GROUP}": "-ends"}
 """No index has the group, which changes as days pass. So the groups are listed one by one, each in one of the `ORDERS`."""
 

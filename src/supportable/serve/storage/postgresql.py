@@ -1,4 +1,4 @@
-"""The console database in PostgreSQL, with the behaviour of the SQLite file. Only imported when a URL is given.
+"""The database of the console (the web server) in PostgreSQL, behaving as in SQLite. Only imported when a URL is given.
 
 A session borrows a connection for each statement, and holds on to it only during a transaction, a lock or an open cursor. So a request
 that waits for a worker does not use up the pool.
@@ -44,12 +44,13 @@ _FETCHED_AT_ONCE = 1_000
 _ANALYZE_AFTER_ROWS = 500
 _INSERTED_AT_ONCE = 100
 _SIMPLE_INSERT = re.compile(r"([^?]*\bVALUES )(\([^()]*\))([^?]*)")
+"""Splits `INSERT INTO t VALUES (?, ?) ON CONFLICT DO NOTHING` into the row `(?, ?)` and what is before and after it."""
 _LITERAL_OR_PLACEHOLDER = re.compile(r"'[^']*'|\?")
 _CHANGED_TABLE = re.compile(r"(?:INTO|UPDATE|FROM)\s+(\w+)")
 _RETRY = "try again when PostgreSQL is available; a write that was interrupted is saved completely or not at all"
 
 
-class _Number(Loader):
+class _NumberLoader(Loader):
     """Loads the sum of integers, which has the type `numeric`, as `int`."""
 
     def load(self, data: Any) -> int | float:
@@ -57,7 +58,9 @@ class _Number(Loader):
         return int(text) if text.lstrip(b"-").isdigit() else float(text)
 
 
-class _Truth(Loader):
+class _BooleanLoader(Loader):
+    """Loads a boolean as 0 or 1, as SQLite returns it."""
+
     def load(self, data: Any) -> int:
         return int(bytes(data) == b"t")
 
@@ -65,15 +68,15 @@ class _Truth(Loader):
 def configure(connection: psycopg.Connection[Any], busy_s: float) -> None:
     """Prepare a new connection for the console."""
     configure_session(connection, busy_s, _SETTINGS)
-    connection.adapters.register_loader("numeric", _Number)
-    connection.adapters.register_loader("bool", _Truth)
+    connection.adapters.register_loader("numeric", _NumberLoader)
+    connection.adapters.register_loader("bool", _BooleanLoader)
 
 
 @lru_cache(512)
-def _numbered(statement: str) -> bytes:
+def _number_placeholders(statement: str) -> bytes:
     """Return a statement with PostgreSQL's placeholders.
 
-    >>> _numbered("SELECT '?', ? WHERE a LIKE ?")
+    >>> _number_placeholders("SELECT '?', ? WHERE a LIKE ?")
     b"SELECT '?', $1 WHERE a LIKE $2"
     """
     numbers = count(1)
@@ -89,7 +92,7 @@ def _row_maker(names: tuple[str, ...]) -> Callable[[Sequence[Any]], sqlite3.Row]
     return lambda values: sqlite3.Row(cursor, tuple(values))
 
 
-def _rows_of(cursor: Any) -> Callable[[Sequence[Any]], Any]:
+def _row_factory(cursor: Any) -> Callable[[Sequence[Any]], Any]:
     result = cursor.pgresult
     names = tuple(result.fname(number).decode() for number in range(result.nfields)) if result else ()
     return _row_maker(names) if names else tuple
@@ -100,11 +103,13 @@ def _insert_in_batches(connection: psycopg.Connection[Any], statement: str, rows
     size, parts = _INSERTED_AT_ONCE, _SIMPLE_INSERT.fullmatch(statement)
     if parts is None or len(rows) < size:
         return 0
+    head, row_placeholders, tail = parts.groups()
+    batch_statement = head + ", ".join([row_placeholders] * size) + tail
     written = len(rows) - len(rows) % size
     batches = (list(chain.from_iterable(rows[start : start + size])) for start in range(0, written, size))
     try:
         with connection.transaction():
-            psycopg.RawCursor(connection).executemany(_numbered(parts[1] + ", ".join([parts[2]] * size) + parts[3]), batches)
+            psycopg.RawCursor(connection).executemany(_number_placeholders(batch_statement), batches)
     except psycopg.errors.CardinalityViolation:
         return 0  # ON CONFLICT DO UPDATE cannot change one row twice in one statement
     return written
@@ -126,7 +131,10 @@ class PostgresqlSession:
 
     @contextmanager
     def connection(self) -> Iterator[psycopg.Connection[Any]]:
-        """Borrow a connection. One that failed is not replaced, because its transaction and locks are lost."""
+        """Borrow a connection, and give it back afterwards unless a lock, cursor or transaction still needs it.
+
+        After an error it stays with the session. It is not replaced, because its transaction and locks are lost.
+        """
         self._held = held = self._held or self._take()
         yield held
         if not (self._has_locks or self._cursors or self._in_transaction()):
@@ -153,7 +161,8 @@ class PostgresqlSession:
     def _execute(self, statement: str, values: Sequence[object] = ()) -> psycopg.RawCursor[Any]:
         with self.connection() as connection:
             # Not prepared: a generic plan would not know whether a filter selects ten systems or 100,000.
-            return psycopg.RawCursor(connection, row_factory=_rows_of).execute(_numbered(statement), values or None, prepare=False)
+            cursor = psycopg.RawCursor(connection, row_factory=_row_factory)
+            return cursor.execute(_number_placeholders(statement), values or None, prepare=False)
 
     def rows(self, query: str, values: Sequence[object] = ()) -> list[sqlite3.Row]:
         return self._execute(query, values).fetchall()
@@ -179,11 +188,13 @@ class PostgresqlSession:
 
     def write_each(self, statement: str, rows: Iterable[Sequence[object]]) -> None:
         # The rows may come from a query of this session, which cannot run while the connection is sending them.
-        if not (rows := list(rows)):
+        rows = list(rows)
+        if not rows:
             return
         with self.connection() as connection:
-            if remaining := rows[_insert_in_batches(connection, statement, rows) :]:
-                psycopg.RawCursor(connection).executemany(_numbered(statement), remaining)
+            written = _insert_in_batches(connection, statement, rows)
+            if remaining := rows[written:]:
+                psycopg.RawCursor(connection).executemany(_number_placeholders(statement), remaining)
         if len(rows) >= _ANALYZE_AFTER_ROWS and (table := _CHANGED_TABLE.search(statement)):
             # Autovacuum cannot see uncommitted rows, and plans made for an empty table would scan it for every following row.
             self._execute(f"ANALYZE (SKIP_LOCKED) {table[1]}")
@@ -209,7 +220,8 @@ class PostgresqlSession:
     def lock(self, name: str, *, wait: bool) -> bool:
         """Take an advisory lock until the session ends, and return whether it was granted."""
         with self.connection() as connection:
-            had_locks, self._has_locks = self._has_locks, True
+            had_locks = self._has_locks
+            self._has_locks = True
             query = "SELECT 1 FROM pg_advisory_lock(%s)" if wait else "SELECT pg_try_advisory_lock(%s)"
             granted = connection.execute(query, (_lock_key(name),)).fetchone() == (1,)
             self._has_locks = had_locks or granted
@@ -274,10 +286,10 @@ def open_postgresql(url: str, busy_s: float, pool: Pool | None = None) -> Iterat
                 with closing(PostgresqlSession(lambda: connection, lambda _: None, shown)) as session:
                     yield session
     except (psycopg.OperationalError, psycopg.InternalError, psycopg.errors.InsufficientPrivilege) as error:
-        raise _explained(error, shown, parameters_of_url(url, "the database"), busy_s) from None
+        raise _explain_error(error, shown, parameters_of_url(url, "the database"), busy_s) from None
 
 
-def _explained(error: psycopg.Error, shown: str, parameters: dict[str, Any], busy_s: float) -> StoreError:
+def _explain_error(error: psycopg.Error, shown: str, parameters: dict[str, Any], busy_s: float) -> StoreError:
     if isinstance(error, psycopg.errors.LockNotAvailable):
         return StoreError(f"{shown} cannot be used: it was locked for more than {busy_s:g} s", None, "nothing was saved; try again")
     reason = safe_reason(error.diag.message_primary or str(error).partition("\n\tThis probably means")[0], parameters)

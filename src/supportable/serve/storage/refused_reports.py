@@ -1,4 +1,8 @@
-"""The last refused report of each node. It is stored as the mark which says that the refusal was announced."""
+"""Remembers for a week the last report of each node that the server refused, and why.
+
+It has no table of its own, but is stored in `outbox_marks` as the mark which says that the refusal was announced. The mark's subject is
+the token's id and the node. Its value is the time, a space, and JSON; so comparing values compares times.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,10 @@ _KIND = "refused reports"
 
 
 class Refused(NamedTuple):
-    """A refusal, with the token that was used. A `report` is kept only if it waits for a move to the cluster with this `identity`."""
+    """A refusal, with the token that was used.
+
+    The `report` is kept only if it waits for its node to be moved to another cluster. `identity` has that cluster's names.
+    """
 
     token: keys.Key
     node: str

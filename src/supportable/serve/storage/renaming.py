@@ -1,6 +1,12 @@
-"""Gives rows of a fleet other names and ids in every table, together with the deployments that were saved from them.
+"""Gives rows of a fleet (an uploaded inventory) other names and ids in every table, with the deployments that were saved from them.
 
-Earlier versions could name a row by a password. Its id is a digest of that name, and the id of its deployment spells it.
+Earlier versions could name a row by a password. Its id is a digest of that name, and the id of its deployment spells it. So the name and
+both ids have to go, also inside sentences and stored JSON:
+
+1. `_list_replacements` works out the new ids, and which names belong to each old id.
+2. Each row of each table gets the new ids. Names are replaced only in a row that refers to such an id, or that is a log entry or a
+   notification with the name. So a password that is a common word does not change the rows of other systems.
+3. `rename_rows` writes the rows that changed.
 """
 
 # ruff: noqa: S608 - statements are put together from our own names; values are always bound
@@ -46,15 +52,20 @@ PRIMARY_KEYS = {
 }
 """The tables that refer to a system or a deployment, parents first. The next check rebuilds `system_names`."""
 _PARENTS = ("deployments", "sources", "systems")
+"""The tables whose ids change while foreign keys refer to them."""
 _REFERENCE = re.compile(r"\b[0-9a-f]{20}\b|\bdeployments/[a-z0-9-]+")
+"""The id of a system (20 hex digits), or of a deployment as a source of answers, such as `deployments/moss`."""
 _NAME_COLUMNS = ("name", "headline", "why", "detail", "subject", "problem", "term")
 _JSON_COLUMNS = ("facts", "known", "summary", "event", "payload")
 _NAME_KEYS = ("key", "name", "item", "node", "nodes", "deployments")
 _JSON_NAME = re.compile(r'"name": ?("(?:[^"\\]|\\.)*")')
+"""Finds `"moss"` in `"name": "moss"`."""
 _EVENT_NAME = Event._fields.index("name")
+"""An event is stored as a JSON list, with the system's name at this index."""
 
 _Row = dict[str, Any]
 _Names = Mapping[str, str]
+"""The new name for each old name."""
 
 
 class _Replacements(NamedTuple):
@@ -95,6 +106,7 @@ def _list_replacements(database: Database, fleet: Source, new_names: _Names) -> 
         names[system] = _pair_names(old_name, new_name)
         saved = database.rows("SELECT id FROM deployments WHERE tenant = ? AND origin = ? ORDER BY id", tenant, system)
         joined = database.rows("SELECT deployment FROM joined_systems WHERE tenant = ? AND system = ?", tenant, system)
+        # The name may be in any deployment that has this row's facts, but only one that was saved from the row has it as its id.
         for (deployment,) in (*saved, *joined):
             source = Source(tenant, deployment=deployment)
             answers = database.rows("SELECT id FROM answers WHERE tenant = ? AND source = ?", tenant, source.id)
@@ -109,7 +121,11 @@ def _list_replacements(database: Database, fleet: Source, new_names: _Names) -> 
 
 
 def _pair_names(old_key: str, new_key: str) -> dict[str, str]:
-    """A key of several columns joins them with `/`, and one of them may also name the machine."""
+    """Return the new name for a row's key and for its parts. A key of several columns joins them with `/`, and one may name the machine.
+
+    >>> _pair_names("south/hunter2", "south/hidden-1")
+    {'south/hunter2': 'south/hidden-1', 'hunter2': 'hidden-1'}
+    """
     pairs = {old_key: new_key}
     if "/" in new_key:
         for old_part, new_part in zip(old_key.split("/"), new_key.split("/"), strict=False):
@@ -119,6 +135,7 @@ def _pair_names(old_key: str, new_key: str) -> dict[str, str]:
 
 
 def _list_changed_rows(database: Database, tenant: str, table: str, replacements: _Replacements) -> list[tuple[_Row, _Row]]:
+    """Return the old and the new form of each row that refers to a renamed system."""
     changed = []
     for stored in database.each(f"SELECT * FROM {table} WHERE tenant = ?", tenant):
         old = dict(stored)
@@ -144,7 +161,7 @@ def _list_mentioned_names(table: str, row: _Row) -> list[str]:
 
 def _insert_copy(database: Database, table: str, old: _Row, new: _Row) -> None:
     if table == "deployments":
-        # Names are unique, and one that the user chose stays.
+        # The copy keeps a name that the user chose. Names are unique, so the old row must give it up first.
         database.write("UPDATE deployments SET name = ? WHERE tenant = ? AND id = ?", new["id"], old["tenant"], old["id"])
     placeholders = ", ".join("?" * len(new))
     database.write(f"INSERT INTO {table} ({', '.join(new)}) VALUES ({placeholders})", *new.values())
@@ -174,6 +191,7 @@ def _is_deployment_id(table: str, column: str, row: _Row) -> bool:
 
 
 def _replace_names(table: str, row: _Row, names: _Names) -> _Row:
+    """Return a row with the new names, and update the columns that are computed from them."""
     new = dict(row)
     for column, text in row.items():
         if column in _NAME_COLUMNS and not _is_deployment_id(table, column, row):
@@ -212,6 +230,11 @@ def _replace_in_json(value: Any, names: _Names, key: str = "") -> Any:
 
 
 def _replace_in_text(text: str, names: _Names) -> str:
+    """Replace whole names only, the longest first.
+
+    >>> _replace_in_text("db and db-2", {"db": "hidden-1"})
+    'hidden-1 and db-2'
+    """
     found = sorted((name for name in names if name in text), key=len, reverse=True)
     if not found:
         return text

@@ -1,7 +1,9 @@
-"""Idempotent writes: the reply to a key is stored for a day, in the same transaction as the write.
+"""Makes it safe to repeat a request: a client that sends the same `Idempotency-Key` again gets the first reply, and nothing is written.
 
-Cases are in another store, outside that transaction. So the key is marked before a case is written, and a write that a crash interrupted is
-never repeated.
+The reply is stored for a day, in the same transaction as the write. Support cases are in another store, outside that transaction. So the
+key is marked as started before a case is written, and a write that a crash interrupted is never repeated.
+
+The same table holds each case's *notice*: the lines that tell the user on the next page what their latest entry changed.
 """
 
 from __future__ import annotations
@@ -51,7 +53,9 @@ def first_reply(database: Database, once: IdempotencyKey) -> Response | None:
 
 def save_reply(database: Database, once: IdempotencyKey, *, reply: Response | None) -> None:
     """Store the reply to a key; `None` marks the request as started."""
-    values = (None, None, None) if reply is None else (reply.status_code, json.dumps(dict(reply.headers)), reply.body)
+    values: tuple[object, ...] = (None, None, None)
+    if reply is not None:
+        values = (reply.status_code, json.dumps(dict(reply.headers)), reply.body)
     database.write("DELETE FROM replies WHERE at <= ?", now(-RETENTION))
     database.write("DELETE FROM replies WHERE tenant = ? AND key = ?", once.tenant, once.stored_key)
     database.write("INSERT INTO replies VALUES (?, ?, ?, ?, ?, ?, ?)", once.tenant, once.stored_key, once.request_digest, now(), *values)
@@ -59,17 +63,17 @@ def save_reply(database: Database, once: IdempotencyKey, *, reply: Response | No
 
 def save_notice(database: Database, tenant: str, case: str, *, receipt: str, lines: Sequence[str]) -> None:
     """Store what the latest entry of a case changed, in place of the previous notice. Another server may show the next page."""
-    save_reply(database, _notice(tenant, case, receipt), reply=JSONResponse(lines))
+    save_reply(database, _notice_key(tenant, case, receipt), reply=JSONResponse(lines))
 
 
 def notice_of(database: Database, tenant: str, case: str, *, receipt: str) -> list[str]:
     """Return what the entry with this receipt changed, for a day after it was made."""
     query = "SELECT body FROM replies WHERE tenant = ? AND key = ? AND asked = ? AND at > ?"
-    row = database.row(query, tenant, _notice(tenant, case, receipt).stored_key, receipt, now(-RETENTION))
+    row = database.row(query, tenant, _notice_key(tenant, case, receipt).stored_key, receipt, now(-RETENTION))
     return list(json.loads(row[0])) if row else []
 
 
-def _notice(tenant: str, case: str, receipt: str) -> IdempotencyKey:
+def _notice_key(tenant: str, case: str, receipt: str) -> IdempotencyKey:
     """Return a key that no client can send, because it starts with a line break."""
     return IdempotencyKey(tenant, f"\n{case}", receipt)
 

@@ -1,4 +1,7 @@
-"""The last report of each node."""
+"""Stores the last *report* of each node: the evidence that the node itself sent to the server, for its deployment (its cluster).
+
+A report is *overdue* if its node has been silent for too long.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,10 @@ _SELECT = "SELECT node, heard_at, collected_at, digest, known, overdue FROM node
 
 
 class Report(NamedTuple):
-    """`known` has its facts as JSON. It is empty if they are part of the deployment's readings only, as before schema 4."""
+    """`heard_at` is when the report arrived, and `collected_at` when the node made it.
+
+    `known` has its facts as JSON. It is empty if they are stored only as part of the deployment's facts, as before schema 4.
+    """
 
     node: str
     heard_at: str
@@ -49,9 +55,10 @@ def discard_facts(database: Database, tenant: str, deployment: str) -> None:
 
 def move(database: Database, tenant: str, nodes: Iterable[str], *, of: str, to: str) -> None:
     """Give the reports of some nodes to another deployment. Of two reports of one node, the newer one stays."""
-    moving, there = of_deployment(database, tenant, of), of_deployment(database, tenant, to)
+    moving = of_deployment(database, tenant, of)
+    existing = of_deployment(database, tenant, to)
     for node in moving.keys() & set(nodes):
-        if node not in there or there[node].collected_at <= moving[node].collected_at:
+        if node not in existing or existing[node].collected_at <= moving[node].collected_at:
             put(database, tenant, to, moving[node])
         delete(database, tenant, of, [node])
 

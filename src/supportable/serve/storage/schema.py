@@ -1,4 +1,7 @@
-"""The schema of the console database, as the steps that build it. Both databases are built from the same steps.
+"""The tables of the console (the web server), as the steps that build them. SQLite and PostgreSQL are built from the same steps.
+
+A *deployment* is one saved cluster, and its *readings* are the versions of its facts. A *fleet* is an uploaded inventory of many systems.
+`keys.py`, `replies.py` and `answers.py` describe their own tables, and the `schema_...` modules those of the later steps.
 
 Steps use the column types TEXT, INTEGER, REAL and BLOB, and no generated ids. Every row of data starts with its tenant.
 """
@@ -131,6 +134,7 @@ def for_postgresql(step: str) -> str:
     'ALTER TABLE a ADD COLUMN b text COLLATE "C";'
     """
     step = re.sub(r"\s*UPDATE [^;]*\browid\b[^;]*;", "", step)
+    # A string in quotes is matched as a whole, so that no word in it is taken for a type.
     return re.sub(r"'[^']*'|\b[A-Z]+\b", lambda word: _POSTGRESQL_TYPES.get(word[0], word[0]), step)
 
 

@@ -1,4 +1,4 @@
-"""The tables that give a system one identity across its sources (schema 4).
+"""The tables that let one cluster be listed once, although it is both a row of a fleet (an inventory) and a saved deployment (schema 4).
 
 `system_names` has the host names of each system's nodes (kind `node`) and the name of its cluster (kind `cluster`), in lower case.
 `systems.names` has the same as JSON, with the domains; it is empty until a system of an earlier schema is judged again.

@@ -1,8 +1,10 @@
 """The tables of accepted risks, held exports and changes that are not announced yet (schema 4).
 
-`acceptances.system` is empty for all systems with the problem, and `owner` for those of all owners. `deployment` ends it with the system.
-`held_exports` has at most one row for a fleet, and `held_files` its files unless they could not be opened at all.
-`unsettled` is described in `notify/settling.py`.
+`acceptances` has the decisions to live with a problem until a day. `system` is empty if one is for all systems with the problem, and
+`owner` if it is for those of all owners. `deployment` is set only so that the row is deleted with that deployment.
+
+`held_exports` has the upload of a fleet's inventory that looked wrong and waits for confirmation, at most one for a fleet. `held_files`
+has its files, unless they could not be opened at all. `unsettled` has the changes, and is described in `notify/settling.py`.
 """
 
 NEWS_TABLES = """

@@ -1,8 +1,9 @@
 """The tables behind the trend, the sorted table of systems and the links of a plan (schema 4).
 
-`group_counts` has how many systems of each owner were in each group at the end of a day; the empty owner has the total. `system_sets` and
-`system_set_members` have the systems that a line of a plan refers to; `plan_lines` is no longer written, and keeps the
-links of earlier plans working. The indexes serve the sort orders of `orders.py`.
+`group_counts` has how many systems of each owner were in each group, such as Act now, at the end of a day; the empty owner has the total.
+
+`system_sets` and `system_set_members` have the systems that a line of a plan links to. The older `plan_lines` is no longer written, and
+keeps the links of earlier plans working. The indexes serve the sort orders of `orders.py`.
 """
 
 OVERVIEW_TABLES = """

@@ -1,6 +1,13 @@
-"""`Selection`, a filter for systems, and every query that lists or counts systems.
+"""`Selection`, a filter for systems, and the queries that list or count the systems that it selects.
 
-`answers.py` describes the tables. CROSS JOIN fixes the join order for SQLite, which has no statistics; PostgreSQL chooses its own.
+For example, `Selection("local", owners=("South",), name="db*")` selects the systems of the owner South whose names begin with "db".
+`systems` lists them, `statuses` and the `by_...` functions count them, and `choices` fills the menus of the filter. A system is a row of a
+fleet (an uploaded inventory) or a saved deployment. The queries use these tables, which `answers.py` describes:
+
+    s  systems, or answer_owners in counts    a  answers, each shared by many systems    r  sources: fleets and deployments
+    t  answer_terms, the values to filter by  n  system_names, of nodes and clusters     c  changes
+
+CROSS JOIN fixes the join order for SQLite, which has no statistics; PostgreSQL chooses its own.
 """
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
@@ -24,15 +31,12 @@ from supportable.serve.storage.orders import DEFAULT_SORT, ORDERS, WITHIN_GROUPS
 from supportable.serve.storage.summaries import END, PROBLEM, PRODUCT, QUESTION, RISK, STATUSES, Summary, summary_from_json, term
 
 _LAST = "\U0010ffff"
+"""Sorts after any other character."""
 OVERDUE, CURRENT = "overdue", "current"
 
 
 class Selection(NamedTuple):
-    """The systems of a tenant that match every field that is not empty.
-
-    `owners`, `statuses` and `ids` are `None` for any. `days` is a range of end-of-support dates, and `ending` the text of such an end.
-    `name` is the beginning of a name, with `*` as a wildcard, or a node's name. `change` and `run` select by the record of changes,
-    `plan` by a line of a plan; `kept` leaves out fleets. `common_name` selects nothing: see `with_name_resolved`.
+    """The systems of a tenant that match every field that is not empty. `owners`, `statuses` and `ids` are `None` for any.
 
     A system that is joined into a deployment is left out, so that it counts once, unless its `fleet` or `every_row` is asked for.
     """
@@ -45,14 +49,20 @@ class Selection(NamedTuple):
     question: str = ""
     product: str = ""
     days: tuple[str, str] | None = None
+    """The first and last day of a range in which support ends. `ending` is the text of such an end."""
     ending: str = ""
     fleet: str = ""
     kept: bool = False
+    """Whether to select only saved deployments, and no rows of fleets."""
     name: str = ""
+    """The beginning of a system's name, with `*` as a wildcard, or the name of one of its nodes."""
     change: str = ""
+    """A kind in the record of changes, such as `worse`. `run` is the id of the judging that recorded a change."""
     run: str = ""
     plan: str = ""
+    """The id of the set of systems that a line of a plan links to."""
     common_name: bool = False
+    """Whether `name` has many matches. It only chooses the faster query; `with_name_resolved` sets it."""
     names_no_node: bool = False
     """Whether it is known that no node has the common name, so that only the index of the systems' own names is read."""
     every_row: bool = False
@@ -75,7 +85,10 @@ class Selection(NamedTuple):
     def end_of(self, summary: Summary) -> Ending | None:
         """Return the first end of support of a selected system that matches the filter."""
         first, last = self.days or ("", _LAST)
-        return next((ending for ending in summary.endings if first <= ending.day <= last and self.ending in ("", term(ending.text))), None)
+        for ending in summary.endings:
+            if first <= ending.day <= last and self.ending in ("", term(ending.text)):
+                return ending
+        return None
 
 
 class System(NamedTuple):
@@ -123,7 +136,12 @@ class Tally(NamedTuple):
 
 
 class Where:
-    """Conditions that must all hold, with their values."""
+    """Conditions that must all hold, with their values. Each method changes this object, and returns it.
+
+    >>> where = Where("a.tenant = ?", "local").equal(a_fleet="", a_status="limited")
+    >>> str(where), where.values
+    ('a.tenant = ? AND a.status = ?', ['local', 'limited'])
+    """
 
     def __init__(self, condition: str, *values: object) -> None:
         self._conditions, self.values = [condition], list(values)
@@ -157,12 +175,14 @@ class Where:
         return " AND ".join(self._conditions)
 
 
-def _ends(where: Where, chosen: Selection) -> Where:
+def _add_end_conditions(where: Where, chosen: Selection) -> Where:
     """Add the conditions on an end of support `t`."""
-    return (where.add("t.day BETWEEN ? AND ?", *chosen.days) if chosen.days else where).equal(t_term=chosen.ending)
+    if chosen.days:
+        where.add("t.day BETWEEN ? AND ?", *chosen.days)
+    return where.equal(t_term=chosen.ending)
 
 
-def _answers(chosen: Selection) -> Where:
+def _answer_conditions(chosen: Selection) -> Where:
     """Return the conditions on an answer `a`."""
     where = Where("a.tenant = ?", chosen.tenant).among("a.status", chosen.statuses).equal(a_fleet=chosen.fleet)
     if chosen.kept:
@@ -171,38 +191,50 @@ def _answers(chosen: Selection) -> Where:
         expression, values = group_of(chosen.tenant, chosen.cutoffs)
         where.add(f"{expression} = ?", *values, str(chosen.group))
     if chosen.has_next_end is not None:
-        where.add(f"{NEXT_END} {'<' if chosen.has_next_end else '='} '99999999'")
-    if chosen.seen:
-        is_limit = chosen.seen in (OVERDUE, CURRENT)
-        expression, values = overdue(chosen.tenant, chosen.cutoffs) if is_limit else not_seen_since(chosen.tenant, chosen.seen)
+        comparison = "<" if chosen.has_next_end else "="
+        where.add(f"{NEXT_END} {comparison} '99999999'")
+    if chosen.seen in (OVERDUE, CURRENT):
+        expression, values = overdue(chosen.tenant, chosen.cutoffs)
         where.add(f"NOT {expression}" if chosen.seen == CURRENT else expression, *values)
-    undated = {RISK: chosen.risk, QUESTION: chosen.question, PRODUCT: chosen.product}
-    terms = [_terms(chosen, kind).add("t.day = ''").equal(t_term=text) for kind, text in undated.items() if text]
-    if chosen.problem:
-        # Counts give a problem without the names of nodes, and a system's own answer with them.
-        either = Where("t.tenant = ? AND t.kind IN (?, ?) AND t.day = ''", chosen.tenant, PROBLEM, RISK)
-        terms.append(either.equal(t_term=chosen.problem))
-    terms += [_ends(_terms(chosen, END), chosen)] if chosen.days or chosen.ending else []
-    for condition in terms:
-        if _systems_first(chosen):
+    elif chosen.seen:
+        expression, values = not_seen_since(chosen.tenant, chosen.seen)
+        where.add(expression, *values)
+    for condition in _list_required_terms(chosen):
+        if _reads_systems_first(chosen):
             where.add(f"EXISTS (SELECT 1 FROM answer_terms t WHERE t.answer = a.id AND {condition})", *condition.values)
         else:
             where.add(f"a.id IN (SELECT t.answer FROM answer_terms t WHERE {condition})", *condition.values)
     return where
 
 
-def _terms(chosen: Selection, kind: str) -> Where:
+def _list_required_terms(chosen: Selection) -> list[Where]:
+    """Return the conditions on each term `t` that an answer must have. Only ends of support have a day."""
+    undated = {RISK: chosen.risk, QUESTION: chosen.question, PRODUCT: chosen.product}
+    terms = [_term_conditions(chosen, kind).add("t.day = ''").equal(t_term=text) for kind, text in undated.items() if text]
+    if chosen.problem:
+        # Counts give a problem without the names of nodes, and a system's own answer with them.
+        either = Where("t.tenant = ? AND t.kind IN (?, ?) AND t.day = ''", chosen.tenant, PROBLEM, RISK)
+        terms.append(either.equal(t_term=chosen.problem))
+    if chosen.days or chosen.ending:
+        terms.append(_add_end_conditions(_term_conditions(chosen, END), chosen))
+    return terms
+
+
+def _term_conditions(chosen: Selection, kind: str) -> Where:
     return Where("t.tenant = ? AND t.kind = ?", chosen.tenant, kind)
 
 
-def _systems_first(chosen: Selection) -> bool:
+def _reads_systems_first(chosen: Selection) -> bool:
     """Whether to look up the systems first and then their answers; otherwise answers are scanned in list order."""
-    return chosen.ids is not None or bool(chosen.change or chosen.run or chosen.plan or (chosen.name and not chosen.common_name))
+    has_stored_ids = bool(chosen.change or chosen.run or chosen.plan)
+    has_rare_name = bool(chosen.name) and not chosen.common_name
+    return chosen.ids is not None or has_stored_ids or has_rare_name
 
 
-def _own_name(chosen: Selection) -> Where:
+def _own_name_conditions(chosen: Selection) -> Where:
     """Return the conditions under which a system `s` has the name itself."""
-    beginning, star, _ = (folded := chosen.name.casefold()).partition("*")
+    folded = chosen.name.casefold()
+    beginning, star, _ = folded.partition("*")
     where = Where("s.tenant = ?", chosen.tenant)
     if beginning:
         where.add("s.folded >= ? AND s.folded < ?", beginning, beginning + _LAST)
@@ -212,7 +244,7 @@ def _own_name(chosen: Selection) -> Where:
     return where
 
 
-def _node_name(chosen: Selection) -> Where:
+def _node_name_conditions(chosen: Selection) -> Where:
     """Return the conditions under which an entry `n` of the index is a node or a cluster with the name."""
     name = chosen.name.strip("*")
     # Nodes with the same host name are listed with their domains.
@@ -221,19 +253,19 @@ def _node_name(chosen: Selection) -> Where:
 
 def _ids_with_name(chosen: Selection) -> tuple[str, list[object]]:
     """Return a query for the systems that have the name or a node with it, and its values. A system may be listed twice."""
-    system, node = _own_name(chosen), _node_name(chosen)
+    system, node = _own_name_conditions(chosen), _node_name_conditions(chosen)
     return (
         f"SELECT s.id FROM systems s WHERE {system} UNION ALL SELECT n.system FROM system_names n WHERE {node}",
         system.values + node.values,
     )
 
 
-def _named(where: Where, chosen: Selection) -> Where:
+def _add_name_condition(where: Where, chosen: Selection) -> Where:
     """Add the condition that a system `s` has the name or a node with it."""
     if not chosen.name:
         return where
     if chosen.common_name:
-        system, node = _own_name(chosen), _node_name(chosen)
+        system, node = _own_name_conditions(chosen), _node_name_conditions(chosen)
         if chosen.names_no_node:
             return where.add(str(system), *system.values)
         return where.add(f"({system} OR s.id IN (SELECT n.system FROM system_names n WHERE {node}))", *system.values, *node.values)
@@ -251,16 +283,18 @@ def with_name_resolved(database: Database, chosen: Selection, few: int = 300) ->
     ids = tuple(row[0] for row in database.rows(f"{query} LIMIT ?", *values, few + 1))
     if len(ids) <= few:
         return chosen._replace(name="", ids=ids)
-    node = _node_name(chosen)
+    node = _node_name_conditions(chosen)
     with_node = database.row(f"SELECT 1 FROM system_names n WHERE {node} LIMIT 1", *node.values)
     return chosen._replace(common_name=True, names_no_node=with_node is None)
 
 
-def _systems(chosen: Selection) -> tuple[str, Where]:
+def _select_systems(chosen: Selection) -> tuple[str, Where]:
     """Return the tables and conditions of the systems `s` with their answers `a`."""
-    where = _answers(chosen).add("s.tenant = a.tenant AND s.answer = a.id").among("s.owner", chosen.owners).among("s.id", chosen.ids)
-    _named(where, chosen).without_saved_rows("s.id", chosen)
-    if _systems_first(chosen):
+    where = (
+        _answer_conditions(chosen).add("s.tenant = a.tenant AND s.answer = a.id").among("s.owner", chosen.owners).among("s.id", chosen.ids)
+    )
+    _add_name_condition(where, chosen).without_saved_rows("s.id", chosen)
+    if _reads_systems_first(chosen):
         # Always true. With a column that no index has, SQLite looks up the ids instead of scanning an index of all systems.
         where.add("s.name >= ''")
     if chosen.change or chosen.run:
@@ -271,43 +305,50 @@ def _systems(chosen: Selection) -> tuple[str, Where]:
         where.add(condition if chosen.accepted == "yes" else f"NOT {condition}", *values)
     if chosen.plan:
         members = "SELECT m.system FROM system_set_members m WHERE m.tenant = ? AND m.system_set = ?"
+        # The links of earlier versions' plans are in `plan_lines`.
         earlier = "SELECT p.system FROM plan_lines p WHERE p.tenant = ? AND p.fleet = ? AND p.line = ?"
         where.add(f"s.id IN ({members} UNION ALL {earlier})", chosen.tenant, chosen.plan, chosen.tenant, chosen.fleet, chosen.plan)
-    return "systems s CROSS JOIN answers a" if _systems_first(chosen) else "answers a CROSS JOIN systems s", where
+    tables = "systems s CROSS JOIN answers a" if _reads_systems_first(chosen) else "answers a CROSS JOIN systems s"
+    return tables, where
 
 
 def counted(chosen: Selection, *, by_owner: bool = False) -> tuple[str, Where, str]:
     """Return the smallest tables that can count a selection, their conditions, and the number of systems that each row represents."""
     if chosen.accepted:
+        _, where = _select_systems(chosen)
         # With the answers first, SQLite reads an index of all systems once for each answer.
-        return "systems s CROSS JOIN answers a", _systems(chosen)[1], "1"
-    if chosen.name or _systems_first(chosen):
-        return *_systems(chosen), "1"
+        return "systems s CROSS JOIN answers a", where, "1"
+    if chosen.name or _reads_systems_first(chosen):
+        return *_select_systems(chosen), "1"
     if chosen.owners is None and not by_owner:
-        tables, where, counts = "answers a", _answers(chosen), "a"
+        tables, where, counts = "answers a", _answer_conditions(chosen), "a"
     else:
-        where = _answers(chosen).add("s.tenant = a.tenant AND s.answer = a.id").among("s.owner", chosen.owners)
+        where = _answer_conditions(chosen).add("s.tenant = a.tenant AND s.answer = a.id").among("s.owner", chosen.owners)
         tables, counts = "answers a CROSS JOIN answer_owners s", "s"
     if chosen.includes_saved_rows:
         return tables, where, f"{counts}.systems"
+    # The column `kept` counts the systems that are joined into a deployment.
     return tables, where.add(f"{counts}.systems > {counts}.kept"), f"{counts}.systems - {counts}.kept"
 
 
-def _tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
+def _make_tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
+    """Turn rows of day, text, status and count into one tally for each day and text."""
     counts_by_key: dict[tuple[str, str], dict[str, int]] = {}
     for day, text, status, count in rows:
         counts_by_key.setdefault((day, text), {})[status] = count
-    tallies = (Tally(*key, {status: counts[status] for status in STATUSES if status in counts}) for key, counts in counts_by_key.items())
+    tallies = []
+    for (day, text), counts in counts_by_key.items():
+        worst_first = {status: counts[status] for status in STATUSES if status in counts}
+        tallies.append(Tally(day, text, worst_first))
     return sorted(tallies, key=lambda tally: (tally.day, -tally.total, tally.text))
 
 
 def statuses(database: Database, chosen: Selection, *, maximum: int = 0) -> dict[str, int]:
     """Count the systems by status, worst first. Systems with a common name are counted individually, up to `maximum`."""
     tables, where, weight = counted(chosen)
-    rows = f"SELECT a.status, {weight} AS systems FROM {tables} WHERE {where}" + (
-        f" LIMIT {maximum:d}" if maximum and chosen.common_name else ""
-    )
-    tallies = _tallies(database.rows(f"SELECT '', '', status, sum(systems) FROM ({rows}) counted GROUP BY status", *where.values))
+    limit = f" LIMIT {maximum:d}" if maximum and chosen.common_name else ""
+    rows = f"SELECT a.status, {weight} AS systems FROM {tables} WHERE {where}{limit}"
+    tallies = _make_tallies(database.rows(f"SELECT '', '', status, sum(systems) FROM ({rows}) counted GROUP BY status", *where.values))
     return tallies[0].statuses if tallies else {}
 
 
@@ -315,22 +356,25 @@ def by_term(database: Database, chosen: Selection, kind: str) -> list[Tally]:
     """Count the systems by problem, question or product, most frequent first; or by selected end of support, earliest first."""
     tables, where, weight = counted(chosen)
     where.add("t.tenant = a.tenant AND t.answer = a.id AND t.kind = ?", kind)
-    where = _ends(where, chosen) if kind == END else where
+    if kind == END:
+        _add_end_conditions(where, chosen)
     query = f"SELECT t.day, t.term, a.status, sum({weight}) FROM {tables} CROSS JOIN answer_terms t WHERE {where} GROUP BY 1, 2, 3"
-    return _tallies(database.rows(query, *where.values))
+    return _make_tallies(database.rows(query, *where.values))
 
 
 def by_owner(database: Database, chosen: Selection) -> list[Tally]:
     """Count the systems by owner, largest first."""
     tables, where, weight = counted(chosen, by_owner=True)
-    return _tallies(database.rows(f"SELECT '', s.owner, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values))
+    return _make_tallies(
+        database.rows(f"SELECT '', s.owner, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values)
+    )
 
 
 def by_fleet(database: Database, chosen: Selection) -> dict[str, dict[str, int]]:
     """Return the status counts of each fleet by its id; saved deployments are under the empty id."""
     tables, where, weight = counted(chosen._replace(every_row=True))
     rows = database.rows(f"SELECT '', a.fleet, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values)
-    return {tally.text: tally.statuses for tally in _tallies(rows)}
+    return {tally.text: tally.statuses for tally in _make_tallies(rows)}
 
 
 def choices(database: Database, chosen: Selection, kind: str, maximum: int) -> list[str]:
@@ -340,15 +384,17 @@ def choices(database: Database, chosen: Selection, kind: str, maximum: int) -> l
     """
     tables, where, _ = counted(chosen, by_owner=kind == "owner")
     if kind == "owner":
-        column, tables = "s.owner", f"{'answer_owners' if 'answer_owners' in tables else 'systems'} s CROSS JOIN answers a"
+        table_of_owners = "answer_owners" if "answer_owners" in tables else "systems"
+        column, tables = "s.owner", f"{table_of_owners} s CROSS JOIN answers a"
         where.add("s.tenant = ?", chosen.tenant)
     else:
-        column, tables = "t.day" if kind == END else "t.term", f"answer_terms t CROSS JOIN {tables}"
-        where.add("t.tenant = ? AND t.kind = ? AND t.answer = a.id" + ("" if kind == END else " AND t.day = ''"), chosen.tenant, kind)
-    first, following = (
-        f"SELECT {column} FROM {tables} WHERE {where} AND {column} > {previous} ORDER BY {column} LIMIT 1"
-        for previous in ("''", "found.value")
-    )
+        column = "t.day" if kind == END else "t.term"
+        tables = f"answer_terms t CROSS JOIN {tables}"
+        where.add("t.tenant = ? AND t.kind = ? AND t.answer = a.id", chosen.tenant, kind)
+        if kind != END:
+            where.add("t.day = ''")
+    first = f"SELECT {column} FROM {tables} WHERE {where} AND {column} > '' ORDER BY {column} LIMIT 1"
+    following = f"SELECT {column} FROM {tables} WHERE {where} AND {column} > found.value ORDER BY {column} LIMIT 1"
     query = f"""
         WITH RECURSIVE found (value, number) AS (
             SELECT ({first}), 1 UNION ALL SELECT ({following}), number + 1 FROM found WHERE value IS NOT NULL AND number < ?
@@ -356,48 +402,58 @@ def choices(database: Database, chosen: Selection, kind: str, maximum: int) -> l
     return [row[0] for row in database.rows(query, *where.values, *where.values, maximum)]
 
 
-def _in_order(chosen: Selection) -> tuple[str, Where]:
+def _select_with_sources(chosen: Selection) -> tuple[str, Where]:
     """Return the tables and conditions of the systems `s` with their answers `a` and sources `r`."""
-    tables, where = _systems(chosen)
-    if (chosen.is_long or chosen.accepted) and not _systems_first(chosen):
+    tables, where = _select_systems(chosen)
+    if (chosen.is_long or chosen.accepted) and not _reads_systems_first(chosen):
         tables = ORDERS[chosen.sort].tables
     where.add("s.tenant = ? AND r.tenant = ? AND r.id = a.source", chosen.tenant, chosen.tenant)
-    return tables if "sources r" in tables else f"{tables} CROSS JOIN sources r", where
+    if "sources r" not in tables:
+        tables = f"{tables} CROSS JOIN sources r"
+    return tables, where
 
 
 def systems(database: Database, chosen: Selection, *, after: Sequence[str] = (), limit: int = 0, skip: int = 0) -> Iterator[System]:
-    """Yield systems in the selection's order: all of them, or `limit` of those `after` a position."""
+    """Yield systems in the selection's order: all of them, or `limit` of those `after` the `place` of a system."""
     if chosen.sort in WITHIN_GROUPS:
         end = skip + limit if limit else None
         yield from islice(_list_by_group(database, chosen, after, end or 0), skip, end)
         return
-    order, (tables, where) = ORDERS[chosen.sort], _in_order(chosen)
-    if _systems_first(chosen):
+    order = ORDERS[chosen.sort]
+    tables, where = _select_with_sources(chosen)
+    if _reads_systems_first(chosen):
         order = order.without_index
     if after:
         where.add(order.after, after[0], *after)
     if limit:
         # Find the ids first, so that little has to be sorted.
         rows = database.rows(f"SELECT s.id FROM {tables} WHERE {where} {order.clause} LIMIT ? OFFSET ?", *where.values, limit, skip)
-        tables, where = _in_order(Selection(chosen.tenant, ids=tuple(row[0] for row in rows), every_row=True))
+        tables, where = _select_with_sources(Selection(chosen.tenant, ids=tuple(row[0] for row in rows), every_row=True))
         order = ORDERS[chosen.sort].without_index
     query = f"""
         SELECT s.id, s.name, s.owner, a.fleet, coalesce(f.name, ''), coalesce(r.deployment, ''), r.day, r.policy,
             a.summary, s.facts, r.seen_at, r.seen_by, s.names, {", ".join(order.columns)}
         FROM {tables} LEFT JOIN fleets f ON f.tenant = r.tenant AND f.id = r.fleet WHERE {where} {order.clause}"""
-    parsed, place_at = lru_cache(1)(summary_from_json), System._fields.index("place")
-    for row in (database.rows if limit else database.each)(query, *where.values):
+    parse_summary = lru_cache(1)(summary_from_json)  # Neighbours in a list often share their answer.
+    place_at = System._fields.index("place")
+    fetch = database.rows if limit else database.each
+    for row in fetch(query, *where.values):
         *about, text, facts, seen_at, seen_by, names = row[:place_at]
-        yield System._make((*about, parsed(text), facts, seen_at, seen_by, names, tuple(row[place_at:])))
+        yield System._make((*about, parse_summary(text), facts, seen_at, seen_by, names, tuple(row[place_at:])))
 
 
 def _list_by_group(database: Database, chosen: Selection, after: Sequence[str], limit: int) -> Iterator[System]:
-    """Yield the systems `after` a position, group by group. `limit` applies to each query."""
+    """Yield the systems group by group, with one query for each part of the list. `limit` applies to each query.
+
+    A `place` here, and so `after`, begins with the number of its part.
+    """
     sort = WITHIN_GROUPS[chosen.sort]
     first_rank, *position = after or ("0",)
     # A system that needs action and has no end ahead has mostly passed them all, so its date is the earliest.
     parts = [(Group.ACT_NOW, False), (Group.ACT_NOW, True), (Group.ENDS_SOON, None), (Group.UNKNOWN, None), (Group.FINE, None)]
-    for number, (group, has_next_end) in enumerate(reversed(parts) if ORDERS[sort].descending else parts):
+    if ORDERS[sort].descending:
+        parts.reverse()
+    for number, (group, has_next_end) in enumerate(parts):
         rank = str(number)
         if rank < first_rank or chosen.group not in ("", group):
             continue

@@ -1,4 +1,7 @@
-"""Prepares the data for a server that starts, and holds its connection pools while it runs."""
+"""Prepares the data for a server that starts, and holds its connection pools while it runs.
+
+There are two databases, each a SQLite file or in PostgreSQL: the server's own (the *console's*), and the *store* of support cases.
+"""
 
 from __future__ import annotations
 
@@ -34,8 +37,9 @@ def serving(folder: Folder, print_note: Callable[[str], None]) -> Iterator[None]
         raise UsageError(f"`{folder.path}` has the data of a console, and {folder.shown} has none", None, hint)
     # An unusable case store stops the start, not the first case.
     open_store(folder.cases_of(LOCAL)).close()
-    if (before := upgrade(folder.database)) is not None:
-        print_note(f"The data was upgraded. A copy of the previous version is in {before}.")
+    copy_path = upgrade(folder.database)
+    if copy_path is not None:
+        print_note(f"The data was upgraded. A copy of the previous version is in {copy_path}.")
     with open_database(folder.database) as database:
         database.set_setting("store", STORE_IN_POSTGRESQL if "://" in folder.store else folder.store)
         database.commit()
@@ -48,6 +52,7 @@ def serving(folder: Folder, print_note: Callable[[str], None]) -> Iterator[None]
 
 
 def _check_servers(folder: Folder, print_note: Callable[[str], None]) -> None:
+    """Wait for each PostgreSQL server that is in use, and refuse a connection pooler that the console cannot work with."""
     urls = [place for place in dict.fromkeys((folder.url, folder.store)) if place.startswith(SCHEMES)]
     # Without the driver, the first use of the database says how to install it.
     if not urls or find_spec("psycopg") is None:
@@ -61,6 +66,7 @@ def _check_servers(folder: Folder, print_note: Callable[[str], None]) -> None:
 
 
 def _open_pools(folder: Folder, stack: ExitStack) -> None:
+    """Open a pool for each of the two databases that is in PostgreSQL. `stack` closes and unregisters them."""
     from supportable.files.postgresql_pool import Pool
     from supportable.serve.storage.postgresql import configure
 

@@ -1,4 +1,12 @@
-"""The sources of systems, which are fleets and saved deployments: the inputs of their answers, and which of them are out of date."""
+"""Reads the *sources* of systems from the database, and what their stored answers were computed from.
+
+A source is a fleet (an uploaded inventory, with a *mapping* that says what its columns mean) or one saved deployment:
+
+>>> Source("local", fleet="south").id, Source("local", deployment="moss").id
+('fleets/south', 'deployments/moss')
+
+Its answers are out of date when their `Basis` differs from today's.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +44,7 @@ class Source(NamedTuple):
 
 
 class StoredFleet(NamedTuple):
-    """Where a worker finds a fleet: `files` has the name and digest of each, in the order of their roles."""
+    """What a worker process needs to load a fleet. `files` has the name and digest of each file, and `export` names the inventory."""
 
     database: Path | str
     tenant: str
@@ -51,7 +59,9 @@ class StoredFleet(NamedTuple):
 
     def basis(self, day: str, policy: str) -> Basis:
         """Return the inputs of its answers for a date."""
-        return Basis(sha256(ascii(self.files).encode()).hexdigest(), sha256(ascii(self.mapping).encode()).hexdigest(), day, policy)
+        files_digest = sha256(ascii(self.files).encode()).hexdigest()
+        mapping_digest = sha256(ascii(self.mapping).encode()).hexdigest()
+        return Basis(files_digest, mapping_digest, day, policy)
 
 
 class Notes(NamedTuple):
@@ -68,7 +78,7 @@ class Notes(NamedTuple):
 
 
 class StoredDeployment(NamedTuple):
-    """A deployment with the digest and the text of its last reading."""
+    """A deployment with its latest facts: `known` is their JSON (see `knowledge.py`), and `digest` the digest of that."""
 
     name: str
     owner: str
@@ -99,10 +109,11 @@ def fleets(database: Database, address: Path | str) -> list[StoredFleet]:
     files_by_fleet: dict[tuple[str, str, str], dict[str, tuple[str, str]]] = {}
     for tenant, name, mapping, role, file, digest in database.rows(query):
         files_by_fleet.setdefault((tenant, name, mapping), {})[role] = (file, digest)
-    return [
-        StoredFleet(address, tenant, name, files["export"][0], tuple(files.values()), mapping)
-        for (tenant, name, mapping), files in files_by_fleet.items()
-    ]
+    stored = []
+    for (tenant, name, mapping), files_by_role in files_by_fleet.items():
+        export_name, _ = files_by_role["export"]
+        stored.append(StoredFleet(address, tenant, name, export_name, tuple(files_by_role.values()), mapping))
+    return stored
 
 
 def basis_of(database: Database, source: Source) -> Basis | None:

@@ -1,4 +1,4 @@
-"""The console database in a SQLite file.
+"""The database of the console (the web server) in a SQLite file. Other modules use it through `database.py`.
 
 As in the case store, the journal is a rollback journal and `synchronous` is EXTRA, so every acknowledged write is in the one file
 (sqlite.org/pragma.html#pragma_synchronous).
@@ -45,6 +45,7 @@ class SqliteSession:
         self._connection.executemany(statement, rows)
 
     def write_file(self, statement: str, values: Sequence[object], file: Path, into: tuple[str, str]) -> None:
+        # The row is inserted with zeros and then filled piece by piece, so that the file is never in memory as a whole.
         before, _, after = statement.rpartition("?")
         row = self._connection.execute(f"{before}zeroblob(?){after}", (*values, file.stat().st_size)).lastrowid
         assert row is not None

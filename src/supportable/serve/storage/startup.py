@@ -1,4 +1,4 @@
-"""What a starting server checks of PostgreSQL: that it answers, and that no pooler takes sessions apart."""
+"""What a starting server checks of PostgreSQL: that it answers, and that each connection keeps its own server process."""
 
 from __future__ import annotations
 
@@ -39,7 +39,9 @@ def require_sessions(url: str, busy_s: float) -> None:
     Each of two open connections must stay with one server process, and not share it with the other.
     """
     with open_postgresql(url, busy_s) as first, open_postgresql(url, busy_s) as second:
-        processes = [session.rows("SELECT pg_backend_pid()")[0][0] for session in (first, second, second, first)]
-    if not processes[0] == processes[3] != processes[1] == processes[2]:
+        process_ids = [session.rows("SELECT pg_backend_pid()")[0][0] for session in (first, second, second, first)]
+    first_id, second_id, second_id_again, first_id_again = process_ids
+    keeps_processes = first_id == first_id_again and second_id == second_id_again
+    if not keeps_processes or first_id == second_id:
         hint = "use the pooler's session mode (PgBouncer: `pool_mode = session`), or connect to PostgreSQL directly"
         raise StoreError(f"{first.shown} is a connection pooler in transaction or statement mode, which the console cannot use", None, hint)

@@ -1,4 +1,14 @@
-"""The summary of an answer: the parts that lists show and filter by, in the form that the database stores."""
+"""The summary of an answer: the parts that the server's lists show and filter by. Here it is made, stored as JSON, and compared.
+
+An *answer* says whether one system is supported, with its problems and open questions. Lists sort systems into four *groups*: Act now,
+Ends soon, Unknown and Fine. The group is not stored, because it depends on the day. A *term* is a value by which a filter finds an answer:
+
+>>> summary = Summary(SUPPORTED, "Supported.", (), (), (), (), (Ending("2030-06-30", "RHEL ends"),), "", "RHEL", ("RHEL",), nodes=2)
+>>> sorted(summary.terms())
+[('end', '2030-06-30', 'RHEL ends'), ('product', '', 'RHEL')]
+>>> summary.group(soon="2030-01-01").label, summary.group(soon="2030-07-01").label
+('Fine', 'Ends soon')
+"""
 
 from __future__ import annotations
 
@@ -28,30 +38,38 @@ from supportable.report.row_causes import Causes, ComingEnd, find_causes
 from supportable.report.system_rows import SystemRow, choose_cause
 
 STATUSES = {
-    **{status: LABELS[status] for status in (NOT_SUPPORTED, LIMITED)},
+    NOT_SUPPORTED: LABELS[NOT_SUPPORTED],
+    LIMITED: LABELS[LIMITED],
     ENDED: "Ended, unless extended",
-    **{status: LABELS[status] for status in (OPEN, NOT_COVERED)},
+    OPEN: LABELS[OPEN],
+    NOT_COVERED: LABELS[NOT_COVERED],
     IN_SUPPORT: "In support (life cycle only)",
-    **{status: LABELS[status] for status in (CONDITIONAL, SUPPORTED)},
+    CONDITIONAL: LABELS[CONDITIONAL],
+    SUPPORTED: LABELS[SUPPORTED],
 }
 """The statuses that lists distinguish, with their labels, the worst first."""
 ACTION_STATUSES = (NOT_SUPPORTED, LIMITED, ENDED)
 STATUS_TONES = {**TONES, **dict.fromkeys(ACTION_STATUSES, Group.ACT_NOW.tone), CONDITIONAL: Group.FINE.tone, IN_SUPPORT: "silent"}
 """The colours of counts by status. A single system has that of its group."""
 OPEN_STATUSES = (ENDED, OPEN, IN_SUPPORT)
+
 PROBLEM, QUESTION, PRODUCT, END = "problem", "question", "product", "end"
+"""The kinds of terms, with the three below."""
 ALL_RELEASES = "all releases"
 """The kind of the term that marks a machine whose every release is known to be in support."""
 WARNING = "warning"
 """The kind of the term that keeps a supported system from being fine: see `Summary.has_doubt`."""
 RISK = "risk"
-"""The kind of term by which a problem is accepted: see `Finding.risk`."""
+"""The kind of term by which somebody accepts a problem as a known risk: see `Finding.risk`."""
 TERM_MAX = 500
 _UNNAMED = ("other", "none")
 
 
 class Finding(NamedTuple):
-    """A problem, its fix, the purchase that would remove it, and the id of its rule."""
+    """The stored part of a `Problem`. It is stored as a list, so the order of the fields must stay.
+
+    `unless` is the purchase that would remove it, `clause` the id of its rule, and `last_day` the end of support that has passed, if any.
+    """
 
     status: str
     text: str
@@ -99,7 +117,7 @@ class Summary(NamedTuple):
     nodes: int
     known: KnownFields = KnownFields()
     has_doubt: bool = False
-    """That of the answer: it is not fine even if it is supported."""
+    """Whether something keeps the system out of the group Fine even if it is supported."""
     causes: Causes = Causes()
     blind_spots: tuple[str, ...] = ()
     may_lack_fixes: bool = False
@@ -119,10 +137,11 @@ class Summary(NamedTuple):
     @property
     def ended(self) -> Finding | None:
         """The problem with the earliest past end of support."""
-        return min((problem for problem in self.problems if problem.last_day), key=lambda problem: problem.last_day, default=None)
+        past_ends = [problem for problem in self.problems if problem.last_day]
+        return min(past_ends, key=lambda problem: problem.last_day, default=None)
 
     def row(self, soon: str, *, is_overdue: bool = False) -> SystemRow:
-        """Return the group and its cause, as every list of systems has them."""
+        """Return the group and the reason for it, as lists show them. `soon` is the last date that counts as soon."""
         return choose_cause(self.causes, self.group(soon, is_overdue=is_overdue), as_of=add_days(soon, -SOON_DAYS))
 
     def row_on(self, day: str) -> SystemRow:
@@ -137,12 +156,11 @@ class Summary(NamedTuple):
         return day if day > after else NO_DATE
 
     def group(self, soon: str, *, is_overdue: bool = False) -> Group:
-        """Return the group, given the last date that is soon. Good news of a system that is overdue is not confirmed."""
-        return group_for(
-            needs_action=self.status in ACTION_STATUSES,
-            ends_soon=any(ending.day <= soon for ending in self.endings),
-            is_confirmed=self.status in (SUPPORTED, CONDITIONAL, IN_SUPPORT) and not self.has_doubt and not is_overdue,
-        )
+        """Return the group, given the last date that is soon. A system whose report or export is overdue cannot be Fine."""
+        has_good_status = self.status in (SUPPORTED, CONDITIONAL, IN_SUPPORT)
+        is_confirmed = has_good_status and not self.has_doubt and not is_overdue
+        ends_soon = any(ending.day <= soon for ending in self.endings)
+        return group_for(needs_action=self.status in ACTION_STATUSES, ends_soon=ends_soon, is_confirmed=is_confirmed)
 
     def as_answer(self) -> Answer:
         """Return an answer with the parts that the summary has."""
@@ -157,15 +175,18 @@ class Summary(NamedTuple):
     def terms(self) -> set[tuple[str, str, str]]:
         """Return the kind, date and text of each value by which filters find it."""
         first_question = self.questions[:1] if self.plain_status == OPEN else ()
-        texts = {
+        texts_by_kind = {
             PROBLEM: [problem.words for problem in self.problems],
             RISK: [problem.risk for problem in self.problems],
             QUESTION: (*first_question, *self.not_covered),
             PRODUCT: self.products,
-            WARNING: [""] if self.status in (SUPPORTED, CONDITIONAL) and self.has_doubt else [],
-            ALL_RELEASES: [""] if self.status == IN_SUPPORT and not self.has_doubt else [],
         }
-        undated = {(kind, "", term(text)) for kind, of_kind in texts.items() for text in of_kind}
+        undated = {(kind, "", term(text)) for kind, texts in texts_by_kind.items() for text in texts}
+        # These two have no text: they only let SQL tell the group (`groups.py`).
+        if self.status in (SUPPORTED, CONDITIONAL) and self.has_doubt:
+            undated.add((WARNING, "", ""))
+        if self.status == IN_SUPPORT and not self.has_doubt:
+            undated.add((ALL_RELEASES, "", ""))
         return undated | {(END, ending.day, term(ending.text)) for ending in self.endings}
 
 
@@ -189,33 +210,43 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
     """Return the summary of an answer. `deployment` includes its derived facts, and `endings` are the end-of-support dates of its
     releases.
     """
-    others = [f"{release.name} {name}" for release in release_fields() for name in _names(deployment, release.field)]
-    product, release, systems = (_names(deployment, field) for field in ("workload.product", "workload.release", "nodes.os.release"))
-    platform = (*_names(deployment, "cluster.service"), *_names(deployment, "nodes.hypervisor"))
-    problems = {finding.text: finding_of(finding) for finding in reversed(answer.findings)}
+    other_releases = [f"{release.name} {name}" for release in release_fields() for name in _list_names(deployment, release.field)]
+    products = _list_names(deployment, "workload.product")
+    releases = _list_names(deployment, "workload.release")
+    operating_systems = _list_names(deployment, "nodes.os.release")
+    platforms = (*_list_names(deployment, "cluster.service"), *_list_names(deployment, "nodes.hypervisor"))
+    # Several vendors' rules may give the same text. The first of them stands for all.
+    problems_by_text: dict[str, Finding] = {}
+    for problem in answer.findings:
+        problems_by_text.setdefault(problem.text, finding_of(problem))
+    asked_fields = [field for question in answer.questions for field in question.fields]
+    main_products = releases or other_releases or products
     return Summary(
         status=listed_status(answer),
         headline=answer.headline,
         conditions=answer.conditions,
-        problems=tuple(problems[text] for text in dict.fromkeys(finding.text for finding in answer.findings)),
+        problems=tuple(problems_by_text.values()),
         questions=tuple(question.text for question in answer.questions),
         not_covered=answer.not_covered,
         endings=with_end_of_answer(endings, answer),
-        product=", ".join(release or others or product),
-        system=", ".join(systems),
-        products=tuple(dict.fromkeys((*product, *release, *others, *systems, *platform))),
+        product=", ".join(main_products),
+        system=", ".join(operating_systems),
+        products=tuple(dict.fromkeys((*products, *releases, *other_releases, *operating_systems, *platforms))),
         nodes=len(deployment.nodes),
         known=known_fields(deployment),
         has_doubt=answer.has_doubt,
         causes=find_causes(answer),
         blind_spots=answer.blind_spots,
         may_lack_fixes=answer.may_lack_fixes,
-        asked_fields=tuple(dict.fromkeys(field for question in answer.questions for field in question.fields)),
+        asked_fields=tuple(dict.fromkeys(asked_fields)),
     )
 
 
 def find_due_of_routes(answers: Iterable[Answer], day: str) -> str:
-    """Return tomorrow if a fix names a route. Which one is best depends on the time that is left, and on the dates of every release."""
+    """Return the day on which to judge again: tomorrow if a fix names a route to another release, and else `NO_DATE`.
+
+    Which route is best depends on the time that is left, and on the dates of every release.
+    """
     has_route = any(step.cures for answer in answers for step in answer.next_steps)
     return add_days(day, 1) if has_route else NO_DATE
 
@@ -224,20 +255,25 @@ def with_end_of_answer(endings: Iterable[Ending], answer: Answer) -> tuple[Endin
     """Return the end-of-support dates, and the date until which the answer is valid if that is another one; the earliest first."""
     of_system = {Ending(end.day, end.text): end for end in list_system_ends(answer)}
     distinct = {*endings, *of_system}
-    if answer.until and answer.ends and answer.status != NOT_SUPPORTED and answer.until not in {ending.day for ending in distinct}:
-        distinct.add(Ending(answer.until, answer.ends))
+    if answer.until and answer.ends and answer.status != NOT_SUPPORTED:
+        days = {ending.day for ending in distinct}
+        if answer.until not in days:
+            distinct.add(Ending(answer.until, answer.ends))
     for ending, end in of_system.items():
-        # Each stored end brings reminders and the group "Ends soon", for which a routine update is no reason yet.
+        # Each stored end brings reminders and the group "Ends soon". An end that a routine update avoids has a shorter notice
+        # (`soon_days`), so it is stored only once it is that near.
         if end.soon_days < SOON_DAYS and not is_soon(end.day, answer.as_of, end.soon_days):
             distinct.remove(ending)
     return tuple(sorted(distinct))
 
 
-def _names(deployment: Deployment, field: str) -> list[str]:
+def _list_names(deployment: Deployment, field: str) -> list[str]:
+    """Return the display names of all values that a field has in a deployment, such as the releases of its nodes."""
     listing = FIELDS[field].listing
     holders = [item.values for item in deployment.listing(listing).items] if listing else deployment.member_views()
-    values = {value for holder in holders if isinstance(value := holder.get(field), str) and value not in _UNNAMED}
-    return sorted(name_of(field, value) for value in values)
+    values = (holder.get(field) for holder in holders)
+    distinct = {value for value in values if isinstance(value, str)}.difference(_UNNAMED)
+    return sorted(name_of(field, value) for value in distinct)
 
 
 def summary_to_json(summary: Summary) -> str:
@@ -248,7 +284,8 @@ def summary_to_json(summary: Summary) -> str:
 def summary_from_json(text: str) -> Summary:
     """Parse the stored form of a summary."""
     plain: dict[str, Any] = {name: _with_tuples(value) for name, value in json.loads(text).items()}
-    problems, endings = tuple(Finding(*fields) for fields in plain["problems"]), tuple(Ending(*fields) for fields in plain["endings"])
+    problems = tuple(Finding(*fields) for fields in plain["problems"])
+    endings = tuple(Ending(*fields) for fields in plain["endings"])
     summary = Summary(**{name: value for name, value in plain.items() if name in Summary._fields})
     summary = summary._replace(problems=problems, endings=endings, known=KnownFields(*plain.get("known", ())))
     if "causes" not in plain:
@@ -284,9 +321,11 @@ def list_reworded(before: Summary, after: Summary) -> Iterator[tuple[str, str]]:
 
 def with_node_names(before: Summary, after: Summary) -> Summary:
     """Return the earlier summary with the later wording of the problems that differ only in the nodes that they name."""
-    later = {problem.risk: problem for problem in after.problems}
-    both = [problem for problem in after.problems if problem.risk in {earlier.risk for earlier in before.problems}]
-    return before._replace(problems=(*both, *(problem for problem in before.problems if problem.risk not in later)))
+    earlier_risks = {problem.risk for problem in before.problems}
+    later_risks = {problem.risk for problem in after.problems}
+    lasting = [problem for problem in after.problems if problem.risk in earlier_risks]
+    gone = [problem for problem in before.problems if problem.risk not in later_risks]
+    return before._replace(problems=(*lasting, *gone))
 
 
 def _with_rules_of(before: Summary, after: Summary) -> Summary:
@@ -300,9 +339,13 @@ def _with_rules_of(before: Summary, after: Summary) -> Summary:
 
 
 def change_of(before: Summary | None, after: Summary | None, days: tuple[str, str] | None = None) -> tuple[str, str] | None:
-    """Return how an answer changed and why, as `fleet diff` reports it. Conditions that appear or disappear count too.
+    """Return the kind of a change (new, gone, worse, open or better) and why; `None` if nothing changed that counts.
 
-    With the `days` of both answers, so does a change of group.
+    Each step may overrule the one before:
+    1. The problems and the status, as `fleet diff` compares them.
+    2. If that finds nothing, the finer statuses of lists: a condition that appears is worse.
+    3. With the `days` of both answers, the groups: from Fine to Ends soon is worse.
+    4. What looks better only because facts went missing is `open`.
     """
     if before is None:
         return ("new", after.headline) if after else None
@@ -311,16 +354,21 @@ def change_of(before: Summary | None, after: Summary | None, days: tuple[str, st
     before = _with_rules_of(before, after)
     change = change_between(before.as_answer(), after.as_answer())
     if change is None and before.status != after.status:
-        change = {CONDITIONAL: "worse", ENDED: "worse", OPEN: "open"}.get(after.status, "better"), after.headline
+        kind = {CONDITIONAL: "worse", ENDED: "worse", OPEN: "open"}.get(after.status, "better")
+        change = kind, after.headline
     if days:
+        earlier_day, later_day = days
         is_doubt_older = has_only_older_doubts(before.as_answer(), after.as_answer())
-        change = _with_groups(change, before.row_on(days[0]).group, after.row_on(days[1]), is_doubt_older=is_doubt_older)
-    if change is not None and change[0] == "better" and (lost := lost_information(before, after)):
-        return "open", lost
+        change = _with_groups(change, before.row_on(earlier_day).group, after.row_on(later_day), is_doubt_older=is_doubt_older)
+    if change is not None and change[0] == "better":
+        lost = lost_information(before, after)
+        if lost:
+            return "open", lost
     return change
 
 
 def _with_groups(change: tuple[str, str] | None, before: Group, row: SystemRow, *, is_doubt_older: bool) -> tuple[str, str] | None:
+    """Return the change, or the move from the group `before` to that of `row` if this is of another kind."""
     by_problems = change[0] if change else None
     kind = weigh_groups(by_problems, before, row.group, is_doubt_older=is_doubt_older)
     if kind is None or kind == by_problems:

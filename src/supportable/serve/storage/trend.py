@@ -1,4 +1,7 @@
-"""Stores how many systems of each owner were in each group on each day. Answers are replaced, so this cannot be worked out later."""
+"""Stores how many systems of each owner were in each group (Act now, Ends soon, Unknown, Fine) on each day, to show the trend.
+
+Only the current answer of a system is stored, so these counts cannot be worked out later.
+"""
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
@@ -13,7 +16,9 @@ from supportable.serve.storage.selection import Where
 
 KEPT_DAYS = 100
 _TOTAL = ""
+"""The owner under which the sum of all owners is stored."""
 _COLUMNS = ("act_now", "ends_soon", "not_known", "fine")
+"""In the order of `Group`."""
 
 Counts = Mapping[Group, int]
 """The number of systems in each of the four groups."""

@@ -1,11 +1,16 @@
-"""The worker task that judges a fleet. It stores the answers itself, so that they do not pass through the server's memory."""
+"""The worker task that judges a fleet: an uploaded inventory, with one system a row.
+
+The stored export goes in, and the answer of each system goes into the database. The worker stores the answers itself, so that they do not
+pass through the server's memory. Rows are read in batches (Arrow tables). Rows with the same answer share its number, and only the first
+of them is summarised.
+"""
 
 from __future__ import annotations
 
 import json
 import re
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, NamedTuple
 
 from supportable.answer.endings import Ending
 from supportable.facts.contracts import CONTRACTS, list_expiry_days
@@ -32,6 +37,13 @@ from supportable.serve.work.fleet_tasks import report_progress, write_fleet_file
 _ROWS_AT_ONCE = 1_000
 
 
+class _Example(NamedTuple):
+    """The first system that has an answer, and the coming ends of support of its releases."""
+
+    deployment: Deployment
+    endings: list[Ending]
+
+
 def renew_fleet(fleet: sources.StoredFleet, question: PolicyQuery, policy: str, how: StoreOptions) -> None:
     """Judge a fleet as `fleet check` does. Nothing is stored if the fleet was changed or deleted in the meantime."""
     from supportable.fleet.engines.contracts import drop_expired_contracts
@@ -42,27 +54,27 @@ def renew_fleet(fleet: sources.StoredFleet, question: PolicyQuery, policy: str, 
     endings = EndOfSupportCounter(packs, question.as_of, question.known)
     assert answering is not None
     systems: list[JudgedSystem] = []
-    examples: dict[int, tuple[Deployment, list[Ending]]] = {}
+    examples: dict[int, _Example] = {}
     with judging.opened_fleet(fleet_question) as (opened, _):
         for batch in with_doubts(opened):
             # Rows are stored with their expired contracts, and judged without them.
             in_effect = drop_expired_contracts(batch, question.as_of)
-            firsts: dict[int, int] = {}
-            for place, (row, kind) in enumerate(zip(_rows(batch), answering.take(in_effect).tolist(), strict=True)):
-                systems.append(_system_of_row(row, kind, batch.schema.names))
+            answer_numbers = answering.take(in_effect).tolist()
+            new_examples: dict[int, _Example] = {}  # By their place in the batch.
+            for place, (row, number) in enumerate(zip(_read_rows(batch), answer_numbers, strict=True)):
+                systems.append(_system_of_row(row, number, batch.schema.names))
                 how = _renew_at_expiry(how, row, question.as_of)
-                if kind not in examples:
-                    examples[kind], firsts[kind] = (derive(deployment_of_row(row)), []), place
-            kinds = list(firsts)
-            for ending, places in (endings.rows_having(with_derived(batch.take(list(firsts.values())))) if firsts else {}).items():
-                if isinstance(ending, Ending):
-                    for place in places:
-                        examples[kinds[place]][1].append(ending)
+                if number not in examples:
+                    examples[number] = new_examples[place] = _Example(derive(deployment_of_row(row)), [])
+            if new_examples:
+                example_rows = with_derived(batch.take(list(new_examples)))
+                _add_endings(list(new_examples.values()), example_rows, endings)
             report_progress(len(systems))
         secret_keys = _restore_keys(systems, opened) if isinstance(opened, MappedRows) else {}
         report = opened.report().with_ended_mentions(endings.has_ended)
-        notes = sources.Notes([*filter(None, [no_release(report)]), *report.omissions, *data_caveats(report)], bool(report.left_out))
-    summaries = [summary_of(answer, *examples[kind]) for kind, answer in enumerate(answering.answers(report_progress))]
+        remarks = [*filter(None, [no_release(report)]), *report.omissions, *data_caveats(report)]
+        notes = sources.Notes(remarks, is_partial=bool(report.left_out))
+    summaries = [summary_of(answer, *examples[number]) for number, answer in enumerate(answering.answers(report_progress))]
     how = how._replace(due=min(how.due, find_due_of_routes(answering.answers(), question.as_of)))
     report_progress(f"saving the answers of {many(len(systems), 'system')}")
     with open_database(fleet.database) as database:
@@ -75,8 +87,17 @@ def renew_fleet(fleet: sources.StoredFleet, question: PolicyQuery, policy: str, 
             database.commit()
 
 
+def _add_endings(examples: list[_Example], rows: Any, counter: EndOfSupportCounter) -> None:
+    """Fill in the `endings` of the examples. `rows` is a batch with one row for each of them, in the same order."""
+    for ending, places in counter.rows_having(rows).items():
+        # An end that has passed is a `Problem` instead.
+        if isinstance(ending, Ending):
+            for place in places:
+                examples[place].endings.append(ending)
+
+
 def _renew_at_expiry(how: StoreOptions, row: dict[str, Any], as_of: str) -> StoreOptions:
-    """Return the options with an earlier due date, if one of a row's contracts expires before it."""
+    """Return the options with an earlier date for the next judging, if this row needs one: its contract may expire first."""
     if MENTIONED in row.get(DOUBTS, ""):
         # An answer has no date for a release that is only mentioned, but changes when that is about to end.
         how = how._replace(due=min(how.due, add_days(as_of, 1)))
@@ -87,19 +108,23 @@ def _renew_at_expiry(how: StoreOptions, row: dict[str, Any], as_of: str) -> Stor
 
 
 def _restore_keys(systems: list[JudgedSystem], fleet: MappedRows) -> dict[str, str]:
-    """Return the keys that have a pseudonym, by the key with the secret, which earlier versions stored."""
+    """Return the keys that contain a pseudonym, by the same key with the secret cell in its place.
+
+    Earlier versions stored systems under the key with the secret, and `hide_keys` renames those.
+    """
     cells = fleet.inventory.secret_cells
     if cells is None or not cells.originals:
         return {}
 
     def restore(pseudonym: re.Match[str]) -> str:
         cell = cells.originals.get(pseudonym[0], pseudonym[0])
+        # A key of several columns joins them with `/`, which is therefore escaped in each.
         return cell.replace("%", "%25").replace("/", "%2F") if len(fleet.mapping.key) > 1 else cell
 
     return {PSEUDONYM.sub(restore, system.key): system.key for system in systems if PSEUDONYM.search(system.key)}
 
 
-def _rows(batch: Any) -> Iterator[dict[str, Any]]:
+def _read_rows(batch: Any) -> Iterator[dict[str, Any]]:
     """Yield the rows of a batch without their empty cells."""
     filled = batch.select([name for name, column in zip(batch.schema.names, batch.columns, strict=True) if column.null_count < len(column)])
     for start in range(0, filled.num_rows, _ROWS_AT_ONCE):
@@ -107,12 +132,20 @@ def _rows(batch: Any) -> Iterator[dict[str, Any]]:
 
 
 def _without_empty(row: dict[str, Any]) -> dict[str, Any]:
-    cells = ((name, value) for name, value in row.items() if value is not None and not (value is False and name.endswith("|absent")))
-    return {name: [_without_empty(item) for item in value] if isinstance(value, list) else value for name, value in cells}
+    """Drop the empty cells and the `|absent` flags that are not set, also in the items of a list such as the nodes."""
+    filled = {}
+    for name, value in row.items():
+        if value is None or (value is False and name.endswith("|absent")):
+            continue
+        if isinstance(value, list):
+            value = [_without_empty(item) for item in value]
+        filled[name] = value
+    return filled
 
 
-def _system_of_row(row: dict[str, Any], kind: int, columns: list[str]) -> JudgedSystem:
+def _system_of_row(row: dict[str, Any], answer_number: int, columns: list[str]) -> JudgedSystem:
     """Return a row as it is stored; its owner is the first label of the mapping."""
-    key, label = str(row[KEY]), next((name for name in columns if name.endswith(judging.LABEL)), "")
+    key = str(row[KEY])
+    label = next((name for name in columns if name.endswith(judging.LABEL)), "")
     facts = json.dumps(row, separators=(",", ":"))
-    return JudgedSystem(key=key, name=key, owner=str(row.get(label, "")), answer=kind, facts=facts, identity=identity_of_row(row))
+    return JudgedSystem(key=key, name=key, owner=str(row.get(label, "")), answer=answer_number, facts=facts, identity=identity_of_row(row))

@@ -1,4 +1,8 @@
-"""Worker tasks for the export of a fleet. Its files are written into the worker's own folder, and no other file is opened."""
+"""Worker tasks that inspect, measure and report on a *fleet*: an uploaded inventory of many systems.
+
+Its *export* is the uploaded table, and its *mapping* the YAML that says what each column means. A task runs in a process and a working
+folder of its own (`workers.py`). The fleet's files are written into that folder under their plain names, and no other file is opened.
+"""
 
 from __future__ import annotations
 
@@ -46,8 +50,8 @@ class ExportSize(NamedTuple):
 
 def check_mapping(mapping: str, files: Collection[str]) -> None:
     """Raise an error for a mapping that has mistakes, or that names a file which was not uploaded with it."""
-    members = read_mapping(mapping, MAPPING).members
-    if members is not None and members.file not in files:
+    cluster_list = read_mapping(mapping, MAPPING).members
+    if cluster_list is not None and cluster_list.file not in files:
         hint = "upload the list of clusters with the export, and write its name without a folder"
         raise UsageError("`clusters` names a file that was not uploaded for this fleet", None, hint)
 
@@ -93,7 +97,7 @@ def measure_export(fleet: StoredFleet, question: PolicyQuery, uploads: Mapping[s
 
 
 def report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str) -> Mapping[str, str]:
-    """Return a report about a fleet in its formats."""
+    """Return a report's text by format. `kind` is `forecast` (up to `until`), `plan` or `answers`; any other gives the check."""
     fleet_question, cache = write_fleet_files(fleet, question), question.cache
     if kind == "forecast":
         from supportable.fleet import over_time
@@ -126,7 +130,8 @@ def write_fleet_files(fleet: StoredFleet, question: PolicyQuery, uploads: Mappin
                 raise changed_meanwhile("fleet")
             Path(name).write_bytes(row[0])
         check_mapping(fleet.mapping, dict(fleet.files))
-        # Measuring shows no name, and must not write while its request waits.
+        # Secret cells are shown as pseudonyms, made with a stored key. Loading it may write, which `measure_export` (the caller with
+        # `uploads`) must not do while its request waits. It shows no names, so a random key will do.
         shows_secrets = uploads is None and any(map(is_secret_column, read_mapping(fleet.mapping, MAPPING).columns_read()))
         key = load_pseudonym_key(database) if shows_secrets else token_hex()
     Path(MAPPING).write_text(fleet.mapping, encoding="utf-8")

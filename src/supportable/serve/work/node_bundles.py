@@ -1,4 +1,7 @@
-"""Reads the bundle of a node, in a worker."""
+"""The worker task that reads a *bundle*: the archive of evidence that `supportable collect` wrote on one node.
+
+The bundle's *manifest* says which node that was, and when. The other files give the facts.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,7 @@ _NAME_MAX = 255
 def read_bundle(path: Path, question: PolicyQuery) -> tuple[str, str, str]:
     """Return the node that a bundle is from, when it was collected, and its facts as they are stored."""
     data = path.read_bytes()
-    manifest = _manifest(data)
+    manifest = _read_manifest(data)
     node = item_key("nodes", manifest.node or manifest.host)
     if not (0 < len(node) <= _NAME_MAX and node.isprintable()):
         raise Refusal(422, "the bundle's manifest names no node", _HINT)
@@ -34,9 +37,11 @@ def read_bundle(path: Path, question: PolicyQuery) -> tuple[str, str, str]:
     except (ValueError, OverflowError):
         raise Refusal(422, "the bundle's manifest does not say when it was collected", _HINT) from None
     reading = _read_as(node, data)
-    # Only its list of members shows that another node has the same host name, and must not replace this one's report.
+    # Two nodes may have one host name in different domains, which only the cluster's list of members shows.
+    # This node is then named in full, so that the other one's report does not replace its own.
     namesakes = Namesakes([[member.name for member in reading.deployment.nodes]])
-    if (full_name := item_key("nodes", namesakes.mark(manifest.node or manifest.host))) != node:
+    full_name = item_key("nodes", namesakes.mark(manifest.node or manifest.host))
+    if full_name != node:
         node, reading = full_name, _read_as(full_name, data)
     reading = keep_worst_instance(reading, question)
     deployment = named(reading.deployment, reading.deployment, machine=node)
@@ -47,9 +52,12 @@ def _read_as(node: str, data: bytes) -> Reading:
     return read_files([(report_folder(node), data)], name=UNNAMED, bytes_max=UNPACKED_MAX)
 
 
-def _manifest(data: bytes) -> Manifest:
+def _read_manifest(data: bytes) -> Manifest:
     members = open_files([("bundle", data)], UNPACKED_MAX)
-    manifests = [member.data for member in members if isinstance(member, Member) and member.name.endswith(f"/{MANIFEST}")]
+    manifests = []
+    for member in members:
+        if isinstance(member, Member) and member.name.endswith(f"/{MANIFEST}"):
+            manifests.append(member.data)
     if len(manifests) != 1:
         raise Refusal(422, "this is not the bundle of one node", _HINT)
     try:

@@ -1,7 +1,9 @@
-"""The worker task that plans for a selection of systems, and stores which systems each line of the plan refers to.
+"""The worker task that plans the changes for a filtered list of systems, and returns the plan as JSON for its page.
 
-It plans from the stored facts, so rows of several fleets and saved deployments can be in one plan. Systems with the same configuration
-are planned once.
+1. It loads the stored facts of each system, so rows of several fleets and saved deployments can be in one plan.
+2. Systems with the same *configuration* (the facts that matter to a plan) are planned once.
+3. It collects the systems of each *line* of the page: a job, a day on which jobs are due, or an entry of a list such as "Extended support".
+4. It stores the systems of each line as a set, so that the line can link to them.
 """
 
 from __future__ import annotations
@@ -34,7 +36,7 @@ from supportable.serve.storage.system_sets import set_id, store_sets
 from supportable.serve.work.fleet_tasks import report_progress
 
 _REQUEST = Request(reasons=False)
-_NAMED = 5
+_NAMES_SHOWN = 5
 _LISTS = {
     "checks": "Before these changes",
     "waiting": "Change needed now, but more information is needed to plan it",
@@ -43,13 +45,14 @@ _LISTS = {
     "offers": "Extended support",
     "asks": "More information needed",
 }
+"""The lists below the schedule: the kind of their lines, and their titles."""
 
 Line = tuple[str, ...]
-"""The kind of a line of the plan, followed by what tells it from the others of its kind."""
+"""The key of a line: `("due", day)`, `("job", the hosts' release or else the day, *titles of steps)`, or a kind in `_LISTS` and a text."""
 
 
 class _Member(NamedTuple):
-    """A system with the stored form of its facts: a row of a fleet, or the knowledge of a deployment."""
+    """A selected system with its facts as JSON: `row` for a row of a fleet, `known` for a deployment. The other is empty."""
 
     name: str
     id: str
@@ -65,35 +68,40 @@ class _Member(NamedTuple):
 
     @property
     def topics(self) -> frozenset[str]:
+        """What the system uses or does, such as BitLocker."""
         return topics_of(self.reading.deployment) if self.known else frozenset(topics_among(json.loads(self.row)))
 
 
 def plan_selection(address: Path | str, chosen: Selection, question: PolicyQuery) -> dict[str, str]:
     """Return the plan as JSON for its page. Each line has the value of the filter `plan` that finds its systems."""
-    members = _members(address, chosen)
+    members = _load_members(address, chosen)
     planning = Planning(_REQUEST, question, topics=sorted({topic for member in members for topic in member.topics}))
-    groups = _by_configuration(members, planning)
+    groups = _group_by_configuration(members, planning)
     plans = []
     for number, group in enumerate(groups):
         report_progress(f"planning configuration {number + 1} of {len(groups)}")
-        plans.append(_plan(group[0], planning) if number < CONFIGURATIONS_MAX else ConfigurationPlan(NOT_SEARCHED))
+        if number < CONFIGURATIONS_MAX:
+            plans.append(_plan(group[0], planning))
+        else:
+            plans.append(ConfigurationPlan(NOT_SEARCHED))
     configurations = [Configuration(plan, len(group), [group[0].name], {}) for plan, group in zip(plans, groups, strict=True)]
     work = list_work(configurations)
     due = {_line_of(job): job.by or "" for job in work}
-    lines: dict[Line, list[_Member]] = {}
+    members_by_line: dict[Line, list[_Member]] = {}
     for plan, group in zip(plans, groups, strict=True):
         for line in dict.fromkeys(_lines_of(plan, due)):
-            lines.setdefault(line, []).extend(group)
-    ids = ([member.id for member in of_line] for of_line in lines.values())
+            members_by_line.setdefault(line, []).extend(group)
+    id_lists = ([member.id for member in of_line] for of_line in members_by_line.values())
     with open_database(address) as database:
         standing = groups_of(database, chosen)
         database.buffer_large_write()
-        store_sets(database, chosen.tenant, {set_id(of_line): of_line for of_line in ids})
+        store_sets(database, chosen.tenant, {set_id(ids): ids for ids in id_lists})
         database.commit()
-    return {"json": json.dumps({**_summary(configurations, work, planning.until, standing), **_sections(work, lines)})}
+    page = {**_summarise(configurations, work, planning.until, standing), **_describe_sections(work, members_by_line)}
+    return {"json": json.dumps(page)}
 
 
-def _members(address: Path | str, chosen: Selection) -> list[_Member]:
+def _load_members(address: Path | str, chosen: Selection) -> list[_Member]:
     with open_database(address) as database:
         members = []
         for system in list(selection.systems(database, chosen)):
@@ -102,8 +110,11 @@ def _members(address: Path | str, chosen: Selection) -> list[_Member]:
         return members
 
 
-def _by_configuration(members: Sequence[_Member], planning: Planning) -> list[list[_Member]]:
-    """Return the systems that share a plan, the largest group first. A waiver is about one system, which is therefore alone."""
+def _group_by_configuration(members: Sequence[_Member], planning: Planning) -> list[list[_Member]]:
+    """Return the systems that share a plan, the largest group first.
+
+    A waiver (a vendor's written exception) is about one system, so a system that has one is planned alone.
+    """
     codes = FactCodes(planning.whole, planning.model, planning.topics)
     groups: dict[object, list[_Member]] = {}
     for number, member in enumerate(members):
@@ -122,17 +133,18 @@ def _plan(member: _Member, planning: Planning) -> ConfigurationPlan:
     return plan_configuration(planning, without_names(reading.deployment))
 
 
-def _name_job(hosts_or_day: str | None, titles: Iterable[str]) -> Line:
+def _make_job_line(hosts_or_day: str | None, titles: Iterable[str]) -> Line:
     return "job", hosts_or_day or "", *dict.fromkeys(titles)
 
 
 def _line_of(job: Job) -> Line:
-    return _name_job(job.hosts.release if job.hosts else job.by, job.steps)
+    return _make_job_line(job.hosts.release if job.hosts else job.by, job.steps)
 
 
 def _lines_of(plan: ConfigurationPlan, due: Mapping[Line, str]) -> Iterator[Line]:
+    """Yield the lines of the page that a plan belongs to. `due` has the day of each job's line."""
     for task in plan.work:
-        job = _name_job(task.hosts.release if task.hosts else task.by, (step.title for step in task.steps))
+        job = _make_job_line(task.hosts.release if task.hosts else task.by, (step.title for step in task.steps))
         yield job
         yield "due", due[job]
     if plan.outcome == "no way":
@@ -141,12 +153,13 @@ def _lines_of(plan: ConfigurationPlan, due: Mapping[Line, str]) -> Iterator[Line
         yield from ((name, text) for text in getattr(plan, name))
 
 
-def _summary(found: Sequence[Configuration], jobs: Sequence[Job], until: str, standing: Standing) -> dict[str, Any]:
+def _summarise(configurations: Sequence[Configuration], jobs: Sequence[Job], until: str, standing: Standing) -> dict[str, Any]:
+    """Return the top of the page. `standing` has how many of the systems are in each group, such as Act now."""
     outcomes = Counter[str]()
-    for configuration in found:
+    for configuration in configurations:
         outcomes[configuration.plan.outcome] += configuration.deployments
-    waiting = sum(count for _, count, _ in waiting_of(found))
-    work = plan_words.Work(outcomes.total(), outcomes, jobs, waiting, until, count_scheduled(found))
+    waiting = sum(count for _, count, _ in waiting_of(configurations))
+    work = plan_words.Work(outcomes.total(), outcomes, jobs, waiting, until, count_scheduled(configurations))
     return {
         "headline": standing.headline,
         "beside": [describe_urgency(standing.counts), *plan_words.count_tasks(jobs), *plan_words.other_systems(work)],
@@ -162,17 +175,23 @@ def _describe_work(job: Job) -> dict[str, Any]:
     }
 
 
-def _sections(all_jobs: Sequence[Job], lines: dict[Line, list[_Member]]) -> dict[str, Any]:
-    def linked(*line: str, **more: object) -> dict[str, Any]:
-        members = lines[line]
-        names = sorted(member.name for member in members)[:_NAMED]
-        return {"plan": set_id([member.id for member in members]), "count": len(members), "names": names, **more}
+def _describe_sections(all_jobs: Sequence[Job], members_by_line: dict[Line, list[_Member]]) -> dict[str, Any]:
+    """Return the body of the page: the jobs by day, and the lists."""
+
+    def describe_line(line: Line, **details: object) -> dict[str, Any]:
+        members = members_by_line[line]
+        names = sorted(member.name for member in members)[:_NAMES_SHOWN]
+        return {"plan": set_id([member.id for member in members]), "count": len(members), "names": names, **details}
 
     days = []
     for title, jobs in plan_words.by_day(all_jobs):
         due = jobs[0].by or ""
-        work = [linked(*_line_of(job), steps=job.steps, why=plan_words.why(job), **_describe_work(job)) for job in jobs]
-        days.append(linked("due", due, by=due, title=title, jobs=work))
-    largest_first = sorted(lines, key=lambda line: -len(lines[line]))
-    lists = {title: [linked(*line, text=line[1]) for line in largest_first if line[0] == kind] for kind, title in _LISTS.items()}
+        work = [describe_line(_line_of(job), steps=job.steps, why=plan_words.why(job), **_describe_work(job)) for job in jobs]
+        days.append(describe_line(("due", due), by=due, title=title, jobs=work))
+    lists: dict[str, list[dict[str, Any]]] = {title: [] for title in _LISTS.values()}
+    largest_first = sorted(members_by_line, key=lambda line: -len(members_by_line[line]))
+    for line in largest_first:
+        kind, text, *_ = line
+        if kind in _LISTS:
+            lists[_LISTS[kind]].append(describe_line(line, text=text))
     return {"days": days, "lists": lists}

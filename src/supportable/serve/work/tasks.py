@@ -1,4 +1,9 @@
-"""Worker tasks for one deployment or case. Each may start a new process, so each imports only what it needs."""
+"""The tasks that the server runs in a worker process (`workers.py`) for one deployment (a cluster or machine) or one support case.
+
+The `read_...` tasks parse untrusted input, and most others return a `Report`. A `Reading` is the facts that were read of a deployment, and
+a `PolicyQuery` says by which policies and for which date to judge them. Each task may start a new process, so each imports only what it
+needs.
+"""
 
 from __future__ import annotations
 
@@ -85,7 +90,8 @@ def plan(
     report = {form: make.render(planned, form) for form in ("html", "json")}
     if planned.advice is not None:
         questions = [[entry["text"], entry["fields"], entry["how"]] for entry in json.loads(report["json"])["advice"]["questions"]]
-        report[OPEN_QUESTIONS] = json.dumps([questions, [entry._replace(value=None) for entry in planned.advice.last.assumed]])
+        assumptions = [entry._replace(value=None) for entry in planned.advice.last.assumed]
+        report[OPEN_QUESTIONS] = json.dumps([questions, assumptions])
     return report
 
 
@@ -105,7 +111,7 @@ def timeline(reading: Reading, question: PolicyQuery) -> Report:
 
 
 def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> Report:
-    """Return every course of a case that its policy allows."""
+    """Return a page with every course that a support case can take under the vendor's policy."""
     from supportable.case import casework
     from supportable.case.log import date_input
     from supportable.case.output import html
@@ -134,7 +140,7 @@ def verdicts(reading: Reading, question: PolicyQuery, *, full: bool) -> Report:
 
 
 def waiver_letter(reading: Reading, question: PolicyQuery, *, clause: str) -> str:
-    """Return the letter that requests a waiver of a rule."""
+    """Return the letter that asks a vendor for a written exception to the rule with the id `clause`."""
     from supportable.policy.engine.clauses import Level
     from supportable.waivers import why_not
 

@@ -24,7 +24,8 @@ TASK, RESULT, PROGRESS = "+task", "+result", "+progress"
 """The files through which server and worker communicate. No upload can have these names."""
 
 
-def _lines() -> Iterator[str]:
+def _read_lines() -> Iterator[str]:
+    """Return the lines of standard input. On POSIX a thread reads them, so that the server's end also stops a running task."""
     if os.name != "posix":
         return iter(sys.stdin)
     lines: SimpleQueue[str] = SimpleQueue()
@@ -38,10 +39,12 @@ def _lines() -> Iterator[str]:
     return iter(lines.get, "")
 
 
-def _run(folder: Path) -> None:
+def _run_task(folder: Path) -> None:
+    """Run the task in a folder. The result is an HTTP status with the task's value (200), or with the problems of its refusal."""
     os.chdir(folder)
     os.environ["TMPDIR"] = tempfile.tempdir = str(folder)
     vocabularies, task = pickle.loads((folder / TASK).read_bytes())  # noqa: S301 - written by the server
+    # The fields and names that the server's policy packs define.
     vocabulary.add(vocabularies)
     try:
         outcome = (200, task())
@@ -50,6 +53,7 @@ def _run(folder: Path) -> None:
         outcome = (refusal.status, refusal.problems)
     # Windows cannot delete the working folder of a process.
     os.chdir(folder.parent)
+    # The server reads the result as soon as it exists, so it is written under another name first.
     (folder / TASK).write_bytes(pickle.dumps(outcome))
     (folder / TASK).replace(folder / RESULT)
 
@@ -57,8 +61,8 @@ def _run(folder: Path) -> None:
 def main() -> None:
     """Run tasks until the server ends this process."""
     gc.set_threshold(200_000, 50, 50)
-    for line in _lines():
-        _run(Path(json.loads(line)))
+    for line in _read_lines():
+        _run_task(Path(json.loads(line)))
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@
 The function must be importable, with its arguments bound by `functools.partial`. Memory is watched from outside, because a limit on the
 address space would refuse the memory that DuckDB and Arrow reserve and never use.
 
+The task is pickled into a new folder, whose path is sent to the process (`worker.py`). A thread waits for the result to appear there.
 Starting a process costs several times as much as reading a node's evidence, so the process of such a task can take the next one.
 """
 
@@ -95,8 +96,10 @@ class Workers:
 
     def __init__(self, scratch: Path, limits: Limits) -> None:
         self._scratch, self._limits = scratch.absolute(), limits
-        self._threads, self._places = ThreadPoolExecutor(AT_ONCE), BoundedSemaphore(AT_ONCE + WAITING)
-        self._stopped, self._idle = Event(), list[_Process]()
+        self._threads = ThreadPoolExecutor(AT_ONCE)
+        self._places = BoundedSemaphore(AT_ONCE + WAITING)
+        self._stopped = Event()
+        self._idle: list[_Process] = []
 
     def start(self, task: Callable[[], _Result], progress: Progress | None = None, *, reuse: bool = False) -> Future[_Result]:
         """Start a task. It runs in a new folder, which is deleted afterwards.
@@ -117,7 +120,8 @@ class Workers:
             self._idle.pop().kill()
 
     def _take_process(self) -> _Process:
-        with suppress(IndexError):
+        """Return an idle process that still runs, or else a new one."""
+        with suppress(IndexError):  # no idle process is left
             while not (process := self._idle.pop()).is_running():
                 process.kill()
             return process
@@ -125,7 +129,8 @@ class Workers:
 
     def _run(self, task: Callable[[], Any], progress: Progress, reuse: bool) -> Any:
         with tempfile.TemporaryDirectory(dir=self._scratch) as name:
-            folder, status = Path(name), 0
+            folder = Path(name)
+            status = 0  # Stays so if there is no result. The worker reports an HTTP status: 200 for success.
             (folder / TASK).write_bytes(pickle.dumps((added_vocabularies(), task)))
             process = self._take_process()
             try:
@@ -143,7 +148,7 @@ class Workers:
 
     def _watch(self, process: _Process, folder: Path, progress: Progress) -> None:
         """Return when the result is there; raise a `Refusal` if the task ends without one or has to be stopped."""
-        end = time.monotonic() + self._limits.time_s
+        deadline = time.monotonic() + self._limits.time_s
         used_before = process.processor_s()
         while not (folder / RESULT).exists():
             if not process.is_running():
@@ -154,7 +159,7 @@ class Workers:
                 raise Refusal(503, "the data was changed or deleted during the task", "try again")
             with suppress(OSError):
                 progress.text = (folder / PROGRESS).read_text(encoding="utf-8", errors="replace") or progress.text
-            if time.monotonic() > end:
+            if time.monotonic() > deadline:
                 message = f"the task took longer than {self._limits.time_s:g} seconds and was stopped"
                 if process.processor_s() - used_before < self._limits.time_s / 2:
                     # It mostly waited, so its size is not the cause.

@@ -1,0 +1,147 @@
+"""Compares the systems of a fleet or deployment before and after they were judged again, for `answers.py`.
+
+`list_differences` finds the systems that arrived, left, or have another answer. The other functions turn that list into the record of
+changes, and into notifications. For example, a row that the latest export of a fleet lacks is a change of the kind `gone`.
+
+A `Basis` is what answers were computed from: facts, mapping, date and policies. A `Summary` is the stored part of an answer.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cache
+from typing import NamedTuple
+
+from supportable.fleet.answers_compared import KINDS
+from supportable.serve import clock
+from supportable.serve.identifying.identity import identity_from_json
+from supportable.serve.notify import causes, events, removals
+from supportable.serve.notify.answer_changes import Transition, moved_date_change
+from supportable.serve.storage import joined
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.sources import Basis, Source
+from supportable.serve.storage.summaries import Summary, change_of, under_later_policy
+
+
+class StoredSystem(NamedTuple):
+    """A row of `systems`. `answer` is an id. `facts` (empty for a deployment) and the `names` of cluster and nodes are JSON."""
+
+    answer: str
+    name: str
+    owner: str
+    facts: str
+    names: str
+
+
+class Difference(NamedTuple):
+    """A system with its two answers: `was` is `None` if it is new, `now` if it is gone.
+
+    `cause` is the input that made the difference, such as `policy`. `change` is its kind, such as `worse`, and a sentence that says why;
+    it is `None` if the answers differ in nothing that is worth recording.
+    """
+
+    system: str
+    row: StoredSystem
+    earlier_owner: str
+    was: Summary | None
+    now: Summary | None
+    cause: str
+    change: tuple[str, str] | None
+
+
+SystemsById = Mapping[str, StoredSystem]
+_NO_ROW = StoredSystem("", "", "", "", "")
+
+
+def has_come_to_end_soon(summary: Summary, earlier_day: str, day: str) -> bool:
+    """Whether time alone has moved an answer to the group "Ends soon" between two days."""
+    return summary.find_soon_day(earlier_day) <= day
+
+
+def list_differences(
+    before: Basis | None, after: Basis, *, old: SystemsById, new: SystemsById, summaries: Mapping[str, Summary]
+) -> list[Difference]:
+    """Return the systems that arrived, left, or have another answer or group. `summaries` has the old and the new answers by id."""
+    days = (before.day if before else after.day, after.day)
+    ending_soon = {answer for answer, summary in summaries.items() if has_come_to_end_soon(summary, *days)}
+
+    # Many systems share their answers, so each pair is compared once.
+    @cache
+    def compare(old_answer: str, new_answer: str, same_row: bool) -> tuple[Summary | None, Summary | None, str, tuple[str, str] | None]:
+        """Return the last four fields of a `Difference`."""
+        was, now = summaries.get(old_answer), summaries.get(new_answer)
+        if old_answer == new_answer:
+            return was, now, causes.DAY, change_of(was, now, days)
+        cause = causes.cause_of(before, after, was, now, same_row=same_row) if before else causes.FACTS
+        if was is None or now is None:
+            return was, now, cause, change_of(was, now, days)
+        has_new_policy = before is not None and before.policy != after.policy
+        if has_new_policy and cause in (causes.POLICY, causes.DAY):
+            # A corrected rule that fails as it did before is no news.
+            was = under_later_policy(was, now)
+        change = change_of(was, now, days)
+        if change is None and cause == causes.POLICY:
+            change = moved_date_change(was, now)
+        return was, now, cause, change
+
+    differences = []
+    for system, row in {**old, **new}.items():
+        earlier, later = old.get(system, _NO_ROW), new.get(system, _NO_ROW)
+        if earlier.answer != later.answer or later.answer in ending_soon:
+            same_row = bool(row.facts) and earlier.facts == later.facts
+            differences.append(Difference(system, row, earlier.owner or row.owner, *compare(earlier.answer, later.answer, same_row)))
+    return differences
+
+
+def record_changes(database: Database, source: Source, run: str, differences: Iterable[Difference]) -> None:
+    """Record every answer that changed. Nothing else writes these rows, and this runs in the transaction of the change."""
+    at, rows = clock.now(), []
+    for system, row, _, was, now, cause, change in differences:
+        if change is not None:
+            kind, why = change
+            # `changes.py` lists by this id: by run, then the worst kind first, then by name.
+            change_id = f"{run}{KINDS.index(kind)}{row.name.casefold()[:40]} {system}"
+            statuses = (was.status if was else "", now.status if now else "")
+            rows.append(
+                (source.tenant, change_id, run, at, source.id, source.fleet, system, row.name, row.owner, kind, cause, why, *statuses)
+            )
+    if rows:
+        database.write_each("INSERT INTO changes VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", rows)
+
+
+def list_transitions(database: Database, source: Source, run: str, differences: Sequence[Difference], day: str) -> Iterator[Transition]:
+    """Yield the differences of the systems that are still there, as notifications take them."""
+    all_causes = {difference.cause for difference in differences}
+    descriptions = {cause: causes.described(database, source, cause) for cause in all_causes}
+    for system, row, earlier_owner, was, now, cause, _ in differences:
+        if now is not None:
+            yield Transition(system, row.name, source.deployment, was, now, earlier_owner, row.owner, (descriptions[cause],), run, day)
+
+
+def list_removals(database: Database, source: Source, differences: Sequence[Difference]) -> Iterator[events.Event]:
+    """Yield an event for each row that left the export while it had a problem.
+
+    A row is not reported if all its nodes arrived under another name, or if it is joined into a deployment, which lists show instead.
+    """
+    departures = []
+    for difference in differences:
+        if difference.now is None and difference.was and difference.was.problems:
+            departures.append((difference, difference.was))
+    if not departures:
+        return
+    arrived_machines: set[tuple[str, str]] = set()
+    for difference in differences:
+        if difference.was is None:
+            arrived_machines |= _list_machines(difference.row)
+    for difference, last_summary in departures:
+        row = difference.row
+        machines = _list_machines(row)
+        is_renamed = bool(machines) and machines <= arrived_machines
+        if not (is_renamed or joined.of_system(database, source.tenant, difference.system)):
+            cause = causes.described(database, source, difference.cause)
+            yield removals.removal_event(row.name, row.owner, last_summary, cause.words)
+
+
+def _list_machines(row: StoredSystem) -> set[tuple[str, str]]:
+    """Return the owner and host name of each node."""
+    return {(row.owner, node) for node in identity_from_json(row.names).nodes}
