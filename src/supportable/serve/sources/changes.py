@@ -1,6 +1,9 @@
-"""Describes the differences between two states of a deployment, and reverts them.
+"""Describes the differences between two states of a deployment (the facts about one cluster), and undoes a step of its history.
 
-Undo works like reverting a commit: values that later steps changed again are left alone.
+A state is a `Knowledge`: the facts, the files they came from, and the fields that somebody marked as unknown. If a step corrects the
+cluster's name from "web" to "shop", `changes_between` gives one `Change` from "web" to "shop".
+
+`reverted` works like reverting a commit: values that later steps changed again are left alone.
 """
 
 from __future__ import annotations
@@ -10,6 +13,7 @@ from typing import Any, NamedTuple
 
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
+from supportable.evidence.waiver import Waiver
 from supportable.facts.deployment import Deployment, Listing, deployment_of, item_of
 from supportable.facts.fact import Fact, ReportUse
 from supportable.facts.field_names import OF_CLUSTER, ON_NODE
@@ -22,13 +26,21 @@ from supportable.serve.storage.knowledge import Knowledge, notes_to_store, with_
 from supportable.upgrades.unfinished import differ_in
 
 _State = dict[tuple[Any, ...], Any]
-"""Every part that a step can change, under a key that starts with the kind of part."""
-_SET_ASIDE = {
+"""A state taken apart, so that each part can be reverted by itself. The first element of a key is the kind of part:
+
+    ("name",)                          the deployment's name
+    ("fact", field)                    a fact of the whole cluster
+    ("listing", listing)               a list such as "nodes", without its items
+    ("item", listing, item)            True: the list has this item
+    ("of item", listing, item, field)  a fact of that item
+    (kind, member)                     True: a collection such as "waivers" or "read" has this member
+"""
+_SET_ASIDE_WORDS = {
     ReportUse.REPLACED: "set aside, because there is newer evidence",
     ReportUse.PARTLY_REPLACED: "used only for what newer evidence does not show",
     ReportUse.WITHOUT_SETTINGS: "used without its outdated cluster settings",
 }
-_MARKED = "marked as unknown"
+_MARKED_UNKNOWN = "marked as unknown"
 
 
 class Change(NamedTuple):
@@ -43,7 +55,7 @@ class Change(NamedTuple):
     @property
     def only_closes_question(self) -> bool:
         """Whether no fact changed, and a question is just not asked again."""
-        return self.after == _MARKED
+        return self.after == _MARKED_UNKNOWN
 
 
 def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
@@ -51,38 +63,67 @@ def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
     before, after = old.reading.deployment, new.reading.deployment
     changes = [Change("name", before.name, after.name)] if before.name != after.name else []
     changes += _newly_set_aside(before, after)
-    moved = [field for field in ON_NODE if _is_only_on_nodes(field, before) or _is_only_on_nodes(field, after)]
-    before, after = _show_on_nodes(moved, before), _show_on_nodes(moved, after)
+    per_node = [field for field in ON_NODE if _is_only_on_nodes(field, before) or _is_only_on_nodes(field, after)]
+    before, after = _show_on_nodes(per_node, before), _show_on_nodes(per_node, after)
     changes += _facts_changed(before.facts, after.facts)
     for name in {**before.listings, **after.listings}:
         changes += _listing_changed(name, before.listing(name), after.listing(name))
     changed = {change.field for change in changes}
     changes += [change for change in _doubts_changed(before, after) if change.field not in changed]
-    for fields, others, words in (
-        (new.marked_unknown, old.marked_unknown, ("unanswered", _MARKED)),
-        (old.marked_unknown, new.marked_unknown, (_MARKED, "unanswered")),
-    ):
-        changes += [Change(fact_label(field), *words, field) for field in fields if field not in others and field not in changed]
-    waivers = [{waiver.clause: waiver for waiver in known.reading.waivers} for known in (old, new)]
-    for clause, waiver in (waivers[0] | waivers[1]).items():
-        pair = [side[clause]._replace(source=waiver.source) if clause in side else None for side in waivers]
-        if pair[0] != pair[1]:
-            was, now = (f"{side.reference}, until {side.ending.last_day}" if side else "none" for side in pair)
-            changes.append(Change(f"waiver by {issuer_name(waiver.issuer)}", was, now))
-    if before.accepted != after.accepted:
-        changes.append(Change("accepted unchecked", ", ".join(before.accepted) or "none", ", ".join(after.accepted) or "none"))
-    changes += [Change(f"“{clause}”", "not checked", "removed") for clause in before.list_remarks() if clause not in after.unchecked]
-    was, now = (", ".join(words.words for words in side.list_further_applications()) or "none" for side in (before, after))
+    changes += [change for change in _unknown_marks_changed(old, new) if change.field not in changed]
+    changes += _waivers_changed(old, new)
+    changes += _words_changed(before, after)
+    return changes
+
+
+def _unknown_marks_changed(old: Knowledge, new: Knowledge) -> Iterator[Change]:
+    for field in new.marked_unknown:
+        if field not in old.marked_unknown:
+            yield Change(fact_label(field), "unanswered", _MARKED_UNKNOWN, field)
+    for field in old.marked_unknown:
+        if field not in new.marked_unknown:
+            yield Change(fact_label(field), _MARKED_UNKNOWN, "unanswered", field)
+
+
+def _waivers_changed(old: Knowledge, new: Knowledge) -> Iterator[Change]:
+    """Compare the waivers, which are a vendor's written exceptions to a rule (`clause`). Another source alone is no change."""
+    before = {waiver.clause: waiver for waiver in old.reading.waivers}
+    after = {waiver.clause: waiver for waiver in new.reading.waivers}
+    for clause, waiver in (before | after).items():
+        was, now = (side[clause]._replace(source=waiver.source) if clause in side else None for side in (before, after))
+        if was != now:
+            yield Change(f"waiver by {issuer_name(waiver.issuer)}", _describe_waiver(was), _describe_waiver(now))
+
+
+def _describe_waiver(waiver: Waiver | None) -> str:
+    return f"{waiver.reference}, until {waiver.ending.last_day}" if waiver else "none"
+
+
+def _words_changed(old: Deployment, new: Deployment) -> Iterator[Change]:
+    """Compare the words that a user typed and that gave no fact."""
+    if old.accepted != new.accepted:
+        yield Change("accepted unchecked", ", ".join(old.accepted) or "none", ", ".join(new.accepted) or "none")
+    for remark in old.list_remarks():
+        if remark not in new.unchecked:
+            yield Change(f"“{remark}”", "not checked", "removed")
+
+    was, now = _describe_further_applications(old), _describe_further_applications(new)
     if was != now:
-        changes.append(Change("further applications", was, now))
-    # A saved file has the whole clause around such words.
-    left = "\n".join(words.words for words in after.words if not words.fields)
-    return changes + [
-        Change(f"“{words.words}”", "not recognised", "removed") for words in before.words if words.is_unread and words.words not in left
-    ]
+        yield Change("further applications", was, now)
+
+    # This is searched as text, because a saved file has the whole part of the sentence around an unrecognised word.
+    still_unrecognised = "\n".join(phrase.words for phrase in new.words if not phrase.fields)
+    for phrase in old.words:
+        if phrase.is_unread and phrase.words not in still_unrecognised:
+            yield Change(f"“{phrase.words}”", "not recognised", "removed")
+
+
+def _describe_further_applications(deployment: Deployment) -> str:
+    return ", ".join(phrase.words for phrase in deployment.list_further_applications()) or "none"
 
 
 def _is_only_on_nodes(field: str, deployment: Deployment) -> bool:
+    """Whether the nodes differ in a version, as they do during an upgrade, so that the cluster as a whole has none."""
     return field not in deployment.facts and differ_in(deployment, ON_NODE[field])
 
 
@@ -105,31 +146,37 @@ def _doubts_changed(old: Deployment, new: Deployment) -> Iterator[Change]:
 
 
 def _newly_set_aside(old: Deployment, new: Deployment) -> Iterator[Change]:
+    """Yield a change for each report (one machine's evidence) that newer evidence has just replaced, in whole or in part."""
     earlier = {(record.source.file, record.date, record.use) for record in old.collected}
     for record in new.collected:
         is_new = (record.source.file, record.date, record.use) not in earlier
-        if is_new and record.date and record.use in _SET_ASIDE:
-            yield Change(f"report of {record.machine} from {day_in_words(record.date)}", NOT_KNOWN, _SET_ASIDE[record.use])
+        if is_new and record.date and record.use in _SET_ASIDE_WORDS:
+            yield Change(f"report of {record.machine} from {day_in_words(record.date)}", NOT_KNOWN, _SET_ASIDE_WORDS[record.use])
 
 
 def _facts_changed(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> Iterator[Change]:
     for field in in_order({*old, *new}):
         facts = old.get(field), new.get(field)
         before, after = (value_in_words(field, fact) for fact in facts)
-        if before != after and not all(fact is None or is_derived(fact) for fact in facts):
+        if before == after:
+            continue
+        is_only_inferred = all(fact is None or is_derived(fact) for fact in facts)
+        if not is_only_inferred:
             yield Change(fact_label(OF_CLUSTER.get(field, field)), before, after, field)
 
 
 def _listing_changed(name: str, old: Listing, new: Listing) -> Iterator[Change]:
-    if (before := listing_in_words(old)) != (after := listing_in_words(new)):
+    before, after = listing_in_words(old), listing_in_words(new)
+    if before != after:
         yield Change(label(name), before, after, name)
     earlier = {item.name: item.facts for item in old.items}
-    alike: dict[Change, list[str]] = {}
+    items_by_change: dict[Change, list[str]] = {}
     for item in new.items:
         for change in _facts_changed(earlier.get(item.name, {}), item.facts):
-            alike.setdefault(change, []).append(item.name)
-    for change, names in alike.items():
-        yield change._replace(items=tuple(names) if len(names) < len(new.items) or name != "nodes" else ())
+            items_by_change.setdefault(change, []).append(item.name)
+    for change, names in items_by_change.items():
+        is_of_all_nodes = name == "nodes" and len(names) >= len(new.items)
+        yield change._replace(items=() if is_of_all_nodes else tuple(names))
 
 
 def listing_in_words(listing: Listing) -> str:
@@ -144,25 +191,28 @@ def is_same(old: Knowledge, new: Knowledge) -> bool:
     """Whether two states are identical, including their sources."""
     if notes_to_store(old) != notes_to_store(new):
         return False
-    return _state(old) == _state(new) and not any(_newly_set_aside(old.reading.deployment, new.reading.deployment))
+    return _take_apart(old) == _take_apart(new) and not any(_newly_set_aside(old.reading.deployment, new.reading.deployment))
 
 
 def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledge:
     """Return the current state without the step that led from `before` to `after`."""
-    state, old, new = _state(now), _state(before), _state(after)
+    state, old, new = _take_apart(now), _take_apart(before), _take_apart(after)
     if state == new:
         return before
     for key in {**old, **new}:
-        if old.get(key) != new.get(key) == state.get(key):
+        step_changed_it = old.get(key) != new.get(key)
+        if step_changed_it and new.get(key) == state.get(key):
             state[key] = old.get(key)
-    undone = _knowledge({key: value for key, value in state.items() if value is not None}, now)
-    lost_then = [record for record in after.reading.deployment.collected if record.losses]
-    kept = [record for record in now.reading.deployment.collected if record not in lost_then]
+    undone = _put_together({key: value for key, value in state.items() if value is not None}, now)
+
+    # The records of reports (`collected`) and the disputes are not parts of a `_State`.
+    with_losses = [record for record in after.reading.deployment.collected if record.losses]
+    kept = [record for record in now.reading.deployment.collected if record not in with_losses]
     undone = undone._replace(disputes=now.disputes + before.disputes)
     return with_collected(undone, (*kept, *before.reading.deployment.collected))
 
 
-def _state(known: Knowledge) -> _State:
+def _take_apart(known: Knowledge) -> _State:
     reading, deployment = known.reading, known.reading.deployment
     state: _State = {("name",): deployment.name, **{("fact", field): fact for field, fact in deployment.facts.items()}}
     for name, listing in deployment.listings.items():
@@ -182,7 +232,9 @@ def _state(known: Knowledge) -> _State:
     return state | {(name, member): True for name, members in sets.items() for member in members}
 
 
-def _knowledge(state: _State, like: Knowledge) -> Knowledge:
+def _put_together(state: _State, like: Knowledge) -> Knowledge:
+    """Reverse `_take_apart`. What a `_State` does not hold is taken from `like`."""
+
     def members(kind: str) -> tuple[Any, ...]:
         return tuple(key[1] for key in state if key[0] == kind)
 

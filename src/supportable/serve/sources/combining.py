@@ -1,11 +1,17 @@
 """Combines the sources of a system into one set of facts.
 
-Exports and reports are *live* sources: each is stored as it last arrived, and the combination is made anew whenever one changes. So a fact
-that a source no longer has goes away. From the bottom to the top:
+Two kinds of source are *live*: a row of an inventory export, and the report that a node sends about itself. Each is stored as it last
+arrived, and `combined` starts anew whenever one changes. So a fact that a source no longer has goes away. The sources rank as
+follows:
 
-1. Rows of exports, without what a report that is not overdue states. What remains of them is merged with the reports as `check` merges
-   files, so different values give "sources disagree".
-2. What people uploaded or stated. These are the facts of the last reading that cite no live source.
+1. What people uploaded or stated wins. These are the stored facts that cite no live source (`own_part`).
+2. A report wins over a row: if the export says RHEL 8 and the node reports RHEL 9, it is RHEL 9.
+3. A report that is overdue (its node has gone silent) no longer wins. It is merged with the rows as `check` merges files, so
+   different values give "sources disagree".
+
+The other public functions each remove some facts from a source, so that another source shows through. None changes its arguments.
+They work on a `Knowledge`, whose facts are in `.reading.deployment`. A *listing* is a list in there, such as "nodes"; an *item* is
+one member.
 """
 
 from __future__ import annotations
@@ -29,7 +35,7 @@ from supportable.serve.sources.changes import derived_again
 from supportable.serve.storage.knowledge import Knowledge, has_deployment_file, without_assumed
 
 _Facts = Mapping[str, Fact]
-_Choice = Callable[[_Facts, str, str], _Facts]
+_FactFilter = Callable[[_Facts, str, str], _Facts]
 """Returns the facts to keep, given those of an item with its listing and key; both are empty for the deployment's own."""
 
 
@@ -42,18 +48,19 @@ class Live(NamedTuple):
 
 
 def own_part(known: Knowledge) -> Knowledge:
-    """Return what people added to a reading."""
+    """Return only what people uploaded or stated, without the facts of live sources."""
     return without_sources(known, is_live)
 
 
 def combined(known: Knowledge, live: Live) -> Knowledge:
-    """Return what people added to a reading, on top of the live sources."""
+    """Return what people added to `known`, on top of the live sources."""
     by_people = own_part(known)
     if not any(live):
         stated = by_people.reading.deployment
         return with_deployment(by_people, derived_again(stated)._replace(words=stated.words, collected=stated.collected))
-    below = _without_cleared(_merged_sources(live), known)
+    below = _without_cleared(_merge_live_sources(live), known)
     if below.reading.deployment.facts or len(below.reading.deployment.nodes) > 1:
+        # The live sources show more than one machine's own facts, so "no cluster" is assumed no longer.
         by_people = with_deployment(by_people, without_assumed(by_people.reading.deployment))
     # A node that people only counted takes the name that a source gives it.
     by_people = with_deployment(by_people, matched(by_people.reading.deployment, below.reading.deployment, fewer=True))
@@ -71,9 +78,10 @@ def on_top(upper: Knowledge, lower: Knowledge) -> Knowledge:
 
 
 def giving_way(known: Knowledge, newer: Deployment) -> Knowledge:
-    """Return facts without those that another source states, and those that depend on a value that it changes.
+    """Return `known` without the facts that `newer` states, and without those that depend on a value that it changes.
 
-    A list that the other source gives too is no longer complete, but keeps its items.
+    For example, another release of the application also removes the old release's service pack. A list that `newer` gives too is no
+    longer complete, but keeps its items.
     """
     old, newer = separate_versions(matched(known.reading.deployment, newer, fewer=True), newer)
     newer_facts = _facts_by_item(newer)
@@ -82,16 +90,18 @@ def giving_way(known: Knowledge, newer: Deployment) -> Knowledge:
         outdated = outdated_by(facts, newer_facts.get((listing, item), {}))
         return {field: fact for field, fact in facts.items() if field not in outdated}
 
-    restated, left = stated_fields(newer), with_chosen_facts(old, kept)
+    restated = stated_fields(newer)
+    left = with_chosen_facts(old, kept)
     listings = {name: Listing(listing.items) if newer.listing(name).sources else listing for name, listing in left.listings.items()}
-    words = tuple(words for words in words_left(old, restated) if restated.isdisjoint(field for field, _ in words.fields))
-    loose = tuple(observation for observation in old.unattributed if observation.field not in restated)
+    phrases = tuple(phrase for phrase in words_left(old, restated) if restated.isdisjoint(dict(phrase.fields)))
+    unattributed = tuple(observation for observation in old.unattributed if observation.field not in restated)
+    left = left._replace(listings=listings, words=phrases, unattributed=unattributed)
     unknown = tuple(field for field in known.marked_unknown if field not in restated)
-    return with_deployment(known, left._replace(listings=listings, words=words, unattributed=loose))._replace(marked_unknown=unknown)
+    return with_deployment(known, left)._replace(marked_unknown=unknown)
 
 
 def changed_part(old: Deployment, new: Deployment) -> Deployment:
-    """Return the facts of a source whose values are new, and its lists if they have other items."""
+    """Return the facts of `new` whose values differ from `old`. A list stays complete only if its items have changed."""
     earlier = _facts_by_item(old)
 
     def changed(facts: _Facts, listing: str, item: str) -> _Facts:
@@ -100,17 +110,20 @@ def changed_part(old: Deployment, new: Deployment) -> Deployment:
 
     part = with_chosen_facts(new, changed)
     listings = {
-        name: Listing(listing.items) if _keys(name, listing) == _keys(name, old.listing(name)) else listing
+        name: Listing(listing.items) if _item_keys(name, listing) == _item_keys(name, old.listing(name)) else listing
         for name, listing in part.listings.items()
     }
     return part._replace(listings=listings)
 
 
 def making_room(known: Knowledge, other: Deployment) -> Knowledge:
-    """Return facts that hide nothing of a new source beneath them, except by another value: no list lacks its items, nothing is cleared."""
+    """Prepare `known` to lie on top of a new source `other`, so that it hides a fact of that source only by having another value.
+
+    A list that lacks an item of `other` is no longer complete, and a field that `other` states is no longer marked as unknown.
+    """
     deployment = matched(known.reading.deployment, other, fewer=True)
     listings = {
-        name: Listing(listing.items) if _keys(name, other.listing(name)) - _keys(name, listing) else listing
+        name: Listing(listing.items) if _item_keys(name, other.listing(name)) - _item_keys(name, listing) else listing
         for name, listing in deployment.listings.items()
     }
     unknown = tuple(field for field in known.marked_unknown if field not in stated_fields(other))
@@ -119,12 +132,12 @@ def making_room(known: Knowledge, other: Deployment) -> Knowledge:
 
 def with_deleted_cleared(old: Knowledge, edited: Knowledge) -> Knowledge:
     """Mark the live facts that an edit deleted as "not known", so that they stay away until their source gives them anew."""
-    left = _facts_by_item(edited.reading.deployment)
-    deleted = [
-        field
-        for (listing, item, field), fact in every_fact(old.reading.deployment)
-        if (listing, item) in left and field not in left[listing, item] and any(map(is_live, fact.sources))
-    ]
+    remaining = _facts_by_item(edited.reading.deployment)
+    deleted = []
+    for (listing, item, field), fact in every_fact(old.reading.deployment):
+        was_deleted = (listing, item) in remaining and field not in remaining[listing, item]
+        if was_deleted and any(map(is_live, fact.sources)):
+            deleted.append(field)
     return edited._replace(marked_unknown=tuple(dict.fromkeys((*edited.marked_unknown, *deleted))))
 
 
@@ -137,11 +150,11 @@ def without_nodes(known: Knowledge, nodes: Collection[str]) -> Knowledge:
 
 def only_nodes_of(known: Knowledge, other: Deployment) -> Knowledge:
     """Return facts without the nodes that another source lacks."""
-    return without_nodes(known, _keys("nodes", known.reading.deployment.node_list) - _keys("nodes", other.node_list))
+    return without_nodes(known, _item_keys("nodes", known.reading.deployment.node_list) - _item_keys("nodes", other.node_list))
 
 
 def without_sources(known: Knowledge, is_gone: Callable[[Source], bool]) -> Knowledge:
-    """Return facts without those that cite only some sources."""
+    """Return `known` without the sources that `is_gone` selects. A fact that also cites another source stays."""
     reading = _drop_files(known.reading, is_gone)
     deployment = _drop_facts(reading.deployment, is_gone)
     deployment = _drop_records(deployment, is_gone)
@@ -157,76 +170,76 @@ def _drop_facts(old: Deployment, is_gone: Callable[[Source], bool]) -> Deploymen
     def kept(facts: _Facts, *_: str) -> _Facts:
         return {field: fact for field, fact in facts.items() if not are_gone(fact.sources)}
 
-    left, listings = with_chosen_facts(old, kept), {}
+    left = with_chosen_facts(old, kept)
+    listings = {}
     for name, listing in left.listings.items():
         if listing.sources and not are_gone(listing.sources):
             listings[name] = listing
             continue
-        # An item that a partial list only names cites nothing, so it stays.
-        only_named = {item.name for item in old.listing(name).items if not (listing.sources or stated_facts(item.facts))}
-        if items := tuple(item for item in listing.items if item.facts or item.name in only_named):
+        only_named: set[str] = set()
+        if not listing.sources:
+            # An item that a partial list only names cites nothing, so it stays.
+            only_named = {item.name for item in old.listing(name).items if not stated_facts(item.facts)}
+        items = tuple(item for item in listing.items if item.facts or item.name in only_named)
+        if items:
             listings[name] = Listing(items)
     return left._replace(listings=listings)
 
 
 def _drop_records(old: Deployment, is_gone: Callable[[Source], bool]) -> Deployment:
     """Remove the typed words, facts without a node, doubts and reports whose source is gone."""
-    return old._replace(
-        words=tuple(words for words in old.words if not is_gone(words.source)),
-        unattributed=tuple(observation for observation in old.unattributed if not is_gone(observation.source)),
-        unsettled=tuple(record for record in old.unsettled if not is_gone(record.source)),
-        collected=tuple(record for record in old.collected if not is_gone(record.source)),
-    )
+    words = tuple(phrase for phrase in old.words if not is_gone(phrase.source))
+    unattributed = tuple(observation for observation in old.unattributed if not is_gone(observation.source))
+    unsettled = tuple(record for record in old.unsettled if not is_gone(record.source))
+    collected = tuple(record for record in old.collected if not is_gone(record.source))
+    return old._replace(words=words, unattributed=unattributed, unsettled=unsettled, collected=collected)
 
 
 def _drop_files(reading: Reading, is_gone: Callable[[Source], bool]) -> Reading:
-    """Remove the files that are gone from a reading's lists of files and asides."""
+    """Remove the files that are gone from a reading's lists of files, and from its `asides` (what was noticed but gave no fact)."""
     read = tuple(entry for entry in reading.read if not is_gone(Source(entry[0])))
-    return reading._replace(
-        read=read,
-        unread=tuple(entry for entry in reading.unread if not is_gone(Source(entry.file))),
-        silent=tuple(file for file in reading.silent if not is_gone(Source(file))),
-        unrecognised=tuple(entry for entry in reading.unrecognised if not is_gone(entry.source)),
-        asides=Asides(
-            mentioned=tuple(entry for entry in reading.asides.mentioned if not is_gone(entry.source)),
-            outsiders=tuple(entry for entry in reading.asides.outsiders if not is_gone(entry.source)),
-            keys=reading.asides.keys if has_deployment_file(read) else KeyNotes(),
-        ),
-    )
+    unread = tuple(entry for entry in reading.unread if not is_gone(Source(entry.file)))
+    silent = tuple(file for file in reading.silent if not is_gone(Source(file)))
+    unrecognised = tuple(entry for entry in reading.unrecognised if not is_gone(entry.source))
+    mentioned = tuple(entry for entry in reading.asides.mentioned if not is_gone(entry.source))
+    outsiders = tuple(entry for entry in reading.asides.outsiders if not is_gone(entry.source))
+    keys = reading.asides.keys if has_deployment_file(read) else KeyNotes()
+    asides = Asides(mentioned=mentioned, outsiders=outsiders, keys=keys)
+    return reading._replace(read=read, unread=unread, silent=silent, unrecognised=unrecognised, asides=asides)
 
 
 def every_fact(deployment: Deployment) -> Iterator[tuple[tuple[str, str, str], Fact]]:
-    """Yield each fact that a source gave, under its listing, the key of its item, and its field."""
+    """Yield each fact that a source gave, under (listing, key of the item, field). The first two are empty for the cluster's own facts."""
     for (listing, item), facts in _facts_by_item(deployment).items():
         yield from (((listing, item, field), fact) for field, fact in facts.items())
 
 
-def _merged_sources(live: Live) -> Knowledge:
+def _merge_live_sources(live: Live) -> Knowledge:
     reports = [*live.reports, *live.overdue_reports]
-    nodes = {
-        item_key("nodes", node.name): node
-        for source in (*live.rows, *reports)
-        for node in source.reading.deployment.nodes
-        if is_host_name(node.name)
-    }
+    nodes = {}
+    for source in (*live.rows, *reports):
+        for node in source.reading.deployment.nodes:
+            if is_host_name(node.name):
+                nodes[item_key("nodes", node.name)] = node
     rows = [_as_part_of(row, tuple(nodes.values())) for row in live.rows]
     if rows and live.reports:
         reported = merged([report.reading.deployment for report in live.reports])
-        rows = [_outranked(row, reported) for row in rows]
+        rows = [_without_reported_facts(row, reported) for row in rows]
     sources = [*reports, *rows]
     return with_deployment(reduce(_with_files_of, sources), merged([source.reading.deployment for source in sources]))
 
 
 def _as_part_of(row: Knowledge, nodes: tuple[Item, ...]) -> Knowledge:
-    """Return a row in terms of all nodes that the sources name. An export without a column for the cluster has a row for each machine."""
+    """Match a row's nodes with `nodes`, which are those of all live sources."""
     deployment = matched(row.reading.deployment, deployment_of("", {}, {"nodes": Listing(nodes)}), fewer=True)
     row_nodes = deployment.nodes
     if len(row_nodes) == 1 and len(nodes) > 1:
+        # An export without a column for the cluster has a row for each machine, so this is not the complete list of nodes.
         deployment = deployment.with_listing(NODES, Listing(row_nodes))
     return with_deployment(row, deployment)
 
 
-def _outranked(row: Knowledge, reported: Deployment) -> Knowledge:
+def _without_reported_facts(row: Knowledge, reported: Deployment) -> Knowledge:
     """Return a row without the facts that reports state, and without the nodes that their complete list lacks."""
     left = giving_way(row, reported)
     return only_nodes_of(left, reported) if reported.node_list.complete else left
@@ -268,7 +281,7 @@ def with_deployment(known: Knowledge, deployment: Deployment) -> Knowledge:
     return known._replace(reading=known.reading._replace(deployment=deployment))
 
 
-def _keys(name: str, listing: Listing) -> set[str]:
+def _item_keys(name: str, listing: Listing) -> set[str]:
     return {item_key(name, item.name) for item in listing.items}
 
 
@@ -279,7 +292,7 @@ def _facts_by_item(deployment: Deployment) -> dict[tuple[str, str], _Facts]:
     return by_item
 
 
-def with_chosen_facts(deployment: Deployment, choose: _Choice) -> Deployment:
+def with_chosen_facts(deployment: Deployment, choose: _FactFilter) -> Deployment:
     """Return a deployment with some of the facts that sources gave, and without the derived ones."""
 
     def chosen(listing: str, item: Item) -> Item:

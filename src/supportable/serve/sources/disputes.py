@@ -1,4 +1,8 @@
-"""Lists the facts on which a report and an undated source disagree, and settles them for one side."""
+"""Lists the facts on which a node's report and an undated source disagree, and settles them for one side.
+
+An uploaded file or a description may be much older than the day on which it was entered. If it says RHEL 8 and a report says RHEL 9,
+and neither is certainly newer, the fact is unknown until a user chooses. `entered_facts.py` records such a `Dispute`.
+"""
 
 from __future__ import annotations
 
@@ -14,14 +18,17 @@ from supportable.serve.storage.knowledge import Dispute, Knowledge
 
 
 class Side(StrEnum):
-    """The source that holds."""
+    """The source whose value a user has chosen."""
 
     ENTERED = "entered"
     REPORTED = "reported"
 
 
 class DisputeRow(NamedTuple):
-    """A dispute for display. `file` is empty for a description, and `date` if the report is gone."""
+    """A dispute for display: the `entered` value and its `file`, and the `reported` value and the `date` of its report.
+
+    `file` is empty for a typed description, and `date` if the report is gone.
+    """
 
     label: str
     item: str
@@ -41,7 +48,9 @@ def list_disputes(known: Knowledge) -> list[DisputeRow]:
             entered, reported = dispute
             dates = [record.date for record in deployment.collected if record.holds(reported.source.file)]
             file = entered.source.file if entered.source.file in files else ""
-            rows.append(DisputeRow(fact_label(field), item, _spell(entered), file, _spell(reported), max(dates, default="")))
+            rows.append(
+                DisputeRow(fact_label(field), item, _describe_value(entered), file, _describe_value(reported), max(dates, default=""))
+            )
     return rows
 
 
@@ -65,5 +74,5 @@ def _find_dispute(known: Knowledge, field: str, fact: Fact) -> Dispute | None:
     return next((dispute for dispute in known.disputes if dispute.is_behind(field, fact)), None)
 
 
-def _spell(claim: Observation) -> str:
+def _describe_value(claim: Observation) -> str:
     return value_in_words(claim.field, fact_for(claim.value))

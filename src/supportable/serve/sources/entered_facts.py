@@ -1,4 +1,9 @@
-"""Weighs the facts that people entered against those of reports; `evidence/node_reports/precedence.py` says which is newer."""
+"""Decides which value counts where a person entered a fact, and a report (the evidence collected on one machine) states it too.
+
+The newer one wins: an answer given today replaces what last week's report shows, and tomorrow's report replaces that answer. But an
+uploaded file or a description may be much older than its upload. If neither side is certainly newer and the values differ, that is a
+`Dispute`, and the fact is unknown until a user chooses. `evidence/node_reports/precedence.py` says which is newer.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +28,7 @@ EntryTimes = Mapping[tuple[str, Fact], Entered]
 
 
 class Weighed(NamedTuple):
-    """Two sets of facts that no longer differ where a report met an entered fact."""
+    """The new (`sent`) and the `stored` facts. Where a report met an entered fact, both have the fact that counts."""
 
     sent: Deployment
     stored: Deployment
@@ -31,12 +36,12 @@ class Weighed(NamedTuple):
 
 
 def enter_at(moment: str, *, is_dated: bool) -> Entered:
-    """Return the record of something that was entered at a time of the console's clock."""
+    """Return when something was entered. `is_dated` says that it was true at that moment, as an answer is, but a file need not be."""
     return Entered(clock.day_of(moment), moment.removesuffix("Z"), is_dated)
 
 
 def list_entered(deployment: Deployment) -> set[tuple[str, Fact]]:
-    """Return the facts that do not only come from reports and exports, without those that give way to any evidence."""
+    """Return the fields and facts that people entered. Inferred facts and remarks are left out, because any evidence replaces them."""
     implied = {words.source for words in deployment.words if words.implied}
     entered = set()
     for (_, _, field), fact in every_fact(without_assumed(deployment)):
@@ -48,10 +53,11 @@ def list_entered(deployment: Deployment) -> set[tuple[str, Fact]]:
 
 
 def _find_reports(source: Source, deployment: Deployment) -> list[Collected]:
+    """Return the dated report that a source is part of, as a list of one or none."""
     if source.file == USER_INPUT:
         return []
-    # The last upload of one name counts.
-    return [record for record in deployment.collected if record.date and record.holds(source.file)][-1:]
+    records = [record for record in deployment.collected if record.date and record.holds(source.file)]
+    return records[-1:]  # The last upload of one name counts.
 
 
 def weigh(sent: Deployment, stored: Deployment, times: EntryTimes) -> Weighed:
@@ -62,7 +68,8 @@ def weigh(sent: Deployment, stored: Deployment, times: EntryTimes) -> Weighed:
     results: dict[_Place, Fact] = {}
     disputes = []
     for place, new in every_fact(sent):
-        field, old = place[2], stored_facts.get(place)
+        _, _, field = place
+        old = stored_facts.get(place)
         if old is None:
             continue
         if (field, new) not in entered_now and (field, old) in entered_before:
@@ -84,6 +91,7 @@ def weigh(sent: Deployment, stored: Deployment, times: EntryTimes) -> Weighed:
 def give_way_to_report(known: Knowledge, reported: Deployment, times: EntryTimes) -> Knowledge:
     """Return what people added, without what a node's report replaces."""
     weighed = weigh(reported, matched(known.reading.deployment, reported, fewer=True), times)
+    # Where an entered fact won, `weigh` has copied it to the report's side. It must not replace itself.
     kept = list_entered(weighed.sent) - list_entered(reported)
 
     def choose(facts: Mapping[str, Fact], *_: str) -> Mapping[str, Fact]:
@@ -94,7 +102,10 @@ def give_way_to_report(known: Knowledge, reported: Deployment, times: EntryTimes
 
 
 def _choose(field: str, entered: Fact, time: Entered, *, reported: Fact, within: Deployment) -> Fact | Dispute | None:
-    """Return the fact that counts, or `None` if no report is among the sources of `reported`."""
+    """Return the fact that counts, or a dispute; `None` if no report is among the sources of `reported`.
+
+    `time` is when `entered` was entered, and `within` is the deployment that has the records of the reports.
+    """
     reports = {source: record for source in reported.sources for record in _find_reports(source, within)}
     if not reports:
         return None
@@ -102,11 +113,13 @@ def _choose(field: str, entered: Fact, time: Entered, *, reported: Fact, within:
         return reported
     if all(is_newer(time, report) for report in reports.values()):
         return entered
+
+    # Neither is certainly newer.
     if isinstance(entered, Unknown):
         return entered if entered.disputed else reported
     if isinstance(reported, Unknown):
         return reported
-    by_people, by_reports = _observe(field, entered), _observe(field, reported._replace(sources=tuple(reports)))
+    by_people, by_reports = _list_observations(field, entered), _list_observations(field, reported._replace(sources=tuple(reports)))
     both = fact_of([*by_people, *by_reports])
     if isinstance(both, Unknown):
         return Dispute(by_people[0], by_reports[0])
@@ -115,7 +128,7 @@ def _choose(field: str, entered: Fact, time: Entered, *, reported: Fact, within:
     return entered if is_confirmed and any(map(is_live, reports)) else both
 
 
-def _observe(field: str, fact: Fact) -> list[Observation]:
+def _list_observations(field: str, fact: Fact) -> list[Observation]:
     value = fact.value if isinstance(fact, Known) else ABSENT
     return [Observation(field, value, source) for source in fact.sources]
 

@@ -1,4 +1,7 @@
-"""Dates each fact that people entered by the step of the history that brought it, so no date is stored with the fact."""
+"""Finds when people entered each fact of a deployment. No date is stored with a fact, so it comes from the deployment's history.
+
+A fact that was entered in step 2, and is the same in every step since, has the time of step 2.
+"""
 
 from __future__ import annotations
 
@@ -6,22 +9,24 @@ from supportable.facts.fact import Fact
 from supportable.serve.sources.entered_facts import EntryTimes, enter_at, list_entered
 from supportable.serve.sources.readings import How, Readings
 
-_STATING = ("answered", "corrected", "edited")
-_AUTOMATIC = (How.REPORTED, How.IMPORTED, How.OVERDUE)
-_STEPS = "SELECT number, at, how FROM readings WHERE tenant = ? AND deployment = ? ORDER BY number DESC"
+_DATED_STEPS = ("answered", "corrected", "edited")
+"""In these steps, a person says what is true at that moment. An uploaded file may be much older."""
+_AUTOMATIC_STEPS = (How.REPORTED, How.IMPORTED, How.OVERDUE)
+_NEWEST_STEPS_FIRST = "SELECT number, at, how FROM readings WHERE tenant = ? AND deployment = ? ORDER BY number DESC"
 
 
 def date_entries(readings: Readings, *deployments: str) -> EntryTimes:
     """Return when the present facts of some deployments were entered."""
     times = {}
     for deployment in deployments:
-        lasting: set[tuple[str, Fact]] | None = None
-        for number, at, how in readings.database.rows(_STEPS, readings.tenant, deployment):
-            if lasting is not None and how in _AUTOMATIC:
+        # Walk back from the newest step. Each step that still has a fact overwrites its time with an earlier one.
+        unchanged_since: set[tuple[str, Fact]] | None = None
+        for number, at, how in readings.database.rows(_NEWEST_STEPS_FIRST, readings.tenant, deployment):
+            if unchanged_since is not None and how in _AUTOMATIC_STEPS:
                 continue
             facts = list_entered(readings.load(deployment, number).known.reading.deployment)
-            lasting = facts if lasting is None else lasting & facts
-            if not lasting:
+            unchanged_since = facts if unchanged_since is None else unchanged_since & facts
+            if not unchanged_since:
                 break
-            times.update(dict.fromkeys(lasting, enter_at(at, is_dated=how in _STATING)))
+            times.update(dict.fromkeys(unchanged_since, enter_at(at, is_dated=how in _DATED_STEPS)))
     return times

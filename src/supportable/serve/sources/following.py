@@ -1,6 +1,7 @@
-"""The background work that keeps deployments in step with exports and with the age of reports.
+"""The background work that keeps saved deployments in step with inventory exports and with the age of their nodes' reports.
 
-It is found by comparing what deployments have taken over with what is stored now, so a crash loses none of it.
+For example, a new export changes a row that is a source of a deployment, and a task then updates that deployment's facts. There is no
+queue: `tasks` compares what deployments last took over with what is stored now, so a crash loses no work.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ _log = logging.getLogger("supportable.serve")
 
 
 class Task(NamedTuple):
-    """One transaction, and what to do instead if it cannot be done, so that it is not found again."""
+    """`run` is one transaction. If it fails, `give_up` removes the reason for the task, so that it is not found again and again."""
 
     tenant: str
     run: Callable[[Readings], None]
@@ -57,7 +58,7 @@ def perform(task: Task, readings: Readings) -> None:
 
 
 def _release_rows(database: Database, tenant: str, deployment: str) -> None:
-    """List the rows of a deployment by themselves again, so that their own answers are seen."""
+    """Detach the rows of a deployment, so that lists show each by itself again, with its own answer."""
     for part in joined.parts_of(database, tenant, deployment):
         if part.fleet:
             joined.remove(database, tenant, part.system)

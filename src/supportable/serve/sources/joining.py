@@ -1,6 +1,11 @@
 """Joins systems that are the same cluster, and splits them again. It checks no rights, but never joins systems of two owners.
 
-A system with several sources is always a deployment: a row that gets a second source is saved as one first.
+A system is either a row of an inventory export (a *fleet*), or a saved *deployment* with a history of numbered steps. If an export
+has a row for the cluster "web", and somebody uploaded its files too, joining makes the row a source of that deployment, and lists
+show one system. Only a deployment can have several sources, so a row that gets a second source is saved as one first.
+
+Each joined row or deployment is a *part* (`Joined`). Rows and the reports that nodes send are the *live* sources. What people added
+lies on top of them: see `combining.py`.
 """
 
 from __future__ import annotations
@@ -26,7 +31,7 @@ from supportable.serve.storage.joined import Joined
 from supportable.serve.storage.knowledge import Knowledge, has_facts
 from supportable.serve.storage.names import Named
 
-_MADE_MAX = DEPLOYMENTS_MAX // 2
+_AUTOMATIC_DEPLOYMENTS_MAX = DEPLOYMENTS_MAX // 2
 """Two rows are joined unasked only while there are fewer deployments than this, so that two large exports leave room for uploads."""
 
 
@@ -37,7 +42,8 @@ class _Moved(NamedTuple):
     systems: list[str]
 
 
-def _taken_over(readings: Readings, row: Named, deployment: str, step: int) -> Joined:
+def _make_part(readings: Readings, row: Named, deployment: str, step: int) -> Joined:
+    """Return the record that makes a row, as the latest export has it, a part of a deployment from `step` on."""
     part = live_sources.current_row(readings, Joined(row.id, deployment, row.fleet, row.name, row.owner, step=step))
     if part is None or part.missing:
         raise not_found("system")
@@ -46,7 +52,7 @@ def _taken_over(readings: Readings, row: Named, deployment: str, step: int) -> J
 
 def save_row(readings: Readings, row: Named, *, how: How = How.JOINED) -> SavedDeployment:
     """Make a deployment whose source is a row."""
-    part = _taken_over(readings, row, "", 1)
+    part = _make_part(readings, row, "", 1)
     name = " ".join(row.name.split()) or row.fleet
     if readings.is_name_taken(name):
         name = f"{name[:70]} ({live_sources.fleet_name(readings, row.fleet)[:40]})"
@@ -61,7 +67,7 @@ def save_row(readings: Readings, row: Named, *, how: How = How.JOINED) -> SavedD
 def join_row(readings: Readings, deployment: str, row: Named) -> SavedDeployment:
     """Make a row a source of a deployment. What people added stays on top, but hides none of the row's nodes."""
     stored = readings.load(deployment)
-    part = _taken_over(readings, row, deployment, stored.number + 1)
+    part = _make_part(readings, row, deployment, stored.number + 1)
     joined.add(readings.database, readings.tenant, part)
     joined.forget_apart(readings.database, readings.tenant, row.id, [system_of(readings.tenant, deployment)])
     known = combining.making_room(live_sources.without_copied_rows(stored.known), joined_knowledge(part).reading.deployment)
@@ -69,21 +75,28 @@ def join_row(readings: Readings, deployment: str, row: Named) -> SavedDeployment
 
 
 def join_deployment(readings: Readings, deployment: str, other: str) -> SavedDeployment:
-    """Give a deployment the sources of another, which keeps its history for a later split.
+    """Give a deployment the sources of `other`, which keeps its history for a later split.
 
-    Of what people added, newer reports of the other side replace what they state, and otherwise the later step is on top.
+    What people added to either side gives way to the other side's newer reports. Of the rest, the side that people changed last wins.
     """
     database, tenant = readings.database, readings.tenant
     stored, added = readings.load(deployment), readings.load(other)
     times = date_entries(readings, deployment, other)
-    sides = [_giving_way_to_reports(readings, stored.known, other, times), _giving_way_to_reports(readings, added.known, deployment, times)]
-    lower, upper = sides if _last_added(readings, deployment) <= _last_added(readings, other) else sides[::-1]
+    own_side = _give_way_to_reports(readings, stored.known, other, times)
+    added_side = _give_way_to_reports(readings, added.known, deployment, times)
+    if _find_last_addition(readings, deployment) <= _find_last_addition(readings, other):
+        lower, upper = own_side, added_side
+    else:
+        lower, upper = added_side, own_side
+    # Neither side may hide the other's nodes, or keep a fact marked as unknown that the other states.
     upper = combining.making_room(set_older_aside(upper, lower), lower.reading.deployment)
     lower = combining.making_room(lower, upper.reading.deployment)
     upper, lower = combining.own_part(upper), combining.own_part(lower)
     weighed = weigh(upper.reading.deployment, lower.reading.deployment, times)
     by_people = combining.on_top(combining.with_deployment(upper, weighed.sent), combining.with_deployment(lower, weighed.stored))
     by_people = by_people._replace(disputes=by_people.disputes + weighed.disputes)
+
+    # The part records which live sources have moved, so that `split` can move them back.
     moved = _sources_of(readings, other)
     _move(readings, moved, of=other, to=deployment)
     system, owner = system_of(tenant, other), listed_owner(sources.deployment(database, tenant, other).owner)
@@ -92,14 +105,15 @@ def join_deployment(readings: Readings, deployment: str, other: str) -> SavedDep
     return readings.write(with_live(readings, stored, by_people), how=How.JOINED)
 
 
-def _giving_way_to_reports(readings: Readings, known: Knowledge, deployment: str, times: EntryTimes) -> Knowledge:
+def _give_way_to_reports(readings: Readings, known: Knowledge, deployment: str, times: EntryTimes) -> Knowledge:
+    """Return `known` without what the current reports of a deployment's nodes replace."""
     for report in reports.of_deployment(readings.database, readings.tenant, deployment).values():
         if report.known and not report.overdue:
             known = give_way_to_report(known, current_part(report, known), times)
     return known
 
 
-def _last_added(readings: Readings, deployment: str) -> str:
+def _find_last_addition(readings: Readings, deployment: str) -> str:
     """Return when somebody last uploaded or stated something."""
     steps = readings.database.rows("SELECT at, how FROM readings WHERE tenant = ? AND deployment = ?", readings.tenant, deployment)
     return max((at for at, how in steps if how not in tuple(How)), default="")
@@ -130,9 +144,11 @@ def split(readings: Readings, part: Joined) -> SavedDeployment:
     joined.remove(database, tenant, part.system)
     joined.keep_apart(database, tenant, part.system, system_of(tenant, stored.id))
     if not part.fleet:
+        # The part is a deployment: its `name` is its id, and its `facts` are the `_Moved` of the join.
         _move(readings, _Moved(*json.loads(part.facts)), of=stored.id, to=part.name)
         other = readings.load(part.name)
         readings.write(with_live(readings, other, other.known), how=How.SPLIT)
+    # The step that joined the part is undone, unless it created the deployment.
     return _write_rest(readings, stored, [part.step] if part.step > 1 else [])
 
 
@@ -155,7 +171,7 @@ def split_reports(readings: Readings, deployment: str) -> SavedDeployment:
 
 
 def _write_rest(readings: Readings, stored: SavedDeployment, steps: Iterable[int]) -> SavedDeployment:
-    """Write what a split leaves: the other live sources, and what people added as it would be without some steps."""
+    """Save the deployment that a split leaves behind: its other live sources, and what people added, with `steps` undone."""
     by_people = combining.own_part(stored.known)
     for number in sorted(steps, reverse=True):
         before, after = (combining.own_part(readings.load(stored.id, step).known) for step in (number - 1, number))
@@ -167,17 +183,25 @@ def _write_rest(readings: Readings, stored: SavedDeployment, steps: Iterable[int
 
 
 def join_waiting(readings: Readings, system: str) -> None:
-    """Join a row that waits for it, if its match is still certain."""
+    """Join a row that is queued for an automatic join, if another system is still certainly the same cluster."""
     database, tenant = readings.database, readings.tenant
     is_waiting = joined.stop_waiting(database, tenant, system) and not joined.of_system(database, tenant, system)
-    row = names.with_id(database, tenant, system) if is_waiting else None
-    partner = row and matching.partner_of_row(database, tenant, row)
-    if row and partner and (partner.deployment or readings.total() < _MADE_MAX):
-        join_row(readings, partner.deployment or save_row(readings, partner).id, row)
+    if not is_waiting:
+        return
+    row = names.with_id(database, tenant, system)
+    if row is None:
+        return
+    partner = matching.partner_of_row(database, tenant, row)
+    if partner is None:
+        return
+    if partner.deployment:
+        join_row(readings, partner.deployment, row)
+    elif readings.total() < _AUTOMATIC_DEPLOYMENTS_MAX:
+        join_row(readings, save_row(readings, partner).id, row)
 
 
 def with_waiting_rows(readings: Readings, stored: SavedDeployment) -> SavedDeployment:
-    """Join the rows that the names in a new reading have made certain matches, so that the reply to its request has them."""
+    """Join the queued rows that share a node with a deployment that was just saved, so that the reply to the request has them."""
     database, tenant = readings.database, readings.tenant
     rows = joined.waiting_with_nodes_of(database, tenant, system_of(tenant, stored.id))
     for row in rows:

@@ -1,4 +1,11 @@
-"""Keeps a deployment's facts in step with its live sources: the rows that are joined into it, and the reports of its nodes."""
+"""Keeps a saved deployment's facts in step with its *live* sources, which change without anybody editing the deployment.
+
+These are the rows of inventory exports (*fleets*) that are joined into it, and the reports that its nodes send. If tonight's export
+changes a row from RHEL 8 to RHEL 9, `follow_rows` takes the new row over and writes a *reading*: one more step in the history.
+
+A *part* (`Joined`) is a row or another deployment that is joined into the deployment. For a row, it holds a copy of the facts as they
+were last taken over. `combining.py` says which source wins.
+"""
 
 from __future__ import annotations
 
@@ -50,11 +57,10 @@ def live_of(readings: Readings, deployment: str) -> Live:
     """Return the live sources of a deployment."""
     rows = filter(has_row, joined.parts_of(readings.database, readings.tenant, deployment))
     reported = [report for report in reports.of_deployment(readings.database, readings.tenant, deployment).values() if report.known]
-    return Live(
-        rows=[joined_knowledge(row) for row in rows],
-        reports=[knowledge_from_json(report.known) for report in reported if not report.overdue],
-        overdue_reports=[knowledge_from_json(report.known) for report in reported if report.overdue],
-    )
+    row_facts = [joined_knowledge(row) for row in rows]
+    current = [knowledge_from_json(report.known) for report in reported if not report.overdue]
+    overdue = [knowledge_from_json(report.known) for report in reported if report.overdue]
+    return Live(rows=row_facts, reports=current, overdue_reports=overdue)
 
 
 def with_live(readings: Readings, stored: SavedDeployment, known: Knowledge) -> SavedDeployment:
@@ -65,25 +71,35 @@ def with_live(readings: Readings, stored: SavedDeployment, known: Knowledge) -> 
 def refresh(readings: Readings, stored: SavedDeployment, known: Knowledge, *, how: How, by: str = "") -> SavedDeployment:
     """Write a reading after a live source has changed, unless every fact still has the same value from the same sources."""
     new = with_live(readings, stored, known)
-    is_back = bool(joined.lost_at(readings.database, readings.tenant, stored.id))
-    before, after = stored.known.reading.deployment, new.known.reading.deployment
-    has_other_failures = incomplete_reports(before) != incomplete_reports(after) or losses_to_store(before) != losses_to_store(after)
-    has_other_failures |= _list_doubts(before) != _list_doubts(after)
-    if is_back or has_other_failures or changes_between(stored.known, new.known) or _origins(stored.known) != _origins(new.known):
+    had_lost_its_sources = bool(joined.lost_at(readings.database, readings.tenant, stored.id))
+    if had_lost_its_sources or _is_worth_a_reading(stored.known, new.known):
         return readings.write(new, how=how, by=by)
     joined.record_seen(readings.database, readings.tenant, stored.id)
     return stored
+
+
+def _is_worth_a_reading(old: Knowledge, new: Knowledge) -> bool:
+    """Whether two states differ in what could not be collected, in their doubts, in a fact, or in the source of a fact."""
+    before, after = old.reading.deployment, new.reading.deployment
+    if incomplete_reports(before) != incomplete_reports(after) or losses_to_store(before) != losses_to_store(after):
+        return True
+    if _list_doubts(before) != _list_doubts(after):
+        return True
+    return bool(changes_between(old, new)) or _list_origins(old) != _list_origins(new)
 
 
 def _list_doubts(deployment: Deployment) -> set[tuple[object, ...]]:
     return {(record.fields, record.reason, origin_of(record.source)) for record in list_unsettled(deployment)}
 
 
-def _origins(known: Knowledge) -> set[tuple[object, Origin]]:
+def _list_origins(known: Knowledge) -> set[tuple[object, Origin]]:
+    """Return each typed phrase, list and fact, paired with each row or report that it comes from."""
     deployment = known.reading.deployment
     origins: set[tuple[object, Origin]] = {((words.words, words.warning), origin_of(words.source)) for words in deployment.words}
     origins |= {(name, origin_of(source)) for name, listing in deployment.listings.items() for source in listing.sources}
-    return origins | {(place, origin_of(source)) for place, fact in combining.every_fact(deployment) for source in fact.sources}
+    for place, fact in combining.every_fact(deployment):
+        origins.update((place, origin_of(source)) for source in fact.sources)
+    return origins
 
 
 def current_row(readings: Readings, part: Joined) -> Joined | None:
@@ -110,38 +126,45 @@ def follow_rows(readings: Readings, deployment: str) -> None:
         return
     stored = readings.load(deployment)
     owner = listed_owner(sources.deployment(database, tenant, deployment).owner)
-    known, changed, left, reassigned = stored.known, [], [], False
+    known = stored.known
+    changed, detached = [], []
+    reassigned = False
     for part in rows:
         now = current_row(readings, part)
-        if now is not None and now.missing and (renamed := _under_another_key(readings, part)):
-            joined.remove(database, tenant, part.system)
-            now = renamed
+        if now is not None and now.missing:
+            renamed = _find_renamed_row(readings, part)
+            if renamed:
+                joined.remove(database, tenant, part.system)
+                now = renamed
         if now is None or now.owner not in (owner, NO_OWNER) or _is_another_cluster(readings, part, now):
             joined.remove(database, tenant, part.system)
-            left.append(part)
+            detached.append(part)
             reassigned |= now is not None and now.owner != part.owner
         elif (now.system, now.facts, now.owner, now.missing) != (part.system, part.facts, part.owner, part.missing):
             joined.add(database, tenant, now)
-            known = _after_export(known, part, now)
+            known = _drop_replaced_facts(known, part, now)
             changed.append(part)
-    if not (changed or left):
+    if not (changed or detached):
         return
     if any(live_of(readings, deployment)):
         fleets = [fleet_name(readings, part.fleet) for part in changed]
         refresh(readings, stored, known, how=How.IMPORTED if changed else How.SPLIT, by=", ".join(dict.fromkeys(fleets)))
     else:
-        _without_rows(readings, stored._replace(known=known), left, reassigned=reassigned)
+        _keep_or_delete_sourceless(readings, stored._replace(known=known), detached, reassigned=reassigned)
 
 
-def _without_rows(readings: Readings, stored: SavedDeployment, left: list[Joined], *, reassigned: bool) -> None:
-    """Mark a deployment that has lost its last row, or delete it if nobody used it. `reassigned` rows are now another owner's."""
+def _keep_or_delete_sourceless(readings: Readings, stored: SavedDeployment, detached: list[Joined], *, reassigned: bool) -> None:
+    """Delete a deployment that has lost its last live source if nobody used it. Otherwise keep it, with a copy of its `detached` rows.
+
+    If a row was `reassigned` to another owner, only the names of the nodes are copied.
+    """
     known = combining.own_part(stored.known)
     if not (readings.person or _is_used_by_people(readings, stored.id) or has_facts(known.reading.deployment)):
         if not reassigned:
             readings.announce_deletion(stored.id, "no fleet has a row for it any more")
         readings.delete(stored.id)
         return
-    for part in filter(has_row, left):
+    for part in filter(has_row, detached):
         copy = row_knowledge(part.facts, row_source(part.export, part.name))
         if reassigned:
             # The row goes on changing elsewhere. Its names stay, so that it is found again when the owners agree.
@@ -152,8 +175,9 @@ def _without_rows(readings: Readings, stored: SavedDeployment, left: list[Joined
 
 
 def without_copied_rows(known: Knowledge) -> Knowledge:
-    """Return facts without those that were kept from rows which are no longer sources. They would hide a new row."""
-    copies = {file for file, reader in known.reading.read if reader == "export" and not is_live(Source(file))}
+    """Return facts without the copies that `_keep_or_delete_sourceless` made of lost rows. They would hide a new row."""
+    exports = [file for file, reader in known.reading.read if reader == "export"]
+    copies = {file for file in exports if not is_live(Source(file))}
     return combining.without_sources(known, lambda source: source.file in copies) if copies else known
 
 
@@ -161,12 +185,13 @@ def _nodes_of(row: Joined) -> set[str]:
     return set(identity_of_row(json.loads(row.facts)).nodes)
 
 
-def _under_another_key(readings: Readings, part: Joined) -> Joined | None:
+def _find_renamed_row(readings: Readings, part: Joined) -> Joined | None:
     """Return the row that a missing one was renamed to: the only one of its fleet that has just the same nodes."""
     database, tenant, nodes = readings.database, readings.tenant, _nodes_of(part)
     same = [row for row in names.having(database, tenant, names.NODE, nodes, owner=part.owner) if row.fleet == part.fleet]
     if len(same) != 1 or same[0].identity.nodes.keys() != nodes:
         return None
+    # The new row must have appeared in the same import in which the old one vanished.
     # A row that was there before is another instance on the same machines.
     arrived_as_it_left = """
         SELECT 1 FROM changes departure JOIN changes arrival ON arrival.tenant = departure.tenant AND arrival.run = departure.run
@@ -192,7 +217,7 @@ def remove_report(readings: Readings, stored: SavedDeployment, node: str) -> Non
         readings._replace(person="").write(with_live(readings, stored, stored.known), how=How.LOST)
 
 
-def _after_export(known: Knowledge, before: Joined, after: Joined) -> Knowledge:
+def _drop_replaced_facts(known: Knowledge, before: Joined, after: Joined) -> Knowledge:
     """Return facts without what people added about things that an export has now changed."""
     if before.facts == NOT_TAKEN_OVER:
         # Earlier versions copied the row, and its facts are known by the key that they cite.

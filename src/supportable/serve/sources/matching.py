@@ -1,4 +1,9 @@
-"""Finds the systems that are the same cluster: for certain, so that they can be joined unasked, or probably, so that it can be offered."""
+"""Finds the systems that are the same cluster. A system is a saved deployment, or a row of an inventory export (a *fleet*).
+
+A *certain* match is joined without asking: a row with the node app1, and a deployment with the nodes app1 and app2. A probable match
+is only an `Offer` to the user: both have a node app1, but in different domains. `likeness` tells the two apart. Systems that a user
+has split or declined to join are "kept apart", and match no more.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +28,9 @@ class Offer(NamedTuple):
 def listed_as(database: Database, tenant: str, system: Named) -> Named:
     """Return the system that lists show for one: the deployment that it is joined into, or else itself."""
     part = joined.of_system(database, tenant, system.id)
-    return (part and names.with_id(database, tenant, system_id(Source(tenant, deployment=part.deployment), ""))) or system
+    if part is None:
+        return system
+    return names.with_id(database, tenant, system_id(Source(tenant, deployment=part.deployment), "")) or system
 
 
 def can_be_joined(one: Named, other: Named) -> bool:
@@ -31,20 +38,21 @@ def can_be_joined(one: Named, other: Named) -> bool:
     return len({one.owner, other.owner} - {NO_OWNER}) <= 1
 
 
-def _with_its_nodes(database: Database, tenant: str, system: Named) -> list[Named]:
+def _list_sharing_a_node(database: Database, tenant: str, system: Named) -> list[Named]:
     """Return the other systems of its owner that have one of its nodes."""
     return [other for other in names.having(database, tenant, NODE, system.identity.nodes, owner=system.owner) if other.id != system.id]
 
 
 def _shares_nodes_in_its_fleet(database: Database, tenant: str, row: Named) -> bool:
     """Whether an export has several rows for a machine, such as one for each application. Each then has its own answer."""
-    return any(other.fleet == row.fleet for other in _with_its_nodes(database, tenant, row))
+    return any(other.fleet == row.fleet for other in _list_sharing_a_node(database, tenant, row))
 
 
-def _certain(database: Database, tenant: str, system: Named) -> list[Named]:
+def _list_certain_matches(database: Database, tenant: str, system: Named) -> list[Named]:
     """Return the listed systems that one certainly is, unless somebody said otherwise."""
-    apart, same_by_id = joined.kept_apart_from(database, tenant, system.id), {}
-    for _, other in names.certain_pairs([system], _with_its_nodes(database, tenant, system)):
+    apart = joined.kept_apart_from(database, tenant, system.id)
+    same_by_id = {}
+    for _, other in names.certain_pairs([system], _list_sharing_a_node(database, tenant, system)):
         listed = listed_as(database, tenant, other)
         is_ambiguous = bool(listed.fleet) and _shares_nodes_in_its_fleet(database, tenant, listed)
         if listed.owner == system.owner and not is_ambiguous and apart.isdisjoint((other.id, listed.id)):
@@ -56,46 +64,60 @@ def partner_of_row(database: Database, tenant: str, row: Named) -> Named | None:
     """Return the system that a row certainly belongs to: the only such deployment, or else a row of another fleet."""
     if _shares_nodes_in_its_fleet(database, tenant, row):
         return None
-    certain = _certain(database, tenant, row)
+    certain = _list_certain_matches(database, tenant, row)
     deployments = [system for system in certain if system.deployment]
-    return None if len(deployments) > 1 else next(iter(deployments or certain), None)
+    return _choose_match(deployments, certain)
+
+
+def _choose_match(deployments: list[Named], certain: list[Named]) -> Named | None:
+    """Return the only one of `deployments`, and `None` if there are several. Without any, return the first certain match."""
+    if len(deployments) > 1:
+        return None
+    return next(iter(deployments or certain), None)
 
 
 def system_of_report(database: Database, tenant: str, owner: str, node: str, identity: Identity) -> Named | None:
     """Return the system of an owner that a node's report belongs to: where it reported before, or else the one that it certainly is."""
     reporter = Named("", node, owner, "", "", identity._replace(nodes={node: "", **identity.nodes}))
-    reported: dict[str, list[str]] = {}
-    for system in _with_its_nodes(database, tenant, reporter):
+    reporters_by_system: dict[str, list[str]] = {}
+    for system in _list_sharing_a_node(database, tenant, reporter):
         if system.deployment and likeness(reporter.identity, system.identity) and not has_other_domains(reporter.identity, system.identity):
-            reported[system.id] = list(reports.of_deployment(database, tenant, system.deployment))
-            if node in reported[system.id]:
+            reporters_by_system[system.id] = list(reports.of_deployment(database, tenant, system.deployment))
+            if node in reporters_by_system[system.id]:
                 return system
-    certain = _certain(database, tenant, reporter)
+    certain = _list_certain_matches(database, tenant, reporter)
     deployments = [system for system in certain if system.deployment]
-    deployments = [system for system in deployments if reported.get(system.id)] or deployments
-    return None if len(deployments) > 1 else next(iter(deployments or certain), None)
+    # A deployment to which other nodes already report is preferred.
+    with_reports = [system for system in deployments if reporters_by_system.get(system.id)]
+    return _choose_match(with_reports or deployments, certain)
 
 
 def offers(database: Database, tenant: str, system: Named, is_visible: Callable[[str], bool]) -> Iterator[Offer]:
     """Yield the listed systems that one probably is and can be joined with. `is_visible` tests an owner."""
     identity, apart = system.identity, joined.kept_apart_from(database, tenant, system.id)
     own_names = list(filter(None, (system.name, identity.cluster)))
-    owners = [""] if system.owner == NO_OWNER else [system.owner, NO_OWNER]
-    candidates = [
-        *(other for owner in owners for other in names.having(database, tenant, NODE, identity.nodes, owner=owner)),
-        *(other for owner in owners for other in names.having(database, tenant, CLUSTER, own_names, owner=owner)),
-        *(other for name in own_names for other in names.with_name(database, tenant, name)),
-    ]
+    owners = [""] if system.owner == NO_OWNER else [system.owner, NO_OWNER]  # An empty string selects every owner.
+    candidates: list[Named] = []
+    for owner in owners:
+        candidates += names.having(database, tenant, NODE, identity.nodes, owner=owner)
+    for owner in owners:
+        candidates += names.having(database, tenant, CLUSTER, own_names, owner=owner)
+    for name in own_names:
+        candidates += names.with_name(database, tenant, name)
+
     for other in {other.id: other for other in candidates}.values():
         is_same_source = (other.fleet, other.deployment) == (system.fleet, system.deployment)
-        if is_same_source or other.id in apart or not is_visible(other.owner) or not can_be_joined(system, other):
+        if is_same_source or other.id in apart:
             continue
-        same_name = not _folded(own_names).isdisjoint(_folded((other.name, other.identity.cluster)))
-        if (alike := likeness(identity, other.identity, same_name=same_name)) and not joined.of_system(database, tenant, other.id):
+        if not is_visible(other.owner) or not can_be_joined(system, other):
+            continue
+        same_name = not _casefold_all(own_names).isdisjoint(_casefold_all((other.name, other.identity.cluster)))
+        alike = likeness(identity, other.identity, same_name=same_name)
+        if alike and not joined.of_system(database, tenant, other.id):
             yield Offer(other, alike.why)
 
 
-def _folded(texts: Iterable[str]) -> set[str]:
+def _casefold_all(texts: Iterable[str]) -> set[str]:
     return {text.casefold() for text in texts}
 
 

@@ -1,6 +1,10 @@
-"""Works out, for each report, whether its node is still in the cluster that it reported for, or where it has moved.
+"""Works out from a node's report whether the node is still in the cluster that it reported for so far, or where it has moved.
 
-A node's own word moves nothing: another node must agree. Only the systems of the node's owner are looked at.
+Suppose that web1 was in a cluster with web2, and now reports that it is in the cluster "db" with db1. A node's own word moves
+nothing, so web1 only claims a move. Once a report of db1 lists web1 too, it has moved.
+
+An `Identity` is the name of the cluster and the nodes that a source gives. A *deployment* is a saved cluster, and only those of the
+node's owner are looked at.
 """
 
 from __future__ import annotations
@@ -33,7 +37,11 @@ class Placement(NamedTuple):
 
 
 class _Comparison(NamedTuple):
-    """A report beside the cluster that its node was in. No set has the node itself."""
+    """A report beside the cluster that its node was in. No set has the node itself.
+
+    The report names the nodes in `listed`. The old cluster has the `members`, and gets reports from the `reporters`. `same_name` and
+    `other_name` compare the names of the clusters; both are false if either name is unknown.
+    """
 
     listed: set[str]
     members: set[str]
@@ -43,35 +51,42 @@ class _Comparison(NamedTuple):
 
     @property
     def kept(self) -> set[str]:
+        """The members of the old cluster that the report still lists."""
         return self.listed & self.members
 
 
 def placement_of(readings: Readings, stored: SavedDeployment, node: str, sent: Identity) -> Placement:
     """Return where a node belongs that has reported for a deployment so far, and now names the cluster and nodes of `sent`."""
-    reported = _reported(readings, stored.id)
+    reported = _load_reported_identities(readings, stored.id)
     previous = reported.pop(node, None)
     if not names_cluster(node, sent):
         # A stopped cluster looks the same, so only the other sources can tell that the node has left.
         is_left_out = bool(reported) and not any(node in identity.nodes for identity in reported.values())
-        return Placement(Membership.MOVED if is_left_out and not _is_kept_by_others(readings, stored, node) else Membership.STAYS)
+        if is_left_out and not _is_kept_by_others(readings, stored, node):
+            return Placement(Membership.MOVED)
+        return Placement(Membership.STAYS)
     if previous == sent:
         return Placement(Membership.STAYS)
-    compared = _compared(identity_of(stored.known.reading.deployment), previous, reported, node, sent)
-    owner = _owner(readings, stored.id)
-    target = _target(readings, stored.id, owner, sent, compared)
-    if not (target or _has_left(compared)):
+    comparison = _compare(identity_of(stored.known.reading.deployment), previous, reported, node, sent)
+    owner = _find_owner(readings, stored.id)
+    target = _find_target(readings, stored.id, owner, sent, comparison)
+    if not (target or _has_left(comparison)):
         return Placement(Membership.STAYS)
-    claims = _claims(readings, owner)
-    there = _reported(readings, target) if target else {}
-    witnesses = [identity for other, identity in (there | claims).items() if other in compared.listed]
+
+    # The report is about another cluster. A node that it lists confirms this by listing the reporter in turn.
+    claims = _load_claims(readings, owner)
+    reported_in_target = _load_reported_identities(readings, target) if target else {}
+    witnesses = [identity for other, identity in (reported_in_target | claims).items() if other in comparison.listed]
     is_confirmed = any(node in identity.nodes and likeness(sent, identity) for identity in witnesses)
     if target:
-        # A node that reports keeps its place, also against another machine with its name.
-        return Placement(Membership.MOVED if is_confirmed and node not in there else Membership.CLAIMS_MOVE, target)
-    if is_confirmed and compared.same_name:
+        # If a machine with this name already reports to the target, it keeps its place.
+        has_moved = is_confirmed and node not in reported_in_target
+        return Placement(Membership.MOVED if has_moved else Membership.CLAIMS_MOVE, target)
+    if is_confirmed and comparison.same_name:
         return Placement(Membership.STAYS)
+    # A node that is now on its own has no witness. It has moved once no node of its old cluster lists it any more.
     is_released = bool(reported) and not any(node in claims.get(other, identity).nodes for other, identity in reported.items())
-    is_alone = is_released and not compared.listed
+    is_alone = is_released and not comparison.listed
     return Placement(Membership.MOVED if is_confirmed or is_alone else Membership.CLAIMS_MOVE)
 
 
@@ -80,8 +95,10 @@ def names_cluster(node: str, sent: Identity) -> bool:
     return bool(sent.cluster or sent.complete or sent.nodes.keys() - {node})
 
 
-def _compared(whole: Identity, previous: Identity | None, others: Mapping[str, Identity], node: str, sent: Identity) -> _Comparison:
-    earlier = [identity for identity in (whole, previous, *others.values()) if identity and identity.configured]
+def _compare(whole: Identity, previous: Identity | None, others: Mapping[str, Identity], node: str, sent: Identity) -> _Comparison:
+    """Compare `sent` with the `whole` deployment, the node's `previous` report, and the reports of the `others`."""
+    identities = filter(None, (whole, previous, *others.values()))
+    earlier = [identity for identity in identities if identity.configured]
     known_names = {identity.cluster.casefold() for identity in earlier if identity.cluster}
     same_name = sent.cluster.casefold() in known_names
     return _Comparison(
@@ -93,21 +110,23 @@ def _compared(whole: Identity, previous: Identity | None, others: Mapping[str, I
     )
 
 
-def _has_left(compared: _Comparison) -> bool:
+def _has_left(comparison: _Comparison) -> bool:
     """Whether a report is about another cluster, and not about the same one with another name or some other nodes."""
-    drops_reporter = bool(compared.reporters - compared.listed)
-    if compared.kept:
-        return compared.other_name and drops_reporter
-    if compared.same_name:
+    drops_reporter = bool(comparison.reporters - comparison.listed)
+    if comparison.kept:
+        return comparison.other_name and drops_reporter
+    if comparison.same_name:
         # Many clusters keep the name that their installer proposes.
-        return bool(compared.listed) and drops_reporter
-    return bool(compared.members) and (bool(compared.listed) or compared.other_name or drops_reporter)
+        return bool(comparison.listed) and drops_reporter
+    if not comparison.members:
+        return False
+    return bool(comparison.listed) or comparison.other_name or drops_reporter
 
 
-def _target(readings: Readings, deployment: str, owner: str, sent: Identity, compared: _Comparison) -> str:
+def _find_target(readings: Readings, deployment: str, owner: str, sent: Identity, comparison: _Comparison) -> str:
     """Return the owner's other deployment that a report fits better than its own, or an empty string."""
-    elsewhere = compared.listed - compared.reporters
-    shared_by_id = {}
+    elsewhere = comparison.listed - comparison.reporters
+    rank_by_deployment = {}
     for system in names.having(readings.database, readings.tenant, names.NODE, elsewhere, owner=owner):
         other = system.identity
         is_cluster = bool(other.cluster) or len(other.nodes) > 1
@@ -117,11 +136,15 @@ def _target(readings: Readings, deployment: str, owner: str, sent: Identity, com
         if alike is None or has_other_domains(sent, other):
             continue
         has_reporter = not elsewhere.isdisjoint(reports.of_deployment(readings.database, readings.tenant, system.deployment))
-        is_outweighed = compared.other_name or shared >= len(compared.kept)
-        has_moved_on = not compared.members or bool(compared.members - compared.listed) or compared.other_name
-        if has_moved_on and is_outweighed and alike.certain and (has_reporter or _has_left(compared)):
-            shared_by_id[system.deployment] = (has_reporter, shared)
-    return max(shared_by_id, key=shared_by_id.__getitem__, default="")
+        fits_at_least_as_well = comparison.other_name or shared >= len(comparison.kept)
+        drops_member = bool(comparison.members - comparison.listed)
+        has_moved_on = not comparison.members or drops_member or comparison.other_name
+        if not (has_moved_on and fits_at_least_as_well and alike.certain):
+            continue
+        if has_reporter or _has_left(comparison):
+            rank_by_deployment[system.deployment] = (has_reporter, shared)
+    # Best is a deployment to which a listed node reports, and then the one with most of the listed nodes.
+    return max(rank_by_deployment, key=rank_by_deployment.__getitem__, default="")
 
 
 def _is_kept_by_others(readings: Readings, stored: SavedDeployment, node: str) -> bool:
@@ -132,16 +155,17 @@ def _is_kept_by_others(readings: Readings, stored: SavedDeployment, node: str) -
     return node in node_names(by_people) or bool(joined.parts_of(readings.database, readings.tenant, stored.id))
 
 
-def _reported(readings: Readings, deployment: str) -> dict[str, Identity]:
+def _load_reported_identities(readings: Readings, deployment: str) -> dict[str, Identity]:
+    """Return, by node, the cluster that its last report to a deployment describes."""
     stored = reports.of_deployment(readings.database, readings.tenant, deployment)
     return {node: identity_of(knowledge_from_json(report.known).reading.deployment) for node, report in stored.items() if report.known}
 
 
-def _claims(readings: Readings, owner: str) -> dict[str, Identity]:
-    """Return what those of an owner's nodes say that wait for a move themselves."""
+def _load_claims(readings: Readings, owner: str) -> dict[str, Identity]:
+    """Return, by node, the cluster that it claims to be in, for those of an owner's nodes that wait for a move themselves."""
     waiting = [refused for refused in refused_reports.current(readings.database, readings.tenant) if refused.report]
-    return {refused.node: refused.identity for refused in waiting if _owner(readings, refused.token.scope.deployment) == owner}
+    return {refused.node: refused.identity for refused in waiting if _find_owner(readings, refused.token.scope.deployment) == owner}
 
 
-def _owner(readings: Readings, deployment: str) -> str:
+def _find_owner(readings: Readings, deployment: str) -> str:
     return listed_owner(sources.deployment(readings.database, readings.tenant, deployment).owner)

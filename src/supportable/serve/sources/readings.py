@@ -1,11 +1,15 @@
-"""Reads and writes the readings of deployments, for requests and for the background thread alike. It checks no rights."""
+"""Loads and saves deployments, for requests and for the background thread alike. It checks no rights.
+
+A *deployment* is one saved cluster or machine. Its history is a sequence of *readings*, numbered from 1, and each holds all facts as
+they were after one step. An upload writes reading 1, a correction reading 2, and the last reading is the current state.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from enum import StrEnum
 from hashlib import sha256
-from itertools import chain, count
+from itertools import count
 from typing import NamedTuple
 
 from supportable.advisor import Advice, Advisor
@@ -48,7 +52,7 @@ class How(StrEnum):
 
 
 class SavedDeployment(NamedTuple):
-    """A saved deployment with one of its readings."""
+    """A saved deployment with one of its readings: its `number`, the facts (`known`), and the `digest` of their stored text."""
 
     id: str
     name: str
@@ -80,10 +84,10 @@ class Readings(NamedTuple):
             raise not_found("deployment" if number is None else "reading")
         known = knowledge_from_json(row["known"])
         if number is None:
-            known = self._dated(deployment, known)
+            known = self._with_report_dates(deployment, known)
         return SavedDeployment(row["deployment"], row["name"], row["number"], row["digest"], known)
 
-    def _dated(self, deployment: str, known: Knowledge) -> Knowledge:
+    def _with_report_dates(self, deployment: str, known: Knowledge) -> Knowledge:
         """Return the current facts of a deployment with the dates of the uploads that they cite, and of its nodes' last reports."""
         facts = known.reading.deployment
         reported = dates_of_reports(self.database, self.tenant, deployment)
@@ -106,9 +110,11 @@ class Readings(NamedTuple):
         return self.database.row(query, self.tenant, name, except_by) is not None
 
     def free_name(self, name: str) -> str:
-        """Return a name, with a number if it is taken."""
-        stem = name[: NAME_MAX - 5]
-        return next(free for free in chain([name[:NAME_MAX]], (f"{stem} {number}" for number in count(2))) if not self.is_name_taken(free))
+        """Return a name that no deployment has: "web", or else "web 2", "web 3" and so on."""
+        candidate, numbers = name[:NAME_MAX], count(2)
+        while self.is_name_taken(candidate):
+            candidate = f"{name[: NAME_MAX - 5]} {next(numbers)}"
+        return candidate
 
     def create(self, name: str, owner: str, known: Knowledge, *, origin: str = "") -> SavedDeployment:
         """Add a deployment, whose first reading the caller writes. `origin` is the id of the row that it is made from."""
@@ -134,13 +140,14 @@ class Readings(NamedTuple):
         advice, digest = self.advice_for(known), sha256(text.encode()).hexdigest()
         self.database.begin()
         self._check_name(stored)
-        moved = "UPDATE deployments SET name = ?, number = ? WHERE tenant = ? AND id = ? AND number = ?"
-        if not self.database.write(moved, stored.name, number, self.tenant, stored.id, stored.number):
+        # This updates no row if somebody else has written a reading since `stored` was loaded.
+        advance = "UPDATE deployments SET name = ?, number = ? WHERE tenant = ? AND id = ? AND number = ?"
+        if not self.database.write(advance, stored.name, number, self.tenant, stored.id, stored.number):
             raise changed_meanwhile("deployment")
         step = (number, clock.now(), by or self.person, str(how), stored.name, shown_status(advice.answer), advice.answer.headline)
         self.database.write("INSERT INTO readings VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", self.tenant, stored.id, *step, digest, text)
         self.store_answer(self.database, self.tenant, stored.id, advice)
-        return stored._replace(number=number, digest=digest, known=self._dated(stored.id, known))
+        return stored._replace(number=number, digest=digest, known=self._with_report_dates(stored.id, known))
 
     def announce_deletion(self, deployment: str, cause: str) -> None:
         """Tell the owner of a deployment with a problem that it is about to be deleted."""
