@@ -1,6 +1,10 @@
-"""Listing, opening, updating and exporting cases, for the pages and the API. The store is shared with `supportable case`.
+"""Lists, opens, updates and exports support cases, for the pages and the API. The store is shared with `supportable case`.
 
-A new entry carries the receipt of the case as its author saw it, because the allowed actions depend on all earlier entries.
+A case follows one issue of a deployment (a saved cluster) under the support policy of a vendor, its `issuer`. It is a log of entries
+that only grows: a troubleshooting step, new evidence, a reply of another vendor. `entries.py` has the kinds and their inputs.
+
+A new entry carries the *receipt* of the case as its author saw it, which is the number and hash of the last entry. If somebody else
+has added an entry since, the new one is refused, because the allowed actions depend on all earlier entries.
 """
 
 from __future__ import annotations
@@ -64,16 +68,14 @@ def listed(call: Call, *, owner: str = "", is_open: bool = False, late: bool = F
     is_visible, today = visibility.visible_cases(call.database, call.who), clock.today()
     with call.cases() as store:
         rows = [_with_present_step(call, store, row) for row in casework.listed(store) if is_visible(row.case)]
-    return [
-        row
-        for row in rows
-        if brief.matches_filters(row.summary, today, owner=owner, is_open=is_open, late=late)
-        and (not ticket or row.summary.get("ticket") == ticket)
-    ]
+    rows = [row for row in rows if brief.matches_filters(row.summary, today, owner=owner, is_open=is_open, late=late)]
+    if ticket:
+        return [row for row in rows if row.summary.get("ticket") == ticket]
+    return rows
 
 
 def _with_present_step(call: Call, store: CaseStore, row: CaseRow) -> CaseRow:
-    """Renew the step that an earlier version stored. That evaluates the case, so the result is kept until its log grows."""
+    """Recompute a case's next step if an earlier version stored it. That evaluates the case, so it is cached until the log grows."""
     if not casework.is_outdated(row):
         return row
     renew = partial(casework.with_present_step, store, row, call.console.question().cache)
@@ -105,7 +107,7 @@ def load(call: Call) -> CaseFile:
     return case.about(str(call.sent.get("component") or "").strip())
 
 
-def _cached(call: Call, case: CaseFile) -> CaseFile:
+def _cache_case(call: Call, case: CaseFile) -> CaseFile:
     """Cache a case that was just written, for the next page, and return it."""
     key = (call.who.tenant, case.id)
     call.console.notifier.wake()
@@ -142,12 +144,14 @@ def open_case(call: Call) -> CaseFile:
     known = deployments.load(call, call["deployment"]).known
     involved = deployments.advice_for(call, known, as_of=call["as_of"]).answer.involved
     issuer, vendors = issuer_called(call["issuer"]), case_vendors(known.reading.deployment, involved)
-    if involved and not call["document"] and (issuer not in involved if issuer else len(vendors) > 1):
+    is_vendor_unclear = issuer not in involved if issuer else len(vendors) > 1
+    if involved and not call["document"] and is_vendor_unclear:
         why = f"the deployment has no known {issuer_name(issuer)} product" if issuer else "several vendors are involved"
         raise Refusal(422, why, f"specify the vendor whose policy applies (`issuer`): {', '.join(map(issuer_name, involved))}")
+    documents = (call["document"],) if call["document"] else ()
     opening = Opening(
         paths=intake.for_case(deployments.reading_without_words(call, known)),
-        question=call.console.question(call["as_of"])._replace(documents=(call["document"],) if call["document"] else ()),
+        question=call.console.question(call["as_of"])._replace(documents=documents),
         issuer=issuer,
         suspects=components.suspects(call.given),
         owner=call["owner"] or call.who.person,
@@ -162,7 +166,7 @@ def store_new(call: Call, deployment: str, open_in: Callable[[CaseStore], CaseFi
         # One at a time, or two cases of one deployment would be given the same number.
         call.database.begin()
         owner = deployments.owner_of(call, deployment)
-        case = _cached(call, open_in(store))
+        case = _cache_case(call, open_in(store))
     call.database.write(
         """INSERT INTO case_systems VALUES (?, ?, ?, ?)
         ON CONFLICT (tenant, case_id) DO UPDATE SET deployment = excluded.deployment, owner = excluded.owner""",
@@ -182,7 +186,8 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
         if upload.path.stat().st_size > evidence.MAX_ATTACHMENT_BYTES:
             raise Refusal(413, f"`{upload.name}` is larger than {evidence.MAX_ATTACHMENT_BYTES // MB} MB", "attach only the relevant part")
     files, contents = evidence.read_attachments([upload.path for upload in call["attached"]])
-    reading = _reading(call, case) if kind in ("evidence", "fact", "component", "trial") else None
+    reading = _read_new_facts(call, case) if kind in ("evidence", "fact", "component", "trial") else None
+    # `at` is when the entry is written, and `when` is when the thing that it records happened.
     at, beside, by = clock.now(), EntryDetails(call.who.person, files), entries.party_of(call.given)
     when = call["at"] or at
     if kind in ("ask", "deadline") and "" < call["until"] < clock.day_of(when):
@@ -191,14 +196,16 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
         raise Refusal(422, "nothing was removed", "removal cannot be undone: set `sure` to true, and attach no files")
     with call.cases() as store, call.at_most_once():
         if kind == "forget":
+            # This removes names and free text from all entries, so the stored notice of the last changes goes too.
             removal, erased = erasure.plan_erasure(case.log, ())
             replies.save_notice(call.database, call.who.tenant, case.id, receipt="", lines=())
             return casework.forget(
                 store, case, Erase(found=erased, why=call["text"], by=by, when=at), at, removal, EntryDetails(call.who.person)
             )
         if reading is None:
-            return _cached(call, casework.add_all(store, case, [entries.command_of(call.given, when)], at, contents, beside))
+            return _cache_case(call, casework.add_all(store, case, [entries.command_of(call.given, when)], at, contents, beside))
         if kind != "trial":
+            # The case's own facts change, so it is judged again. What that changed is stored for `consequences`.
             today = call.console.question()
             case, compared = evidence.judge_again(
                 store, case, reading, at=at, when=when, by=by, today=today, beside=beside, contents=contents
@@ -206,7 +213,7 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
             lines = [line.strip() for line in brief.changed(compared, case.opening["issuer"], 10_000)]
             replies.save_notice(call.database, call.who.tenant, case.id, receipt=receipt_of(case), lines=lines)
             return case.about(components.new_component(call.given).id) if kind == "component" else case
-        commands, trial_files = _trial(call, store, case=case, reading=reading, when=when)
+        commands, trial_files = _build_trial(call, store, case=case, reading=reading, when=when)
         return casework.add_all(store, case, commands, at, {**trial_files, **contents}, beside)
 
 
@@ -219,13 +226,14 @@ def warn_of_attachments(call: Call, case: CaseFile) -> list[str]:
         return evidence.warn_of_unredacted(files, store.content)
 
 
-def _reading(call: Call, case: CaseFile) -> Reading:
+def _read_new_facts(call: Call, case: CaseFile) -> Reading:
+    """Return the facts that an entry brings: a component, one value, or the files, text or deployment of new evidence or of a trial."""
     if call["kind"] == "component":
         return components.added(case, components.new_component(call.given))
     if call["kind"] == "fact":
         return read_field_values(case.deployment, [f"{call['field']}={call['value']}"])
     sent = intake.sent_knowledge(call)
-    if (sent is None) == (not call["deployment"]):
+    if (sent is not None) == bool(call["deployment"]):
         raise Refusal(422, "new evidence must be either files and text, or a saved deployment", "send one of the two")
     if sent is None:
         return intake.for_case(deployments.reading_without_words(call, deployments.load(call, call["deployment"]).known))
@@ -233,7 +241,8 @@ def _reading(call: Call, case: CaseFile) -> Reading:
     return reading._replace(deployment=nodes.named(reading.deployment, case.deployment, machine=call["machine"]))
 
 
-def _trial(call: Call, store: CaseStore, *, case: CaseFile, reading: Reading, when: str) -> tuple[list[Command], dict[str, bytes]]:
+def _build_trial(call: Call, store: CaseStore, *, case: CaseFile, reading: Reading, when: str) -> tuple[list[Command], dict[str, bytes]]:
+    """Return the commands that record an attempt to reproduce the issue in the environment `reading`, and the files to store with them."""
     by, vouched_by = entries.party_of(call.given), call["vouched_by"]
     environment, trial_files = evidence.judge_environment(
         case, store, reading, "", call["role"], call.console.question().cache, bool(vouched_by)
@@ -241,8 +250,10 @@ def _trial(call: Call, store: CaseStore, *, case: CaseFile, reading: Reading, wh
     tried = Try(
         environment=environment, outcome=call["outcome"], by=by, when=when, trials=call["count"], reason=call["text"], vouched_by=vouched_by
     )
-    new_goal = call["every_time"] and case.ledger.goal.rate != EVERY_TIME["rate"]
-    return [*([Record(what="goal", by=by, when=when, details=EVERY_TIME)] if new_goal else []), tried], trial_files
+    commands: list[Command] = []
+    if call["every_time"] and case.ledger.goal.rate != EVERY_TIME["rate"]:
+        commands.append(Record(what="goal", by=by, when=when, details=EVERY_TIME))
+    return [*commands, tried], trial_files
 
 
 def import_case(call: Call) -> str:

@@ -1,6 +1,10 @@
-"""Joins what was chosen in the lists of "Add a system" with the form's files and text. Neither replaces a fact of the other.
+"""Joins what was chosen in the drop-down lists of the form "Add a system" with the files and the text of the same form.
 
-The choices are read as the values of a deployment file, and the text as words beside that file.
+Choosing "SQL Server 2022", "Windows Server 2022" and 2 nodes gives the same facts as a deployment file with these values. The text is
+read as words beside that file. Neither replaces a fact of the other: if the files or the text contradict a choice, the form is
+refused.
+
+The field `SERVICE` is the cluster software. Its value "none" means a single server.
 """
 
 from __future__ import annotations
@@ -44,7 +48,7 @@ def read_chosen(given: Mapping[str, Any], today: str) -> list[Chosen]:
         if name := given.get(listed.name):
             choice = list_choices(listed, today).get(name)
             if choice is None:
-                raise _refuse(listed, f"`{name}` is not in the list", "choose again, or describe it in the text")
+                raise _make_refusal(listed, f"`{name}` is not in the list", "choose again, or describe it in the text")
             chosen.append(Chosen(listed, choice))
     if count := given.get(NODE_COUNT.name):
         chosen.append(Chosen(NODE_COUNT, Choice(counted(count, "node"), {NODES: count})))
@@ -55,12 +59,17 @@ def read_chosen(given: Mapping[str, Any], today: str) -> list[Chosen]:
 def _refuse_impossible(chosen: Sequence[Chosen]) -> None:
     facts = _join_facts(chosen)
     if facts.get(SERVICE) == "none" and facts.get(NODES, 1) != 1:
-        raise _refuse(CLUSTER_SOFTWARE, f"a single server cannot have {facts[NODES]} nodes", "change one of the two")
+        raise _make_refusal(CLUSTER_SOFTWARE, f"a single server cannot have {facts[NODES]} nodes", "change one of the two")
     for impossible in impossible_combinations():
         if fits(impossible, facts):
-            needed = [one for one in chosen if not fits(impossible, _join_facts([other for other in chosen if other is not one]))]
-            names = joined([f"`{one.choice.text}`" for one in needed])
-            raise _refuse(needed[-1].listed, f"no system has both {names}", "change one of the two")
+            # The message names only the choices without which the rest would be possible.
+            culprits = []
+            for one in chosen:
+                others = [other for other in chosen if other is not one]
+                if not fits(impossible, _join_facts(others)):
+                    culprits.append(one)
+            names = joined([f"`{one.choice.text}`" for one in culprits])
+            raise _make_refusal(culprits[-1].listed, f"no system has both {names}", "change one of the two")
 
 
 def _join_facts(chosen: Sequence[Chosen]) -> dict[str, Value]:
@@ -78,13 +87,14 @@ def join_chosen(chosen: Sequence[Chosen], sent: Sent | None) -> Knowledge:
     known = _add_missing(known, facts)
     if NODES not in facts or SERVICE in known.reading.deployment.facts:
         return known
+    # A number of nodes was chosen, and nothing names the cluster software.
     if facts[NODES] == 1:
         return apply_answers(known, {SERVICE: "none"})
     return known._replace(reading=known.reading._replace(deployment=_infer_software(known.reading.deployment)))
 
 
 def _add_text(known: Knowledge, facts: Mapping[str, Value], text: str) -> Knowledge:
-    """Add the choices and then the text, whose words they give a meaning."""
+    """Add the choices first and then the text, because the choices give its words their context."""
     with_choices = _add_missing(known, facts)
     whole = with_sent_words(with_choices, text)
     disputes_count = any(words.disputed == NODES for words in whole.reading.deployment.words)
@@ -95,7 +105,7 @@ def _add_text(known: Knowledge, facts: Mapping[str, Value], text: str) -> Knowle
 
 
 def _add_missing(known: Knowledge, facts: Mapping[str, Value]) -> Knowledge:
-    """What files or a text show keeps its source, and may be more exact."""
+    """Add the chosen facts that are not known yet. What files or a text show keeps its source, and may be more exact."""
     shown = without_assumed(known.reading.deployment)
     return apply_answers(known, {field: value for field, value in facts.items() if not _is_shown(shown, field)})
 
@@ -109,9 +119,10 @@ def _is_shown(deployment: Deployment, field: str) -> bool:
 def _refuse_contradiction(chosen: Sequence[Chosen], deployment: Deployment, source_says: str) -> None:
     for listed, choice in chosen:
         disputing = [words.words for words in deployment.words if words.disputed in choice.facts]
-        if other := next(iter(disputing), "") or _describe_other(choice, deployment):
+        other = next(iter(disputing), "") or _describe_other(choice, deployment)
+        if other:
             message = f"you chose `{choice.text}`, but {source_says} `{other}`"
-            raise _refuse(listed, message, "correct the one that is wrong, or leave the list empty")
+            raise _make_refusal(listed, message, "correct the one that is wrong, or leave the list empty")
 
 
 def _describe_other(choice: Choice, deployment: Deployment) -> str:
@@ -123,27 +134,34 @@ def _describe_other(choice: Choice, deployment: Deployment) -> str:
     wanted = choice.as_values()
     for view in deployment.node_views():
         values = {field: view[field] for field in wanted if field in view}
-        if not all(_agrees(wanted[field], value) for field, value in values.items()):
+        if not all(_agrees_with_choice(wanted[field], value) for field, value in values.items()):
             return describe_values(values)
         for impossible in impossible_combinations():
             fields = [atom.field for atom in atoms_of(impossible)]
             if fits(impossible, {**view, **wanted}) and not wanted.keys().isdisjoint(fields):
-                return describe_values({field: view[field] for field in fields if field in view and field not in wanted})
+                other_fields = [field for field in fields if field in view and field not in wanted]
+                return describe_values({field: view[field] for field in other_fields})
     return ""
 
 
-def _agrees(chosen: Value | Absence, value: Value | Absence) -> bool:
-    """A text or a file may be more exact than a list: it names the other product, or the update of a version."""
-    return chosen == value or (chosen == "other" and isinstance(value, str)) or str(value).startswith(f"{chosen}.")
+def _agrees_with_choice(chosen: Value | Absence, value: Value | Absence) -> bool:
+    """Whether a value from a text or a file is the chosen one, or a more exact form of it."""
+    if chosen == value:
+        return True
+    if chosen == "other" and isinstance(value, str):
+        return True  # The list only offers "other", and the text names the product.
+    return str(value).startswith(f"{chosen}.")  # Version "8.0" was chosen, and the file has "8.0.3".
 
 
 def _infer_software(deployment: Deployment) -> Deployment:
     """Add what a deployment file infers from a number of nodes. It comes last, because the text may name the software."""
     described = deployment_from({**context_in(deployment), NODES: len(deployment.nodes)})
-    facts = {field: fact for field, fact in described.facts.items() if fact.sources == (INFERRED,) and field not in deployment.facts}
-    reasons = [words for words in described.words if words.source == INFERRED and dict(words.fields).keys() <= facts.keys()]
+    inferred = {field: fact for field, fact in described.facts.items() if fact.sources == (INFERRED,)}
+    facts = {field: fact for field, fact in inferred.items() if field not in deployment.facts}
+    inferred_phrases = [phrase for phrase in described.words if phrase.source == INFERRED]
+    reasons = [phrase for phrase in inferred_phrases if dict(phrase.fields).keys() <= facts.keys()]
     return derive(deployment.with_facts(facts)).with_words((*deployment.words, *reasons))
 
 
-def _refuse(listed: Input, message: str, hint: str) -> Refusal:
+def _make_refusal(listed: Input, message: str, hint: str) -> Refusal:
     return with_problems(422, [ErrorDetail(f"{listed.label}: {message}", Place(f"/{listed.name}"), hint)])

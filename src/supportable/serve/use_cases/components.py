@@ -1,4 +1,7 @@
-"""Builds third-party components from the inputs of a request."""
+"""Builds the third-party components of a support case, such as an antivirus product that may cause the issue, from a request.
+
+The inputs are `product`, `component_kind` and `maker`. For a product that the policy packs know, the name is enough.
+"""
 
 from __future__ import annotations
 
@@ -30,12 +33,14 @@ def new_component(given: Mapping[str, Any]) -> Component:
 
 def suspects(given: Mapping[str, Any]) -> tuple[Component | str, ...]:
     """Return the suspected components of a new case: one selected by name, and one described in the form."""
-    described = [new_component(given)] if given["product"] or given["component_kind"] or given["maker"] else []
+    is_described = given["product"] or given["component_kind"] or given["maker"]
+    described = [new_component(given)] if is_described else []
     return (*filter(None, [given["component"]]), *described)
 
 
 def added(case: CaseFile, component: Component) -> Reading:
     """Return the evidence that adds a component to a case; reject a component made by the case's own vendor."""
     reading = listing(case.deployment, [component])
+    # Called only for its check, which raises.
     suspect_ids(with_reading(case.deployment, reading), case.opening["issuer"], [component])
     return reading

@@ -1,4 +1,8 @@
-"""Applies a user's correction of one fact. It replaces any value from files or earlier answers."""
+"""Applies a user's correction of one fact of a saved cluster. It replaces any value from files or earlier answers.
+
+`corrected(known, "cluster.name", {"cluster.name": "shop"}, item="")` renames the cluster, and with `None` as the value, the name
+becomes unknown. A field can also belong to a *listing*, such as "nodes". Then `item` says which node is meant.
+"""
 
 from __future__ import annotations
 
@@ -27,25 +31,25 @@ def corrected(known: Knowledge, field: str, answers: Answers, *, item: str) -> K
     listing = FIELDS[field].listing if field in FIELDS else None
     names = [entry.name for entry in old.listing(listing).items] if listing else []
     if item not in ("", EVERY_ITEM, *names):
-        raise (
-            unknown_word(item, names, f"item of `{listing}`")
-            if listing
-            else UsageError(f"`{field}` does not apply to a node or another list item")
-        )
+        if listing:
+            raise unknown_word(item, names, f"item of `{listing}`")
+        raise UsageError(f"`{field}` does not apply to a node or another list item")
     stated = {name: value for name, value in answers.items() if value is not None}
     chosen = [item] if item in names else names
+    is_for_unspecified_nodes = listing == "nodes" and not (item and names)
     if not stated:
         new = derived_again(old.without([field], on=chosen))
         known = known._replace(marked_unknown=tuple(dict.fromkeys((*known.marked_unknown, *answers))))
-    elif listing is None or (listing == "nodes" and not (item and names)):
+    elif listing is None or is_for_unspecified_nodes:
         known = apply_answers(known, stated)
         new = known.reading.deployment
     elif not chosen:
-        raise UsageError(f"`{listing}` has no items", None, "add one in the deployment file first")
+        raise UsageError(f"`{listing}` has no items", hint="add one in the deployment file first")
     else:
         new = with_newer(old, _with_item_facts(listing, chosen, stated))
         known = known._replace(marked_unknown=tuple(name for name in known.marked_unknown if name not in stated))
-    words = tuple(words for words in words_left(old, stated) if not any(name in answers for name, _ in words.fields))
+    # A typed phrase that gave the old value no longer applies.
+    words = tuple(phrase for phrase in words_left(old, stated) if answers.keys().isdisjoint(dict(phrase.fields)))
     return known._replace(reading=known.reading._replace(deployment=new._replace(words=words)))
 
 

@@ -1,7 +1,11 @@
-"""Saved deployments. Each is a sequence of immutable readings, and the last one holds the current facts.
+"""What a request can do with a saved *deployment*, which is one cluster or machine: create, load, update, delete and plan it.
 
-The answer is computed on request, so it follows the date and new policies. Each reading also stores the answer at the time, for the
-history.
+A deployment is a sequence of immutable *readings*, and the last one holds the current facts. Uploading files creates reading 1, and
+answering a question about it then writes reading 2. `how` is the word for such a step in the history: "uploaded", "answered" and so
+on.
+
+The *answer* (is it supported?) is computed on request, so it follows the date and new policies. Each reading also stores the answer
+at the time, for the history. A `Call` is the request, with its inputs (`given`), its sender (`who`) and the database.
 """
 
 from __future__ import annotations
@@ -126,7 +130,8 @@ def create(call: Call) -> SavedDeployment:
         whole = join_chosen(chosen, intake.sent_knowledge(call, is_addition=True))
         return save_new(call, whole, name=call["name"], how="uploaded" if whole.reading.read else "asked", owner=call["owner"])
     how, known, words = intake.sent_knowledge(call) or ("", None, "")
-    known = known and merging.apply_answers(intake.with_sent_words(known, words), answers_of(call))
+    if known is not None:
+        known = merging.apply_answers(intake.with_sent_words(known, words), answers_of(call))
     if known is None or not (intake.has_facts(known.reading.deployment) or known.reading.asides.mentioned):
         raise Refusal(422, "no facts were found for this deployment", "send files or text, or specify its product and operating system")
     return save_new(call, known, name=call["name"], how=how, owner=call.given.get("owner", ""))
@@ -139,28 +144,36 @@ def save_new(call: Call, known: Knowledge, *, name: str, how: str, owner: str = 
 
 def add_new(call: Call, known: Knowledge, *, name: str, owner: str) -> SavedDeployment:
     """Add a deployment without a reading. Without a name, it gets one from its facts."""
-    owner, readings = _assignable(call, owner), readings_of(call)
+    owner, readings = _check_owner(call, owner), readings_of(call)
     call.database.begin()
     name = name or known.reading.deployment.name[:NAME_MAX]
     if name == tasks.UNNAMED:
-        proposed = str((not known.reading.read and call.given.get("words")) or name_for(known.reading.deployment))
-        name = readings.free_name(_own_name(call, proposed, owner)[: NAME_MAX - 5])
-    return readings.create(_own_name(call, name, owner), owner, known)
+        description = "" if known.reading.read else call.given.get("words")
+        proposed = str(description or name_for(known.reading.deployment))
+        name = readings.free_name(_make_name_unique(call, proposed, owner)[: NAME_MAX - 5])
+    return readings.create(_make_name_unique(call, name, owner), owner, known)
 
 
-def _assignable(call: Call, owner: str) -> str:
+def _check_owner(call: Call, owner: str) -> str:
+    """Return the owner to store, which is empty for none. Refuse one that the sender may not assign."""
     assigned = visibility.owner_to_assign(call.who, owner)
     return "" if assigned == NO_OWNER else assigned
 
 
-def _own_name(call: Call, name: str, owner: str) -> str:
+def _make_name_unique(call: Call, name: str, owner: str) -> str:
     """Return a name with the owner added if a deployment that the sender cannot see has it: names are unique across owners."""
     others = call.database.rows("SELECT owner FROM deployments WHERE tenant = ? AND name = ?", call.who.tenant, name)
-    return name if all(visibility.sees_owner(call.who, other) for (other,) in others) else f"{name[:70]} ({owner[:40] or 'no owner'})"
+    if all(visibility.sees_owner(call.who, other) for (other,) in others):
+        return name
+    return f"{name[:70]} ({owner[:40] or 'no owner'})"
 
 
 def update(call: Call) -> SavedDeployment:
-    """Add the facts of a request to the requested deployment."""
+    """Add the facts of a request to the requested deployment.
+
+    They are applied in this order, so the later ones win: files or pasted output, typed words, answers, and the correction of one
+    `field`.
+    """
     stored = load(call)
     if call.given.get("output"):
         call = _with_output_read(call, stored)
@@ -170,29 +183,49 @@ def update(call: Call) -> SavedDeployment:
     stored = load(call)
     if call.given.get("reading") and call["reading"] != stored.number:
         raise changed_meanwhile("deployment")
-    typed = typed_answer(call, advice_for(call, stored.known)) if any(map(call.given.get, ("said", "field", "value"))) else {}
+
+    has_typed_answer = any(map(call.given.get, ("said", "field", "value")))
+    typed = typed_answer(call, advice_for(call, stored.known)) if has_typed_answer else {}
     field, name = call.given.get("field"), call.given.get("name")
+    # With a `field`, what was typed is a correction. Otherwise it answers the next question.
     answers = {**answers_of(call), **({} if field else typed)}
-    if sent is None and not answers and not field and not name:
+    if sent is not None:
+        how, known = sent.how, _apply_sent(call, stored, sent)
+    elif answers or field:
+        how, known = "answered", intake.with_sent_words(stored.known, "")
+    elif name:
+        how, known = "renamed", intake.with_sent_words(stored.known, "")
+    else:
         raise Refusal(422, "nothing new was sent", "send files, text or an answer")
-    how, known, words = sent or ("answered" if answers or field else "renamed", stored.known, "")
-    if sent is not None and not call["replace"]:
-        times = date_entries(readings_of(call), stored.id)
-        known = merging.add_evidence(stored.known, known, times, machine=call["machine"], fewer=call["fewer_nodes"])
-    elif sent is not None:
-        reports.discard_facts(call.database, call.who.tenant, stored.id)
-    known = intake.with_sent_words(known, words)
-    if sent is not None and words and not (sent.known.reading.read or sent.known.reading.unread):
-        intake.check_understood(stored.known, known)
     known = merging.apply_answers(known, answers)
     if field:
-        how = "corrected" if how == "answered" and is_known(field, stored.known.reading.deployment) else how
+        if how == "answered" and is_known(field, stored.known.reading.deployment):
+            how = "corrected"
         known = corrected(known, field, typed, item=call["item"])
     return save_changed(call, stored, stored._replace(name=name or stored.name, known=known), how=how)
 
 
+def _apply_sent(call: Call, stored: SavedDeployment, sent: intake.Sent) -> Knowledge:
+    """Return the stored facts with the files and words of a request. With `replace`, those replace them and the nodes' reports."""
+    if call["replace"]:
+        reports.discard_facts(call.database, call.who.tenant, stored.id)
+        known = sent.known
+    else:
+        times = date_entries(readings_of(call), stored.id)
+        known = merging.add_evidence(stored.known, sent.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
+    known = intake.with_sent_words(known, sent.words)
+    has_files = sent.known.reading.read or sent.known.reading.unread
+    if sent.words and not has_files:
+        intake.check_understood(stored.known, known)
+    return known
+
+
 def _with_output_read(call: Call, stored: SavedDeployment) -> Call:
-    """Return a request with answers in place of the output that was pasted below a question, or with that output as evidence."""
+    """Read the command output that was pasted below a question, and return the request to carry out instead.
+
+    Usually that has the output's facts as answers. If the output shows more than answers can hold, such as nodes that differ, it is
+    evidence.
+    """
     shown = intake.read_sent_output(call, advice_for(call, stored.known))
     if shown.has_more:
         return replace(call, given={"pasted": call["output"], "machine": "", "fewer_nodes": False, "replace": False})
@@ -209,7 +242,7 @@ def settle(call: Call) -> SavedDeployment:
 
 
 def with_live(call: Call, stored: SavedDeployment) -> SavedDeployment:
-    """Return a deployment that somebody has changed, with its reports and rows beneath the change."""
+    """Return a changed deployment on top of its live sources, which are its nodes' reports and its rows in inventory exports."""
     readings = readings_of(call)
     return live_sources.with_live(readings, stored, stored.known) if live_sources.has_live(readings, stored.id) else stored
 
@@ -234,7 +267,8 @@ def save(call: Call, stored: SavedDeployment, *, how: str) -> SavedDeployment:
 
 def step_in_words(stored: SavedDeployment, how: str) -> str:
     """Return the entry of the audit log for a deployment's last step."""
-    return f"Deployment “{stored.name}”: {f'step {stored.number}' if stored.number > 1 else 'created'} ({how})"
+    step = f"step {stored.number}" if stored.number > 1 else "created"
+    return f"Deployment “{stored.name}”: {step} ({how})"
 
 
 def owner_of(call: Call, deployment: str) -> str:
@@ -246,7 +280,7 @@ def set_owner(call: Call, deployment: str, owner: str) -> None:
     """Set or clear the owner of a deployment and of those joined into it. Rows of another owner stop being its sources."""
     database, tenant, readings = call.database, call.who.tenant, readings_of(call)
     database.begin()
-    stored, owner = load(call, deployment), _assignable(call, owner)
+    stored, owner = load(call, deployment), _check_owner(call, owner)
     call.audit(audit.CHANGE, f"Deployment “{stored.name}”: owner {owner_of(call, stored.id) or 'none'} changed to {owner or 'none'}")
     moving = [stored.id, *(part.name for part in joined.parts_of(database, tenant, stored.id) if not part.fleet)]
     for name in moving:
@@ -262,8 +296,8 @@ def set_owner(call: Call, deployment: str, owner: str) -> None:
 def delete(call: Call, deployment: str = "") -> None:
     """Delete the requested or the given deployment, with its readings and node tokens. Its cases keep their facts and owner."""
     call.database.begin()
-    load(call, deployment)
-    # Not the one that it is joined into: a program that removes its own upload must not delete more.
+    load(call, deployment)  # It raises if the sender may not see the deployment.
+    # Delete this very deployment, and not the one that it is joined into: a program that removes its own upload must not delete more.
     stored = readings_of(call).load(deployment or call.part("deployment"))
     has_rows = any(map(live_sources.has_row, joined.parts_of(call.database, call.who.tenant, stored.id)))
     if not (deployment or has_rows):
@@ -287,12 +321,13 @@ def _current_status(call: Call, deployment: str, rows: Sequence[Row]) -> Deploym
     stored = load(call, deployment, number=rows[0]["number"])
     advice = advice_for(call, stored.known)
     answer = advice.answer
-    alike = list(takewhile(lambda row: plain_status(row["status"]) == answer.status, rows))
-    since = (
-        clock.day_of(alike[-1]["at"])
-        if alike
-        else _status_change_date(call, stored.known, after=clock.day_of(rows[0]["at"]), to=answer.status)
-    )
+    with_same_status = list(takewhile(lambda row: plain_status(row["status"]) == answer.status, rows))
+    since: str | None
+    if with_same_status:
+        since = clock.day_of(with_same_status[-1]["at"])
+    else:
+        # The status has changed since the last reading was written, though the facts have not.
+        since = _status_change_date(call, stored.known, after=clock.day_of(rows[0]["at"]), to=answer.status)
     return DeploymentStatus(
         id=stored.id,
         name=stored.name,

@@ -1,6 +1,8 @@
-"""A node exchanges its owner's enrolment token for one of its own, with which it can report only as itself.
+"""Enrols the nodes that send their own evidence (a *bundle*, from `supportable collect`), and accepts their later bundles.
 
-A node that reports keeps its place: no other machine can enrol under its name. Its token does not expire while it is used.
+All machines of an owner can be given the same enrolment token. With its first bundle, a node exchanges that for a token of its own,
+with which it can report only as itself. While it goes on reporting, its token does not expire, and no other machine can enrol under
+its name.
 """
 
 from __future__ import annotations
@@ -25,6 +27,7 @@ def enrol(call: Call) -> tuple[Receipt, str]:
     receipt = node_reports.receive(call)
     scope = keys.Scope(deployment=receipt.deployment, node=receipt.node, bundle=call[BUNDLE.name].digest)
     for earlier in keys.tokens_of_node(call.database, call.who.tenant, scope):
+        # Each report renews the token, so its end tells when the node last reported.
         is_in_use = earlier.ends_at > clock.now(keys.NODE_TOKEN_LASTS - RESERVED_FOR)
         # The same bundle again means that the reply was lost.
         if is_in_use and earlier.scope.bundle != scope.bundle:

@@ -1,4 +1,9 @@
-"""The kinds of case entry with their inputs, shared by the forms and the API, and the command that each entry becomes."""
+"""The kinds of entry in the log of a support case, with their inputs. The forms and the API share them.
+
+`ENTRIES` declares each kind, and `command_of` turns the inputs of a request into the command that the log stores. For example, the
+kind "reopen" has one input, the reason, and becomes a `Reopen`. A *party* is one of those involved, such as the customer or the
+support provider.
+"""
 
 from __future__ import annotations
 
@@ -125,6 +130,7 @@ ENTRIES = {
     ),
 }
 KINDS = {kind: tuple(field._replace(label=field.label.format(component="it")) for field in entry.inputs) for kind, entry in ENTRIES.items()}
+"""The inputs of each kind, with "it" in place of the component's name."""
 KIND = _one_of("kind", "Kind of entry", {kind: entry.title for kind, entry in ENTRIES.items()})
 COMMON_INPUTS = (
     Input("at", "When it happened", "moment", help="Such as `2026-01-31T14:30:00Z`, `14:30` or `yesterday`. Leave it empty for now."),
@@ -136,9 +142,11 @@ COMMON_INPUTS = (
 
 def party_of(given: Mapping[str, Any]) -> str:
     """Return the party that reports an entry: by default the provider, except for actions that only the customer takes."""
-    return str(
-        given["by"] or ("customer" if given["kind"] in ("evidence", "fact", "component") or given.get("end") == "withdrawn" else PROVIDER)
-    )
+    if given["by"]:
+        return str(given["by"])
+    if given["kind"] in ("evidence", "fact", "component") or given.get("end") == "withdrawn":
+        return "customer"
+    return PROVIDER
 
 
 def command_of(given: Mapping[str, Any], when: str) -> Command:

@@ -1,4 +1,7 @@
-"""Decides whether a newer export may replace that of a fleet. An export job that fails often writes a file all the same."""
+"""Decides whether a newer inventory export may replace the one that a fleet has. An export job that fails often writes a file all the same.
+
+An export is `Suspect` if it cannot be read, has no systems or far fewer (79 after 100), or has lost most values of a column.
+"""
 
 from __future__ import annotations
 
@@ -74,7 +77,7 @@ def suspect_if_refused(reason: Reason) -> Iterator[None]:
 def check_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path], *, current: StoredFleet) -> None:
     """Read the new files of a fleet, and raise `Suspect` if they hold far less than the `current` ones. `uploads` are files by digest."""
     with suspect_if_refused(Reason.UNREADABLE):
-        size = _measured(call, fleet, uploads)
+        size = _measure_export(call, fleet, uploads)
     count = size.systems
     query = "SELECT coalesce(sum(systems), 0) FROM answers WHERE tenant = ? AND source = ?"
     before = int(call.database.rows(query, fleet.tenant, fleet.source.id)[0][0])
@@ -84,7 +87,7 @@ def check_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path], *,
         raise Suspect(Reason.SMALLER, [ErrorDetail(f"the export has only {many(count, 'system')}, and the fleet has {number(before)}")])
     try:
         with suspect_if_refused(Reason.UNREADABLE):
-            earlier = _measured(call, current, {})
+            earlier = _measure_export(call, current, {})
     except Suspect:
         return  # the new export repairs a fleet that could not be read
     problems = [
@@ -95,5 +98,5 @@ def check_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path], *,
         raise Suspect(Reason.EMPTIED_COLUMN, problems)
 
 
-def _measured(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path]) -> ExportSize:
+def _measure_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path]) -> ExportSize:
     return call.console.readers.start(partial(fleet_tasks.measure_export, fleet, call.console.question(), uploads)).result()

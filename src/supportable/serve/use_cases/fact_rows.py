@@ -1,4 +1,8 @@
-"""Builds the table of a deployment's facts, with equal nodes in one row, and the forms beside facts and questions."""
+"""Builds the table of a deployment's facts as its page shows it, and the forms for changing a fact or answering a question.
+
+A deployment is one cluster. It has facts of its own, and *listings* such as "nodes", whose *items* have facts too. Items with the
+same value share a row: if two nodes run RHEL 9 and a third RHEL 8, the operating system has two rows.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,7 @@ from supportable.ask.follow_up.choices import has_options
 from supportable.ask.follow_up.next_question import NextQuestion
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.fact import USER_INPUT, Absent, Fact, Known, Source, Unknown, Value
+from supportable.facts.fact import USER_INPUT, Absent, Fact, Known, Source, Unknown, Unsettled, Value
 from supportable.facts.fields import FIELDS, LISTINGS, in_order
 from supportable.facts.unsettled import find_doubted
 from supportable.report.fact_words import fact_label, is_derived, value_in_words
@@ -50,19 +54,30 @@ class FactRow(NamedTuple):
 
 def forms_for(deployment: Deployment, fields: Sequence[str]) -> list[Form]:
     """Return a form for each field that can be set. Except for nodes, a field of a list needs at least one item."""
-    listings = {field: FIELDS[field].listing if field in FIELDS else None for field in fields if field in FIELDS or field in LISTINGS}
-    possible = [field for field, listing in listings.items() if listing in (None, "nodes") or deployment.listing(listing or "").items]
-    return [Form(question_about(field, deployment)) for field in possible]
+    forms = []
+    for field in dict.fromkeys(fields):
+        if field not in FIELDS and field not in LISTINGS:
+            continue
+        listing = FIELDS[field].listing if field in FIELDS else None
+        if listing is None or listing == "nodes" or deployment.listing(listing).items:
+            forms.append(Form(question_about(field, deployment)))
+    return forms
 
 
 def question_forms(questions: Sequence[OpenQuestion], deployment: Deployment, marked_unknown: Sequence[str]) -> list[Form]:
     """Return a form for each question, for the first of its fields that is still unknown."""
     forms = []
     for question in questions:
-        left = [field for field in question.fields if field not in marked_unknown]
-        for form in forms_for(deployment, [field for field in left if not is_known(field, deployment)] or left)[:1]:
-            whole = len(question.fields) == 1 or has_options(form.question.field)
-            forms.append(Form(form.question._replace(text=question.text if whole else form.question.text, how=question.how)))
+        askable = [field for field in question.fields if field not in marked_unknown]
+        unknown = [field for field in askable if not is_known(field, deployment)]
+        candidates = forms_for(deployment, unknown or askable)
+        if not candidates:
+            continue
+        first = candidates[0].question
+        # The question's own text is used only if this one form can answer all of it.
+        answers_all = len(question.fields) == 1 or has_options(first.field)
+        text = question.text if answers_all else first.text
+        forms.append(Form(first._replace(text=text, how=question.how)))
     return forms
 
 
@@ -71,73 +86,103 @@ def fact_groups(deployment: Deployment, *, is_saved: bool) -> dict[str, list[Fac
 
     Only a saved deployment allows clearing a fact, or setting it on a single item.
     """
-    # What a node is assumed to share with the others is no fact of it. A file that names no machine has no other place to be shown.
     if deployment.unattributed:
+        # Facts from a file that names no machine can only be shown on the nodes. Otherwise nodes are not filled in,
+        # because what a node is assumed to share with the others is no fact of it.
         deployment = fill_missing_nodes(deployment).deployment
     deployment = derive(deployment, for_answer=True)
     groups: dict[str, list[FactRow]] = {}
     for field in in_order(deployment.facts):
         group = "uses" if field.startswith("uses.") else label(field.partition(".")[0])
-        groups.setdefault(group, []).extend(_rows(deployment, field, {"": deployment.facts[field]}, is_saved=is_saved))
+        groups.setdefault(group, []).extend(_build_rows(deployment, field, {"": deployment.facts[field]}, is_saved=is_saved))
     for name, listing in deployment.listings.items():
         form = Form(question_about(name, deployment), str(len(listing.items))) if name == "nodes" else None
-        rows = [FactRow(name, label(name), listing_in_words(listing), (), _origin(listing.sources), "", _files(listing.sources), form)]
-        for field in in_order({field for item in listing.items for field in item.facts}):
-            rows += _rows(
-                deployment, field, {item.name: item.facts[field] for item in listing.items if field in item.facts}, is_saved=is_saved
+        rows = [
+            FactRow(
+                name, label(name), listing_in_words(listing), (), _classify_origin(listing.sources), "", _list_files(listing.sources), form
             )
+        ]
+        for field in in_order({field for item in listing.items for field in item.facts}):
+            fact_by_item = {item.name: item.facts[field] for item in listing.items if field in item.facts}
+            rows += _build_rows(deployment, field, fact_by_item, is_saved=is_saved)
         groups[label(name)] = rows
     return {group: rows for group, rows in groups.items() if rows}
 
 
-def _rows(deployment: Deployment, field: str, facts: Mapping[str, Fact], *, is_saved: bool) -> Iterator[FactRow]:
+def _build_rows(deployment: Deployment, field: str, facts: Mapping[str, Fact], *, is_saved: bool) -> Iterator[FactRow]:
+    """Yield a row for each value of a field. `facts` are by the name of the item, which is empty for a fact of the whole cluster."""
     listing = FIELDS[field].listing
-    every = [item.name for item in deployment.listing(listing).items] if listing else []
-    implied = {name for words in deployment.words if words.implied for name, _ in words.fields}
+    all_items = [item.name for item in deployment.listing(listing).items] if listing else []
+    is_implied = any(phrase.implied and field in dict(phrase.fields) for phrase in deployment.words)
     doubt = find_doubted(deployment).get(field)
-    alike: dict[str, list[str]] = {}
-    for name, fact in facts.items():
-        if fact.sources or not isinstance(fact, Unknown):
-            alike.setdefault(value_in_words(field, fact), []).append(name)
-    for value, names in alike.items():
-        first, derived = facts[names[0]], all(is_derived(facts[name]) for name in names)
+    for value, names in _group_by_value(field, facts).items():
+        first = facts[names[0]]
+        derived = all(is_derived(facts[name]) for name in names)
         sources = tuple(dict.fromkeys(source for name in names for source in facts[name].sources))
-        loose = any(observation.source in sources for observation in deployment.unattributed if observation.field == field)
-        for_all = listing is None or (listing == "nodes" and names == every)
-        items = {**({EVERY_ITEM: "all"} if for_all else {}), **{name: name for name in (*names, *every)}, EVERY_ITEM: "all"}
+        is_unattributed = any(observation.source in sources for observation in deployment.unattributed if observation.field == field)
+        for_all = listing is None or (listing == "nodes" and names == all_items)
+
         question = question_about(field, deployment)
-        stated: Value = ""
-        if isinstance(first, Known):
-            stated = first.value
-        elif isinstance(first, Absent):
-            stated = "none"
-        now = next((choice.text for choice in question.choices if choice.facts.get(field) == stated), str(stated))
-        form = Form(question, now, items if is_saved and len(every) > 1 else {}, can_be_unknown=is_saved and not derived and not loose)
-        note = ""
-        if isinstance(first, Unknown):
-            note = first.reason
-        elif doubt:
-            note = f"`{doubt.words}` {doubt.reason}." if doubt.words else doubt.reason
-        elif derived:
-            note = first.sources[0].place or ""
+        has_choice_of_item = is_saved and len(all_items) > 1
+        items = _list_item_choices(names, all_items, for_all=for_all) if has_choice_of_item else {}
+        can_be_unknown = is_saved and not derived and not is_unattributed
+        form = Form(question, _find_initial_value(question, first), items, can_be_unknown)
+        has_form = is_saved or listing in (None, "nodes")
+        origin = INFERRED if derived or is_implied else _classify_origin(sources)
         yield FactRow(
             field=field,
             label=fact_label(field, in_group=True),
             value=value,
             items=() if for_all else tuple(names),
-            origin=INFERRED if derived or field in implied else _origin(sources),
-            note=note,
-            sources=_files(sources),
-            form=form if is_saved or listing in (None, "nodes") else None,
+            origin=origin,
+            note=_write_note(first, doubt, derived=derived),
+            sources=_list_files(sources),
+            form=form if has_form else None,
             is_in_doubt=doubt is not None,
         )
 
 
-def _origin(sources: Sequence[Source]) -> str:
-    return READ if _files(sources) else STATED
+def _group_by_value(field: str, facts: Mapping[str, Fact]) -> dict[str, list[str]]:
+    """Return the names of the items by their value in words. An unknown fact is left out unless a source speaks of it."""
+    names_by_value: dict[str, list[str]] = {}
+    for name, fact in facts.items():
+        if fact.sources or not isinstance(fact, Unknown):
+            names_by_value.setdefault(value_in_words(field, fact), []).append(name)
+    return names_by_value
 
 
-def _files(sources: Sequence[Source]) -> tuple[Source, ...]:
+def _list_item_choices(names: Sequence[str], all_items: Sequence[str], *, for_all: bool) -> dict[str, str]:
+    """Return the items that a form can set, with their labels. The default comes first: "all", or else an item of the row."""
+    single_items = {name: name for name in (*names, *all_items)}
+    default = {EVERY_ITEM: "all"} if for_all else {}
+    return {**default, **single_items, EVERY_ITEM: "all"}
+
+
+def _find_initial_value(question: NextQuestion, fact: Fact) -> str:
+    """Return the text of the choice that stands for a fact's value, or else the value itself."""
+    value: Value = ""
+    if isinstance(fact, Known):
+        value = fact.value
+    elif isinstance(fact, Absent):
+        value = "none"
+    return next((choice.text for choice in question.choices if choice.facts.get(question.field) == value), str(value))
+
+
+def _write_note(fact: Fact, doubt: Unsettled | None, *, derived: bool) -> str:
+    if isinstance(fact, Unknown):
+        return fact.reason
+    if doubt:
+        return f"`{doubt.words}` {doubt.reason}." if doubt.words else doubt.reason
+    if derived:
+        return fact.sources[0].place or ""
+    return ""
+
+
+def _classify_origin(sources: Sequence[Source]) -> str:
+    return READ if _list_files(sources) else STATED
+
+
+def _list_files(sources: Sequence[Source]) -> tuple[Source, ...]:
     return tuple(dict.fromkeys(source._replace(place=None) for source in sources if source.file != USER_INPUT))
 
 

@@ -1,4 +1,11 @@
-"""Saved fleets: the uploaded export, an optional list of clusters, and a mapping. Reports are computed from these."""
+"""Creates, updates and deletes saved *fleets*, and starts their reports.
+
+A fleet is an inventory export, such as a spreadsheet with a row for each machine, and a *mapping* that says what its columns mean. A
+second file may list the clusters. The *role* of a file is "export" or "clusters".
+
+A new export that looks broken, for example because it has far fewer systems, does not replace the old one. It is *held* until
+somebody confirms or discards it; `export_checks.py` decides.
+"""
 
 from __future__ import annotations
 
@@ -88,7 +95,10 @@ def load(call: Call, fleet: str = "") -> Fleet:
 
 
 def _prepare_uploads(call: Call, sheet: str | None, mapping: str) -> dict[str, Any]:
-    """Remove the secrets from the uploaded files, and return their columns and the proposed mapping."""
+    """Remove the secrets from the uploaded files, and return their columns and the proposed mapping.
+
+    That changes the files, so their digests in `call.given` are replaced too.
+    """
     profile: dict[str, Any] = {}
     for role, upload in _uploads(call).items():
         is_export = role == "export"
@@ -99,7 +109,7 @@ def _prepare_uploads(call: Call, sheet: str | None, mapping: str) -> dict[str, A
     return profile
 
 
-def _sheet(mapping: str) -> str | None:
+def _find_sheet_name(mapping: str) -> str | None:
     tree, _ = read_marked(mapping, "")
     named = tree.get("sheet") if isinstance(tree, Table) else None
     return named.text if isinstance(named, Scalar) else None
@@ -108,13 +118,13 @@ def _sheet(mapping: str) -> str | None:
 def create(call: Call) -> Fleet:
     """Save a readable export with the mapping that was sent, or with a proposed one."""
     mapping = call.given.get("mapping", "")
-    inspection = _prepare_uploads(call, call["sheet"] or _sheet(mapping), mapping)
+    inspection = _prepare_uploads(call, call["sheet"] or _find_sheet_name(mapping), mapping)
     name = call["name"] or PurePath(call["export"].path.name).stem
     new = call.database.free_id("fleets", call.who.tenant, name=name)
     values = (call.who.tenant, new, name, clock.now(), call.who.person, inspection["proposed"], json.dumps(inspection))
     call.database.write("INSERT INTO fleets VALUES (?, ?, ?, ?, ?, ?, ?)", *values)
     _store_uploads(call, new)
-    return _changed(call, new, mapping=mapping, roles=list(_uploads(call)), inspection={})
+    return _finish_change(call, new, mapping=mapping, roles=list(_uploads(call)), inspection={})
 
 
 def held_export(call: Call, fleet: str) -> HeldExport | None:
@@ -132,14 +142,16 @@ def update(call: Call, mapping: str) -> Fleet:
         raise Refusal(422, "nothing new was sent", "send a file or a mapping")
     if decision == CONFIRM and not uploads:
         return _confirm(call, fleet, mapping)
-    inspection = _checked(call, fleet, mapping) if uploads else {}
+    inspection = _inspect_or_hold(call, fleet, mapping) if uploads else {}
     call.database.begin()
     if decision == DISCARD and (export := held_export(call, fleet.id)):
         call.audit(audit.CHANGE, f"Fleet “{fleet.name}”: discarded the held export {export.name}")
     if decision == DISCARD or "export" in uploads:
         held.discard(call.database, call.who.tenant, fleet.id)
     _store_uploads(call, fleet.id)
-    return _changed(call, fleet.id, mapping=mapping, roles=list(uploads), inspection=inspection) if mapping or uploads else fleet
+    if not (mapping or uploads):
+        return fleet
+    return _finish_change(call, fleet.id, mapping=mapping, roles=list(uploads), inspection=inspection)
 
 
 def _uploads(call: Call) -> dict[str, Upload]:
@@ -147,22 +159,23 @@ def _uploads(call: Call) -> dict[str, Upload]:
 
 
 def _files_after(call: Call, fleet: Fleet) -> dict[str, tuple[str, str]]:
+    """Return the name and digest of each file that the fleet would have after this request, by role."""
     uploaded = {role: (upload.path.name, upload.digest) for role, upload in _uploads(call).items()}
     return {**fleet.files, **uploaded}
 
 
-def _checked(call: Call, fleet: Fleet, mapping: str) -> dict[str, Any]:
+def _inspect_or_hold(call: Call, fleet: Fleet, mapping: str) -> dict[str, Any]:
     """Inspect the uploaded files. If they are suspect, hold them, commit, and raise."""
     inspection: dict[str, Any] = {}
     _check_files(_files_after(call, fleet), mapping)
     candidate = fleet._replace(mapping=mapping or fleet.mapping)
     try:
         with suspect_if_refused(Reason.NO_ROWS):
-            inspection = _prepare_uploads(call, _sheet(candidate.mapping), candidate.mapping)
+            inspection = _prepare_uploads(call, _find_sheet_name(candidate.mapping), candidate.mapping)
         if call.given.get("held") != CONFIRM:
             candidate = candidate._replace(files=_files_after(call, fleet))
             paths = {upload.digest: upload.path for upload in _uploads(call).values()}
-            check_export(call, _stored(call, candidate), paths, current=_stored(call, fleet))
+            check_export(call, _describe_for_worker(call, candidate), paths, current=_describe_for_worker(call, fleet))
     except Suspect as suspect:
         _hold(call, fleet, suspect, mapping=hide_in_mapping(mapping), inspection=inspection)
         raise
@@ -170,6 +183,7 @@ def _checked(call: Call, fleet: Fleet, mapping: str) -> dict[str, Any]:
 
 
 def _hold(call: Call, fleet: Fleet, suspect: Suspect, *, mapping: str, inspection: Mapping[str, Any]) -> None:
+    """Store a suspect export for a later decision, and add to `suspect` what to do next. This commits, because the request then fails."""
     uploads, person = _uploads(call), call.who.person
     name = " and ".join(upload.path.name for upload in uploads.values())
     export = HeldExport(
@@ -194,7 +208,7 @@ def _confirm(call: Call, fleet: Fleet, mapping: str) -> Fleet:
         raise Refusal(409, "this fleet has no held export that could be imported", "send the export")
     roles = held.release(call.database, call.who.tenant, fleet.id)
     call.audit(audit.CHANGE, f"Fleet “{fleet.name}”: confirmed the held export {export.name}: {export.message}")
-    return _changed(call, fleet.id, mapping=mapping or export.mapping, roles=roles, inspection=json.loads(export.looks))
+    return _finish_change(call, fleet.id, mapping=mapping or export.mapping, roles=roles, inspection=json.loads(export.looks))
 
 
 def _store_uploads(call: Call, fleet: str) -> None:
@@ -212,14 +226,15 @@ def _check_files(files: Mapping[str, tuple[str, str]], mapping: str) -> None:
         fleet_tasks.check_mapping(mapping, dict(files.values()))
 
 
-def _changed(call: Call, fleet: str, *, mapping: str, roles: Sequence[str], inspection: Mapping[str, Any]) -> Fleet:
+def _finish_change(call: Call, fleet: str, *, mapping: str, roles: Sequence[str], inspection: Mapping[str, Any]) -> Fleet:
     """Complete a change whose new files, those of `roles`, are stored."""
     saved, key = load(call, fleet), (call.who.tenant, fleet)
     mapping = hide_in_mapping(mapping)
     _check_files(saved.files, mapping)
     if "export" in roles:
         call.database.write("UPDATE fleets SET at = ?, person = ? WHERE tenant = ? AND id = ?", clock.now(), call.who.person, *key)
-    if roles or saved.mapping != (mapping or saved.mapping):
+    has_new_mapping = bool(mapping) and mapping != saved.mapping
+    if roles or has_new_mapping:
         profile = json.dumps({**saved.profile, **inspection})
         call.database.write("UPDATE fleets SET mapping = ?, looks = ? WHERE tenant = ? AND id = ?", mapping or saved.mapping, profile, *key)
         _recheck(call, fleet)
@@ -242,6 +257,7 @@ def delete(call: Call) -> None:
 def _recheck(call: Call, fleet: str) -> None:
     """Cancel the reports on the previous state of a fleet, and schedule a new check."""
     source = Source(call.who.tenant, fleet=fleet)
+    # `about` is the key of a report. Its second element is what the report is on: a fleet, or a selection of systems.
     call.console.end_reports(lambda about: isinstance(about[1], StoredFleet) and about[1].source == source)
     call.console.end_reports(lambda about: isinstance(about[1], Selection) and (about[1].tenant, about[1].fleet) == source[:2])
     call.console.renewal.wake()
@@ -249,23 +265,24 @@ def _recheck(call: Call, fleet: str) -> None:
 
 def report(call: Call, fleet: Fleet, *, kind: str) -> Report | None:
     """Return the `check`, `answers`, `forecast` or `plan` of a fleet; `None` while it is being computed."""
-    return call.console.report(*_work(call, fleet, kind))
+    return call.console.report(*_build_report_task(call, fleet, kind))
 
 
 def begin_report(call: Call, fleet: Fleet, *, kind: str) -> Progress:
     """Start computing a report unless that has already started, and return its progress."""
-    return call.console.begin_report(*_work(call, fleet, kind))[1]
+    return call.console.begin_report(*_build_report_task(call, fleet, kind))[1]
 
 
-def _work(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], Report]]:
+def _build_report_task(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], Report]]:
+    """Return the key under which a report is cached, and the function that computes it."""
     until = call.given.get("until") or clock.add_days(clock.today(), FORECAST_DAYS)
     if until <= clock.today():
         raise Refusal(422, f"{until} is not after today", "specify a future date for the forecast")
-    stored = _stored(call, fleet)
+    stored = _describe_for_worker(call, fleet)
     return (kind, stored, until), partial(fleet_tasks.report, stored, call.console.question(), kind=kind, until=until)
 
 
-def _stored(call: Call, fleet: Fleet) -> StoredFleet:
+def _describe_for_worker(call: Call, fleet: Fleet) -> StoredFleet:
     return StoredFleet(
         database=call.console.folder.database,
         tenant=call.who.tenant,

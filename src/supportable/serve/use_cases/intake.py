@@ -1,4 +1,10 @@
-"""Reads the facts in a request: files, pasted text, JSON values or a question."""
+"""Reads the facts about a system that a request brings.
+
+They come as uploaded `files`, as `pasted` text, as JSON `facts`, or as a description in `words`, such as "SQL Server 2022 on Windows
+Server 2022". The box for pasted text may hold both command output, which is read as one more file, and words. The result is a
+`Knowledge`: the facts, with the files that they came from. Files and pasted text are untrusted, so worker processes
+(`console.readers`) read them.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +54,11 @@ _FILES_HINT = "send the files that `supportable collect` writes on each node, or
 
 
 class Sent(NamedTuple):
-    """How a request provides facts (uploaded, sent, asked), the facts, and the `words` beside them, for `with_sent_words`."""
+    """What a request provides.
+
+    `how` is the step's name in the history: "uploaded" for files or pasted text, "sent" for JSON, and "asked" for a description.
+    `words` were typed beside the facts and are not yet in `known`: `with_sent_words` adds them.
+    """
 
     how: str
     known: Knowledge
@@ -61,11 +71,11 @@ def sent_knowledge(call: Call, *, is_addition: bool = False) -> Sent | None:
     files: list[tuple[str, Path | bytes]] = [(upload.name, upload.path) for upload in given.get("files", ())]
     if given.get("facts") and (files or given.get("pasted")):
         raise Refusal(422, "files and facts cannot be combined in one request", "send one of them, and add the other afterwards")
-    box = _pasted(call)
+    box = _split_pasted_text(call)
     if not (box.output or files or is_addition):
         if described := _read_pasted_description(call, box.words):
             return Sent("asked", _without_files(described))
-        # The readers say why it gives no facts.
+        # The text describes no system. It is read as a file, so that the readers say why it gives no facts.
         box = BoxText(given.get("pasted", ""), "")
     if box.output:
         files.append((typed_lines.PASTED, box.output.encode()))
@@ -112,7 +122,7 @@ def _without_files(deployment: Deployment) -> Knowledge:
     return Knowledge(Reading(deployment, read=(), unread=()))
 
 
-def _pasted(call: Call) -> BoxText:
+def _split_pasted_text(call: Call) -> BoxText:
     text = call.given.get("pasted")
     if not text:
         return BoxText("", "")
@@ -126,15 +136,16 @@ def with_sent_words(known: Knowledge, words: str) -> Knowledge:
 
 def check_understood(before: Knowledge, after: Knowledge) -> None:
     """Refuse a text without files of which nothing was recognised: it may be output that no reader knows."""
-    new = [words for words in after.reading.deployment.words if words not in before.reading.deployment.words]
-    if new and not any(words.fields or words.disputed for words in new):
-        why = [ErrorDetail(f"`{words.words}` was not recognised", Place(typed_lines.PASTED)) for words in new[:_UNREAD_SHOWN]]
+    new = [phrase for phrase in after.reading.deployment.words if phrase not in before.reading.deployment.words]
+    is_understood = any(phrase.fields or phrase.disputed for phrase in new)
+    if new and not is_understood:
+        why = [ErrorDetail(f"`{phrase.words}` was not recognised", Place(typed_lines.PASTED)) for phrase in new[:_UNREAD_SHOWN]]
         raise with_problems(422, [ErrorDetail("no facts were found, so nothing was saved", None, _FILES_HINT), *why])
 
 
 def asked_beside(call: Call, known: Knowledge) -> WithWords:
     """Return what the pasted text of a request asks about a system."""
-    return with_words(known.reading, _pasted(call).words, today=clock.today())
+    return with_words(known.reading, _split_pasted_text(call).words, today=clock.today())
 
 
 @contextmanager

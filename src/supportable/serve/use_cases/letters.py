@@ -1,4 +1,7 @@
-"""The letter of a case, for its page and the API."""
+"""Writes the letter that is due in a support case, for the case's page and for the API, and offers it as a download.
+
+`supportable.case.letters` decides which letters are due, and has their wording. This module only passes the request's inputs on.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +33,9 @@ def letter_of(call: Call, case: CaseFile) -> tuple[Choice, Letter | None]:
     """Return the letters that are due, and the requested one. After an invalid form, the letter is returned without names."""
     kind, component, sender, recipient = (call.given.get(name, "") for name in ("kind", "component", "from", "to"))
     choice = choose_letter(case, kind, component)
-    return choice, write_letter(case, choice.due, person_from(sender), person_from(recipient)) if choice.due else None
+    if not choice.due:
+        return choice, None
+    return choice, write_letter(case, choice.due, person_from(sender), person_from(recipient))
 
 
 def as_file(case: CaseFile, choice: Choice, letter: Letter | None, form: str) -> Response:

@@ -1,4 +1,8 @@
-"""The lists of "Add a system": the packs' applications, operating systems, platforms and cluster software, current releases first."""
+"""The drop-down lists of the form "Add a system": applications, operating systems, platforms and cluster software.
+
+Their entries come from the policy packs. Each is a `Choice`: a text such as "SQL Server 2022", and the facts that it stands for.
+Releases that are in support come first, and those such as "Windows Server 2012 R2" follow under "Older and other releases".
+"""
 
 from __future__ import annotations
 
@@ -47,7 +51,8 @@ def list_choices(listed: Input, today: str) -> dict[str, Choice]:
 
 def _list_applications(today: str) -> Iterator[_Option]:
     common = [str(choice.facts[PRODUCT]) for choice in choices_for(PRODUCT, {})]
-    for product in sorted(dict.fromkeys([*common, *FIELDS[PRODUCT].values]), key=lambda product: product == "other"):
+    products = dict.fromkeys([*common, *FIELDS[PRODUCT].values])
+    for product in sorted(products, key=lambda product: product == "other"):  # "other" comes last.
         releases = FIELDS[RELEASE].family(product)
         if not releases:
             yield _Option(Choice(name_of(PRODUCT, product), {PRODUCT: product}))
@@ -67,7 +72,7 @@ def _list_platforms(today: str) -> Iterator[_Option]:
         yield _Option(platform)
         products = [product for product in numbered_releases(HYPERVISOR_VERSION) if fits(product.when, platform.facts)]
         for release in reversed(products[0].releases) if products else ():
-            # Products share the field, so an entry is recognised by its release date as well.
+            # All hypervisors share one field for their version, so an entry is recognised by its release date (`out`) as well.
             entries = [entry for entry in _find_entries(HYPERVISOR_VERSION, release.value) if entry.out == release.out]
             if release.ships_with:
                 entries = _find_entries(SYSTEM, release.ships_with)
@@ -76,8 +81,9 @@ def _list_platforms(today: str) -> Iterator[_Option]:
 
 
 def _list_cluster_software(_today: str) -> Iterator[_Option]:
-    # Some applications bring their own, which is a topology and no cluster service.
-    of_applications = [choice for entry in choices_of(SERVICE) for choice in entry.options if SERVICE not in choice.facts]
+    # Some applications bring their own clustering. Such a choice sets the application's topology, and no cluster service.
+    options = [choice for entry in choices_of(SERVICE) for choice in entry.options]
+    of_applications = [choice for choice in options if SERVICE not in choice.facts]
     choices = [*choices_for(SERVICE, {}), *of_applications]
     return map(_Option, sorted(choices, key=lambda choice: choice.facts.get(SERVICE) in ("other", "none")))
 
@@ -90,13 +96,17 @@ def _is_current(field: str, release: str, family: tuple[str, ...], today: str) -
 
 
 def _find_entries(field: str, release: object) -> list[DatedRelease]:
-    return [entry for entry in dated_releases() if entry.field == field and entry.value == release]
+    return [entry for entry in dated_releases() if (entry.field, entry.value) == (field, release)]
 
 
 def _is_in_support(entry: DatedRelease, today: str) -> bool:
-    """Vendors name their ends differently. Without one that is called support, the earliest counts."""
+    """Whether a release is out and its support has not ended."""
+    # Vendors name their ends differently. Without one that is called "support", the earliest counts.
     ends = [entry.ends["support"]] if "support" in entry.ends else list(entry.ends.values())
-    return bool(ends) and entry.out <= today and not any(history[-1].over_by(today) for history in ends)
+    if not ends or entry.out > today:
+        return False
+    # Each end has all dates that were published for it, and the last one is valid.
+    return not any(history[-1].over_by(today) for history in ends)
 
 
 _OPTIONS: Mapping[str, Callable[[str], Iterator[_Option]]] = {

@@ -1,4 +1,12 @@
-"""Merges new evidence, answers or an edited file into what is known about a deployment."""
+"""Merges something new into what is known about a deployment (one cluster). There are three ways, and none stores anything:
+
+- `add_evidence` adds uploaded files, such as the report of a second node.
+- `apply_answers` sets the values that a user gave, such as `{"cluster.name": "shop"}`.
+- `prepare_edit` and `apply_edit` let a user edit the facts as a deployment file, which is YAML.
+
+A deployment also keeps the phrases that a user typed (`words`). One without `fields` was not recognised. Each way says which of them
+stay.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +38,11 @@ _UNRECOGNISED_PREFIX = "# From your question; it applies until you delete this l
 
 
 def add_evidence(old: Knowledge, new: Knowledge, times: EntryTimes, *, machine: str, fewer: bool) -> Knowledge:
-    """Merge new evidence into existing facts. A waiver replaces an earlier one for the same rule."""
+    """Merge new evidence into existing facts. A file replaces one of the same name, and a waiver an earlier one for the same rule.
+
+    `times` says when people entered the old facts. `machine` names the machine of output that does not identify it. With `fewer`,
+    nodes that the new list lacks are removed.
+    """
     before = old.reading
     placed = new._replace(reading=_place_among_nodes(new.reading, before.deployment))
     after = set_older_aside(placed, old).reading
@@ -70,30 +82,37 @@ def _merge_facts(
     sent_again = {file for file, _ in (*reading.read, *reading.unread)}
     earlier = earlier._replace(unsettled=tuple(record for record in earlier.unsettled if record.source.file not in sent_again))
     if RELEASE in dict(list_entered(new)) and RELEASE not in dict(list_entered(earlier)):
-        # A loose output can contradict only the report of its own node.
+        # The new release is from output outside any report, and the old one is not. Both are put on their nodes,
+        # so that the output can contradict only the report of its own node.
         earlier, new = place_versions(earlier, new)
     weighed = weigh(new, earlier, times)
     merged = with_reading(weighed.stored, reading._replace(deployment=weighed.sent))
 
     # Unrecognised words still apply, unless the new evidence states what they were written for.
-    unrecognised = [words for words in words_left(old, stated_fields(new)) if not words.fields]
-    gone_with_their_file = (UNKNOWN_KEY, FURTHER_APPLICATION)
-    unrecognised = [words for words in unrecognised if words.field not in gone_with_their_file or words.source.file not in sent_again]
+    unrecognised = []
+    for phrase in words_left(old, stated_fields(new)):
+        is_gone_with_its_file = phrase.field in (UNKNOWN_KEY, FURTHER_APPLICATION) and phrase.source.file in sent_again
+        if not phrase.fields and not is_gone_with_its_file:
+            unrecognised.append(phrase)
     typed = (*unrecognised, *list_requests(old), *new.words)
     return merged._replace(words=typed, collected=(*old.collected, *new.collected)), weighed.disputes
 
 
 def _place_among_nodes(reading: Reading, old: Deployment) -> Reading:
+    """Decide for each new report whether its machine is one of the known nodes, or outside the cluster."""
     reporting = [node.name for node in old.nodes if _is_reported(node)]
     files = [file for file, _ in reading.read]
     placed = place_reports(reading.deployment, old, files=files, reporting=reporting)
-    # The unknown system of a non-member says nothing about the nodes.
-    outside = [record for record in placed.collected if record.use is ReportUse.OUTSIDE]
-    unrecognised = [entry for entry in reading.unrecognised if not any(record.holds(entry.source.file) for record in outside)]
+    # If a machine outside the cluster runs an operating system that is not recognised, that says nothing about the nodes.
+    unrecognised = list(reading.unrecognised)
+    for record in placed.collected:
+        if record.use is ReportUse.OUTSIDE:
+            unrecognised = [entry for entry in unrecognised if not record.holds(entry.source.file)]
     return reading._replace(deployment=placed, unrecognised=tuple(unrecognised))
 
 
 def _is_reported(node: Item) -> bool:
+    """Whether a node's operating system is known from a report that the node itself sent to the server."""
     folder = report_folder(item_key(NODES, node.name))
     return any(source.file.startswith(f"{folder}/") for source in node.fact(SYSTEM).sources)
 
@@ -161,7 +180,7 @@ def apply_edit(old: Knowledge, written: Knowledge, *, text: str) -> Knowledge:
     unrecognised = [words for words in before.words if not words.fields]
     not_deleted = [words for words in unrecognised if _UNRECOGNISED_PREFIX + words.words in text]
 
-    # The file shows the words in doubt, and not the evidence that was missed.
+    # The file shows the doubts about typed words (those with `might`), but not those about evidence that was missed. These are kept.
     missed = [record for record in before.unsettled if not record.might]
 
     deployment = before.with_own_facts(_keep_sources(before.facts, after.facts))
@@ -172,6 +191,7 @@ def apply_edit(old: Knowledge, written: Knowledge, *, text: str) -> Knowledge:
 
 
 def _edit_nodes(before: Listing, after: Listing) -> Listing:
+    """Return the nodes of an edited file. Whether the list is complete stays as it was, unless the edit changed the names."""
     earlier_facts = {node.name: node.facts for node in before.items}
     nodes = []
     for node in after.items:

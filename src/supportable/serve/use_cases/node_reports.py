@@ -1,7 +1,13 @@
-"""Bundles that nodes send by themselves, and when each node was last heard from.
+"""Receives the evidence that nodes send by themselves (a *bundle*, from `supportable collect`), and says when each was last heard from.
 
-Each node's last report is a source of its deployment. One that is not newer than the node's last is ignored, so that neither a retry nor a
-replay can bring back an old state. A node's token can add evidence only: waivers in a bundle are dropped.
+Each node's last report is a source of its deployment (its saved cluster). `receive` takes a bundle through these steps:
+
+1. Find the deployment, by the token or by the names in the bundle, or create one.
+2. Ignore a bundle that is older than the node's last, or the same again, so that neither a retry nor a replay brings back an old state.
+3. Decide whether the node is still in that cluster (`sources/membership.py`). A move that no other node confirms is refused, and waits.
+4. Store the report and combine the deployment's sources again. Then accept the waiting moves that this report confirms.
+
+A node's token can add evidence only: waivers in a bundle are dropped.
 """
 
 from __future__ import annotations
@@ -70,7 +76,7 @@ def receive(call: Call) -> Receipt:
         return Receipt(before.id, node, "outdated")
     if token.scope.new_deployment and not token.scope.deployment:
         keys.bind_tokens(call.database, call.who.tenant, token.scope, before.id)
-    placement = _placement(call, token, before, report, sent)
+    placement = _decide_placement(call, token, before, report, sent)
     stored = _place(call, token, before, report, placement)
     _accept_confirmed_moves(call, deployments.owner_of(call, stored.id))
     is_changed = not before.number or changes_between(before.known, stored.known)
@@ -80,7 +86,7 @@ def receive(call: Call) -> Receipt:
 def _deployment_for(call: Call, scope: keys.Scope, node: str, sent: Knowledge) -> SavedDeployment:
     """Return the deployment that a report is for. A new one has no reading yet."""
     if scope.deployment or scope.new_deployment:
-        deployment = scope.deployment or _existing(call, scope)
+        deployment = scope.deployment or _find_created_deployment(call, scope)
         if deployment:
             return deployments.load(call, deployment)
         return deployments.add_new(call, sent, name=scope.new_deployment, owner=scope.owner)
@@ -93,13 +99,13 @@ def _deployment_for(call: Call, scope: keys.Scope, node: str, sent: Knowledge) -
     return joining.save_row(deployments.readings_of(call)._replace(person=""), system)
 
 
-def _existing(call: Call, scope: keys.Scope) -> str:
+def _find_created_deployment(call: Call, scope: keys.Scope) -> str:
     """Return the deployment that a token was to create, if somebody has created it for the same owner since."""
     query = "SELECT id FROM deployments WHERE tenant = ? AND name = ? AND owner = ?"
     return next((str(row[0]) for row in call.database.rows(query, call.who.tenant, scope.new_deployment, scope.owner)), "")
 
 
-def _placement(call: Call, token: keys.Key, stored: SavedDeployment, report: Report, sent: Knowledge) -> Placement:
+def _decide_placement(call: Call, token: keys.Key, stored: SavedDeployment, report: Report, sent: Knowledge) -> Placement:
     """Return where a report goes, or refuse it. Only an enrolled node can move; a token for a deployment stays bound to it."""
     scope, node = token.scope, report.node
     if not (stored.number and (scope.deployment or scope.new_deployment)):
@@ -124,7 +130,7 @@ def _place(call: Call, token: keys.Key, stored: SavedDeployment, report: Report,
     sent, readings = knowledge_from_json(report.known), deployments.readings_of(call)
     refused_reports.forget(call.database, token, report.node)
     if placement.membership is Membership.STAYS:
-        return _add(call, stored, report, sent)
+        return _add_report(call, stored, report, sent)
     if placement.target and _is_only_a_machine(call, stored, report.node):
         # Nothing is lost: the machine's history and address lead to its cluster.
         reports.delete(call.database, call.who.tenant, stored.id, [report.node])
@@ -137,7 +143,7 @@ def _place(call: Call, token: keys.Key, stored: SavedDeployment, report: Report,
         target = deployments.add_new(call, sent, name="", owner=deployments.owner_of(call, stored.id))
     keys.move_node(call.database, token, target.id)
     call.audit(audit.CHANGE, f"The node {report.node} moved from “{stored.name}” to “{target.name}”")
-    return _add(call, target, report, sent)
+    return _add_report(call, target, report, sent)
 
 
 def _is_only_a_machine(call: Call, stored: SavedDeployment, node: str) -> bool:
@@ -180,6 +186,9 @@ def _deployment_of(call: Call, refused: Refused) -> SavedDeployment:
 
 
 def _accept(call: Call, refused: Refused, stored: SavedDeployment, *, is_confirmed: bool) -> bool:
+    """Store a report that waited for a move, unless neither a person (`is_confirmed`) nor another node confirms it. Return
+    whether it did.
+    """
     assert refused.report is not None
     placement = placement_of(deployments.readings_of(call), stored, refused.node, refused.identity)
     if placement.membership is Membership.CLAIMS_MOVE and not is_confirmed:
@@ -188,11 +197,11 @@ def _accept(call: Call, refused: Refused, stored: SavedDeployment, *, is_confirm
     return True
 
 
-def _add(call: Call, stored: SavedDeployment, report: Report, sent: Knowledge) -> SavedDeployment:
+def _add_report(call: Call, stored: SavedDeployment, report: Report, sent: Knowledge) -> SavedDeployment:
     """Store a report, and combine the sources again. It replaces what people had added about the facts that it states."""
     key, readings = (call.database, call.who.tenant, stored.id), deployments.readings_of(call)
     earlier, reported = reports.of_deployment(*key), current_part(report, stored.known)
-    gone = _departed(earlier, report.node, sent)
+    gone = _find_departed(earlier, report.node, sent)
     if len(earlier.keys() - gone - {report.node}) >= ITEMS_MAX:
         raise Refusal(413, f"more than {ITEMS_MAX} nodes report to this deployment", "give each cluster a token of its own")
     reports.delete(*key, gone)
@@ -213,7 +222,7 @@ def _add(call: Call, stored: SavedDeployment, report: Report, sent: Knowledge) -
     return joining.with_waiting_rows(readings, saved)
 
 
-def _departed(earlier: Mapping[str, Report], node: str, sent: Knowledge) -> set[str]:
+def _find_departed(earlier: Mapping[str, Report], node: str, sent: Knowledge) -> set[str]:
     """Return the nodes that have left the cluster: this node no longer lists them, or never did and they no longer report.
 
     Any other node that this one does not list may only have another configuration, and then the two disagree.
@@ -223,12 +232,16 @@ def _departed(earlier: Mapping[str, Report], node: str, sent: Knowledge) -> set[
     unlisted = earlier.keys() - {node, *node_names(sent.reading.deployment)}
     last = earlier[node].known if node in earlier else ""
     listed_before = node_names(knowledge_from_json(last).reading.deployment) if last and unlisted else []
-    # Before its list of members showed a namesake, this node reported under its host name alone.
+    # Until its cluster showed another node with the same host name, this node reported under that host name alone.
     listed_before.append(host_key(node))
-    return {other for other in unlisted if other in listed_before or earlier[other].overdue or not earlier[other].known}
+    no_longer_listed = unlisted.intersection(listed_before)
+    silent = {other for other in unlisted if earlier[other].overdue or not earlier[other].known}
+    return no_longer_listed | silent
 
 
 def last_heard(call: Call, stored: SavedDeployment) -> dict[str, str]:
     """Return when each node was last heard from, empty for never; no nodes at all if none of them reports."""
     heard = {node: report.heard_at for node, report in reports.of_deployment(call.database, call.who.tenant, stored.id).items()}
-    return {node: heard.get(node, "") for node in sorted({*heard, *node_names(stored.known.reading.deployment)})} if heard else {}
+    if not heard:
+        return {}
+    return {node: heard.get(node, "") for node in sorted({*heard, *node_names(stored.known.reading.deployment)})}

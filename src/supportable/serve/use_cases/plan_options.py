@@ -1,4 +1,8 @@
-"""The options of one system's plan, with a list of later releases for its application and one for its operating system."""
+"""The form with the options of one system's upgrade plan, and the reading of what was chosen in it.
+
+The form has a list of later releases for the application, and one for the operating system. A choice such as "Windows Server 2022"
+becomes the target of the plan, as with `supportable plan --want`.
+"""
 
 from __future__ import annotations
 
@@ -47,10 +51,11 @@ def read_targets(given: Mapping[str, Any], deployment: Deployment, today: str) -
 
 
 def _list_targets(option: Input, deployment: Deployment, today: str) -> dict[str, Successor]:
-    """Return the releases that are in support and take no node back, by name, the oldest first."""
+    """Return the later releases that are in support and would be a downgrade for no node, by name, the oldest first."""
     nodes = derive(deployment).member_views()
     field = RELEASE if option is APPLICATION else SYSTEM
     if field == SYSTEM and are_hosts(deployment) and SYSTEM not in nodes[0]:
+        # The nodes are virtualisation hosts, so the hypervisor takes the place of the operating system.
         field = HYPERVISOR_VERSION
     targets = []
     for node in nodes:

@@ -1,4 +1,7 @@
-"""Starts the plan for a selection of systems, and finds it again for as long as their facts stay the same."""
+"""Starts the upgrade plan for a selection of systems, such as all of one owner, in the background.
+
+A later request finds the same plan again for as long as the facts of these systems stay the same.
+"""
 
 from __future__ import annotations
 
@@ -16,16 +19,18 @@ from supportable.serve.work.tasks import Report, plan_selection
 
 def begin_plan(call: Call, chosen: Selection) -> str:
     """Start computing the plan unless that has already started, and return its progress in words."""
-    return call.console.begin_report(*_work(call, chosen))[1].text
+    return call.console.begin_report(*_build_plan_task(call, chosen))[1].text
 
 
 def plan_of(call: Call, chosen: Selection) -> dict[str, Any] | None:
     """Return the content of the plan's page, or `None` while it is being computed."""
-    report = call.console.report(*_work(call, chosen))
+    report = call.console.report(*_build_plan_task(call, chosen))
     return dict(json.loads(report["json"])) if report else None
 
 
-def _work(call: Call, chosen: Selection) -> tuple[Hashable, Callable[[], Report]]:
-    # The cutoffs move with the clock. Which systems they select is part of the digest.
+def _build_plan_task(call: Call, chosen: Selection) -> tuple[Hashable, Callable[[], Report]]:
+    # The cutoffs (what counts as overdue, or as ending soon) move with the clock, so the key leaves them out.
+    # Which systems they select is part of the digest.
+    """Return the key under which the plan is cached, and the function that computes it."""
     about = ("plan", chosen._replace(cutoffs=Cutoffs()), group_counts.digest(call.database, chosen))
     return about, partial(plan_selection, call.console.folder.database, chosen, call.console.question())

@@ -1,4 +1,9 @@
-"""The inputs of a question, on a page and in the API, and the handling of answers to follow-up questions."""
+"""The inputs of a question about a system, on a page and in the API, and the handling of answers to follow-up questions.
+
+If a fact is missing, the user is asked for it. The reply can be a choice, typed text, or the pasted output of a command. Each becomes
+`Answers`: values by field, such as `{"nodes": 2}`, where `None` means that nobody knows. A `Choice` is a text with the facts that it
+sets.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +43,7 @@ RULE = Input("rule", "Rule", help="Check only this rule: its id, or its number i
 SEARCH = Input("words", "Search", help="Keywords, a question, a forum post, or a document number.", maximum=TEXT_MAX, is_redacted=True)
 ANSWERS = Input("answers", "Answers", "object", help="Facts by field name, as in the choices of a question; null means unknown.")
 TICKED = tuple(Input(f"ticked_{number}", "Ticked box", "object") for number in range(1, TRAPS_MAX + 1))
-"""The boxes of the question on traps. Each sends the facts of its choice."""
+"""The boxes of the question on *traps*, the common faults that a user can tick. Each sends the facts of its choice."""
 FREE_TEXT_ANSWER = Input("said", "Your answer", is_redacted=True)
 FIELD = Input("field", "Fact", help="The field to set or correct, such as `nodes.os.release`.")
 VALUE = Input("value", "Value", help="The value of `field`, such as `RHEL 9.6`; `unknown` clears the fact.", is_redacted=True)
@@ -54,13 +59,13 @@ def answers_of(call: Given) -> Answers:
         answers.update(call.given.get(box.name, {}))
     plain = all(isinstance(answer, str | int | None) and len(f"{name}{answer}") <= LINE_MAX for name, answer in answers.items())
     if not plain or len(answers) > ANSWERS_MAX:
-        raise UsageError(
-            "invalid `answers`", None, f"send at most {ANSWERS_MAX} fields, each a short string, an integer, true, false or null"
-        )
-    return _bounded(answers)
+        hint = f"send at most {ANSWERS_MAX} fields, each a short string, an integer, true, false or null"
+        raise UsageError("invalid `answers`", hint=hint)
+    return _check_node_count(answers)
 
 
-def _bounded(answers: Answers) -> Answers:
+def _check_node_count(answers: Answers) -> Answers:
+    """Return the answers unchanged, or refuse them if they give more nodes than the server stores."""
     nodes = str(answers.get("nodes", ""))
     check_size([int(nodes)] if nodes.isdecimal() else [])
     return answers
@@ -70,24 +75,36 @@ def question_about(field: str, deployment: Deployment) -> NextQuestion:
     """Return the question for any field or list, even a known one, with the common answers first."""
     if field not in FIELDS and field not in LISTINGS:
         near = nearest(field, FIELDS)
-        raise UsageError(f"`{field}` is not a field", None, f"did you mean `{near}`?" if near else "the schema `Facts` lists all fields")
-    nodes = deployment.nodes
-    known = {name: value for name, value in {**deployment.values, **(nodes[0].values if nodes else {})}.items() if name != field}
+        hint = f"did you mean `{near}`?" if near else "the schema `Facts` lists all fields"
+        raise UsageError(f"`{field}` is not a field", hint=hint)
+    of_first_node = deployment.nodes[0].values if deployment.nodes else {}
+    known = {name: value for name, value in {**deployment.values, **of_first_node}.items() if name != field}
     choices = choices_for(field, known)
     if is_known(field, deployment) and any(choice.facts.keys() != {field} for choice in choices):
         # An option sets several facts at once, but a correction changes only one.
         choices = (Choice("yes", {field: True}), Choice("no", {field: False})) if FIELDS[field].kind == "boolean" else ()
     if field in FIELDS:
-        offered = {choice.facts.get(field) for choice in choices} | {choice.text.casefold() for choice in choices}
-        others = {name_of(field, value): value for value in FIELDS[field].values if value not in offered}
-        choices += tuple(Choice(text, {field: value}) for text, value in others.items() if text.casefold() not in offered)
-        if choices and "none" not in offered and (FIELDS[field].defaulted or FIELDS[field].kind == "name"):
-            choices += (Choice("not set" if FIELDS[field].defaulted else "none", {field: "none"}),)
+        choices = _add_other_values(field, choices)
     elif field != "nodes":
+        # Any list but that of the nodes can only be declared empty.
         choices = (Choice("none", {field: "none"}),)
     text = written_question(field) or fact_label(field)
     kind = FIELDS[field].kind if field in FIELDS else "integer"
-    return NextQuestion(text[:1].upper() + text[1:], field, (field,), "", kind, choices, known=known)
+    return NextQuestion(text[:1].upper() + text[1:], field, fields=(field,), how="", kind=kind, choices=choices, known=known)
+
+
+def _add_other_values(field: str, common: tuple[Choice, ...]) -> tuple[Choice, ...]:
+    """Return the common choices, then the field's other values, and last "not set" or "none" if the field can have no value."""
+    offered = {choice.facts.get(field) for choice in common} | {choice.text.casefold() for choice in common}
+    others = {name_of(field, value): value for value in FIELDS[field].values if value not in offered}
+    choices = common + tuple(Choice(text, {field: value}) for text, value in others.items() if text.casefold() not in offered)
+    if not choices or "none" in offered:
+        return choices
+    if FIELDS[field].defaulted:
+        return (*choices, Choice("not set", {field: "none"}))
+    if FIELDS[field].kind == "name":
+        return (*choices, Choice("none", {field: "none"}))
+    return choices
 
 
 def typed_answer(call: Given, advice: Advice) -> Answers:
@@ -97,14 +114,18 @@ def typed_answer(call: Given, advice: Advice) -> Answers:
         raise UsageError("`field` and `value` must be sent together", None, "specify both the fact and its value")
     if not field or not text:
         question = advice.question if call.given.get("said") else None
-        return _bounded(question.read(call.given["said"])) if question is not None else {}
+        return _check_node_count(question.read(call.given["said"])) if question is not None else {}
     question = _find_question(field, advice)
     # Strings, numbers and dates are used as entered; only names are looked up.
     if question.choices or text.casefold() in DONT_KNOW:
-        return _bounded(question.read(text))
-    if not text.isdecimal() and (shown := read_output(text, field, question.how).require_answers()):
-        return _bounded(shown)
-    return _bounded({field: int(text) if question.kind == "integer" and text.isdecimal() and text.isascii() else text})
+        return _check_node_count(question.read(text))
+    if not text.isdecimal():
+        # The user may have pasted the output of the command that shows the value.
+        from_output = read_output(text, field, question.how).require_answers()
+        if from_output:
+            return _check_node_count(from_output)
+    is_number = question.kind == "integer" and text.isdecimal() and text.isascii()
+    return _check_node_count({field: int(text) if is_number else text})
 
 
 def read_pasted_output(call: Given, advice: Advice, run: Callable[[Callable[[], Shown]], Shown]) -> Shown:
@@ -113,13 +134,16 @@ def read_pasted_output(call: Given, advice: Advice, run: Callable[[Callable[[], 
     shown = run(partial(read_output, call.given["output"], field, how_to_find(field, advice.judgement.deployment)))
     if not shown.answers and not shown.has_more:
         raise UsageError(f"“{fact_label(field)}” was not found in this output", hint="paste all of it, or choose or type the answer")
-    _bounded(shown.answers)
+    _check_node_count(shown.answers)
     return shown
 
 
 def _find_question(field: str, advice: Advice) -> NextQuestion:
-    waiting = (question for question in advice.questions if question.field == field and not question.takes_several)
-    return next(waiting, None) or question_about(field, advice.judgement.deployment)
+    """Return the open question that asks for just this field, or else make one."""
+    for question in advice.questions:
+        if question.field == field and not question.takes_several:
+            return question
+    return question_about(field, advice.judgement.deployment)
 
 
 def with_later(answers: Answers, later: Answers) -> Answers:
@@ -132,19 +156,25 @@ def with_later(answers: Answers, later: Answers) -> Answers:
 def answers_to_undo(answers: Answers) -> Iterator[tuple[str, Answers]]:
     """Yield each answer as text, with the answers that remain without it. Facts set by one choice count as one answer."""
     left = list(answers)
-    of_traps = {find_subject(trap.fault) for trap in traps() if trap.fault}
+    trap_fields = {find_subject(trap.fault) for trap in traps() if trap.fault}
     while left:
-        together = {left[0]} | {name for entry in choices_of(left[0]) for option in entry.options for name in option.facts}
-        if left[0] in of_traps:
-            together.update(takewhile(of_traps.__contains__, left))
+        first = left[0]
+        together = {first}
+        for entry in choices_of(first):
+            together.update(name for option in entry.options for name in option.facts)
+        if first in trap_fields:
+            # The boxes of the question on traps are sent together, so they follow each other.
+            together.update(takewhile(trap_fields.__contains__, left))
         undone = [name for name in left if name in together]
         left = [name for name in left if name not in together]
-        labels = [
-            f"{fact_label(name)}: {name_of(name, value) if name in FIELDS else value}"
-            for name in undone
-            if (value := answers[name]) is not None
-        ]
-        yield (
-            "; ".join(labels) or f"{fact_label(undone[0])}: not known",
-            {name: value for name, value in answers.items() if name not in undone},
-        )
+        remaining = {name: value for name, value in answers.items() if name not in undone}
+        yield _describe_answers(answers, undone), remaining
+
+
+def _describe_answers(answers: Answers, fields: list[str]) -> str:
+    labels = []
+    for field in fields:
+        value = answers[field]
+        if value is not None:
+            labels.append(f"{fact_label(field)}: {name_of(field, value) if field in FIELDS else value}")
+    return "; ".join(labels) or f"{fact_label(fields[0])}: not known"

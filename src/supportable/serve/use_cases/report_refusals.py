@@ -1,4 +1,8 @@
-"""Records and announces the refused reports of nodes. Nobody reads the output of a nightly timer."""
+"""Records and announces that the server refused a node's report. Nodes report from a nightly timer, whose output nobody reads.
+
+For example, a cloned machine reports with the original's token. The refusal is then shown with the deployment (the saved cluster),
+and its owner is notified, but not again while the reason stays the same.
+"""
 
 from __future__ import annotations
 
@@ -58,12 +62,14 @@ def record(call: Call, refusal: Refusal) -> None:
         return
     refused, last = Refused(token, node, clock.now(), refusal.message), earlier.get(node)
     if isinstance(refusal, UnconfirmedMove):
+        # The node's newest report is kept, so that it can be accepted once the move is confirmed.
         if last and last.report and refusal.report.collected_at < last.report.collected_at:
             return
         refused = refused._replace(identity=refusal.identity, report=refusal.report)
         keys.renew(database, token)
     refused_reports.put(database, refused)
-    if call.console.settings.notifications and token.tenant == LOCAL and (last is None or last.reason != refused.reason):
+    is_new = last is None or last.reason != refused.reason
+    if call.console.settings.notifications and token.tenant == LOCAL and is_new:
         events.record(database, [_event(call, refused, refusal.hint)])
     database.commit()
     call.console.notifier.wake()

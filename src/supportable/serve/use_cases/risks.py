@@ -1,4 +1,8 @@
-"""Accepting a risk: a team's own decision to live with a problem for some time. Unlike a waiver, it changes no answer."""
+"""Accepts a risk: a team's own decision to live with a problem until some day. Unlike a vendor's waiver, it changes no answer.
+
+An `Acceptance` is for one system, for all systems of an owner, or for all systems. It names its problem by the `risk` of a `Finding`,
+which is the problem's text without the names of nodes. So it also applies when another node gets the same problem.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,7 @@ DECISION = (
 
 
 class Risk(NamedTuple):
-    """An acceptance, with the number of the sender's systems that have its problem, and the name of its one system."""
+    """An acceptance, with how many of the sender's `systems` have its problem. If it is for one system, `name` is that system's."""
 
     acceptance: Acceptance
     systems: int
@@ -46,7 +50,10 @@ class Risk(NamedTuple):
 
 
 class SystemRisks(NamedTuple):
-    """The id of a system, and by the text of each problem: its `risk`, and the acceptance that lasts longest, if it has one."""
+    """The accepted risks of one `system`. Both mappings are by the text of a problem.
+
+    `risk` has the same text without the names of nodes, and `accepted` the acceptance that lasts longest, if there is one.
+    """
 
     system: str
     risk: dict[str, str]
@@ -86,17 +93,23 @@ def accept(call: Call, *, problem: str, system: str, owner: str) -> Risk:
     decision = {field.name: call[field.name] for field in DECISION}
     added = Acceptance(token_hex(8), finding.risk, finding.status, system, owner, call.who.person, at=clock.now(), **decision)
     acceptances.add(call.database, call.who.tenant, added, deployment=one.deployment if one else "")
-    risk = _risk(call, added)
-    call.audit(audit.CHANGE, f"Accepted a risk for {_scope(risk)} until {added.until} ({added.ticket or added.reason}): {added.problem}")
+    risk = _build_risk(call, added)
+    call.audit(
+        audit.CHANGE, f"Accepted a risk for {_describe_scope(risk)} until {added.until} ({added.ticket or added.reason}): {added.problem}"
+    )
     return risk
 
 
 def find_problem(call: Call, text: str, *, system: System | None, owner: str = "") -> Finding | None:
     """Return the problem that a text names, with or without its nodes: of one system, or else of any that the sender may see."""
     text = term(text)
-    for key in ("risk", "problem") if text else ():
+    if not text:
+        return None
+    # The filter `risk` takes a text without the names of nodes, and `problem` one with them.
+    for key in ("risk", "problem"):
         having = systems.selected(call, {key: text, "owner": owner})
-        for candidate in [system] if system else list(selection.systems(call.database, having, limit=1)):
+        candidates = [system] if system else list(selection.systems(call.database, having, limit=1))
+        for candidate in candidates:
             for problem in candidate.summary.problems:
                 if text in (problem.risk, term(problem.words), term(problem.text)):
                     return problem
@@ -106,13 +119,12 @@ def find_problem(call: Call, text: str, *, system: System | None, owner: str = "
 def listed(call: Call) -> list[Risk]:
     """Return the accepted risks that concern the sender's systems, those that end first at the top."""
     visible = call.who.owners
-    risks = (
-        _risk(call, entry)
-        for entry in acceptances.listed(call.database, call.who.tenant)
-        if visible is None or entry.owner in ("", *visible)
-    )
+    entries = acceptances.listed(call.database, call.who.tenant)
+    if visible is None:
+        return [_build_risk(call, entry) for entry in entries]
+    risks = [_build_risk(call, entry) for entry in entries if entry.owner in ("", *visible)]
     # An acceptance for all owners may name a problem that only somebody else has.
-    return [risk for risk in risks if visible is None or risk.acceptance.owner or risk.systems]
+    return [risk for risk in risks if risk.acceptance.owner or risk.systems]
 
 
 def withdraw(call: Call) -> None:
@@ -121,19 +133,22 @@ def withdraw(call: Call) -> None:
     acceptance = acceptances.with_id(call.database, call.who.tenant, call.part("risk"))
     if acceptance is None:
         raise not_found("risk")
-    risk = _risk(call, acceptance)
+    risk = _build_risk(call, acceptance)
     acceptances.remove(call.database, call.who.tenant, acceptance.id)
     if call.console.settings.notifications is not None and not risk.has_ended:
         record_returned(call.database, call.who.tenant, acceptance, withdrawn_by=call.who.person)
-    call.audit(audit.DELETION, f"Withdrew the acceptance of a risk for {_scope(risk)}: {acceptance.problem}")
+    call.audit(audit.DELETION, f"Withdrew the acceptance of a risk for {_describe_scope(risk)}: {acceptance.problem}")
 
 
 def of_answer(call: Call, system: str, answer: Answer) -> SystemRisks:
     """Return which problems of a system's answer are accepted today."""
-    current, accepted = acceptances.of_system(call.database, call.who.tenant, system), {}
+    current = acceptances.of_system(call.database, call.who.tenant, system)
+    accepted = {}
     risks = {finding.text: finding_of(finding).risk for finding in answer.findings}
     for finding in answer.findings:
-        fitting = [entry for entry in current if entry.problem == risks[finding.text] and entry.status in (finding.status, NOT_SUPPORTED)]
+        of_problem = [entry for entry in current if entry.problem == risks[finding.text]]
+        # An acceptance no longer counts once the problem's status has changed, unless it was already "not supported".
+        fitting = [entry for entry in of_problem if entry.status in (finding.status, NOT_SUPPORTED)]
         if fitting:
             accepted[finding.text] = fitting[-1]
     return SystemRisks(system, risks, accepted)
@@ -145,14 +160,14 @@ def _systems_of(call: Call, acceptance: Acceptance) -> Selection:
     return chosen._replace(ids=(acceptance.system,)) if acceptance.system else chosen
 
 
-def _risk(call: Call, acceptance: Acceptance) -> Risk:
+def _build_risk(call: Call, acceptance: Acceptance) -> Risk:
     count = sum(selection.statuses(call.database, _systems_of(call, acceptance)).values())
     query = "SELECT name FROM systems WHERE tenant = ? AND id = ? AND owner = ?"
     named = call.database.row(query, call.who.tenant, acceptance.system, acceptance.owner) if acceptance.system else None
     return Risk(acceptance, count, named[0] if named else "")
 
 
-def _scope(risk: Risk) -> str:
+def _describe_scope(risk: Risk) -> str:
     if risk.acceptance.system:
         return f"the system “{risk.name}”"
     return f"all systems of {risk.acceptance.owner}" if risk.acceptance.owner else "all systems"

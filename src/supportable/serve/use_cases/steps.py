@@ -1,4 +1,8 @@
-"""The history of a deployment: what each step changed, which answers still apply, and the undo and merge operations."""
+"""The history of a saved deployment (one cluster): what each step changed, and how to undo a step or merge a duplicate.
+
+Each upload, answer or correction is a numbered step. Nothing is removed from the history: undoing step 2 of 3 writes a step 4, which
+reverts those changes of step 2 that step 3 left alone.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +29,7 @@ STEP = Input("step", "Step", "number", required=True, help="The number of the re
 OTHER = Input("other", "Deployment", required=True, help="The id of a newly uploaded deployment, which is deleted after the merge.")
 _ANSWERS_SHOWN, _CANDIDATES = 12, 20
 _NOT_UNDONE = (How.IMPORTED, How.OVERDUE, How.JOINED, How.SPLIT, How.LEFT, How.LOST)
-"""These steps follow from the sources of a deployment, and would return at once."""
+"""These steps follow from exports, reports and joins. If one were undone, the sources would bring its changes back at once."""
 
 
 class Step(NamedTuple):
@@ -105,10 +109,15 @@ def matches(call: Call, stored: SavedDeployment) -> list[Match]:
             WHERE d.tenant = ? AND d.ordinal < (SELECT ordinal FROM deployments WHERE tenant = d.tenant AND id = ?)
         ) AS earlier WHERE shared > 0 ORDER BY shared DESC, ordinal LIMIT ?"""  # noqa: S608 - only placeholders are joined
     rows = call.database.rows(query, *(f'%"{name}%' for name in names), call.who.tenant, stored.id, _CANDIDATES)
-    listed = deployments.names(call) if rows else {}
-    others = (deployments.load(call, row["id"]) for row in rows if row["id"] in listed)
-    alike = ((other, likeness(identity, identity_of(other.known.reading.deployment))) for other in others)
-    return [Match(other.id, other.name, similarity.why) for other, similarity in alike if similarity][:3]
+    visible = deployments.names(call) if rows else {}
+    found = []
+    for row in rows:
+        if row["id"] in visible:
+            other = deployments.load(call, row["id"])
+            similarity = likeness(identity, identity_of(other.known.reading.deployment))
+            if similarity:
+                found.append(Match(other.id, other.name, similarity.why))
+    return found[:3]
 
 
 def merge(call: Call) -> SavedDeployment:

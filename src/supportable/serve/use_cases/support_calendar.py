@@ -1,4 +1,7 @@
-"""Writes the end-of-support dates of a selection of systems as an iCalendar file (RFC 5545)."""
+"""Writes the end-of-support dates of a selection of systems as an iCalendar file (RFC 5545).
+
+Each date on which the support of a product ends is one event. It names the first systems that are affected, and links to all of them.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +27,7 @@ def affected_by(chosen: Selection, end: Tally) -> Selection:
 
 def calendar(call: Call) -> bytes:
     """Return one all-day event per end of support, for the request's filter. UIDs stay stable when systems are added or removed."""
-    systems.pending(call)
+    systems.pending(call)  # This waits briefly for checks that have just started.
     chosen, today = systems.selected(call), clock.today()
     events = [_event(call, end, chosen) for end in selection.by_term(call.database, chosen, END)]
     nothing = "No end of support is known"

@@ -34,7 +34,6 @@ class _Line:
 
 def csv_file(call: Call, chosen: Selection, name: str) -> Response:
     """Return the systems as CSV, with the byte order mark that spreadsheets need to detect UTF-8."""
-
     cutoffs = chosen.cutoffs
 
     def lines() -> Iterator[str]:
@@ -47,12 +46,16 @@ def csv_file(call: Call, chosen: Selection, name: str) -> Response:
 
 
 def _cells(system: System, cutoffs: Cutoffs) -> tuple[str, ...]:
+    """Return a system's cells, in the order of `COLUMNS`."""
     summary = system.summary
     row = summary.row(cutoffs.soon, is_overdue=cutoffs.is_overdue(system.seen_by, system.seen_at))
     day, what = summary.endings[0] if summary.endings else ("", "")
+    owner = "" if system.owner == NO_OWNER else system.owner
+    fixes = dict.fromkeys(problem.fix for problem in summary.problems if problem.fix)
+    last_seen = clock.day_of(system.seen_at) if system.seen_at else ""
     return (
         system.name,
-        "" if system.owner == NO_OWNER else system.owner,
+        owner,
         summary.label,
         summary.product,
         summary.system,
@@ -61,13 +64,13 @@ def _cells(system: System, cutoffs: Cutoffs) -> tuple[str, ...]:
         day,
         what,
         "\n".join(problem.words for problem in summary.problems),
-        "\n".join(dict.fromkeys(problem.fix for problem in summary.problems if problem.fix)),
+        "\n".join(fixes),
         "\n".join(summary.conditions),
         next(iter(summary.questions), ""),
         summary.headline,
         system.fleet_name,
         system.day,
-        clock.day_of(system.seen_at) if system.seen_at else "",
+        last_seen,
         row.group.label,
         row.text,
     )
@@ -78,7 +81,7 @@ def spooled(call: Call, pieces: Iterable[str], name: str) -> Response:
     with ExitStack() as stack:
         file = stack.enter_context(tempfile.TemporaryFile(dir=call.console.folder.scratch))
         file.writelines(piece.encode() for piece in pieces)
-        stack.pop_all()
+        stack.pop_all()  # Nothing failed, so the file stays open. `_chunks` closes it.
     empty = download("", name)
     headers = {"content-disposition": empty.headers["content-disposition"], "content-length": str(file.tell())}
     return StreamingResponse(_chunks(file), headers=headers, media_type=empty.media_type)

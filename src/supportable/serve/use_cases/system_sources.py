@@ -1,4 +1,11 @@
-"""The sources of a system as people see them, and their requests to join and split. Only what the sender may see takes part."""
+"""Shows people where a system's facts come from, and carries out their requests to join and split systems.
+
+A system is a saved *deployment*, or a row of an inventory export (a *fleet*). One deployment can have several sources: what a person
+uploaded, the reports that its nodes send, rows of exports, and other deployments that were joined into it. Reports and rows are
+*live*: they change by themselves.
+
+This module checks rights, so only what the sender may see takes part. `sources/joining.py` does the work.
+"""
 
 from __future__ import annotations
 
@@ -7,6 +14,7 @@ from functools import partial
 from itertools import chain, islice
 from typing import NamedTuple
 
+from supportable.facts.fact import Fact, Source
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key
 from supportable.serve.access import audit, visibility
@@ -35,8 +43,11 @@ APART = OTHER._replace(help=f"The `id` of a source, a match or a refused report;
 OFFERS_MAX, DUPLICATES_MAX = 5, 50
 _STEPS_SEARCHED = 30
 _ADDING_NOTHING = (How.IMPORTED, How.OVERDUE, How.REPORTED, How.SPLIT, How.LEFT, How.LOST, "undone")
-"""People add no facts in these steps. One that returns in them keeps the age that it had."""
-_Key = tuple[str, tuple[str, ...]]
+"""People add no facts in these steps. A fact that one of them brings back is credited to the earlier step that added it."""
+_RowKey = tuple[str, tuple[str, ...]]
+"""The field and the items of a row in the table of facts."""
+_Place = tuple[str, str, str]
+"""Where a fact is: (list, key of the item, field). A fact of the whole cluster is ("", "", field), and a list itself (list, "", "")."""
 
 
 class SystemSource(NamedTuple):
@@ -68,10 +79,10 @@ def sources_of_row(call: Call, row: Named | System) -> list[SystemSource]:
     """Return the one source of a row."""
     readings = deployments.readings_of(call)
     part = live_sources.current_row(readings, joined.Joined(row.id, "", row.fleet, row.name, row.owner))
-    return [] if part is None else [_of_row(call, part)]
+    return [] if part is None else [_describe_row(call, part)]
 
 
-def _of_row(call: Call, part: joined.Joined) -> SystemSource:
+def _describe_row(call: Call, part: joined.Joined) -> SystemSource:
     origin = origin_of(row_source(part.export, part.name, fleet=part.fleet))
     fleet = live_sources.fleet_name(deployments.readings_of(call), part.fleet)
     return SystemSource(EXPORT, part.system, fleet, part.seen_at, part.missing, part.name, origin)
@@ -89,31 +100,38 @@ def sources_of(call: Call, stored: SavedDeployment) -> list[SystemSource]:
         sources.append(SystemSource(REPORT, REPORTS, node, heard_at, overdue, origin=Origin(report_folder(node))))
     for part in joined.parts_of(database, tenant, stored.id):
         if part.fleet:
-            sources.append(_of_row(call, part))
+            sources.append(_describe_row(call, part))
         else:
             last = deployments.history(call, part.name)[0]
             sources.append(SystemSource(DEPLOYMENT, part.system, last["name"], last["at"]))
     return sources
 
 
-def sources_of_facts(call: Call, stored: SavedDeployment, groups: Mapping[str, Sequence[FactRow]]) -> dict[_Key, list[SystemSource]]:
+def sources_of_facts(call: Call, stored: SavedDeployment, groups: Mapping[str, Sequence[FactRow]]) -> dict[_RowKey, list[SystemSource]]:
     """Return the sources of each row of facts by its field and items; for what people added, who did so and when."""
     live = {source.origin: source for source in sources_of(call, stored) if source.kind in (EXPORT, REPORT)}
-    facts, added = dict(combining.every_fact(stored.known.reading.deployment)), _added_by(call, stored)
+    facts, added = dict(combining.every_fact(stored.known.reading.deployment)), _find_who_added(call, stored)
     sources_by_row = {}
     for row in chain.from_iterable(groups.values()):
-        listing = stored.known.reading.deployment.listing(row.field)
-        cited = [((row.field, "", ""), source) for source in listing.sources]
-        if not listing.sources:
-            # A partial list cites nothing itself, so it is from where its items' facts are.
-            cited += [(place, source) for place, fact in facts.items() if place[0] == row.field for source in fact.sources]
-        cited += [(place, source) for place in _places(stored, row) if place in facts for source in facts[place].sources]
-        sources = (live.get(origin_of(source)) if is_live(source) else added.get(place) for place, source in cited)
+        citations = _list_citations(stored, row, facts)
+        sources = (live.get(origin_of(source)) if is_live(source) else added.get(place) for place, source in citations)
         sources_by_row[row.field, row.items] = list(dict.fromkeys(filter(None, sources)))
     return sources_by_row
 
 
-def _places(stored: SavedDeployment, row: FactRow) -> list[tuple[str, str, str]]:
+def _list_citations(stored: SavedDeployment, row: FactRow, facts: Mapping[_Place, Fact]) -> list[tuple[_Place, Source]]:
+    """Return what the list or the facts in a row of the table cite, each with its place."""
+    listing = stored.known.reading.deployment.listing(row.field)
+    citations = [((row.field, "", ""), source) for source in listing.sources]
+    places = []
+    if not listing.sources:
+        # A partial list cites nothing itself, so its sources are those of its items' facts.
+        places = [(name, item, field) for name, item, field in facts if name == row.field]
+    places += [place for place in _list_places(stored, row) if place in facts]
+    return citations + [(place, source) for place in places for source in facts[place].sources]
+
+
+def _list_places(stored: SavedDeployment, row: FactRow) -> list[_Place]:
     listing = FIELDS[row.field].listing if row.field in FIELDS else None
     if listing is None:
         return [("", "", row.field)]
@@ -121,23 +139,23 @@ def _places(stored: SavedDeployment, row: FactRow) -> list[tuple[str, str, str]]
     return [(listing, item_key(listing, item), row.field) for item in items]
 
 
-def _added_by(call: Call, stored: SavedDeployment) -> dict[tuple[str, str, str], SystemSource]:
+def _find_who_added(call: Call, stored: SavedDeployment) -> dict[_Place, SystemSource]:
     """Return, for each fact and list, the latest step in which somebody added it."""
 
-    def facts_after(number: int) -> Mapping[tuple[str, str, str], object]:
+    def facts_after(number: int) -> Mapping[_Place, object]:
         deployment = deployments.load(call, stored.id, number=number).known.reading.deployment
         lists = {(name, "", ""): listing.sources for name, listing in deployment.listings.items()}
         return {**dict(combining.every_fact(deployment)), **lists}
 
-    sources: dict[tuple[str, str, str], SystemSource] = {}
-    steps, current = (
-        (step for step in deployments.history(call, stored.id) if step["how"] not in _ADDING_NOTHING),
-        facts_after(stored.number),
-    )
-    for step in islice(steps, _STEPS_SEARCHED):
-        before, after = facts_after(step["number"] - 1) if step["number"] > 1 else {}, facts_after(step["number"])
+    sources: dict[_Place, SystemSource] = {}
+    steps = [step for step in deployments.history(call, stored.id) if step["how"] not in _ADDING_NOTHING]
+    current = facts_after(stored.number)
+    for step in steps[:_STEPS_SEARCHED]:
+        before = facts_after(step["number"] - 1) if step["number"] > 1 else {}
+        after = facts_after(step["number"])
         source = SystemSource(PEOPLE, "", step["person"], step["at"], detail=step["how"])
-        sources = {place: source for place, fact in current.items() if before.get(place) != fact == after.get(place)} | sources
+        added = {place: source for place, fact in current.items() if fact == after.get(place) and fact != before.get(place)}
+        sources = added | sources  # The newest step comes first, and wins.
     return sources
 
 
@@ -152,9 +170,12 @@ def offers_for(call: Call, system: str) -> list[Offer]:
 def kept_apart(call: Call, system: str) -> list[Named]:
     """Return the listed systems that somebody has split from one, or declined to join with it."""
     database, tenant = call.database, call.who.tenant
-    others = (names.with_id(database, tenant, other) for other in sorted(joined.kept_apart_from(database, tenant, system)))
-    visible = (other for other in others if other and visibility.sees_owner(call.who, other.owner))
-    return [other for other in visible if not joined.of_system(database, tenant, other.id)]
+    listed = []
+    for other_id in sorted(joined.kept_apart_from(database, tenant, system)):
+        other = names.with_id(database, tenant, other_id)
+        if other and visibility.sees_owner(call.who, other.owner) and not joined.of_system(database, tenant, other.id):
+            listed.append(other)
+    return listed
 
 
 def duplicates(call: Call) -> Iterator[tuple[Named, Offer]]:
@@ -173,6 +194,7 @@ def join(call: Call) -> SavedDeployment:
         raise Refusal(409, "this system is already part of a deployment of another owner", "ask an administrator")
     if not matching.can_be_joined(one, other):
         raise Refusal(409, f"“{one.name}” and “{other.name}” have different owners", "give both the same owner first")
+    # A row is joined into a deployment, and never the other way round.
     whole, part = (other, one) if other.deployment and not one.deployment else (one, other)
     deployment = whole.deployment or joining.save_row(readings, whole).id
     if whole.owner != part.owner and whole.owner == NO_OWNER:
@@ -186,7 +208,13 @@ def join(call: Call) -> SavedDeployment:
 
 
 def split(call: Call) -> Named:
-    """Take a source out of the requested system, or decline a match; return the requested system."""
+    """Carry out a request to split the requested system, and return that system. The input `other` says what is meant:
+
+    - `REPORTS`: move the reports of all nodes into a new deployment;
+    - `MOVE` and a node's name: confirm that this node has moved to another cluster;
+    - the id of a row or deployment that is joined into it: list that by itself again;
+    - the id of any other system: record that the two are different, so that no join is offered.
+    """
     database, tenant, readings = call.database, call.who.tenant, deployments.readings_of(call)
     database.begin()
     system, part = named(call, call.part("system")), joined.of_system(database, tenant, call["other"])
@@ -195,7 +223,8 @@ def split(call: Call) -> Named:
         call.audit(audit.CHANGE, f"Split the reports of its nodes from “{system.name}”")
     elif call["other"].startswith(MOVE):
         refusals = report_refusals.of_deployment(call, system.deployment)
-        waiting = [refused for refused in refusals if refused.report and MOVE + refused.node == call["other"]]
+        node = call["other"].removeprefix(MOVE)
+        waiting = [refused for refused in refusals if refused.report and refused.node == node]
         if not waiting:
             raise Refusal(409, "no report of this node waits for a move", "it may have been confirmed already; see the system's sources")
         node_reports.confirm_move(call, waiting[0])

@@ -1,4 +1,8 @@
-"""Saved deployments and fleet rows as one list of systems: filters, paging, and the operations on one row."""
+"""One list of all *systems*, which are the saved deployments and the rows of inventory exports (*fleets*).
+
+`FILTER` declares the inputs that narrow the list, such as `owner` or `ends=2027-01`, and `selected` turns them into a `Selection`,
+which `storage/selection.py` looks up. The other functions page through the list, or act on the one system in the request's address.
+"""
 
 from __future__ import annotations
 
@@ -84,16 +88,26 @@ AFTER = Input("after", "The cursor from `next`", maximum=8_000)
 
 def selected(call: Call, filters: Mapping[str, Any] | None = None) -> Selection:
     """Return the selection for a filter, by default the request's. All selections are built here, so access limits always apply."""
-    given: dict[str, Any] = {field.name: (call.given if filters is None else filters).get(field.name) or "" for field in FILTER}
+    if filters is None:
+        filters = call.given
+    given: dict[str, Any] = {field.name: filters.get(field.name) or "" for field in FILTER}
+    # These filters are converted. The others have a field of the same name in `Selection`.
     owner, status, ends = given.pop("owner"), given.pop("status"), given.pop("ends")
     ids, seen = given.pop("ids"), given.pop("seen")
+    owners = narrowed_owners(call.who, owner)
+    statuses = (status,) if status else None
+    id_list = tuple(ids.replace(",", " ").split()) if ids else None
+    days = days_of(ends) if ends else None
+    if seen not in ("", OVERDUE, CURRENT):
+        # "30d" becomes the moment 30 days ago.
+        seen = clock.now(-timedelta(days=int(seen.removesuffix("d"))))
     return Selection(
         call.who.tenant,
-        owners=narrowed_owners(call.who, owner),
-        statuses=(status,) if status else None,
-        ids=tuple(ids.replace(",", " ").split()) if ids else None,
-        days=days_of(ends) if ends else None,
-        seen=seen if seen in ("", OVERDUE, CURRENT) else clock.now(-timedelta(days=int(seen.removesuffix("d")))),
+        owners=owners,
+        statuses=statuses,
+        ids=id_list,
+        days=days,
+        seen=seen,
         cutoffs=cutoffs(call.console.settings),
         **given,
     )
@@ -107,7 +121,12 @@ def selected_deployments(call: Call) -> Selection:
 
 def filter_of(call: Call) -> dict[str, Any]:
     """Return the request's filter as query parameters for links."""
-    return {field.name: "true" if value is True else value for field in FILTER if (value := call.given.get(field.name))}
+    parameters = {}
+    for field in FILTER:
+        value = call.given.get(field.name)
+        if value:
+            parameters[field.name] = "true" if value is True else value
+    return parameters
 
 
 def days_of(ends: str) -> tuple[str, str]:
@@ -122,6 +141,7 @@ def days_of(ends: str) -> tuple[str, str]:
         raise Refusal(
             422, f"`{ends}` is not a date, month or year", "for `ends`, write 2027-01-12, 2027-01, 2027, or 90d for the next 90 days"
         )
+    # A missing month or day is filled in from the end of these patterns.
     return ends + "0000-01-01"[len(ends) :], ends + "0000-12-31"[len(ends) :]
 
 
@@ -135,7 +155,8 @@ def pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
         return [work for work in checks if fleet in ("", work.fleet)]
     # Progress and errors would reveal other owners' fleets and deployments.
     running = [Pending("", "in progress")] if any(not work.problems for work in checks) else []
-    failed = {work.fleet for work in checks if work.fleet and work.problems and fleet in ("", work.fleet)}
+    in_scope = [work for work in checks if fleet in ("", work.fleet)]
+    failed = {work.fleet for work in in_scope if work.fleet and work.problems}
     visible = sorted(failed.intersection(selection.by_fleet(call.database, selected(call, {})))) if failed else []
     return running + [
         Pending(name, "", (ErrorDetail("its latest export could not be used", None, "ask whoever sends it"),)) for name in visible
@@ -151,7 +172,8 @@ def page_of(call: Call, chosen: Selection, limit: int) -> tuple[list[System], st
 
 def from_cursor(text: str, length: int) -> list[str]:
     """Decode a position in a list; an empty string gives an empty list."""
-    if (place := decode_texts(text, length) if text else []) is None:
+    place = decode_texts(text, length) if text else []
+    if place is None:
         raise Refusal(422, "`after` is not a valid cursor", "use `next` from the previous page")
     return place
 

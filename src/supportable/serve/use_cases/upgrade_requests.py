@@ -1,6 +1,7 @@
-"""Keeps the target of a saved text such as "upgrade Acme 8 to 9" for the deployment's plan.
+"""Remembers the target of a text such as "upgrade RHEL 8 to 9" when it is saved as a deployment, for that deployment's plan.
 
-The deployment is today's system. The whole text is stored as one more of its typed phrases, which states today's release.
+The deployment is today's system, with RHEL 8. The target is no fact, so the whole text is stored as one more of the deployment's
+typed phrases (`words`), marked by the source `_REQUEST`. `find_request` reads it again when a plan is made.
 """
 
 from __future__ import annotations
@@ -23,8 +24,8 @@ def read_description(text: str, question: PolicyQuery) -> Deployment:
     if requested is None:
         return deployment_of_words(text)
     deployment = requested.reading.deployment
-    moving = {*requested.target, *map(UPDATES_OF.get, requested.target)}
-    today = {field: value for field, value in deployment.node_views()[0].items() if field in moving}
+    upgraded_fields = {*requested.target, *map(UPDATES_OF.get, requested.target)}
+    today = {field: value for field, value in deployment.node_views()[0].items() if field in upgraded_fields}
     if not today:
         return deployment
     meaning = f"{describe_values(today)} today, with a plan for {describe_values({**today, **requested.target})}"

@@ -1,4 +1,7 @@
-"""The waiver form. It takes the details of the vendor's letter, and fills in the vendor and the wording of the rule."""
+"""The form for a *waiver*: a vendor's written exception to one rule (a `clause`) of its policy.
+
+The user enters the details of the vendor's letter. The vendor and the digest of the rule's wording are filled in from the policy.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +35,9 @@ def with_waiver(call: Call, known: Knowledge) -> Knowledge:
         )
     if call["until"] < call["granted"]:
         raise with_problems(422, [ErrorDetail("the waiver ends before it was granted", Place("/until"), "check both dates")])
-    until = call["until"] + datetime.fromisoformat(f"{call['until']}T23:59").astimezone().isoformat()[-len("+00:00") :]
+    # The last day gets the offset that the server's time zone has on that evening, as in "2027-03-31+02:00".
+    last_evening = datetime.fromisoformat(f"{call['until']}T23:59").astimezone()
+    until = call["until"] + last_evening.isoformat()[-len("+00:00") :]
     waiver = Waiver(
         **{**{field.name: call[field.name] for field in FORM}, "until": until},
         clause=name,
