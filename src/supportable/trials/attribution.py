@@ -1,10 +1,14 @@
-"""Finds the components that cause an issue, using few trials in mixed environments.
+"""Finds the components that cause an issue, using few trials (attempts to reproduce it) in mixed environments.
 
-A configuration is the set of components taken from the subject; the others are as in the reference. "Cause" is meant as in delta debugging
-(Zeller and Hildebrandt 2002): the issue appears with these components as in the subject, and not if any one of them is as in the reference.
-Another set may have the same property.
+The issue appears in one environment, the *subject*, and not in another, the *reference*. Say they differ in cluster software, operating
+system and storage. A *configuration* such as {"cluster"} is a mixed environment: the subject's cluster software, and the rest as in the
+reference. `attribute` takes the trials so far, and returns the causes or the configuration to try next.
 
-The search is stateless. It is replayed over the existing trials, and stops at the first configuration that they leave undecided.
+"Cause" is meant as in delta debugging (Zeller and Hildebrandt 2002): the issue appears with these components as in the subject, and not if
+any one of them is as in the reference. Another set may have the same property.
+
+Nothing is kept between calls. The search is replayed over the existing trials, and stops at the first configuration that they leave
+undecided.
 """
 
 from __future__ import annotations
@@ -107,43 +111,44 @@ def attribute(
     ('cluster',)
     """
     names = tuple(difference.component for difference in differences)
-    outcomes = _by_configuration(names, trials)
-    search = _Search(names, outcomes, goal, impossible)
+    search = _Search(names, _group_outcomes(names, trials), goal, impossible)
     try:
         return search.run()
-    except _Undecided as open_:
-        tried = tuple(search.tried.items())
+    except _Undecided as undecided:
         return SearchStep(
             causes=None,
-            next=open_.configuration,
-            more_at_least=tried[-1][1].more_at_least,
-            why=open_.why,
-            tried=tried,
+            next=undecided.configuration,
+            more_at_least=search.tried[undecided.configuration].more_at_least,
+            why=undecided.why,
+            tried=tuple(search.tried.items()),
             contradiction=None,
             skipped=tuple(search.skipped.items()),
         )
 
 
-def _by_configuration(names: tuple[str, ...], trials: Iterable[tuple[Configuration, str]]) -> dict[Configuration, list[str]]:
-    twice = [name for number, name in enumerate(names) if name in names[:number]]
-    if twice:
-        raise UsageError(f"component `{twice[0]}` is listed twice among the differences", hint="list each component once")
+def _group_outcomes(names: tuple[str, ...], trials: Iterable[tuple[Configuration, str]]) -> dict[Configuration, list[str]]:
+    """Return the outcomes of the trials by configuration. `names` are the components that differ."""
+    for index, name in enumerate(names):
+        if name in names[:index]:
+            raise UsageError(f"component `{name}` is listed twice among the differences", hint="list each component once")
     outcomes: dict[Configuration, list[str]] = {}
     for components, outcome in trials:
         configuration = frozenset(components)
-        stray = sorted(configuration - set(names))
-        if stray:
-            near = nearest(stray[0], names)
-            raise UsageError(
-                f"a trial names component `{stray[0]}`, which is not among the differences",
-                hint=f"did you mean `{near}`?" if near else f"components that differ: {', '.join(f'`{name}`' for name in names) or 'none'}",
-            )
+        if unknown_names := configuration - set(names):
+            raise _unknown_component_error(min(unknown_names), names)
         outcomes.setdefault(configuration, []).append(outcome)
     return outcomes
 
 
+def _unknown_component_error(name: str, names: tuple[str, ...]) -> UsageError:
+    closest = nearest(name, names)
+    valid = ", ".join(f"`{other}`" for other in names) or "none"
+    hint = f"did you mean `{closest}`?" if closest else f"components that differ: {valid}"
+    return UsageError(f"a trial names component `{name}`, which is not among the differences", hint=hint)
+
+
 class _Undecided(Exception):
-    """The trials so far do not decide this configuration."""
+    """The trials so far do not decide this configuration. `why` tells the user what trying it is for."""
 
     def __init__(self, configuration: Configuration, why: str) -> None:
         super().__init__(why)
@@ -152,25 +157,27 @@ class _Undecided(Exception):
 
 
 class _Search:
-    """One replay of the search; `tried` and `skipped` fill up in the order in which it asks."""
+    """One replay of the search.
 
-    def __init__(self, names: tuple[str, ...], made: Mapping[Configuration, Sequence[str]], goal: Goal, impossible: Impossible) -> None:
-        self.names, self.made, self.goal, self.impossible = names, made, goal, impossible
+    Two methods record what they are asked: `test` fills `tried`, and `admit` fills `skipped`. The order of the tests matters, because
+    each new configuration is decided at smaller risks than the one before (see `level`).
+    """
+
+    def __init__(self, names: tuple[str, ...], outcomes: Mapping[Configuration, Sequence[str]], goal: Goal, impossible: Impossible) -> None:
+        self.names, self.outcomes, self.goal, self.impossible = names, outcomes, goal, impossible
         self.tried: dict[Configuration, Decision] = {}
         self.skipped: dict[Configuration, str] = {}
 
     def run(self) -> SearchStep:
-        contradiction = self.contradiction()
-        if contradiction is not None:
-            return self.step(None, contradiction)
-        causes = self.smallest(list(self.names))
-        return self.step(causes, None)
-
-    def step(self, causes: Collection[str] | None, contradiction: str | None) -> SearchStep:
-        shown = None if causes is None else tuple(name for name in self.names if name in causes)
-        why = contradiction or f"the issue appears with {_listed(shown or ())} as in the subject, and each listed component is needed"
+        """Return the final result, or raise `_Undecided`."""
+        causes = None
+        contradiction = self.find_contradiction()
+        if contradiction is None:
+            minimal = self.find_minimal_set()
+            causes = tuple(name for name in self.names if name in minimal)
+        why = contradiction or f"the issue appears with {_listed(causes or ())} as in the subject, and each listed component is needed"
         return SearchStep(
-            causes=shown,
+            causes=causes,
             next=None,
             more_at_least=0,
             why=why,
@@ -179,94 +186,108 @@ class _Search:
             skipped=tuple(self.skipped.items()),
         )
 
-    def contradiction(self) -> str | None:
-        """Return the reason why no cause can be identified, or `None`."""
+    def find_contradiction(self) -> str | None:
+        """Return the reason why no cause can be identified, or `None` if the issue appears in the subject alone."""
         if not self.names:
             return "the two environments do not differ in any component that is known"
         subject, reference = frozenset(self.names), frozenset[str]()
         for configuration, role in ((subject, "subject"), (reference, "reference")):
-            reason = self.reason(configuration)
+            reason = self.why_impossible(configuration)
             if reason is not None:
                 return f"the {role} environment itself is marked as impossible to build: {reason}"
-        if not self.appears(subject, "the issue must be reproduced in the subject environment first"):
+        if not self.test(subject, "the issue must be reproduced in the subject environment first"):
             return "the issue is not reproduced in the subject environment, so no cause can be identified"
-        if self.appears(reference, "the issue must not appear in the reference environment"):
+        if self.test(reference, "the issue must not appear in the reference environment"):
             return "the issue is reproduced in the reference environment too, so no difference between the two causes it"
         return None
 
-    def reason(self, configuration: Configuration) -> str | None:
-        """Return why the configuration cannot be built, `None` if it can."""
-        if callable(self.impossible):
-            return self.impossible(configuration)
-        return "it is listed as impossible" if configuration in self.impossible else None
+    def find_minimal_set(self) -> list[str]:
+        """Return components with which the issue appears, and which are all necessary."""
+        candidates = list(self.names)
+        while True:
+            causes = self.find_causes(candidates)
+            fewer_causes = self.try_removing_each(causes)
+            if fewer_causes is None:
+                return causes
+            candidates = fewer_causes
 
-    def possible(self, configuration: Configuration) -> bool:
-        reason = self.reason(configuration)
-        if reason is not None:
-            self.skipped[configuration] = reason
-        return reason is None
+    def find_causes(self, candidates: list[str]) -> list[str]:
+        """Return enough of the candidates to make the issue appear, found one at a time from the right."""
+        causes: list[str] = []
+        while candidates:
+            causes_alone = frozenset(causes)
+            why = f"is {_listed(causes)} from the subject enough to cause the issue?"
+            if self.admit(causes_alone) and self.test(causes_alone, why):
+                break
+            low, high = self.bisect(candidates, causes)
+            causes = candidates[low:high] + causes
+            candidates = candidates[:low]
+        return causes
 
-    def appears(self, configuration: Configuration, why: str) -> bool:
+    def bisect(self, candidates: list[str], causes: list[str]) -> tuple[int, int]:
+        """Return the slice of the candidates that is the next cause: one component, or several if no cut between them can be built.
+
+        Together with `causes`, the issue appears with `candidates[:high]`. With `candidates[:low]` it does not, or that cannot be built.
+        """
+        low, high = 0, len(candidates)
+        while True:
+            cuts = [cut for cut in range(low + 1, high) if self.admit(frozenset(candidates[:cut] + causes))]
+            if not cuts:
+                return low, high
+            # The cut nearest to the middle, and of two such cuts the lower.
+            _, best_cut = min((abs(2 * cut - low - high), cut) for cut in cuts)
+            why = f"one of {_listed(candidates[low:high])} is needed for the issue; this trial narrows it down"
+            if self.test(frozenset(candidates[:best_cut] + causes), why):
+                high = best_cut
+            else:
+                low = best_cut
+
+    def try_removing_each(self, causes: list[str]) -> list[str] | None:
+        """Return the first smaller subset of `causes` with which the issue still appears, or `None`."""
+        for name in causes:
+            for group in self.removable_groups(name, causes):
+                rest = [other for other in causes if other not in group]
+                why = f"is {_listed(sorted(group))} from the subject needed in addition to {_listed(rest)}?"
+                if rest and self.test(frozenset(rest), why):
+                    return rest
+        return None
+
+    def removable_groups(self, name: str, causes: list[str]) -> list[set[str]]:
+        """Return the smallest groups with `name` whose removal leaves a configuration that can be built. Usually that is `name` alone."""
+        others = [other for other in causes if other != name]
+        if self.admit(frozenset(others)):
+            return [{name}]
+        for size in range(1, min(len(others), TOGETHER_MAX)):
+            groups = []
+            for companions in combinations(others, size):
+                if self.why_impossible(frozenset(others) - set(companions)) is None:
+                    groups.append({name, *companions})
+            if groups:
+                return groups
+        return []
+
+    def test(self, configuration: Configuration, why: str) -> bool:
         """Return whether the issue is reproduced. Raise `_Undecided`, ending the replay, if more trials are needed."""
         if configuration not in self.tried:
-            self.tried[configuration] = decide(self.made.get(configuration, ()), level(self.goal, len(self.tried) + 1))
+            goal = level(self.goal, len(self.tried) + 1)
+            self.tried[configuration] = decide(self.outcomes.get(configuration, ()), goal)
         outcome = self.tried[configuration].outcome
         if outcome == UNDECIDED:
             raise _Undecided(configuration, why)
         return outcome == REPRODUCED
 
-    def smallest(self, enough: list[str]) -> Collection[str]:
-        """Reduce `enough`, with which the issue appears, to components that are all necessary."""
-        while True:
-            needed = self.needed(enough)
-            fewer = self.fewer(needed)
-            if fewer is None:
-                return needed
-            enough = fewer
+    def admit(self, configuration: Configuration) -> bool:
+        """Return whether the configuration can be built, and record it as skipped if not."""
+        reason = self.why_impossible(configuration)
+        if reason is not None:
+            self.skipped[configuration] = reason
+        return reason is None
 
-    def needed(self, enough: list[str]) -> list[str]:
-        """Return a sufficient set of components, found one at a time from the right."""
-        necessary: list[str] = []
-        rest = enough
-        while True:
-            alone = frozenset(necessary)
-            if not rest or (
-                self.possible(alone) and self.appears(alone, f"is {_listed(necessary)} from the subject enough to cause the issue?")
-            ):
-                return necessary
-            # Without any of `rest` the issue does not appear (or that cannot be built), with all of it it does.
-            low, high = 0, len(rest)
-            while between := [cut for cut in range(low + 1, high) if self.possible(frozenset(rest[:cut] + necessary))]:
-                cut = min(between, key=lambda middle: (abs(2 * middle - low - high), middle))
-                why = f"one of {_listed(rest[low:high])} is needed for the issue; this trial narrows it down"
-                if self.appears(frozenset(rest[:cut] + necessary), why):
-                    high = cut
-                else:
-                    low = cut
-            necessary = rest[low:high] + necessary
-            rest = rest[:low]
-
-    def fewer(self, needed: list[str]) -> list[str] | None:
-        """Return a smaller subset of `needed` with which the issue still appears, or `None`."""
-        for name in needed:
-            for gone in self.removals(name, needed):
-                left = [other for other in needed if other not in gone]
-                if left and self.appears(
-                    frozenset(left), f"is {_listed(sorted(gone))} from the subject needed in addition to {_listed(left)}?"
-                ):
-                    return left
-        return None
-
-    def removals(self, name: str, needed: list[str]) -> list[set[str]]:
-        """Return the smallest removable sets that contain `name`: just `name` if that can be built, or else with others."""
-        others = [other for other in needed if other != name]
-        if self.possible(frozenset(others)):
-            return [{name}]
-        for size in range(1, min(len(others), TOGETHER_MAX)):
-            more = [set(group) for group in combinations(others, size) if self.reason(frozenset(others) - set(group)) is None]
-            if more:
-                return [{name, *group} for group in more]
-        return []
+    def why_impossible(self, configuration: Configuration) -> str | None:
+        """Return why the configuration cannot be built, `None` if it can."""
+        if callable(self.impossible):
+            return self.impossible(configuration)
+        return "it is listed as impossible" if configuration in self.impossible else None
 
 
 def _listed(names: Collection[str]) -> str:

@@ -1,7 +1,7 @@
-"""Runs one command of a trial, locally or over SSH, with a time limit and redacted output.
+"""Runs one shell command of a trial (an attempt to reproduce an issue), locally or over SSH, with a time limit and redacted output.
 
 A command never outlives the runner (`files/processes.py`). Background processes of a command that exits normally, such as a service or a
-cluster, are left running until `tear_down` stops them.
+cluster, are left running until the trial's `tear_down` command stops them.
 """
 
 from __future__ import annotations
@@ -45,26 +45,32 @@ class CommandResult(NamedTuple):
         """How the command ended, as a phrase that follows the name of the step."""
         if self.exit_code is None:
             return self.why
+        # A shell reports a command that was killed by signal N as exit code 128 + N.
         by_signal = f" (signal {self.exit_code - 128})" if 128 < self.exit_code <= 192 else ""
         return f"ended with exit code {self.exit_code}{by_signal}"
 
 
 def run_command(line: str, where: CommandTarget, limit_s: float, is_cancelled: Callable[[], bool]) -> CommandResult:
     """Run a command until it exits, times out or `is_cancelled`. In the last two cases, kill its process group."""
-    environment = {**os.environ, **dict(where.variables)} if not where.host else dict(os.environ)
-    outputs = _Output(), _Output()
-    ran = run_process(_arguments(line, where), where.folder, environment, outputs, limit_s, is_cancelled)
-    secrets = [value for name, value in where.variables if names_secret(name)]
-    why = ran.why
-    if where.host and ran.exit_code == 255:
+    # For a remote command, `_arguments` puts the variables into the command line.
+    environment = dict(os.environ) if where.host else {**os.environ, **dict(where.variables)}
+    stdout, stderr = _Output(), _Output()
+    process = run_process(_arguments(line, where), where.folder, environment, (stdout, stderr), limit_s, is_cancelled)
+    secrets = _secret_values(where)
+    why = process.why
+    if where.host and process.exit_code == 255:
         why = f"could not be reached: `ssh {where.host}` ended with exit code 255"
     return CommandResult(
-        exit_code=None if why else ran.exit_code,
+        exit_code=None if why else process.exit_code,
         why=why,
-        stdout=outputs[0].text(secrets),
-        stderr=outputs[1].text(secrets),
-        seconds=ran.seconds,
+        stdout=stdout.text(secrets),
+        stderr=stderr.text(secrets),
+        seconds=process.seconds,
     )
+
+
+def _secret_values(where: CommandTarget) -> list[str]:
+    return [value for name, value in where.variables if names_secret(name)]
 
 
 def _arguments(line: str, where: CommandTarget) -> list[str]:
@@ -94,20 +100,20 @@ class _Output:
     def text(self, secrets: list[str]) -> str:
         """Return the saved output, redacted and with a line stating how much was omitted."""
         if len(self.head) + len(self.tail) == self.length and self.length <= OUTPUT_MAX:
-            return _without(bytes(self.head + self.tail), secrets)
-        # Truncation may separate a secret from its label, so drop the text on both sides of the cut.
-        head = _without(bytes(self.head), secrets)
+            return _redact(bytes(self.head + self.tail), secrets)
+        # Truncation may separate a secret from its label. So the head loses its last word, and the tail its margin and first line.
+        head = _redact(bytes(self.head), secrets)
         if head and not head[-1].isspace():
             head = head.removesuffix(head.split()[-1])
         head = head.rstrip()
-        tail = _without(bytes(self.tail[-(OUTPUT_MAX // 2 + _MARGIN) :]), secrets)
+        tail = _redact(bytes(self.tail[-(OUTPUT_MAX // 2 + _MARGIN) :]), secrets)
         tail = tail[max(len(tail) - OUTPUT_MAX // 2, _MARGIN // 4) :]
         tail = tail.partition("\n")[2] if "\n" in tail else tail.partition(" ")[2]
         kept_bytes = len(head.encode()) + len(tail.encode())
         return f"{head}\n[about {self.length - kept_bytes} of {self.length} bytes omitted]\n{tail}"
 
 
-def _without(data: bytes, secrets: list[str]) -> str:
+def _redact(data: bytes, secrets: list[str]) -> str:
     text = data.decode("utf-8", "replace")
     for secret in sorted(secrets, key=len, reverse=True):
         # Shorter values would match everywhere.
@@ -118,5 +124,5 @@ def _without(data: bytes, secrets: list[str]) -> str:
 
 def shown_command(line: str, where: CommandTarget) -> str:
     """Return the command line for the record: redacted, and prefixed with its host."""
-    shown = _without(line.encode(), [value for name, value in where.variables if names_secret(name)])
+    shown = _redact(line.encode(), _secret_values(where))
     return f"ssh {where.host}: {shown}" if where.host else shown

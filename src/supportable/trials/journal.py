@@ -1,4 +1,11 @@
-"""The output folder of a lab run: a JSON Lines journal, and the command outputs with their SHA-256.
+"""The output folder of a lab run, which is a series of trials (attempts to reproduce an issue): a journal, and the commands' outputs.
+
+The journal has one JSON object a line, such as `{"kind": "up", "environment": "subject"}`. These are the kinds:
+
+    lab            the first line: the lab file's name and SHA-256, and the seed of the trials' order
+    began          a trial has started; `trial` (with its outcome) or `interrupted` follows
+    up, down       an environment is being started, or was stopped
+    step           output or a note that belongs to no trial
 
 Each line is flushed to disk before the next step, so a run can resume after a crash at any point. An incomplete last line is dropped. Any
 other unreadable line is an error and is never skipped.
@@ -99,65 +106,70 @@ def open_journal(lab: Lab, folder: Path, started: str) -> Iterator[Journal]:
         try:
             fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:
-            raise TrialsError(
-                "another run is writing to this folder", Place(str(path)), "wait for it to finish, or specify another folder"
-            ) from None
+            hint = "wait for it to finish, or specify another folder"
+            raise TrialsError("another run is writing to this folder", Place(str(path)), hint) from None
         with _explain_errors(path):
-            stream.seek(0)
-            data = stream.read()
-            whole = data[: data.rfind(b"\n") + 1]
-            if len(whole) < len(data):
-                stream.truncate(len(whole))
-                os.fsync(stream.fileno())
-        if whole:
-            yield Journal(folder, stream, _matching(_parse_journal(whole, path), lab, path))
+            complete_lines = _truncate_to_complete_lines(stream)
+        if complete_lines:
+            contents = _parse_journal(complete_lines, path)
+            _check_same_lab(contents, lab, path)
+            yield Journal(folder, stream, contents)
             return
         if lab.seed is None:
             raise TrialsError("a new run needs a seed", Place(lab.file), "add `seed: 1` to the lab file")
-        journal = Journal(
-            folder,
-            stream,
-            JournalContents(lab=lab.name, sha256=lab.sha256, seed=lab.seed, started=started, trials=(), open_trials=(), up=(), lines=0),
-        )
+        empty = JournalContents(lab=lab.name, sha256=lab.sha256, seed=lab.seed, started=started, trials=(), open_trials=(), up=(), lines=0)
+        journal = Journal(folder, stream, empty)
         journal.write("lab", format=FORMAT, lab=lab.name, sha256=lab.sha256, seed=lab.seed, started=started)
         _sync_folder(folder)
         yield journal
 
 
-def _matching(contents: JournalContents, lab: Lab, path: Path) -> JournalContents:
+def _truncate_to_complete_lines(stream: IO[bytes]) -> bytes:
+    """Remove a last line that a crash cut short, and return what remains."""
+    stream.seek(0)
+    data = stream.read()
+    complete_lines = data[: data.rfind(b"\n") + 1]
+    if len(complete_lines) < len(data):
+        stream.truncate(len(complete_lines))
+        os.fsync(stream.fileno())
+    return complete_lines
+
+
+def _check_same_lab(contents: JournalContents, lab: Lab, path: Path) -> None:
     if contents.sha256 != lab.sha256:
         message = f"`{lab.file}` is not the lab file that these trials were started with on {contents.started}"
         raise TrialsError(message, Place(str(path), 1), "restore that lab file to resume, or start again in another folder")
-    named = {name for _, name in contents.open_trials} | set(contents.up) | {trial.environment for _, trial in contents.trials}
-    for stray in sorted(named - {environment.name for environment in lab.environments}):
-        raise TrialsError(f"the lab file has no environment `{stray}`", Place(str(path)), "restore the journal, or start again")
-    return contents
+    names = {name for _, name in contents.open_trials} | set(contents.up) | {trial.environment for _, trial in contents.trials}
+    unknown_names = names - {environment.name for environment in lab.environments}
+    if unknown_names:
+        hint = "restore the journal, or start again"
+        raise TrialsError(f"the lab file has no environment `{min(unknown_names)}`", Place(str(path)), hint)
 
 
 def _parse_journal(data: bytes, path: Path) -> JournalContents:
     """Parse the complete lines of a journal."""
     head: Mapping[str, object] | None = None
     trials: dict[int, Trial] = {}
-    opened: dict[int, str] = {}
+    open_trials: dict[int, str] = {}
     up: dict[str, None] = {}
     lines = data.splitlines()
     for number, line in enumerate(lines, 1):
         try:
             body = json.loads(line)
             if head is None:
-                head = _head(body)
+                head = _check_first_line(body)
                 continue
-            match _known(body):
+            match _kind_of(body):
                 case "began":
-                    opened[int(body["number"])] = str(body["environment"])
+                    open_trials[int(body["number"])] = str(body["environment"])
                 case "interrupted":
-                    opened.pop(int(body["number"]), None)
+                    open_trials.pop(int(body["number"]), None)
                 case "trial":
                     trial_number = int(body["number"])
                     if trial_number in trials:
                         raise ValueError(f"trial {trial_number} is listed twice")
                     trials[trial_number] = Trial.from_body(body)
-                    opened.pop(trial_number, None)
+                    open_trials.pop(trial_number, None)
                 case "up":
                     up[str(body["environment"])] = None
                 case "down":
@@ -174,13 +186,13 @@ def _parse_journal(data: bytes, path: Path) -> JournalContents:
         seed=int(str(head["seed"])),
         started=str(head["started"]),
         trials=tuple(trials.items()),
-        open_trials=tuple(opened.items()),
+        open_trials=tuple(open_trials.items()),
         up=tuple(up),
         lines=len(lines),
     )
 
 
-def _head(body: object) -> Mapping[str, object]:
+def _check_first_line(body: object) -> Mapping[str, object]:
     if not isinstance(body, dict) or body.get("kind") != "lab":
         raise ValueError("it does not begin with a line about the lab")
     if body.get("format") != FORMAT:
@@ -191,7 +203,7 @@ def _head(body: object) -> Mapping[str, object]:
     return body
 
 
-def _known(body: object) -> str:
+def _kind_of(body: object) -> str:
     kind = body.get("kind") if isinstance(body, dict) else None
     if kind not in _KINDS:
         raise ValueError(f"unknown kind of entry `{kind}`")

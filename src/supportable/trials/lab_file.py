@@ -1,6 +1,11 @@
-"""Parses a lab file (YAML or JSON): environments, the commands for a trial in each, and the goal.
+"""Parses a lab file (YAML or JSON), which says how to reproduce an issue automatically. `examples/lab-counter/lab.yaml` is one.
 
-All problems are reported together in one `LabError`. Nothing is executed, and deployment files are located but not parsed.
+It lists *environments*: the `subject`, which has the issue, and usually a `reference` to compare with. Each has a `deployment` (the file or
+folder that describes the system) and the shell commands of a *trial*, which is one attempt: `trigger` provokes the issue, and `probe` tells
+whether it appeared. The `goal` says how rare an issue the trials must detect, and at which risks.
+
+The helpers add what is wrong to `problems` and return a stand-in, so that one `LabError` reports everything. Nothing is executed, and
+deployment files are located but not parsed.
 """
 
 from __future__ import annotations
@@ -21,6 +26,7 @@ LIMITS_S = {"set_up_once": 300.0, "set_up": 120.0, "trigger": 60.0, "probe": 60.
 """The steps of a trial in order, with their default time limits."""
 
 TRIALS_AT_MOST = 50
+_REQUIRED_STEPS = ("trigger", "probe")
 _WEEK_S = 604_800
 _TOP = ("lab", "seed", "goal", "trials_at_most", "time_limits_s", "environments")
 _GOAL = ("rate", "alpha", "beta", "background")
@@ -76,31 +82,32 @@ def read_lab(path: Path) -> Lab:
     problems.extend(syntax_problems)
     lab = None
     if isinstance(tree, Table):
-        lab = _lab(tree, path, hashlib.sha256(data).hexdigest(), problems)
-    elif tree is not None or not problems:
-        problems.add("a lab file must be a mapping", tree.place if tree else Place(str(path)), "start with `lab: NAME`")
+        lab = _read_top_level(tree, path, hashlib.sha256(data).hexdigest(), problems)
+    elif tree is not None or not problems:  # A list, a single value or an empty file. A syntax error is reported already.
+        place = tree.place if tree else Place(str(path))
+        problems.add("a lab file must be a mapping", place, "start with `lab: NAME`")
     if problems or lab is None:
         raise LabError(problems)
     return lab
 
 
-def _lab(tree: Table, path: Path, sha256: str, problems: Problems) -> Lab:
+def _read_top_level(tree: Table, path: Path, sha256: str, problems: Problems) -> Lab:
     known_keys(tree, _TOP, problems)
     folder = path.resolve().parent
     return Lab(
-        name=_text(tree, "lab", problems),
+        name=_read_text(tree, "lab", problems),
         file=str(path),
         folder=folder,
         sha256=sha256,
-        goal=_goal(tree, problems),
-        environments=_environments(tree, folder, problems),
-        seed=_integer(tree, "seed", None, 0, problems),
-        trials_at_most=_integer(tree, "trials_at_most", TRIALS_AT_MOST, 1, problems) or TRIALS_AT_MOST,
-        limits_s=tuple(_limits(tree, problems).items()),
+        goal=_read_goal(tree, problems),
+        environments=_read_environments(tree, folder, problems),
+        seed=_read_optional_integer(tree, "seed", problems, least=0),
+        trials_at_most=_read_optional_integer(tree, "trials_at_most", problems, least=1) or TRIALS_AT_MOST,
+        limits_s=tuple(_read_limits(tree, problems).items()),
     )
 
 
-def _goal(tree: Table, problems: Problems) -> Goal:
+def _read_goal(tree: Table, problems: Problems) -> Goal:
     node = tree.get("goal")
     if not isinstance(node, Table):
         problems.add("`goal` is missing or not a mapping", (node or tree).place, "write `goal: {rate: 0.5, alpha: 0.05, beta: 0.05}`")
@@ -111,20 +118,27 @@ def _goal(tree: Table, problems: Problems) -> Goal:
         if key == "background" and node.get(key) is None:
             values[key] = 0.0
             continue
-        number = _number(node, key, problems)
-        if number is not None and not (0 <= number < 1 if key == "background" else 0 < number < 1 or (key == "rate" and number == 1)):
+        number = _read_number(node, key, problems)
+        if number is not None and not _is_allowed_in_goal(key, number):
             problems.add(f"`{key}` of the goal must be a probability", place_of(node, key), "write a number between 0 and 1, such as 0.05")
             number = None
         values[key] = number
     rate, background = values["rate"], values["background"]
     if rate is not None and background is not None and background >= rate:
-        problems.add(
-            "`background` is not below `rate`", place_of(node, "background"), "it is the rate at which the issue appears by chance"
-        )
+        hint = "it is the rate at which the issue appears by chance"
+        problems.add("`background` is not below `rate`", place_of(node, "background"), hint)
     return Goal(*(values[key] or 0.0 for key in _GOAL))
 
 
-def _limits(tree: Table, problems: Problems) -> dict[str, float]:
+def _is_allowed_in_goal(key: str, number: float) -> bool:
+    if key == "background":
+        return 0 <= number < 1
+    if key == "rate":
+        return 0 < number <= 1
+    return 0 < number < 1
+
+
+def _read_limits(tree: Table, problems: Problems) -> dict[str, float]:
     node = tree.get("time_limits_s")
     limits = dict(LIMITS_S)
     if node is None:
@@ -135,73 +149,73 @@ def _limits(tree: Table, problems: Problems) -> dict[str, float]:
     known_keys(node, tuple(LIMITS_S), problems)
     for step in LIMITS_S:
         if node.get(step) is not None:
-            number = _number(node, step, problems)
+            number = _read_number(node, step, problems)
             if number is not None and not 0 < number <= _WEEK_S:
                 problems.add(f"the time limit of `{step}` is out of range", place_of(node, step), f"write seconds, up to {_WEEK_S}")
             limits[step] = number or limits[step]
     return limits
 
 
-def _environments(tree: Table, folder: Path, problems: Problems) -> tuple[Environment, ...]:
+def _read_environments(tree: Table, folder: Path, problems: Problems) -> tuple[Environment, ...]:
     node = tree.get("environments")
     if not isinstance(node, Table) or not node.pairs:
-        problems.add(
-            "`environments` is missing or empty", (node or tree).place, "write `environments:` and below it `subject: {role: subject, ...}`"
-        )
+        hint = "write `environments:` and below it `subject: {role: subject, ...}`"
+        problems.add("`environments` is missing or empty", place_of(tree, "environments"), hint)
         return ()
     environments = []
     for name, entry in node.pairs:
         if not _NAME.fullmatch(name.text):
-            problems.add(
-                f"`{name.text}` is not a valid environment name", name.place, "use letters, digits, `-`, `_` and `.`, at most 64 characters"
-            )
+            hint = "use letters, digits, `-`, `_` and `.`, at most 64 characters"
+            problems.add(f"`{name.text}` is not a valid environment name", name.place, hint)
         if isinstance(entry, Table):
-            environments.append(_environment(name, entry, folder, problems))
+            environments.append(_read_environment(name, entry, folder, problems))
         else:
-            problems.add(
-                f"the environment `{name.text}` must be a mapping", entry.place, "write `role:`, `deployment:`, `trigger:` and `probe:`"
-            )
+            hint = "write `role:`, `deployment:`, `trigger:` and `probe:`"
+            problems.add(f"the environment `{name.text}` must be a mapping", entry.place, hint)
     roles = [environment.role for environment in environments]
-    if len(environments) == len(node.pairs) and all(roles):
-        if roles.count("subject") != 1:
-            problems.add(
-                f"{roles.count('subject')} environments have the role `subject`",
-                node.place,
-                "give that role only to the environment that has the issue",
-            )
-        if roles.count("reference") > 1:
-            problems.add(f"{roles.count('reference')} environments have the role `reference`", node.place, "give the others `role: other`")
+    has_every_role = len(environments) == len(node.pairs) and all(roles)
+    if has_every_role:
+        _check_roles(roles, node.place, problems)
     return tuple(environments)
 
 
-def _environment(name: Scalar, entry: Table, folder: Path, problems: Problems) -> Environment:
+def _check_roles(roles: list[str], place: Place, problems: Problems) -> None:
+    subjects, references = roles.count("subject"), roles.count("reference")
+    if subjects != 1:
+        hint = "give that role only to the environment that has the issue"
+        problems.add(f"{subjects} environments have the role `subject`", place, hint)
+    if references > 1:
+        problems.add(f"{references} environments have the role `reference`", place, "give the others `role: other`")
+
+
+def _read_environment(name: Scalar, entry: Table, folder: Path, problems: Problems) -> Environment:
     known_keys(entry, _ENVIRONMENT, problems)
-    role = _text(entry, "role", problems)
+    role = _read_text(entry, "role", problems)
     if role and role not in ROLES:
         problems.add(f"`{role}` is not a role", place_of(entry, "role"), near(role, ROLES, f"one of {', '.join(ROLES)}"))
         role = ""
-    host = _text(entry, "host", problems, optional=True)
+    host = _read_text(entry, "host", problems, optional=True)
     if host.startswith("-") or re.search(r"\s", host):
         problems.add(f"`{host}` is not a host", place_of(entry, "host"), "write `user@host` or a host alias from your SSH configuration")
-    commands = tuple((step, _text(entry, step, problems, optional=step not in ("trigger", "probe"))) for step in LIMITS_S)
-    variables = _pairs(entry, "variables", problems)
+    commands = tuple((step, _read_text(entry, step, problems, optional=step not in _REQUIRED_STEPS)) for step in LIMITS_S)
+    variables = _read_pairs(entry, "variables", problems)
     for key, _ in variables:
         if not _VARIABLE.fullmatch(key):
             problems.add(f"`{key}` is not a valid variable name", place_of(entry, "variables"), "use letters, digits and `_`")
     return Environment(
         name=name.text,
         role=role,
-        deployment=_deployment(entry, folder, problems),
+        deployment=_read_deployment(entry, folder, problems),
         commands=commands,
         host=host,
-        folder=_text(entry, "folder", problems, optional=True),
-        components=_pairs(entry, "components", problems),
+        folder=_read_text(entry, "folder", problems, optional=True),
+        components=_read_pairs(entry, "components", problems),
         variables=variables,
     )
 
 
-def _deployment(entry: Table, folder: Path, problems: Problems) -> Path:
-    written = _text(entry, "deployment", problems)
+def _read_deployment(entry: Table, folder: Path, problems: Problems) -> Path:
+    written = _read_text(entry, "deployment", problems)
     path = folder / written
     if not written:
         return path
@@ -217,7 +231,7 @@ def _deployment(entry: Table, folder: Path, problems: Problems) -> Path:
     return path
 
 
-def _pairs(table: Table, key: str, problems: Problems) -> tuple[tuple[str, str], ...]:
+def _read_pairs(table: Table, key: str, problems: Problems) -> tuple[tuple[str, str], ...]:
     node = table.get(key)
     if node is None:
         return ()
@@ -227,36 +241,39 @@ def _pairs(table: Table, key: str, problems: Problems) -> tuple[tuple[str, str],
     return tuple((name.text, _safe_text(value, key, problems)) for name, value in node.pairs if isinstance(value, Scalar))
 
 
-def _text(table: Table, key: str, problems: Problems, optional: bool = False) -> str:
+def _read_text(table: Table, key: str, problems: Problems, optional: bool = False) -> str:
     if optional and table.get(key) is None:
         return ""
-    node = required_scalar(table, key, problems, f"write `{key}: ...`, or omit it" if optional else None)
+    hint = f"write `{key}: ...`, or omit it" if optional else None
+    node = required_scalar(table, key, problems, hint)
     return _safe_text(node, key, problems).strip() if node is not None else ""
 
 
 def _safe_text(node: Scalar, key: str, problems: Problems) -> str:
     """Return the text if it can be passed to a command, or report a problem."""
-    if "\0" in node.text or any("\ud800" <= character <= "\udfff" for character in node.text):
-        problems.add(
-            f"`{key}` contains a character that cannot be passed to a command", node.place, "remove the null byte or invalid character"
-        )
+    has_surrogate = any("\ud800" <= character <= "\udfff" for character in node.text)
+    if "\0" in node.text or has_surrogate:
+        hint = "remove the null byte or invalid character"
+        problems.add(f"`{key}` contains a character that cannot be passed to a command", node.place, hint)
         return ""
     return node.text
 
 
-def _number(table: Table, key: str, problems: Problems) -> float | None:
-    text = _text(table, key, problems)
+def _read_number(table: Table, key: str, problems: Problems) -> float | None:
+    text = _read_text(table, key, problems)
     if text and not re.fullmatch(r"\d{1,9}(\.\d{1,9})?", text, re.ASCII):
         problems.add(f"`{text}` is not a number", place_of(table, key), f"write `{key}` as 0.5 or 30")
         return None
     return float(text) if text else None
 
 
-def _integer(table: Table, key: str, otherwise: int | None, least: int, problems: Problems) -> int | None:
+def _read_optional_integer(table: Table, key: str, problems: Problems, *, least: int) -> int | None:
     if table.get(key) is None:
-        return otherwise
-    text = _text(table, key, problems)
-    if text and (not re.fullmatch(r"\d{1,18}", text, re.ASCII) or int(text) < least):
+        return None
+    text = _read_text(table, key, problems)
+    if not text:
+        return None
+    if not re.fullmatch(r"\d{1,18}", text, re.ASCII) or int(text) < least:
         problems.add(f"`{text}` is not an integer of at least {least}", place_of(table, key), f"write `{key}: 20`")
-        return otherwise
-    return int(text) if text else otherwise
+        return None
+    return int(text)

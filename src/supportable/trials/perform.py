@@ -1,7 +1,16 @@
-"""Runs the trials of a lab in random order, saving each as it finishes so that the run can be resumed.
+"""Runs the trials of a lab file in random order, saving each as it finishes so that the run can be resumed.
 
-The order depends only on the seed. An interrupted trial has no outcome: it is repeated and counts once, and the journal records the earlier
-start.
+A trial is one attempt to reproduce an issue in one environment. These are its steps, each a shell command from the lab file:
+
+    set_up_once      before the environment's first trial; the environment is then "up"
+    set_up
+    trigger          provokes the issue
+    probe            exits with 1 if the issue appeared and with 0 if not; anything else gives no outcome
+    tear_down        also after a failure or an interruption
+    tear_down_once   after the environment's last trial
+
+The order of the trials depends only on the seed. An interrupted trial has no outcome: it is repeated and counts once, and the journal (the
+run's log on disk) records the earlier start.
 """
 
 from __future__ import annotations
@@ -24,7 +33,10 @@ FAILURES_AT_MOST = 3
 """The number of consecutive set-up or tear-down failures after which an environment is skipped."""
 
 IsDecided = Callable[[str, tuple[str, ...]], bool]
+"""Takes the name of an environment and the outcomes of its trials so far, and says whether it needs no more."""
+
 _BY = "supportable reproduce run"
+_OUTCOMES_BY_EXIT_CODE: dict[int | None, str] = {0: NOT_APPEARED, 1: APPEARED}
 
 
 class Progress(NamedTuple):
@@ -71,16 +83,25 @@ def perform(
         return tuple(performer.finished.values())
 
 
+class _StepResult(NamedTuple):
+    step: str
+    redacted_command: str
+    result: CommandResult
+
+
 class _Steps(NamedTuple):
-    """The steps run so far for one trial or clean-up, each with its redacted command and its result."""
+    """The steps of one trial or clean-up. `number` is the trial's, or else 0; `_run_step` appends to `results`."""
 
     environment: Environment
     number: int
-    ran: list[tuple[str, str, CommandResult]]
+    results: list[_StepResult]
 
 
 class _Performer:
-    """Runs and saves trials, and tracks which environments are running or skipped."""
+    """Runs and saves trials, and tracks the state of the environments.
+
+    The methods that run steps return the failure as a sentence, or "" on success.
+    """
 
     def __init__(self, lab: Lab, journal: Journal, interrupts: Interrupts, on_progress: Callable[[Progress], None]) -> None:
         self.lab = lab
@@ -89,15 +110,15 @@ class _Performer:
         self.on_progress = on_progress
         self.environments = {environment.name: environment for environment in lab.environments}
         self.finished = dict(journal.contents.trials)
-        self.up = dict.fromkeys(journal.contents.up)
-        self.failures: dict[str, int] = {}
-        self.left_alone: set[str] = set()
+        self.up = dict.fromkeys(journal.contents.up)  # An ordered set of the environments that need `tear_down_once`.
+        self.failures_in_a_row: dict[str, int] = {}
+        self.skipped: set[str] = set()
 
     def clean_up(self) -> None:
         """Tear down the environments that a killed run left behind."""
         for number, name in self.journal.contents.open_trials:
             steps = _Steps(self.environments[name], number, [])
-            self._run(steps, "tear_down")
+            self._run_step(steps, "tear_down")
             self._save_unassigned_output(steps)
             self.journal.write("interrupted", number=number, environment=name)
         for name in list(self.up):
@@ -106,13 +127,17 @@ class _Performer:
     def perform_missing(self, is_decided: IsDecided, now: Callable[[], str], by: str) -> None:
         """Perform every trial that is still missing, in the order of the seed."""
         plan = order_of_trials(self.journal.contents.seed, tuple(self.environments), self.lab.trials_at_most)
-        last = {name: number for number, name in plan}
+        last_numbers = {name: number for number, name in plan}
+
+        def needs_trials(name: str) -> bool:
+            return name not in self.skipped and not is_decided(name, self._outcomes(name))
+
         for number, name in plan:
             if self.interrupts.any:
                 return
-            if number not in self.finished and name not in self.left_alone and not is_decided(name, self._outcomes(name)):
-                self._trial(_Steps(self.environments[name], number, []), now(), by)
-            if name in self.up and (number == last[name] or name in self.left_alone or is_decided(name, self._outcomes(name))):
+            if number not in self.finished and needs_trials(name):
+                self._run_trial(_Steps(self.environments[name], number, []), now(), by)
+            if name in self.up and (number == last_numbers[name] or not needs_trials(name)):
                 self._stop(name)
 
     def stop_all(self) -> None:
@@ -129,21 +154,19 @@ class _Performer:
     def _outcomes(self, name: str) -> tuple[str, ...]:
         return tuple(trial.outcome for trial in self.finished.values() if trial.environment == name)
 
-    def _trial(self, steps: _Steps, at: str, by: str) -> None:
+    def _run_trial(self, steps: _Steps, at: str, by: str) -> None:
         """Run and save one trial, unless a signal interrupts it."""
         environment, number = steps.environment, steps.number
         place = f"trials/{number:04d}-{environment.name}"
         shutil.rmtree(self.journal.folder / place, ignore_errors=True)
         self.journal.write("began", number=number, environment=environment.name, at=at)
-        not_set_up, not_torn_down = "", ""
-        outcome, reason = NO_OUTCOME, ""
         try:
-            not_set_up = self._set_up(steps)
-            outcome, reason = (NO_OUTCOME, not_set_up) if not_set_up else self._attempt(steps)
-            cut_short = self.interrupts.any and outcome == NO_OUTCOME
+            set_up_failure = self._set_up(steps)
+            outcome, reason = (NO_OUTCOME, set_up_failure) if set_up_failure else self._attempt(steps)
+            was_interrupted = self.interrupts.any and outcome == NO_OUTCOME
         finally:
-            not_torn_down = self._tear_down(steps)
-        if cut_short:
+            tear_down_failure = self._tear_down(steps)
+        if was_interrupted:
             self.journal.write("interrupted", number=number, environment=environment.name)
             return
         trial = Trial(
@@ -152,104 +175,111 @@ class _Performer:
             at=at,
             by=by,
             reason=reason,
-            evidence=self._keep(steps, place),
+            evidence=self._save_output(steps, place),
             components=environment.components,
         )
         self.journal.write("trial", number=number, **trial.to_body())
         self.finished[number] = trial
         self._report_progress(steps, "finished", outcome)
-        self._count_failures(steps, not_set_up or not_torn_down, not_torn_down)
+        self._count_failures(steps, set_up_failure, tear_down_failure)
 
     def _set_up(self, steps: _Steps) -> str:
-        """Start the environment where it is not up, and set up one trial; return why that failed, `""` when it did not."""
+        """Start the environment if it is not up, and set up one trial."""
         name = steps.environment.name
-        if name not in self.up and (steps.environment.command("set_up_once") or steps.environment.command("tear_down_once")):
+        has_once_steps = steps.environment.command("set_up_once") or steps.environment.command("tear_down_once")
+        if name not in self.up and has_once_steps:
             self.journal.write("up", environment=name)
             self.up[name] = None
-            why = self._run(steps, "set_up_once")
-            if why:
+            failure = self._run_step(steps, "set_up_once")
+            if failure:
                 self._stop(name)
-                return why
-        return "" if self.interrupts.any else self._run(steps, "set_up")
+                return failure
+        return "" if self.interrupts.any else self._run_step(steps, "set_up")
 
     def _attempt(self, steps: _Steps) -> tuple[str, str]:
-        """Trigger and probe; return the outcome, and why there is none."""
-        why = "" if self.interrupts.any else self._run(steps, "trigger")
-        if why or self.interrupts.any:
-            return NO_OUTCOME, why
-        why = self._run(steps, "probe")
-        outcome = {0: NOT_APPEARED, 1: APPEARED}.get(-1 if (code := steps.ran[-1][2].exit_code) is None else code, NO_OUTCOME)
-        return outcome, why if outcome == NO_OUTCOME else ""
+        """Trigger and probe. Return the outcome and, for `NO_OUTCOME`, the failure."""
+        failure = "" if self.interrupts.any else self._run_step(steps, "trigger")
+        if failure or self.interrupts.any:
+            return NO_OUTCOME, failure
+        failure = self._run_step(steps, "probe")
+        probe = steps.results[-1].result
+        if probe.exit_code in _OUTCOMES_BY_EXIT_CODE:
+            return _OUTCOMES_BY_EXIT_CODE[probe.exit_code], ""
+        return NO_OUTCOME, failure
 
     def _tear_down(self, steps: _Steps) -> str:
-        """Tear down after a trial, however it ended; return why that failed."""
-        if steps.ran and steps.ran[-1][0] == "set_up_once" and steps.environment.name not in self.up:
+        """Tear down after a trial, unless `set_up_once` failed: then `_set_up` has already stopped the whole environment."""
+        ended_at_start = steps.results and steps.results[-1].step == "set_up_once"
+        if ended_at_start and steps.environment.name not in self.up:
             return ""
-        return self._run(steps, "tear_down")
+        return self._run_step(steps, "tear_down")
 
     def _stop(self, name: str) -> None:
         """Run `tear_down_once` for an environment and save its output."""
         steps = _Steps(self.environments[name], 0, [])
-        why = self._run(steps, "tear_down_once")
+        failure = self._run_step(steps, "tear_down_once")
         del self.up[name]
         self._save_unassigned_output(steps)
-        self.journal.write("down", environment=name, reason=why)
-        if why:
-            self._report_progress(steps, "tear_down_once", sentence=f"`{name}` may still be running: {why}")
+        self.journal.write("down", environment=name, reason=failure)
+        if failure:
+            self._report_progress(steps, "tear_down_once", sentence=f"`{name}` may still be running: {failure}")
 
-    def _run(self, steps: _Steps, step: str) -> str:
-        """Run a step where the environment has a command for it; return why it failed, `""` when it did not."""
+    def _run_step(self, steps: _Steps, step: str) -> str:
+        """Run a step, if the environment has a command for it."""
         environment = steps.environment
         line = environment.command(step)
         if not line:
             return ""
         self._report_progress(steps, step)
         variables = (("SUPPORTABLE_ENVIRONMENT", environment.name), ("SUPPORTABLE_TRIAL", str(steps.number)), *environment.variables)
-        where = CommandTarget(folder=self.lab.folder, host=environment.host, remote_folder=environment.folder, variables=variables)
-        counted = len(self.interrupts.names)
-        tears_down = step.startswith("tear_down")
-        ended = run_command(
-            line, where, self.lab.limit_s(step), lambda: self.interrupts.insists(counted) if tears_down else self.interrupts.any
-        )
-        steps.ran.append((step, shown_command(line, where), ended))
-        return "" if ended.exit_code == 0 else f"`{step}` {ended.sentence}"
+        target = CommandTarget(folder=self.lab.folder, host=environment.host, remote_folder=environment.folder, variables=variables)
+        earlier_signals = len(self.interrupts.names)
 
-    def _keep(self, steps: _Steps, place: str) -> tuple[TrialEvidence, ...]:
-        """Save the output and exit status of the commands. Empty outputs get no file."""
-        if not steps.ran:
+        def is_cancelled() -> bool:
+            # One Ctrl-C ends the trial, but only a further one ends its tear-down.
+            if step.startswith("tear_down"):
+                return self.interrupts.insists(earlier_signals)
+            return self.interrupts.any
+
+        result = run_command(line, target, self.lab.limit_s(step), is_cancelled)
+        steps.results.append(_StepResult(step, shown_command(line, target), result))
+        return "" if result.exit_code == 0 else f"`{step}` {result.sentence}"
+
+    def _save_output(self, steps: _Steps, place: str) -> tuple[TrialEvidence, ...]:
+        """Save the output and exit status of the commands in the subfolder `place`. Empty outputs get no file."""
+        if not steps.results:
             return ()
-        saved: list[TrialEvidence] = []
-        for step, _, ended in steps.ran:
-            saved.extend(
-                self.journal.keep(f"{place}/{step}.{stream}.txt", text)
-                for stream, text in (("stdout", ended.stdout), ("stderr", ended.stderr))
-                if text
-            )
-        table = [{"step": step, "command": line, "ended": ended.sentence, "seconds": ended.seconds} for step, line, ended in steps.ran]
-        saved.append(self.journal.keep(f"{place}/commands.json", json.dumps(table, indent=2, ensure_ascii=False) + "\n"))
-        return tuple(saved)
+        files: list[TrialEvidence] = []
+        summary = []
+        for step, command, result in steps.results:
+            for stream, text in (("stdout", result.stdout), ("stderr", result.stderr)):
+                if text:
+                    files.append(self.journal.keep(f"{place}/{step}.{stream}.txt", text))
+            summary.append({"step": step, "command": command, "ended": result.sentence, "seconds": result.seconds})
+        files.append(self.journal.keep(f"{place}/commands.json", json.dumps(summary, indent=2, ensure_ascii=False) + "\n"))
+        return tuple(files)
 
     def _save_unassigned_output(self, steps: _Steps) -> None:
         """Save output that belongs to no trial, with its own journal line."""
         place = f"between/{self.journal.lines:05d}-{steps.environment.name}"
-        files = self._keep(steps, place)
+        files = self._save_output(steps, place)
         if files:
             evidence = [file._asdict() for file in files]
-            self.journal.write("step", environment=steps.environment.name, step=steps.ran[-1][0], evidence=evidence)
+            self.journal.write("step", environment=steps.environment.name, step=steps.results[-1].step, evidence=evidence)
 
-    def _count_failures(self, steps: _Steps, why: str, not_torn_down: str) -> None:
+    def _count_failures(self, steps: _Steps, set_up_failure: str, tear_down_failure: str) -> None:
+        """Skip an environment that keeps failing, and warn of a single failed tear-down."""
         name = steps.environment.name
-        self.failures[name] = self.failures.get(name, 0) + 1 if why else 0
-        if self.failures[name] >= FAILURES_AT_MOST:
-            self.left_alone.add(name)
-            times = f"{FAILURES_AT_MOST} times in a row"
-            sentence = f"`{name}` is skipped: set-up or tear-down failed {times}; last error: {why}"
+        failure = set_up_failure or tear_down_failure
+        self.failures_in_a_row[name] = self.failures_in_a_row.get(name, 0) + 1 if failure else 0
+        if self.failures_in_a_row[name] >= FAILURES_AT_MOST:
+            self.skipped.add(name)
+            sentence = f"`{name}` is skipped: set-up or tear-down failed {FAILURES_AT_MOST} times in a row; last error: {failure}"
             self.journal.write("step", environment=name, step="left alone", reason=sentence, evidence=[])
             self._report_progress(steps, "left_alone", sentence=sentence)
-        elif not_torn_down:
-            self._report_progress(
-                steps, "tear_down", sentence=f"the next trial in `{name}` may not start from a clean state: {not_torn_down}"
-            )
+        elif tear_down_failure:
+            sentence = f"the next trial in `{name}` may not start from a clean state: {tear_down_failure}"
+            self._report_progress(steps, "tear_down", sentence=sentence)
 
     def _report_progress(self, steps: _Steps, step: str, outcome: str = "", sentence: str = "") -> None:
         at_most = len(self.environments) * self.lab.trials_at_most

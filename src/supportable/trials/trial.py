@@ -53,8 +53,8 @@ class Trial(NamedTuple):
     @classmethod
     def from_body(cls, body: Mapping[str, object]) -> Trial:
         """Return the trial that `to_body` wrote; raise `ValueError` with one sentence where it is not one."""
-        environment, outcome, at, by = (_word(body, key) for key in ("environment", "outcome", "at", "by"))
-        reason = _word(body, "reason", may_be_empty=True)
+        environment, outcome, at, by = (_string_at(body, key) for key in ("environment", "outcome", "at", "by"))
+        reason = _string_at(body, "reason", may_be_empty=True)
         if outcome not in OUTCOMES:
             raise ValueError(f"`{outcome}` is not a valid trial outcome")
         if (outcome == NO_OUTCOME) is not bool(reason):
@@ -64,12 +64,12 @@ class Trial(NamedTuple):
             raise ValueError("`evidence` of a trial is not a list of files")
         if not isinstance(components, Mapping):
             raise ValueError("`components` of a trial is not a mapping")
-        files = tuple(TrialEvidence(_word(file, "file"), _word(file, "sha256")) for file in evidence)
-        named = tuple((str(name), _word(components, name, may_be_empty=True)) for name in components)
-        return cls(environment, outcome, at, by, reason, files, named)
+        files = tuple(TrialEvidence(_string_at(file, "file"), _string_at(file, "sha256")) for file in evidence)
+        component_pairs = tuple((str(name), _string_at(components, name, may_be_empty=True)) for name in components)
+        return cls(environment, outcome, at, by, reason, files, component_pairs)
 
 
-def _word(table: Mapping[str, object], key: str, may_be_empty: bool = False) -> str:
+def _string_at(table: Mapping[str, object], key: str, may_be_empty: bool = False) -> str:
     value = table.get(key)
     if not isinstance(value, str) or not (value or may_be_empty):
         raise ValueError(f"`{key}` of a trial is missing or not a string")
