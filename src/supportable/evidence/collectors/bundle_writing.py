@@ -1,4 +1,4 @@
-"""Writes a bundle atomically as a tar file, a zip file or a folder.
+"""Writes a bundle, the files that the collector gathered on one machine, atomically as a tar file, a zip file or a folder.
 
 The bundle is readable only by its owner. Existing files are never overwritten, because they may be evidence.
 """
@@ -20,6 +20,10 @@ from supportable.errors import SupportableError, UsageError, reason_of
 from supportable.files.save import check_places, save_files
 
 Members = Sequence[tuple[str, bytes]]
+"""The files of a bundle: each one's relative path and content."""
+
+_ZIP_EPOCH = 315_532_800  # 1980-01-01, the earliest time that a zip file can record.
+_ZIP_UNIX = 3  # With this system of origin, the upper 16 bits of a member's attributes are its mode.
 _ENDINGS = {".tar.gz": "tar", ".tgz": "tar", ".zip": "zip"}
 
 
@@ -34,9 +38,8 @@ def bundle_format(place: str) -> str:
     for ending, form in _ENDINGS.items():
         if place.lower().endswith(ending):
             return form
-    raise UsageError(
-        f"cannot tell the bundle format from the name `{place}`", None, "end the name with .tar.gz or .zip, or with / for a folder"
-    )
+    hint = "end the name with .tar.gz or .zip, or with / for a folder"
+    raise UsageError(f"cannot tell the bundle format from the name `{place}`", hint=hint)
 
 
 def check_bundle_path(place: str) -> None:
@@ -45,9 +48,9 @@ def check_bundle_path(place: str) -> None:
     if bundle_format(place) != "folder":
         check_places([path], replace=False)
     elif path.exists() and (not path.is_dir() or any(path.iterdir())):
-        raise UsageError(f"`{place}` already exists and is not empty", None, "specify another folder")
+        raise UsageError(f"`{place}` already exists and is not empty", hint="specify another folder")
     elif not path.absolute().parent.is_dir():
-        raise UsageError(f"`{path.parent}` is not an existing folder", None, "create the folder first, or specify another path")
+        raise UsageError(f"`{path.parent}` is not an existing folder", hint="create the folder first, or specify another path")
 
 
 def save_bundle(place: str, members: Members, folder: str, when: float) -> None:
@@ -58,7 +61,8 @@ def save_bundle(place: str, members: Members, folder: str, when: float) -> None:
         _save_folder(Path(place), members)
         return
     inside = [(f"{folder}/{name}", data) for name, data in members]
-    save_files([(Path(place), _tar(inside, when) if form == "tar" else _zip(inside, when))])
+    archive = _tar(inside, when) if form == "tar" else _zip(inside, when)
+    save_files([(Path(place), archive)])
 
 
 def _tar(members: Members, when: float) -> bytes:
@@ -78,19 +82,21 @@ def _zip(members: Members, when: float) -> bytes:
     buffer = BytesIO()
     with ZipFile(buffer, "w", ZIP_DEFLATED) as file:
         for name, data in members:
-            info = ZipInfo(name, time.gmtime(max(when, 315_532_800))[:6])
-            info.create_system, info.external_attr, info.compress_type = 3, 0o600 << 16, ZIP_DEFLATED
+            info = ZipInfo(name, time.gmtime(max(when, _ZIP_EPOCH))[:6])
+            info.create_system = _ZIP_UNIX
+            info.external_attr = 0o600 << 16
+            info.compress_type = ZIP_DEFLATED
             file.writestr(info, data)
     return buffer.getvalue()
 
 
 def _save_folder(path: Path, members: Members) -> None:
     """Write to a temporary folder and rename it, so that the bundle appears complete."""
-    beside = path.absolute().with_name(f".{path.absolute().name}.{os.getpid()}")
+    temporary = path.absolute().with_name(f".{path.absolute().name}.{os.getpid()}")
     try:
-        beside.mkdir(0o700)
+        temporary.mkdir(0o700)
         for name, data in members:
-            file = beside / name
+            file = temporary / name
             file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
             handle = os.open(file, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
             with os.fdopen(handle, "wb") as opened:
@@ -98,11 +104,11 @@ def _save_folder(path: Path, members: Members) -> None:
                 opened.flush()
                 os.fsync(opened.fileno())
         # A rename can replace only an empty folder.
-        beside.rename(path)
+        temporary.rename(path)
     except BaseException as error:
         with suppress(OSError):
-            shutil.rmtree(beside)
+            shutil.rmtree(temporary)
         if isinstance(error, OSError):
             why = reason_of(error)
-            raise SupportableError(f"`{path}` cannot be written: {why}", None, "nothing was written") from None
+            raise SupportableError(f"`{path}` cannot be written: {why}", hint="nothing was written") from None
         raise

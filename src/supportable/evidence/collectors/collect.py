@@ -1,6 +1,7 @@
-"""Implements `supportable collect`: gathers evidence on this machine and writes a bundle with a manifest.
+"""Implements `supportable collect`: runs commands and copies files on this machine, and saves the results without their secrets.
 
-All items are collected before anything is written, so an interrupted run leaves no bundle.
+The result is a *bundle*, an archive or folder with members such as `commands/cib.xml` and `files/etc/os-release`. Its *manifest* lists
+what was tried, and why anything failed. All items are collected before anything is written, so an interrupted run leaves no bundle.
 """
 
 from __future__ import annotations
@@ -67,7 +68,7 @@ def item_descriptions(items: Sequence[Item] = ITEMS) -> tuple[ItemToCollect, ...
     return tuple(
         ItemToCollect(
             name=item.name,
-            ways=tuple(map(_described, item.ways)),
+            ways=tuple(map(_describe_way, item.ways)),
             why=item.why,
             serves=item.serves,
             limit_s=item.limit_s,
@@ -78,11 +79,14 @@ def item_descriptions(items: Sequence[Item] = ITEMS) -> tuple[ItemToCollect, ...
     )
 
 
-def _described(way: Run | Copy | Settings) -> str:
+def _describe_way(way: Run | Copy | Settings) -> str:
+    """Return a command or path for `--list`, and say where the parts that depend on the machine come from."""
     if isinstance(way, Run) and way.paths:
         places = [f"those named in {home.named_in}" if home.named_in else home.folder for home in way.paths]
         return f"{way.how} (in place of {PATHS}: {' and '.join(dict.fromkeys(places))})"
-    return f"{way.how} (in {way.home.how})" if isinstance(way, Run) and way.home else way.how
+    if isinstance(way, Run) and way.home:
+        return f"{way.how} (in {way.home.how})"
+    return way.how
 
 
 def report(collection: Collection, form: str, width: int, is_root: bool) -> str:

@@ -1,4 +1,8 @@
-"""Renders the summary of a collection, and the list of items to collect, as text or JSON."""
+"""Renders what `supportable collect` prints, as text or JSON: the summary after a run, and the list of items for `--list`.
+
+An item is one command or file to collect. The summary is made from the manifest, which records how each item ended. It says where the
+bundle (the archive of the results) was saved, what failed, and what to do next.
+"""
 
 from __future__ import annotations
 
@@ -14,49 +18,50 @@ _HINTS = {
     "failed": "run the command manually to see the error; a failure is expected if the cluster or database is stopped on this machine",
     "too-large": "copy it manually",
 }
+_HEADINGS = {"timed-out": "Timed out", "not-permitted": "Permission denied", "too-large": "Too large"}
 
 
 def render(manifest: Manifest, place: str, cluster: bool, is_root: bool, width: int) -> str:
     """Return the summary of a collection as text."""
     collected = manifest.collected_items
     size, redacted = sum(entry.size for entry in collected), sum(entry.redacted for entry in collected)
-    known = f" (`{manifest.node}` in its cluster)" if manifest.node != manifest.host else ""
-    lines = [
-        *wrap_lines(f"Collected on {printable(manifest.host)}{printable(known)} at {manifest.when}: {printable(place)}", width, 0, 2),
-        *wrap_lines(f"{counted(len(collected), 'item')}, {_size(size)}; {counted(redacted, 'secret')} redacted", width, 2, 4),
-    ]
+    node_note = f" (`{manifest.node}` in its cluster)" if manifest.node != manifest.host else ""
+    heading = f"Collected on {printable(manifest.host)}{printable(node_note)} at {manifest.when}: {printable(place)}"
+    lines = wrap_lines(heading, width, 0, 2)
+    lines += _indent(f"{counted(len(collected), 'item')}, {_size(size)}; {counted(redacted, 'secret')} redacted", width)
     lines += _failures(manifest.ended("failed", "timed-out", "not-permitted", "too-large"), width)
-    if unasked := manifest.ended("not-asked"):
+    if skipped_queries := manifest.ended("not-asked"):
         lines += ["", "Database queries skipped"]
-        lines += [line for entry in unasked for line in wrap_lines(entry.reason, width, 2, 4)]
-    absent = manifest.ended("not-here")
-    if absent:
+        for entry in skipped_queries:
+            lines += _indent(entry.reason, width)
+    if absent := manifest.ended("not-here"):
         commands = ", ".join(dict.fromkeys(entry.how.replace("`", "") for entry in absent))
-        lines += ["", "Not found on this machine", *wrap_lines(printable(commands), width, 2, 4)]
+        lines += ["", "Not found on this machine", *_indent(printable(commands), width)]
     lines += ["", "Next steps"]
     if not cluster:
-        lines += wrap_lines("No known cluster service was found. Check that this machine is a cluster node.", width, 2, 4)
+        lines += _indent("No known cluster service was found. Check that this machine is a cluster node.", width)
     if not is_root:
-        lines += wrap_lines("Run the command again as root: only root can read some of this information.", width, 2, 4)
-    lines += wrap_lines(
+        lines += _indent("Run the command again as root: only root can read some of this information.", width)
+    lines += _indent(
         "Collect on every other node, then pass all the bundles to `supportable check BUNDLE...`. They are checked as one deployment.",
         width,
-        2,
-        4,
     )
     return "\n".join(lines) + "\n"
 
 
+def _indent(text: str, width: int) -> list[str]:
+    return wrap_lines(text, width, first=2, rest=4)
+
+
 def _failures(entries: Sequence[CollectedItem], width: int) -> Iterator[str]:
-    for outcome, what in _HINTS.items():
+    for outcome, hint in _HINTS.items():
         failed = [entry for entry in entries if entry.outcome == outcome]
         if not failed:
             continue
-        heading = {"timed-out": "Timed out", "not-permitted": "Permission denied", "too-large": "Too large"}
-        yield from ("", heading.get(outcome, "Not collected"))
+        yield from ("", _HEADINGS.get(outcome, "Not collected"))
         for entry in failed:
-            yield from wrap_lines(f"{entry.name}: {printable(entry.reason)}", width, 2, 4)
-        yield from wrap_lines(f"hint: {what}", width, 2, 4)
+            yield from _indent(f"{entry.name}: {printable(entry.reason)}", width)
+        yield from _indent(f"hint: {hint}", width)
 
 
 def _size(count: int) -> str:
@@ -82,16 +87,25 @@ def render_table(items: Sequence[ItemToCollect], width: int) -> str:
     lines = wrap_lines(about, width)
     for item in items:
         lines += ["", item.name]
-        for number, way in enumerate(item.ways):
-            lines += wrap_lines(f"{'otherwise: ' if number else ''}{way}", width, 4, 6)
-        limit = f" (time limit: {item.limit_s} s)" if item.name.startswith("commands/") else ""
-        lines += wrap_lines(f"purpose: {item.why}{limit}", width, 4, 6)
-        only = [*(["with `--login`"] if item.login else []), *([f"if {item.needs} was found"] if item.needs else [])]
-        if only:
-            lines += wrap_lines(f"only {' and '.join(only)}", width, 4, 6)
-        if item.serves:
-            lines += wrap_lines(f"fields: {', '.join(item.serves)}", width, 4, 6)
+        for detail in _item_details(item):
+            lines += wrap_lines(detail, width, first=4, rest=6)
     return "\n".join(lines) + "\n"
+
+
+def _item_details(item: ItemToCollect) -> Iterator[str]:
+    for number, way in enumerate(item.ways):
+        yield way if number == 0 else f"otherwise: {way}"
+    limit = f" (time limit: {item.limit_s} s)" if item.name.startswith("commands/") else ""
+    yield f"purpose: {item.why}{limit}"
+    conditions = []
+    if item.login:
+        conditions.append("with `--login`")
+    if item.needs:
+        conditions.append(f"if {item.needs} was found")
+    if conditions:
+        yield f"only {' and '.join(conditions)}"
+    if item.serves:
+        yield f"fields: {', '.join(item.serves)}"
 
 
 def render_table_json(items: Sequence[ItemToCollect]) -> str:

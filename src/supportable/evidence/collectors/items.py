@@ -1,4 +1,13 @@
-"""The types that define what the collector gathers: an `Item` has a purpose and alternative ways to collect it."""
+"""The types that define what the collector gathers on a machine. `linux.py` and `products.py` list the instances.
+
+An `Item` is one thing to collect, with alternative *ways*: `Run` a command, `Copy` a file, or keep some `Settings` of a file. Each way has
+a `name`, its path in the *bundle* (the archive that the collector writes), and a `how`, which is shown to the user:
+
+>>> [(way.name, way.how) for way in (*outputs("cib.xml"), Copy("/etc/os-release"))]
+[('commands/cib.xml', 'cibadmin --query'), ('files/etc/os-release', '/etc/os-release')]
+
+A *reader* is the code that later parses such a file. It declares its commands and paths in `FORMATS`.
+"""
 
 from __future__ import annotations
 
@@ -17,17 +26,21 @@ PATHS = "PATHS"
 class Home(NamedTuple):
     """The folders that hold a product's programs, if they are not on PATH.
 
-    `folder` can contain `*`, or `{}` for the first group that `pattern` matches in a line of the file `named_in`, `unless`
-    that pattern occurs in the match. Python, grep and sed must read both alike. The file may itself be in the folder of another home,
-    `inside`. `otherwise` is tried if no folder has the program.
+    `Home("/usr/sap/*/HDB[0-9][0-9]")` matches folders directly. `Home("{}/bin", "/etc/oracle/olr.loc", "^crs_home=(/.+)")` takes the `{}`
+    from a line of that file. Python, grep and sed must read the patterns alike.
     """
 
     folder: str
     named_in: str = ""
+    """The file that names the folders."""
     pattern: str = ""
+    """Searched in each line of that file. Its first group takes the place of `{}` in `folder`."""
     inside: Home | None = None
+    """The folders in which to look for that file, if its place varies too."""
     otherwise: Home | None = None
+    """Tried if no folder has the program."""
     unless: str = ""
+    """A match of `pattern` is ignored if this pattern occurs in it."""
 
     @property
     def how(self) -> str:
@@ -105,7 +118,7 @@ class Settings(NamedTuple):
     paths: tuple[str, ...]
     keep: Callable[[str], str]
     keep_further: Callable[[str], str] | None = None
-    """Takes the place of `keep` for all files, once that finds the cluster in one of them."""
+    """Takes the place of `keep` for all files, once `keep` has found something in one: a Galera node's other option files matter too."""
 
     @property
     def name(self) -> str:
@@ -117,21 +130,22 @@ class Settings(NamedTuple):
 
 
 class Item(NamedTuple):
-    """An item to collect: its purpose (`why`), the fields it `serves`, the `ways` to collect it, and the time limit for each.
-
-    `cluster` means that success indicates a cluster service. `needs` names an earlier item without which this one is skipped. `login` means
-    that it logs in to a database. `by_hand` lists the manual scripts (`script.py`) that include its first way, which must then print no
-    secrets.
-    """
+    """One thing to collect. Its `ways` are tried in order, each for at most `limit_s` seconds."""
 
     why: str
+    """The purpose, as shown to the user."""
     serves: tuple[str, ...]
+    """The properties of the system that are read from it, such as `cluster.name`."""
     ways: tuple[Run | Copy | Settings, ...]
     limit_s: int = 20
     cluster: bool = False
+    """Whether success indicates a cluster service."""
     needs: str = ""
+    """The name of an earlier item without which this one is skipped."""
     login: bool = False
+    """Whether it logs in to a database."""
     by_hand: tuple[str, ...] = ()
+    """The manual scripts (`script.py`) that include its first way, which must then print no secrets."""
     only_if: str = ""
     """A pattern that a line of the file that it `needs` must match. Python, grep and awk must read this and `keep` alike."""
     keep: str = ""

@@ -1,7 +1,8 @@
-"""The items collected on Linux for cluster services and the machine itself. `products.py` has the others.
+"""What the collector gathers on Linux about cluster services and the machine itself. `products.py` has databases and other products.
 
-Their commands and paths are declared in `readers/formats.py`; `supportable collect --list` shows everything that runs.
-An item's alternatives are tried in order; if none succeeds, the manifest records why.
+Each `Item` gives its purpose, the properties of the system that are read from it, and the ways to collect it. These are tried in order; if
+none succeeds, the collector records why. `outputs("cib.xml")` stands for the commands whose output is saved under that name, and
+`copies("pacemaker_cib")` for the files of that format. Both are declared in `readers/formats.py`; `supportable collect --list` shows all.
 
 Both Linux collectors come from `ITEMS`: `shell.py` writes it as a shell script.
 """
@@ -16,6 +17,7 @@ from supportable.evidence.readers.naming.hypervisors import AZURE_CHASSIS
 _SBD = "files/etc/sysconfig/sbd"
 _SBD_DISKS = Home("{}", FILE, r"""^SBD_DEVICE=["']?(/[^"'#]+)""")
 _WATCHDOG = "/sys/class/watchdog/watchdog0"
+# Of the output of `ip`: the heading of an interface, its bond mode, whether it is a team or VLAN, and its IP addresses.
 _INTERFACE_LINES = r"[0-9]+: .*| +bond mode [^ ]+| +(team|vlan) | +inet6? .*"
 
 _PACEMAKER = (

@@ -1,4 +1,8 @@
-"""Locates files and programs for the collector, and selects the account that runs a product's programs."""
+"""Finds the files and programs that the collector needs, and the account that must run a product's programs.
+
+Some programs are not on PATH, so a `Home` says where to look. For Oracle's `crsctl`, it says: find the line `crs_home=/u01/grid` in
+`/etc/oracle/olr.loc`, then look in `/u01/grid/bin`. All paths are taken below `root`, which is `/` except in tests.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,7 @@ from supportable.evidence.collectors.items import Home
 HOMES_MAX = 8
 """The maximum number of folders from which one command is run."""
 
-_NAMING_MAX = 1024 * 1024
+_READ_BYTES_MAX = 1024 * 1024
 
 
 def glob_under(root: Path, pattern: str) -> list[Path]:
@@ -33,43 +37,55 @@ def _may_enter(folder: Path) -> bool:
 
 def programs(name: str, home: Home, root: Path) -> list[Path]:
     """Return the distinct paths of a program in the folders of a home."""
-    found = [folder / name for folder in _folders(home, root) if os.access(folder / name, os.X_OK) and (folder / name).is_file()]
-    if not found and home.otherwise is not None:
+    candidates = [folder / name for folder in _folders(home, root)]
+    executables = [path for path in candidates if os.access(path, os.X_OK) and path.is_file()]
+    if not executables and home.otherwise is not None:
         return programs(name, home.otherwise, root)
-    return list({os.path.realpath(path): path for path in found}.values())[:HOMES_MAX]
+    by_real_path = {os.path.realpath(path): path for path in executables}
+    return list(by_real_path.values())[:HOMES_MAX]
 
 
 def existing_paths(homes: Sequence[Home], root: Path) -> list[str]:
     """Return the distinct paths that these homes name and that exist."""
-    paths = [path for home in homes for path in _folders(home, root) if os.access(path, os.F_OK)]
-    distinct: dict[str, str] = {}
-    for path in paths:
-        distinct.setdefault(os.path.realpath(path), str(path))
-    return list(distinct.values())[:HOMES_MAX]
+    by_real_path: dict[str, str] = {}
+    for home in homes:
+        for path in _folders(home, root):
+            if os.access(path, os.F_OK):
+                by_real_path.setdefault(os.path.realpath(path), str(path))
+    return list(by_real_path.values())[:HOMES_MAX]
 
 
 def has_line(file: Path, pattern: str) -> bool:
     """Return whether a line of a file matches a pattern."""
-    return any(re.search(pattern, line) for line in _text(file).splitlines())
+    return any(re.search(pattern, line) for line in _read_text(file).splitlines())
 
 
 def _folders(home: Home, root: Path) -> list[Path]:
     if not home.named_in:
         return glob_under(root, home.folder)
-    places = [root] if home.inside is None else _folders(home.inside, root)[:HOMES_MAX]
-    texts = [_text(place / home.named_in.lstrip("/")) for place in places]
-    matches = [found for line in "\n".join(texts).splitlines() for found in re.finditer(home.pattern, line)]
-    named = [found[1] for found in matches if not (home.unless and re.search(home.unless, found[0]))]
-    folders = [part.strip() for value in named for part in value.split(";")]
-    return [root / home.folder.format(folder).lstrip("/") for folder in folders if folder.startswith("/")]
+    parents = [root] if home.inside is None else _folders(home.inside, root)[:HOMES_MAX]
+    text = "\n".join(_read_text(parent / home.named_in.lstrip("/")) for parent in parents)
+    return [root / home.folder.format(path).lstrip("/") for path in _paths_named_in(text, home) if path.startswith("/")]
 
 
-def _text(path: Path) -> str:
+def _paths_named_in(text: str, home: Home) -> list[str]:
+    """Return the paths that the home's pattern finds in a text. One value may hold several, as in `SBD_DEVICE=/dev/sdb;/dev/sdc`."""
+    paths: list[str] = []
+    for line in text.splitlines():
+        for match in re.finditer(home.pattern, line):
+            is_excluded = home.unless and re.search(home.unless, match[0])
+            if not is_excluded:
+                paths += [path.strip() for path in match[1].split(";")]
+    return paths
+
+
+def _read_text(path: Path) -> str:
+    """Return the start of a regular file, or "" if it cannot be read."""
     try:
         if not path.is_file():
             return ""
         with path.open("rb") as file:
-            return file.read(_NAMING_MAX).decode("utf-8", "replace")
+            return file.read(_READ_BYTES_MAX).decode("utf-8", "replace")
     except OSError:
         return ""
 
@@ -84,8 +100,7 @@ def command_as_owner(line: str, program: Path) -> tuple[str, ...] | None:
     # Imported lazily: `--list` and `--script` also run on Windows, which has no `pwd` module.
     import pwd
 
-    real = program.resolve()
-    owner = next((uid for path in (real, *real.parents, program, *program.parents) if (uid := path.lstat().st_uid)), 0)
+    owner = _first_owner_besides_root(program)
     if owner == 0:
         return None
     try:
@@ -94,3 +109,13 @@ def command_as_owner(line: str, program: Path) -> tuple[str, ...] | None:
         account = str(owner)
     # --session-command keeps it in the process group that is ended at the time limit: runuser(1).
     return ("runuser", "--login", "--shell", "/bin/sh", "--session-command", line, account)
+
+
+def _first_owner_besides_root(program: Path) -> int:
+    """Return the id of the first other user who owns the program, a link to it or a folder above either; 0 if root owns them all."""
+    real = program.resolve()
+    for path in (real, *real.parents, program, *program.parents):
+        owner = path.lstat().st_uid
+        if owner != 0:
+            return owner
+    return 0

@@ -1,4 +1,7 @@
-"""The items collected on Linux for databases and for cluster products that are not based on Pacemaker.
+"""What the collector gathers on Linux about databases, and about cluster products that are not based on Pacemaker.
+
+Each `Item` (see `items.py`) gives its purpose, the properties of the system that are read from it, and the ways to collect it.
+`outputs("pveversion.txt")` stands for the commands whose output is saved under that name. A `Home` finds a program that is not on PATH.
 
 Items with `login` run only on request, as the current user, with the client's own configuration files and the variables in `CREDENTIALS`.
 """
@@ -107,6 +110,7 @@ _INVENTORY = Home("{}", "/etc/oraInst.loc", r"^inventory_loc=(/\S+)")
 _INSTALLED = Home(
     "{}/OPatch", "ContentsXML/inventory.xml", r'<HOME [^<>]*\bLOC="(/[^"<>]+)"[^<>]*', inside=_INVENTORY, unless=' CRS="true"| REMOVED='
 )
+# A line of `oratab` is `SID:/path/of/home:Y`.
 _DATABASES = Home("{}/OPatch", "/etc/oratab", r"^[A-Za-z][A-Za-z0-9_$#]*:(/[^:]+):", otherwise=_INSTALLED)
 _ORACLE = (
     Item(

@@ -1,4 +1,4 @@
-"""Redacts the contents of a file, and keeps its encoding."""
+"""Replaces the secrets in a file's bytes with `[secret]`, keeps its encoding, and tells for which files that is possible."""
 
 from __future__ import annotations
 
@@ -15,11 +15,12 @@ _MARKS = (
     (codecs.BOM_UTF16_BE, "utf-16-be"),
     (codecs.BOM_UTF8, "utf-8"),
 )
-_CONTAINERS = (b"%PDF-", b"PK\x03\x04", b"\x1f\x8b", b"{\\rtf")
+_CONTAINERS = (b"%PDF-", b"PK\x03\x04", b"\x1f\x8b", b"{\\rtf")  # The first bytes of PDF, zip, gzip and RTF.
 # A crash leaves a long run of NUL bytes in a log, which is still text. So a run counts once.
 _CONTROL_RUN = re.compile("[\x00-\x06\x10-\x19]+")
 _SAMPLE = 4096
 _CONTROL_RUNS_MAX = 2
+# The header of a part of an email in which a secret would not be recognised.
 _ENCODED_PART = re.compile(r"(?im)^content-transfer-encoding: *(?:base64|quoted-printable)")
 
 
@@ -37,8 +38,8 @@ def redact_bytes(data: bytes, *, accounts: bool = False) -> tuple[bytes, int]:
         text = redactor.redact(body.decode(encoding, "replace"))
         if redactor.count:
             body = text.encode(encoding)
-    # Also after UTF-16, because another program may have appended bytes. Those of older code
-    # pages pass through as surrogates.
+    # A UTF-16 file gets this second pass too, because another program may have appended UTF-8 to it.
+    # Bytes of older code pages pass through as surrogates.
     text = redactor.redact(body.decode("utf-8", "surrogateescape"))
     return mark + text.encode("utf-8", "surrogateescape"), redactor.count
 

@@ -1,4 +1,7 @@
-"""Scripts that make a node report every day: a systemd timer, or a Windows scheduled task. Neither contains the token."""
+"""Generates the scripts that make a node collect its evidence and send it to a team server every day.
+
+On Linux the script installs a systemd timer, and on Windows a scheduled task. Neither contains the token for the server.
+"""
 
 from __future__ import annotations
 
@@ -81,14 +84,16 @@ def systemd_script(program: Sequence[str] | None, options: Sequence[str], *, log
     Without a `program`, the script contains the shell collector and installs that too.
     """
     folder = SCRIPT_FILE.rpartition("/")[0]
-    collector = "" if program else f"\nmkdir -p {folder}\ncat > {SCRIPT_FILE} <<'COLLECTOR'\n{shell_script()}COLLECTOR\n"
+    collector = ""
+    if not program:
+        collector = f"\nmkdir -p {folder}\ncat > {SCRIPT_FILE} <<'COLLECTOR'\n{shell_script()}COLLECTOR\n"
     command = [*(program or ("/bin/sh", SCRIPT_FILE)), *options]
     variables = (*NETWORK_VARIABLES, *LOGIN_VARIABLES) if login else NETWORK_VARIABLES
     return _SYSTEMD.format(command=command_line(command), variables=" ".join(variables), collector=collector)
 
 
 def windows_script(server: str, *, login: bool) -> str:
-    """Return a PowerShell script that collects and sends, and with `-Install` registers itself. `server` is a checked origin."""
+    """Return a PowerShell script that collects and sends, and with `-Install` registers itself. `server` comes from `server_of`."""
     text = Path(__file__).with_name("report.ps1").read_text(encoding="ascii")
     text = text.replace("{reports}", server + PATH).replace("{enrolments}", server + ENROLMENT_PATH).replace("{prefix}", ENROLMENT_PREFIX)
     return text.replace("$Login = $false", f"$Login = ${str(login).lower()}")

@@ -1,6 +1,7 @@
-"""Prints a product's collector commands for manual use on machines where nothing can be installed.
+"""Lists a product's collector commands for manual use, on machines where nothing can be installed.
 
-Manually collected output is not redacted, so only commands that print no secrets are included.
+For `veritas`, the result is a comment with instructions, the product's own command, and general ones such as `uname -a`. They are taken
+from the real collectors. Manually collected output is not redacted, so only commands that print no secrets are included.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from supportable.pages.words import wrap_lines
 
 
 class Script(NamedTuple):
-    """A product's commands. `parts` selects items by `by_hand` on Linux and by name on Windows."""
+    """A product's commands. On Linux, `parts` are labels in `Item.by_hand`; on Windows, they are names of items in `windows.ps1`."""
 
     title: str
     parts: tuple[str, ...]
@@ -73,6 +74,7 @@ _ALSO_ON_WINDOWS = ("sql-server", "expresscluster", "lifekeeper", "veritas")
 
 _OTHER_NAMES = {"mariadb": "galera", "oracle": "oracle-rac", "proxmox": "proxmox-ve", "hana": "sap-hana", "wsfc": "failover-cluster"}
 _USUAL_FILE = "/etc/patroni/patroni.yml"
+# The name and the command of an item in `windows.ps1`: @{ Name = 'NAME'; ... Get = { COMMAND } }
 _WINDOWS_ITEM = re.compile(r"@\{ Name = '([^']+)';.*?\bGet = \{\s*(.*?)\s*\} \}$", re.DOTALL | re.MULTILINE)
 
 
@@ -83,43 +85,53 @@ def windows_script() -> str:
 
 def products(*, windows: bool) -> Mapping[str, Script]:
     """Return the scripts of one platform by the product's name."""
-    return {name: Script(LINUX[name].title, _MACHINE) for name in _ALSO_ON_WINDOWS} | WINDOWS if windows else LINUX
+    if not windows:
+        return LINUX
+    shared = {name: Script(LINUX[name].title, _MACHINE) for name in _ALSO_ON_WINDOWS}
+    return shared | WINDOWS
 
 
 def script(product: str, *, windows: bool, width: int) -> str:
     """Return a product's commands with instructions, or the product names for `list`. Windows-only products imply `windows`."""
     name = "-".join(product.lower().split())
     name = _OTHER_NAMES.get(name, name)
-    listed = {"Linux": ", ".join(LINUX), "Windows (`--windows`)": ", ".join(sorted(products(windows=True)))}
+    linux_names = "Linux: " + ", ".join(LINUX)
+    windows_names = "Windows (`--windows`): " + ", ".join(sorted(products(windows=True)))
     if name == "list":
-        return "".join(f"{line}\n" for system, names in listed.items() for line in wrap_lines(f"{system}: {names}", width, 0, 2))
+        lines = wrap_lines(linux_names, width, 0, 2) + wrap_lines(windows_names, width, 0, 2)
+        return "\n".join(lines) + "\n"
     windows = windows or name not in LINUX
     chosen = products(windows=windows).get(name)
     if chosen is None:
         where = " on Windows" if name in LINUX else ""
-        raise UsageError(f"there is no script for `{product}`{where}", None, "; ".join(f"{key}: {names}" for key, names in listed.items()))
-    about = (
-        f"{chosen.title}. On each node, as {'an administrator in PowerShell' if windows else 'root'}, run these commands one at a time;"
+        raise UsageError(f"there is no script for `{product}`{where}", hint=f"{linux_names}; {windows_names}")
+    account = "an administrator in PowerShell" if windows else "root"
+    instructions = (
+        f"{chosen.title}. On each node, as {account}, run these commands one at a time;"
         f" they change nothing. {chosen.note} Copy the terminal output, including the prompts, into one file per node, then run:"
     )
-    lines = [*(f"# {line}" for line in wrap_lines(" ".join(about.split()), width - 2)), "#   supportable check NODE1.txt NODE2.txt"]
+    comment = [f"# {line}" for line in wrap_lines(" ".join(instructions.split()), width - 2)]
     commands = _windows_commands(name, chosen) if windows else _linux_commands((*chosen.parts, "linux"))
-    return "\n".join([*lines, "", *commands]) + "\n"
+    return "\n".join([*comment, "#   supportable check NODE1.txt NODE2.txt", "", *commands]) + "\n"
 
 
 def _linux_commands(parts: tuple[str, ...]) -> Iterator[str]:
     for item in ITEMS:
-        if not set(parts).isdisjoint(item.by_hand):
-            way = item.ways[0]
-            if isinstance(way, Run):
-                yield way._replace(command=tuple(_USUAL_FILE if word == FILE else word for word in way.command)).how
-            else:
-                yield f"cat {way.how}"
+        if set(parts).isdisjoint(item.by_hand):
+            continue
+        way = item.ways[0]
+        if isinstance(way, Run):
+            command = tuple(_USUAL_FILE if word == FILE else word for word in way.command)
+            yield way._replace(command=command).how
+        else:
+            yield f"cat {way.how}"
 
 
 def _windows_commands(name: str, chosen: Script) -> Iterator[str]:
     commands = dict(_WINDOWS_ITEM.findall(windows_script()))
     for part in chosen.parts:
-        yield f"{' '.join(commands[part].split()).replace('$ThisServer', '$env:COMPUTERNAME')} | Format-List *"
+        one_line = " ".join(commands[part].split())
+        # `$ThisServer` exists only inside the collector.
+        yield one_line.replace("$ThisServer", "$env:COMPUTERNAME") + " | Format-List *"
     if name in _ALSO_ON_WINDOWS:
         yield from _linux_commands((name,))

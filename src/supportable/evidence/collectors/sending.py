@@ -1,4 +1,8 @@
-"""Sends a bundle to a team server. Only the standard library is used, because this runs on every node."""
+"""Sends a bundle (the archive of evidence from one node) to a team server, for `supportable collect --send`.
+
+The server replies with a receipt: the `deployment` (cluster) and `node` that it filed the bundle under, and one of the `RESULTS`.
+Only the standard library is used, because this runs on every node.
+"""
 
 from __future__ import annotations
 
@@ -22,6 +26,7 @@ TIMEOUT_S = 120
 PAUSES_S = (2, 10, 30, 60)
 """The longest pauses between attempts. The same bundle twice counts once, so every attempt is safe."""
 PASSING = (408, 429, 502, 503, 504)
+"""The HTTP statuses of temporary failures, after which the bundle is sent again."""
 RESULTS = {
     "changed": "its facts were updated",
     "unchanged": "nothing changed",
@@ -37,20 +42,20 @@ class _NoRedirects(HTTPRedirectHandler):
 
 
 class _Unavailable(Exception):
-    """A failure that may pass."""
+    """A failure that may be temporary, so that another attempt is worthwhile."""
 
 
 def server_of(url: str) -> str:
     """Return the origin of a server that a token may be sent to."""
     if why := address_problem(url):
-        raise UsageError(f"the address after `--send` {why}", None, "give the server's URL, such as https://supportable.example.com")
+        raise UsageError(f"the address after `--send` {why}", hint="give the server's URL, such as https://supportable.example.com")
     return origin_of(url)
 
 
 def send(bundle: bytes, server: str, token: Token, *, waiting: Callable[[str], None]) -> dict[str, str]:
     """Send a bundle and return the server's receipt. While the server is unavailable, report that through `waiting` and retry.
 
-    For an enrolment token, the receipt has the node's own `token`.
+    For an enrolment token, with which a new node registers, the receipt has the node's own `token`.
     """
     headers = {"authorization": f"Bearer {token.secret}", "content-type": "application/octet-stream"}
     path = ENROLMENT_PATH if token.enrols else PATH
@@ -61,7 +66,7 @@ def send(bundle: bytes, server: str, token: Token, *, waiting: Callable[[str], N
             return _attempt(request, server)
         except _Unavailable as error:
             if not pauses:
-                raise SupportableError(f"the bundle was not sent to {server}: {error}", None, "check the address and the server") from None
+                raise SupportableError(f"the bundle was not sent to {server}: {error}", hint="check the address and the server") from None
             # At random, so that nodes which failed together do not come back together.
             pause = SystemRandom().uniform(0.5, 1) * pauses.pop(0)
             waiting(f"{server}: {error}; trying again in {pause:.0f} s")
@@ -70,25 +75,26 @@ def send(bundle: bytes, server: str, token: Token, *, waiting: Callable[[str], N
 
 def _attempt(request: Request, server: str) -> dict[str, str]:
     # Plain HTTP is for this machine only, and must not go through a proxy.
-    opener = build_opener(_NoRedirects, *([] if server.startswith("https:") else [ProxyHandler({})]))
+    proxy_handlers = [] if server.startswith("https:") else [ProxyHandler({})]
+    opener = build_opener(_NoRedirects, *proxy_handlers)
     try:
         with opener.open(request, timeout=TIMEOUT_S) as reply:
-            receipt = _texts(reply.read(1 << 16))
+            receipt = _parse_reply(reply.read(1 << 16))
     except HTTPError as error:
         with error:
-            problem = _texts(error.read(1 << 16))
+            problem = _parse_reply(error.read(1 << 16))
         why = problem.get("detail") or f"HTTP status {error.code}"
         if error.code in PASSING:
             raise _Unavailable(why) from None
-        raise SupportableError(f"{server} refused the bundle: {why}", None, problem.get("hint") or _proxy_hint()) from None
+        raise SupportableError(f"{server} refused the bundle: {why}", hint=problem.get("hint") or _proxy_hint()) from None
     except (OSError, HTTPException) as error:
         cause = error.reason if isinstance(error, URLError) else error
         if isinstance(cause, ssl.SSLCertVerificationError):
             hint = "add your certificate authority to this machine's trust store, or name its file in SSL_CERT_FILE"
-            raise SupportableError(f"the certificate of {server} is not trusted: {cause.verify_message}", None, hint) from None
+            raise SupportableError(f"the certificate of {server} is not trusted: {cause.verify_message}", hint=hint) from None
         raise _Unavailable(reason_of(cause) if isinstance(cause, OSError) else "the reply is not HTTP") from None
     if not {"deployment", "node", "result"} <= set(receipt):
-        raise SupportableError(f"the reply of {server} is not from supportable", None, _proxy_hint())
+        raise SupportableError(f"the reply of {server} is not from supportable", hint=_proxy_hint())
     return receipt
 
 
@@ -96,10 +102,12 @@ def _proxy_hint() -> str:
     return "check the address; a proxy in front of the server must pass /api/ on without a sign-in"
 
 
-def _texts(body: bytes) -> dict[str, str]:
+def _parse_reply(body: bytes) -> dict[str, str]:
     """Return the members of a JSON object that are text; nothing for any other body."""
     try:
         found = json.loads(body)
     except (ValueError, RecursionError):
         return {}
-    return {key: value for key, value in found.items() if isinstance(value, str)} if isinstance(found, dict) else {}
+    if not isinstance(found, dict):
+        return {}
+    return {key: value for key, value in found.items() if isinstance(value, str)}

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import re
 
+# A value of harmless characters, perhaps in quotes: `gcomm://db1,db2`.
 _PLAIN = r"""["']?[\w./:,@?=&\[\] -]*+["']?"""
 PATRONI_SECTIONS = (
     "restapi",
@@ -39,18 +40,23 @@ PATRONI_VALUES = (
     "database",
     "replicatefrom",
 )
+# Indentation, key and optional value, perhaps before a comment: `  listen: a:1 # ours`.
 _YAML_LINE = re.compile(rf"( *)(\w+) *:(?: +({_PLAIN}))?(?:\s*(?<=\s)#.*)?")
-# The options that signs read. Their values are words, so no other value is kept.
+# The MariaDB options that show a feature which a vendor's rule limits. Their values are words, so no other value is kept.
 LIMITED_NAMES = (
     "binlog[_-]format|flashback|log[_-]output|general[_-]log|slow[_-]query[_-]log|default[_-]storage[_-]engine"
     "|wsrep[_-](?:mode|osu[_-]method|replicate[_-]myisam)"
 )
+# `binlog_format = ROW`, or `flashback` alone.
 _LIMITED_OPTION = re.compile(rf"""(?i)\s*((?:loose[_-])?(?:{LIMITED_NAMES})(?:\s*=\s*["']?[\w,]{{1,200}}["']?)?)(?=\s*(?:#|$))""")
 GALERA_NAMES = "on|provider|cluster[_-](?:name|address)|node[_-](?:name|address)|sst[_-]method"
+# `[galera]`, `!includedir` without its folder, `wsrep_on` alone, or `wsrep_cluster_name = shop`.
 _GALERA_LINE = re.compile(
     rf"(?i)\s*(\[[\w.-]+\]|[!?]includedir|(?:loose[_-])?wsrep[_-](?:on(?=\s*(?:#|$))|(?:{GALERA_NAMES})\s*=\s*{_PLAIN}(?=\s*(?:#|$))))"
 )
+# The keyword of `system a (`, but not of an attribute such as `group = dba`.
 _VERITAS_KEYWORD = re.compile(r'[ \t]*(include|cluster|system|group)(?:[ \t\r]*$|[ \t]+[^ \t=@]|")')
+# The name after the keyword: `a` in `system a (`, or `"types.cf"` in `include "types.cf"`.
 _VERITAS_DEFINITION = re.compile(r'[ \t]*[a-z]+[ \t]+("[^"]+"|[\w.-]+)[ \t\r]*(?:\(|//|$)')
 
 
@@ -61,20 +67,24 @@ def patroni_settings(text: str) -> str:
     'scope: shop\nrestapi:\n\n\n  listen: a:1\n'
     """
     selected_lines: list[str] = []
-    left_at: int | None = None
+    # Lines that are indented further than this belong to a key that was dropped, or continue a value. `None` inside an allowed section.
+    skip_deeper_than: int | None = None
     for line in text.removeprefix("\ufeff").split("\n"):
         depth = len(line) - len(line.lstrip())
-        if not line.strip() or line.lstrip().startswith("#") or (left_at is not None and depth > left_at):
+        is_skipped = skip_deeper_than is not None and depth > skip_deeper_than
+        if not line.strip() or line.lstrip().startswith("#") or is_skipped:
             selected_lines.append("")
             continue
         found = _YAML_LINE.fullmatch(line.rstrip())
-        value = (found[3] or "").rstrip() if found else ""
-        if found and found[2] in (PATRONI_VALUES if value else PATRONI_SECTIONS):
-            selected_lines.append(f"{found[1]}{found[2]}: {value}".rstrip())
-            left_at = depth if value else None
+        indentation, key, value = found.groups("") if found else ("", "", "")
+        value = value.rstrip()
+        allowed_keys = PATRONI_VALUES if value else PATRONI_SECTIONS
+        if key in allowed_keys:
+            selected_lines.append(f"{indentation}{key}: {value}".rstrip())
+            skip_deeper_than = depth if value else None
         else:
             selected_lines.append("")
-            left_at = depth
+            skip_deeper_than = depth
     return "\n".join(selected_lines) if any(line.startswith("scope:") for line in selected_lines) else ""
 
 
@@ -96,7 +106,8 @@ def server_options(text: str) -> str:
     """
     matches = [_GALERA_LINE.match(line) or _LIMITED_OPTION.match(line) for line in text.removeprefix("\ufeff").split("\n")]
     selected_lines = [found[1].rstrip() if found else "" for found in matches]
-    return "\n".join(selected_lines) if any(line[:1].isalpha() for line in selected_lines) else ""
+    has_option = any(line[:1].isalpha() for line in selected_lines)  # Not only `[section]` and `!includedir`.
+    return "\n".join(selected_lines) if has_option else ""
 
 
 def veritas_settings(text: str) -> str:

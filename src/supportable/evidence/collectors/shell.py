@@ -1,7 +1,14 @@
-"""Generates the POSIX shell script that collects on Linux without Python.
+r"""Generates the POSIX shell script that collects evidence on Linux without Python.
 
-The items, limits and lists of names come from the Python collector. The folder `posix` has the shell and awk code that uses them, with
-`@NAME@` in their place.
+The folder `posix` has the shell and awk code, with placeholders such as `@BYTES_MAX@`. They are filled from the Python collector, so that
+both collect and redact the same. Each item (one thing to collect) becomes calls of the functions in `posix/fetching.sh`:
+
+>>> print(*_item_lines(Item("the operating system", (), (Copy("/etc/os-release"),))), sep="\n")
+# the operating system
+if item files/etc/os-release; then
+    copy /etc/os-release
+    end_item
+fi
 """
 
 from __future__ import annotations
@@ -13,7 +20,7 @@ from collections.abc import Callable, Iterator, Sequence
 from importlib.metadata import version
 from importlib.resources import files
 
-from supportable.evidence.collectors import fetching, locations, node_name, sending, settings, token_files
+from supportable.evidence.collectors import copying, fetched, fetching, locations, node_name, sending, settings, token_files
 from supportable.evidence.collectors.items import FILE, PATHS, Copy, Home, Item, Run, Settings, quoted
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.collectors.products import CREDENTIALS, GALERA, PATRONI
@@ -30,6 +37,7 @@ _KINDS: dict[Callable[[str], str], str] = {
     settings.server_options: "mysqld",
     settings.veritas_settings: "veritas",
 }
+"""The name that `posix/settings.awk` has for each filter of `settings.py`."""
 _WIDTH = 120
 _INDENT = "    "
 
@@ -39,15 +47,15 @@ def shell_script(items: Sequence[Item] = ITEMS) -> str:
     programs = "".join(f"cat > \"$work/{name}\" <<'AWK'\n{_source(name)}AWK\n" for name in _AWK_PROGRAMS)
     redaction = f"# ---- Redaction, and the node's name ----\n\nwrite_programs() {{\n{programs}}}\n"
     parts = [_source("start.sh"), _source("fetching.sh"), redaction, _source("sending.sh"), _source("main.sh")]
-    listed = "\n\n".join("\n".join(_item(item)) for item in items)
-    return _filled("\n".join(parts), ITEMS=textwrap.indent(listed, _INDENT))
+    item_code = "\n\n".join("\n".join(_item_lines(item)) for item in items)
+    return _fill_placeholders("\n".join(parts), ITEMS=textwrap.indent(item_code, _INDENT))
 
 
 def _source(name: str) -> str:
     return files("supportable.evidence.collectors").joinpath("posix", name).read_text(encoding="ascii")
 
 
-def _filled(text: str, **more: str) -> str:
+def _fill_placeholders(text: str, **more: str) -> str:
     results = [f"{_INDENT * 2}{result}) result={shlex.quote(words)} ;;" for result, words in sending.RESULTS.items()]
     values = {
         "TOOL": f"supportable {version('supportable')}",
@@ -55,8 +63,8 @@ def _filled(text: str, **more: str) -> str:
         "PATHS": PATHS,
         "MANIFEST": manifest.MANIFEST,
         "FOLDERS": " ".join(fetching.FOLDERS),
-        "BYTES_MAX": fetching.BYTES_MAX,
-        "FILES_MAX": fetching.FILES_MAX,
+        "BYTES_MAX": fetched.BYTES_MAX,
+        "FILES_MAX": copying.FILES_MAX,
         "HOMES_MAX": locations.HOMES_MAX,
         "ADD_TO_PATH": fetching.ADD_TO_PATH,
         "GRACE_S": GRACE_S,
@@ -91,6 +99,7 @@ def _redaction_tables() -> Iterator[str]:
     """Yield the awk statements that define the patterns of the Python redactor."""
     yield f"LOOK_AHEAD = {LOOK_AHEAD}"
     yield f"NAME_WORDS = {_awk_string('|'.join(secret_settings.NAME_WORDS))}"
+    # Every public string constant of that module becomes an awk variable of the same name.
     for name, pattern in vars(secret_settings).items():
         if name.isupper() and not name.startswith("_") and isinstance(pattern, str):
             yield f"{name} = {_awk_string(pattern)}"
@@ -107,31 +116,37 @@ def _awk_string(pattern: str) -> str:
     return f'"{text}"'
 
 
-def _item(item: Item) -> Iterator[str]:
-    options = ["--limit", str(item.limit_s)] if any(isinstance(way, Run) for way in item.ways) else []
-    options += ["--cluster"] * item.cluster + ["--login"] * item.login + ["--may-be-empty"] * item.may_be_empty
+def _item_lines(item: Item) -> Iterator[str]:
+    options: list[str] = []
+    if any(isinstance(way, Run) for way in item.ways):
+        options += ["--limit", str(item.limit_s)]
+    flags = {"--cluster": item.cluster, "--login": item.login, "--may-be-empty": item.may_be_empty}
+    options += [flag for flag, is_set in flags.items() if is_set]
     values = {"--needs": item.needs, "--only-if": item.only_if, "--keep": item.keep, "--expected-with": item.expected_with}
     for option, value in values.items():
-        options += [option, value] if value else []
+        if value:
+            options += [option, value]
     yield from textwrap.wrap(item.why, _WIDTH, initial_indent="# ", subsequent_indent="# ")
     yield f"if item {shlex.join([item.name, *options])}; then"
     for way in item.ways:
-        yield from (_INDENT + line for line in _way(way, item))
+        yield from (_INDENT + line for line in _way_lines(way, item))
     yield f"{_INDENT}end_item"
     yield "fi"
 
 
-def _way(way: Run | Copy | Settings, item: Item) -> Iterator[str]:
+def _way_lines(way: Run | Copy | Settings, item: Item) -> Iterator[str]:
+    """Yield the code for one of the alternative ways to collect an item."""
     if isinstance(way, Copy):
-        yield shlex.join(["copy", way.path, *filter(None, [way.only])])
+        required_content = [way.only] if way.only else []
+        yield shlex.join(["copy", way.path, *required_content])
     elif isinstance(way, Settings):
         further = ["--further", _KINDS[way.keep_further]] if way.keep_further else []
         yield shlex.join(["settings", *further, _KINDS[way.keep], *way.paths])
     else:
-        yield from _run(way, item)
+        yield from _run_lines(way, item)
 
 
-def _run(way: Run, item: Item) -> Iterator[str]:
+def _run_lines(way: Run, item: Item) -> Iterator[str]:
     program, home = way.command[0], way.home
     while home is not None:
         yield f"look_in {quoted(program)} {_folders(home)}"
@@ -144,17 +159,18 @@ def _run(way: Run, item: Item) -> Iterator[str]:
         "--variables": " ".join(CREDENTIALS.get(program, ())),
         "--adds": item.why if item.login else "",
     }
-    given = "".join(f" {option} {quoted(value)}" for option, value in options.items() if value)
-    words = ['"$ROOT$needed"' if word == FILE else quoted(word) for word in (way.file, *way.command)]
-    if len(given) > _WIDTH // 4:
-        yield f"run{given} \\"
-        yield _INDENT + " ".join(words)
+    option_text = "".join(f" {option} {quoted(value)}" for option, value in options.items() if value)
+    # In the script, `$needed` is the path of the file that the item needs.
+    arguments = " ".join('"$ROOT$needed"' if word == FILE else quoted(word) for word in (way.file, *way.command))
+    if len(option_text) > _WIDTH // 4:
+        yield f"run{option_text} \\"
+        yield _INDENT + arguments
     else:
-        yield f"run{given} {' '.join(words)}"
+        yield f"run{option_text} {arguments}"
 
 
 def _folders(home: Home) -> str:
-    """Return a shell word that expands to the folders of a home, one a line."""
+    """Return a shell word that expands to the folders in which a product is installed, one a line."""
     if not home.named_in:
         return f'"$(matching {quoted(home.folder)})"'
     places = '"$ROOT/"' if home.inside is None else _folders(home.inside)

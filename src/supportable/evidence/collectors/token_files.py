@@ -1,4 +1,8 @@
-"""The token with which a node reports. An enrolment token in its file is replaced by the node's own."""
+"""Reads and saves the token with which a node sends its evidence to a team server.
+
+A new node may start with an *enrolment token* (`sup_enrol_...`). When it first reports, the server returns a token for this node alone,
+which is saved in the token file and used from then on.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +43,7 @@ def read_token(named: str | None, environment: Mapping[str, str]) -> Token:
     file = Path(named or TOKEN_FILE)
     if named or not environment.get(TOKEN_VARIABLE):
         return _from_file(file)
-    token = _checked(Token(environment[TOKEN_VARIABLE].strip(), file), TOKEN_VARIABLE)
+    token = _validate(Token(environment[TOKEN_VARIABLE].strip(), file), TOKEN_VARIABLE)
     if token.enrols:
         with suppress(UsageError):
             saved = _from_file(file)
@@ -49,14 +53,14 @@ def read_token(named: str | None, environment: Mapping[str, str]) -> Token:
 
 def _from_file(file: Path) -> Token:
     try:
-        return _checked(Token(secret_text(file.read_bytes()), file), f"`{file}`")
+        return _validate(Token(secret_text(file.read_bytes()), file), f"`{file}`")
     except OSError as error:
-        raise UsageError(f"the token cannot be read from `{file}`: {reason_of(error)}", None, _HINT) from None
+        raise UsageError(f"the token cannot be read from `{file}`: {reason_of(error)}", hint=_HINT) from None
 
 
-def _checked(token: Token, source: str) -> Token:
+def _validate(token: Token, source: str) -> Token:
     if not _TOKEN.fullmatch(token.secret):
-        raise UsageError(f"{source} does not hold a token", None, f"a token is one word that begins with `sup_`; {_HINT}")
+        raise UsageError(f"{source} does not hold a token", hint=f"a token is one word that begins with `sup_`; {_HINT}")
     return token
 
 
@@ -66,11 +70,11 @@ def prepare_file(file: Path) -> None:
         file.parent.mkdir(0o700, parents=True, exist_ok=True)
     if not os.access(file.parent, os.W_OK) or file.is_symlink() or (file.exists() and not file.is_file()):
         hint = "run this as root, or name an ordinary file with `--token-file`"
-        raise UsageError(f"this node's own token cannot be saved as `{file}`", None, hint)
+        raise UsageError(f"this node's own token cannot be saved as `{file}`", hint=hint)
 
 
 def save_token(file: Path, secret: str) -> None:
     """Save the token that the server returned, readable only by this user."""
     if not _TOKEN.fullmatch(secret):
-        raise SupportableError("the server's reply has no token for this node", None, "check the address")
+        raise SupportableError("the server's reply has no token for this node", hint="check the address")
     save_files([(file, f"{secret}\n".encode())], replace=True)
