@@ -1,4 +1,4 @@
-"""The check for URLs that secrets are sent to."""
+"""Checks a URL before a secret, such as a token, is sent to it: the connection must be encrypted or stay on this machine."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def address_problem(url: str) -> str:
         is_url = parts.port != 0 and parts.scheme in ("http", "https") and re.fullmatch(r"[a-z0-9._:-]+", parts.hostname or "")
     except ValueError:
         is_url = None
-    if not is_url or not re.fullmatch(r"[!-~]+", url):
+    if not is_url or not re.fullmatch(r"[!-~]+", url):  # Only printable ASCII, without spaces.
         return "is not an https:// URL"
     if parts.username is not None:
         return "must not contain a user name or password"

@@ -20,6 +20,7 @@ def archive(members: Sequence[tuple[str, bytes]]) -> bytes:
     with ZipFile(buffer, "w", ZIP_STORED) as file:
         for name, data in members:
             info = ZipInfo(name, _EPOCH)
-            info.create_system, info.external_attr = 3, 0o644 << 16
+            info.create_system = 3  # Unix, for which the upper 16 bits of the attributes are the file's mode.
+            info.external_attr = 0o644 << 16
             file.writestr(info, data)
     return buffer.getvalue()

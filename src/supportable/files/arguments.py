@@ -1,4 +1,8 @@
-"""Converts the arguments of the library's functions, or raises a `UsageError` that names the argument."""
+"""Checks and converts the arguments that a program passes to supportable's public Python functions.
+
+Each `as_...` function takes the argument's `name` and its `value`. It returns the value in one standard form, or raises a `UsageError` that
+names the argument and says what is `wanted`. `as_texts("issuers", "suse")` gives `("suse",)`, and `as_texts("issuers", 7)` raises.
+"""
 
 from __future__ import annotations
 
@@ -126,7 +130,7 @@ def as_files(name: str, value: object) -> list[tuple[str, bytes]]:
 
 
 def as_day(name: str, value: str | date | None, default: str | None = None) -> str:
-    """Return a date as YYYY-MM-DD. A time counts as its own day, whatever its zone."""
+    """Return a date as YYYY-MM-DD. Of a timestamp, the day counts as it is written, whatever its time zone."""
     # Imported lazily for fast startup: the command checks its dates itself.
     from datetime import date, datetime
 
@@ -141,7 +145,10 @@ def as_day(name: str, value: str | date | None, default: str | None = None) -> s
         day = datetime.fromisoformat(text).date().isoformat()
     except ValueError:
         day = ""
-    return day if day and text.startswith(day) else read_date_argument(text)
+    # `fromisoformat` also accepts forms such as `2026-W05-6`. Those, like all other texts, are left to the command line's reader of dates.
+    if day and text.startswith(day):
+        return day
+    return read_date_argument(text)
 
 
 def as_day_or_period(name: str, value: str | date | None, default: str) -> str:

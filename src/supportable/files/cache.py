@@ -1,8 +1,11 @@
-"""The cache folder: its location, trust checks, and how entries are stamped and written.
+"""Caches values that are slow to compute, such as parsed packs (the folders of YAML with vendors' rules), as files.
 
-Each file name ends in a stamp of its inputs, so an entry is never stale. In the user's folder, the stamp is computed from file names, sizes
-and modification times, which is fast. `PREBUILT` is filled at build time and is stamped by content, because installation changes
-modification times. Entries missing from the user's folder are copied from there.
+An entry's file name ends in a *stamp*, a checksum of its inputs, so an entry is never stale: changed inputs give another name. Entries are
+looked up in two folders, in this order:
+
+1. The user's, such as `~/.cache/supportable`. Its stamps are computed from file names, sizes and modification times, which is fast.
+2. `PREBUILT`, which is filled at build time. Its stamps are computed from contents, because installation changes modification times.
+   An entry that is found here is copied to the user's folder.
 
 The entries contain code. They are loaded only if no other user can write them or, in `PREBUILT`, only users who can also modify the
 program.
@@ -42,6 +45,7 @@ PARSER = code_folders("policy", "facts", "language", "files")
 _Result = TypeVar("_Result")
 _INSIDE = f"{PACKAGE}{os.sep}"
 _SOURCES = (".yaml", ".py", ".txt", ".onnx")
+_GROUP_OR_OTHERS_WRITE, _OTHERS_WRITE = 0o022, 0o002
 _OWN_STAMPS: dict[str, str] = {}
 """Stamps of the package's own folders, computed once per process."""
 
@@ -52,12 +56,13 @@ def cache_folder(environment: Mapping[str, str]) -> Path | None:
         return Path(environment["SUPPORTABLE_CACHE"]) if environment["SUPPORTABLE_CACHE"] else None
     local = environment.get("LOCALAPPDATA", "")
     home = f"{environment['HOME']}/.cache" if environment.get("HOME") else ""
-    base = environment.get("XDG_CACHE_HOME") or ((local or home) if sys.platform == "win32" else (home or local))
+    platform_default = (local or home) if sys.platform == "win32" else (home or local)
+    base = environment.get("XDG_CACHE_HOME") or platform_default
     return Path(base) / "supportable" if base else None
 
 
 class Entries:
-    """The entries in a cache `folder` that depend on the current files in the `sources` folders and on `also`.
+    """The entries in a cache `folder` that depend on the current files in the `sources` folders, and on any further value in `also`.
 
     An untrusted or damaged entry is treated as missing, and a failed write is ignored. Entries of different `variant`s coexist. Instances
     that share `seen` reuse the first stamp computed for each folder.
@@ -78,13 +83,14 @@ class Entries:
             stamps = [stamp_of(source, seen) for source in sources]
         except OSError:
             self._folder, self._sources, stamps = None, (), []
-        where = crc32(os.pathsep.join([*sources, *variant]).encode(errors="replace"))
-        self._ending = f"-{where:08x}.{fingerprint((sys.version, also, stamps))}"
+        # Only what follows the dot is the stamp. `_write` removes the files that have the same name up to there.
+        identity = crc32(os.pathsep.join([*sources, *variant]).encode(errors="replace"))
+        self._ending = f"-{identity:08x}.{fingerprint((sys.version, also, stamps))}"
 
     def load(self, name: str) -> Any:
         """Return the value of an entry, or `None`."""
         try:
-            with open(self._found(name), "rb", buffering=0) as file:  # noqa: PTH123 - a `Path` for each entry would slow every start
+            with open(self._find_trusted(name), "rb", buffering=0) as file:  # noqa: PTH123 - a `Path` for each entry would slow every start
                 return load(file)  # noqa: S301 - only from a trusted file
         except Exception:  # a missing or damaged entry can raise anything; it is simply rebuilt
             return None
@@ -100,40 +106,45 @@ class Entries:
 
     def file(self, name: str) -> Path | None:
         """Return the path of an entry's file, or `None` if there is no trusted one."""
-        path = self._found(name)
+        path = self._find_trusted(name)
         return Path(path) if path else None
 
     def write(self, name: str, data: bytes) -> None:
         """Write an entry's file and remove its versions with other stamps."""
-        if self._prebuilding and (prebuilt := self._prebuilt(name)):
+        if self._prebuilding and (prebuilt := self._prebuilt_path(name)):
             _write(prebuilt, data, private=False)
-        elif own_path := self._own(name):
+        elif own_path := self._own_path(name):
             with suppress(OSError):
                 _write(Path(own_path), data, private=True)
 
-    def _found(self, name: str) -> str:
-        own_path = self._own(name)
+    def _find_trusted(self, name: str) -> str:
+        """Return the path of a trusted file for the entry, or "". A prebuilt one is also copied to the user's folder."""
+        own_path = self._own_path(name)
         if own_path and _is_private(own_path) and _is_private(str(self._folder)):
             return own_path
-        prebuilt = self._prebuilt(name)
-        if prebuilt is None or not all(map(_is_as_safe, (prebuilt, PREBUILT), (Path(__file__), Path(__file__).parent))):
+        prebuilt = self._prebuilt_path(name)
+        if prebuilt is None:
+            return ""
+        program = Path(__file__)
+        if not (_is_as_safe(prebuilt, program) and _is_as_safe(PREBUILT, program.parent)):
             return ""
         if own_path:
             with suppress(OSError):
                 _write(Path(own_path), prebuilt.read_bytes(), private=True)
         return str(prebuilt)
 
-    def _own(self, name: str) -> str:
+    def _own_path(self, name: str) -> str:
         return "" if self._folder is None or self._prebuilding else f"{self._folder}{os.sep}{name}{self._ending}"
 
-    def _prebuilt(self, name: str) -> Path | None:
-        return PREBUILT / f"{name}.{self._contents}" if self._contents else None
+    def _prebuilt_path(self, name: str) -> Path | None:
+        return PREBUILT / f"{name}.{self._content_stamp}" if self._content_stamp else None
 
     @cached_property
-    def _contents(self) -> str:
+    def _content_stamp(self) -> str:
         """The content-based stamp, or an empty string if no prebuilt entry can exist."""
         with suppress(OSError):
-            if self._sources and all(source.startswith(_INSIDE) for source in self._sources) and (self._prebuilding or PREBUILT.is_dir()):
+            is_all_shipped = self._sources and all(source.startswith(_INSIDE) for source in self._sources)
+            if is_all_shipped and (self._prebuilding or PREBUILT.is_dir()):
                 return fingerprint((self._also, [_digest(source, stamp_of(source)) for source in self._sources]))
         return ""
 
@@ -156,20 +167,21 @@ def fingerprint(value: Any) -> str:
 
 def stamp_of(folder: str, seen: dict[str, str] | None = None) -> str:
     """Return the metadata stamp of a folder's files (empty if there are none), using `seen` as a cache."""
-    known = _OWN_STAMPS if folder.startswith(_INSIDE) else seen
-    if known is None:
-        known = {}
-    if folder not in known:
-        known[folder] = fingerprint(states) if (states := _states(folder)) else ""
-    return known[folder]
+    stamps = _OWN_STAMPS if folder.startswith(_INSIDE) else seen
+    if stamps is None:
+        stamps = {}
+    if folder not in stamps:
+        states = _file_states(folder)
+        stamps[folder] = fingerprint(states) if states else ""
+    return stamps[folder]
 
 
 def stamped_folders() -> set[str]:
-    """Return the package's folders on whose files the entries that this process has used depend."""
+    """Return the folders of this package that were stamped so far. Changing a file in one invalidates entries that this process used."""
     return set(_OWN_STAMPS)
 
 
-def _states(folder: str) -> list[tuple[str, int, int]]:
+def _file_states(folder: str) -> list[tuple[str, int, int]]:
     """Return name, size and modification time of the files in a folder."""
     try:
         entries = os.scandir(folder)
@@ -183,7 +195,7 @@ def _states(folder: str) -> list[tuple[str, int, int]]:
 @lru_cache(maxsize=1024)
 def _digest(folder: str, _stamp: str) -> str:
     """Return the content stamp of a folder. Its metadata stamp is only the key of the cache."""
-    place, files = Path(folder), _states(folder)
+    place, files = Path(folder), _file_states(folder)
     return fingerprint((place.name, [(name, (place / name).read_bytes()) for name, _, _ in files])) if files else ""
 
 
@@ -193,17 +205,24 @@ def _is_private(path: str) -> bool:
         state = os.stat(path)  # noqa: PTH116 - a `Path` for each entry would slow every start
     except OSError:
         return False
-    return not hasattr(os, "getuid") or (state.st_uid == os.getuid() and not state.st_mode & 0o022)
+    if not hasattr(os, "getuid"):  # Windows
+        return True
+    return state.st_uid == os.getuid() and not state.st_mode & _GROUP_OR_OTHERS_WRITE
 
 
 def _is_as_safe(path: Path, program: Path) -> bool:
     """Return whether a path exists and is writable only by this user or by users who can write `program`."""
     try:
-        state, other = path.stat(), program.stat()
+        state, program_state = path.stat(), program.stat()
     except OSError:
         return False
-    writers = other.st_mode & (0o022 if state.st_gid == other.st_gid else 0o002)
-    return not hasattr(os, "getuid") or (state.st_uid in (os.getuid(), other.st_uid) and not state.st_mode & 0o022 & ~writers)
+    if not hasattr(os, "getuid"):  # Windows
+        return True
+    # That a group may write the program counts only if the path has the same group.
+    comparable_bits = _GROUP_OR_OTHERS_WRITE if state.st_gid == program_state.st_gid else _OTHERS_WRITE
+    program_writers = program_state.st_mode & comparable_bits
+    further_writers = state.st_mode & _GROUP_OR_OTHERS_WRITE & ~program_writers
+    return state.st_uid in (os.getuid(), program_state.st_uid) and not further_writers
 
 
 def _write(file: Path, data: bytes, *, private: bool) -> None:
@@ -259,6 +278,7 @@ class _SharedParts:
         if type(value) is not tuple and not _is_record(value):
             return value
         parts = list(map(self.share, value))
+        # Equal parts are one object by now. Their ids, unlike their values, tell 1 from True.
         return self._by_content.setdefault((type(value), *map(id, parts)), tuple.__new__(type(value), parts))
 
 

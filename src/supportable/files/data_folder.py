@@ -1,7 +1,7 @@
-"""The user's data folder, which holds cases, the console's data and policy updates.
+"""Locates the user's data folder, usually `~/.local/share/supportable`. It holds support cases, the web console's data and policy updates.
 
-On Windows it is below `USERPROFILE` in every shell; Git for Windows sets `HOME`, and PowerShell does not. Earlier versions followed `HOME`,
-or `LOCALAPPDATA` for updates, and what they stored there is still used.
+On Windows it is below `USERPROFILE` in every shell, because Git for Windows sets `HOME` and PowerShell does not. Earlier versions followed
+`HOME`, or `LOCALAPPDATA` for updates, and what they stored there is still used.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ def earlier_folders(environment: Mapping[str, str]) -> list[Path]:
 
 
 def databases_folder(environment: Mapping[str, str]) -> Path:
-    """Return the folder of the default case store and the console: an earlier one that has either, or else the data folder."""
+    """Return the folder of the SQLite databases: an earlier version's folder if it has one of them, or else the data folder."""
     for folder in earlier_folders(environment):
         if (folder / "cases.sqlite").is_file() or (folder / "console.sqlite").is_file():
             return folder

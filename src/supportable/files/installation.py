@@ -17,7 +17,7 @@ def launch_command() -> list[str]:
 
 
 def install_command(extra: str) -> str:
-    """Return the shell command that installs the libraries of an extra for this copy.
+    """Return the shell command that installs the libraries of an extra (a group of optional dependencies) for this copy.
 
     Pip does not know the single file, so it would fetch a package named `supportable` from the index: list the libraries instead.
     An environment that uv made has no pip.
@@ -48,7 +48,9 @@ def _is_installed_by_uv() -> bool:
 
 
 def _single_file() -> str:
-    archive = getattr(getattr(sys.modules.get("__main__"), "__loader__", None), "archive", "")
+    """Return the path of `supportable.pyz` if the program runs from it, or else ""."""
+    loader = getattr(sys.modules.get("__main__"), "__loader__", None)
+    archive = getattr(loader, "archive", "")
     return str(Path(archive).absolute()) if archive else ""
 
 
@@ -58,8 +60,13 @@ def _requirements(extra: str) -> set[str]:
 
     requirements: set[str] = set()
     for line in requires("supportable") or ():
+        # A line is `REQUIREMENT; extra == "NAME"`, and the requirement may be `supportable[OTHER,EXTRAS]`.
         requirement, _, marker = line.partition(";")
-        if re.search(rf"""extra == ["']{extra}["']""", marker):
-            nested = re.fullmatch(r"supportable\[(.*)\]", requirement.strip())
-            requirements = requirements.union(*map(_requirements, nested[1].split(","))) if nested else requirements | {requirement.strip()}
+        if not re.search(rf"""extra == ["']{extra}["']""", marker):
+            continue
+        if nested := re.fullmatch(r"supportable\[(.*)\]", requirement.strip()):
+            for other_extra in nested[1].split(","):
+                requirements |= _requirements(other_extra)
+        else:
+            requirements.add(requirement.strip())
     return requirements

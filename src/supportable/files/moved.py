@@ -1,6 +1,7 @@
 """Marks a SQLite file whose data was moved to PostgreSQL, so that nothing mistakes it for the current data.
 
-The mark is a small file beside it. The file itself stays as it was, and deleting the mark makes it usable again.
+The mark of `cases.sqlite` is `cases.sqlite.moved`, which names the destination. The SQLite file stays as it was, and deleting the mark
+makes it usable again.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ def _mark_of(file: Path) -> Path:
 
 @contextmanager
 def marked_as_moved(files: Sequence[Path], destination: str) -> Iterator[None]:
-    """Mark files, and remove the marks again if the block fails. They come first, so that a kill cannot leave a move unmarked."""
+    """Mark files before the block moves their data, so that a kill cannot leave a move unmarked. Remove the marks if the block fails."""
     marks = [_mark_of(file) for file in files if file.parent.is_dir()]
     try:
         for mark in marks:
@@ -32,8 +33,8 @@ def marked_as_moved(files: Sequence[Path], destination: str) -> Iterator[None]:
 
 
 def refuse_if_moved(file: Path, options: str) -> None:
-    """Raise an error if a file is marked. `options` says how a command is given the new place."""
+    """Raise an error if a file is marked. `options` names the command-line options that select the new database."""
     if file.name and os.path.isfile(_mark_of(file)):  # noqa: PTH113 - unlike `Path.is_file`, it does not raise in an unreadable folder
         destination = _mark_of(file).read_text(encoding="utf-8", errors="replace").strip()
         hint = f"specify that database with {options}; to go back to the old data, delete `{_mark_of(file)}`"
-        raise UsageError(f"the data of `{file}` was moved to {destination}", None, hint)
+        raise UsageError(f"the data of `{file}` was moved to {destination}", hint=hint)

@@ -1,4 +1,8 @@
-"""Names what makes pasted YAML invalid and cannot be seen in it: tabs, invisible characters and Markdown fences."""
+r"""Explains a YAML syntax error that comes from pasting: a tab, an invisible character or a Markdown code fence.
+
+>>> hidden_cause(b"nodes:\n\t- db1\n", Place("a.yaml", 2)).message
+'invalid YAML: this line has a tab'
+"""
 
 from __future__ import annotations
 
@@ -8,7 +12,7 @@ from supportable.files.byte_order import encoding_of
 
 _INVISIBLE = "\t\u00a0\u00ad\u2000-\u200f\u202f\u205f\u2060\u3000\ufeff"
 _ANYWHERE = lazy_pattern(f"[{_INVISIBLE}]")
-# Inside a value or a comment, such a character is harmless. So is a tab after a colon.
+# Such a character in the indentation, or directly after a key's colon. It is harmless in a value or a comment, as is a tab after a colon.
 _IN_STRUCTURE = lazy_pattern(f"^[ -]*([{_INVISIBLE}])|^[^#\"':]*:((?!\t)[{_INVISIBLE}])")
 _FENCE = lazy_pattern(r"\s*(```|~~~)[\w-]*\s*")
 _LINES_BEFORE = 3

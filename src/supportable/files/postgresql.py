@@ -21,22 +21,22 @@ _SECRETS = ("password", "sslpassword")
 
 
 def parameters_of_url(url: str, what: str) -> dict[str, Any]:
-    """Parse a URL into libpq's parameters; errors do not repeat the URL."""
+    """Parse a URL into libpq's parameters. Errors do not repeat the URL, but say `what` it is the URL of."""
     from psycopg import ProgrammingError
     from psycopg.conninfo import conninfo_to_dict
 
     rest = url.partition("://")[2]
-    wrong = UsageError(
+    unreadable_error = UsageError(
         f"the URL of {what} cannot be read",
         hint=f"write `{URL_FORM}`; in names and passwords, write @ as %40, : as %3A, / as %2F, ? as %3F and % as %25",
     )
     # More than one @, or one after the first slash: a piece of a password would pass for a host or a database.
     if rest.count("@") > 1 or "@" in rest.partition("/")[2]:
-        raise wrong
+        raise unreadable_error
     try:
         parameters = conninfo_to_dict(url)
     except ProgrammingError:
-        raise wrong from None
+        raise unreadable_error from None
     return {name: value for name, value in parameters.items() if name != "client_encoding"}
 
 
@@ -100,16 +100,23 @@ def configure_session(connection: Connection[Any], busy_s: float, settings: Mapp
         connection.close()
         raise StoreError(f"{shown}: the database has the encoding {encoding}, but UTF8 is needed", hint="create one with ENCODING 'UTF8'")
     values = {"lock_timeout": f"{busy_s * 1000:.0f}ms", **(settings or {})}
-    # With synchronous_commit off, the server acknowledges what is not on its disk yet.
+    # With synchronous_commit off, the server acknowledges what is not on its disk yet. So `off` becomes `on`, and other values stay.
     durable = "set_config('synchronous_commit', coalesce(nullif(current_setting('synchronous_commit'), 'off'), 'on'), false)"
     query = f"SELECT {durable}{', set_config(%s, %s, false)' * len(values)}"
     connection.execute(query.encode(), [part for pair in values.items() for part in pair])
 
 
 def safe_reason(message: str, parameters: Mapping[str, Any]) -> str:
-    """Extract the reason from a connection error of libpq, after a colon; empty if it contains a secret."""
-    lines = [line.strip() for line in message.splitlines() if line.strip() and not line.strip().startswith("Is the server running")]
-    reason = re.sub(r"^.*failed: |^- ", "", lines[-1]) if lines else ""
+    """Return the reason in a connection error of libpq, to be appended to a message; empty if it contains a secret.
+
+    >>> safe_reason('connection to server at "db" failed: FATAL:  too many connections', {})
+    ': too many connections'
+    """
+    lines = [line.strip() for line in message.splitlines()]
+    reasons = [line for line in lines if line and not line.startswith("Is the server running")]
+    reason = re.sub(r"^.*failed: |^- ", "", reasons[-1]) if reasons else ""
     reason = re.sub(r"^FATAL: +", "", reason)
     secrets = [str(parameters[name]) for name in _SECRETS if parameters.get(name)]
-    return f": {reason}" if reason and not any(secret in reason for secret in secrets) else ""
+    if not reason or any(secret in reason for secret in secrets):
+        return ""
+    return f": {reason}"

@@ -21,14 +21,14 @@ class Pool:
 
     def __init__(self, arguments: dict[str, Any], configure: Callable[[Connection[Any]], None], *, size: int, wait_s: float) -> None:
         self._arguments, self._configure, self._wait_s = arguments, configure, wait_s
-        self._unreachable = False
-        # Its warnings repeat libpq's messages unfiltered; `take` raises the same errors to callers, who filter them.
+        self._unreachable = False  # Whether the last attempt to connect failed. The pool's background threads set it.
+        # psycopg's warnings repeat libpq's messages unfiltered; `take` raises the same errors to callers, who filter them.
         logging.getLogger("psycopg.pool").setLevel(logging.ERROR)
         # Without reconnect_timeout=0 the pool retries with growing pauses, and finds a restarted server minutes late.
         self._pool: ConnectionPool[Any] = ConnectionPool(
             kwargs=arguments,
-            configure=self._connected,
-            reconnect_failed=self._failed,
+            configure=self._on_connect,
+            reconnect_failed=self._on_failure,
             reconnect_timeout=0,
             min_size=0,
             max_size=size,
@@ -43,7 +43,7 @@ class Pool:
                 connection: Connection[Any] = self._pool.getconn(_RETRY_S)
             except PoolTimeout:
                 if self._unreachable:
-                    # The pool connects in the background and does not report why it failed.
+                    # The pool connects in the background and does not report why it failed. Connecting here raises that error.
                     with connect(**self._arguments) as probe:
                         self._configure(probe)
                 continue
@@ -63,11 +63,11 @@ class Pool:
         """Close the idle connections now, and the others when they are given back."""
         self._pool.close()
 
-    def _connected(self, connection: Connection[Any]) -> None:
+    def _on_connect(self, connection: Connection[Any]) -> None:
         self._configure(connection)
         self._unreachable = False
 
-    def _failed(self, _pool: object) -> None:
+    def _on_failure(self, _pool: object) -> None:
         self._unreachable = True
 
 

@@ -1,7 +1,7 @@
-"""Runs a command with a time limit and streams its output.
+"""Runs a command with a time limit, and passes its output on as it arrives: `run_process(guarded("rpm -qa"), ...)`.
 
-A command never outlives the caller. It runs under a guard that ends the process group when its standard input closes, which happens
-however the caller exits. Background processes left by a command that exited normally are not killed.
+A command never outlives the caller. It runs under a *guard*, a small shell script that ends the process group when its standard input
+closes, which happens however the caller exits. Background processes left by a command that exited normally are not killed.
 """
 
 from __future__ import annotations
@@ -18,10 +18,14 @@ from typing import NamedTuple, Protocol
 GRACE_S = 5
 """The seconds between SIGTERM and SIGKILL. A killed `rpm` leaves locks in its database, which make every later `rpm` and `yum` fail."""
 
-_PIECE, _PIPE_MAX = 65_536, 1_048_576
+_PIECE = 65_536  # The bytes of one read.
+_PIPE_MAX = 1_048_576  # The most that a pipe is taken to hold.
 _WAIT_S = 0.05
-# The command gets no input. `cat` waits for EOF on the guard's own input, which comes when the caller exits or when sshd sees the
-# connection close. In both cases the guard was started as the leader of its own process group.
+# The three lines of the guard:
+# 1. Move its own input to descriptor 3, so that the command gets none.
+# 2. Start a watcher, whose `cat` waits for the end of that input. It comes when the caller exits, or when sshd sees the connection close.
+#    The watcher then ends the process group (`kill 0`), of which the guard is the leader in both cases.
+# 3. Run the command, dismiss the watcher, and pass the exit code on.
 GUARD = (
     "exec 3<&0 </dev/null; "
     f'{{ cat <&3; trap "" TERM; kill -TERM 0; command -p sleep {GRACE_S}; kill -KILL 0; }} >/dev/null 2>&1 & watcher=$!; exec 3<&-; '
@@ -102,26 +106,34 @@ def _supervise(
             os.set_blocking(stream.fileno(), False)
             selector.register(stream, selectors.EVENT_READ, output)
         while True:
-            for key, _ in selector.select(_WAIT_S) if selector.get_map() else ():
-                if _read(key.fd, key.data) is False:
-                    selector.unregister(key.fileobj)
+            # The selector's map has the pipes that are still open.
+            if selector.get_map():
+                for key, _ in selector.select(_WAIT_S):
+                    is_at_end = _read(key.fd, key.data) is False
+                    if is_at_end:
+                        selector.unregister(key.fileobj)
             if not selector.get_map() and process.poll() is None:
                 _wait(process)
-            over = process.poll() is not None
-            why, timed_out = "", False
-            if not over and is_cancelled():
-                why = "was interrupted"
-            elif not over and time.monotonic() >= deadline:
+            if process.poll() is not None:
+                why, timed_out = "", False
+            elif is_cancelled():
+                why, timed_out = "was interrupted", False
+            elif time.monotonic() >= deadline:
                 why, timed_out = f"reached its time limit of {limit_s:g} s", True
+            else:
+                continue
             if why:
                 _end(process, outputs)
-            if over or why:
-                # Drain what the pipes hold now, but do not follow a background process that keeps writing.
-                for key in selector.get_map().values():
-                    for _ in range(_PIPE_MAX // _PIECE):
-                        if not _read(key.fd, key.data):
-                            break
-                return why, timed_out
+            _drain(selector)
+            return why, timed_out
+
+
+def _drain(selector: selectors.BaseSelector) -> None:
+    """Read what the pipes hold now, but do not follow a background process that keeps writing."""
+    for key in selector.get_map().values():
+        for _ in range(_PIPE_MAX // _PIECE):
+            if not _read(key.fd, key.data):
+                break
 
 
 def _wait(process: subprocess.Popen[bytes]) -> None:

@@ -1,7 +1,10 @@
-"""The one writer of users' files. A file appears completely or not at all.
+"""Writes users' files so that each appears completely or not at all: first under a temporary name, and then renamed.
 
-Links are followed, a replaced file keeps its mode and owner, and devices and pipes are written to. Only a report is replaced without a
-copy: what a user goes on to edit is saved with `save_draft`.
+- `save_text` replaces a file without a copy. It is for reports, which can be made again.
+- `save_draft` is for files that the user goes on to edit. It keeps the old `a.yaml` as `a.yaml.~1~`.
+- `save_files` writes several files together. By default they are private, and replace nothing.
+
+Links are followed, and a replaced file keeps its mode and owner. A stream (a device, a pipe, `/dev/stdout`) is written to, not replaced.
 """
 
 from __future__ import annotations
@@ -53,6 +56,7 @@ def keep_copy(path: Path) -> Path:
 def save_files(files: Sequence[tuple[Path, bytes]], replace: bool = False, *, private: bool = True) -> None:
     """Write several files. None appears before all are on the disk, and then they appear in their order."""
     with ExitStack() as waiting:
+        # A file appears when its context is left, and the stack leaves the last one first.
         for path, data in reversed(files):
             waiting.enter_context(_explain_errors(path))
             temporary = waiting.enter_context(write_atomically(path, replace=replace, private=private))
@@ -123,7 +127,7 @@ def check_places(paths: Sequence[Path], replace: bool) -> None:
 
 
 def refuse_conflicts(paths: Sequence[Path], beside: Sequence[Path] = ()) -> None:
-    """Raise `UsageError` if an output would replace another, one that is written `beside` them, or a database such as the case store."""
+    """Raise `UsageError` if one of `paths` is a SQLite database, or the same file as another of them or as one of the outputs `beside`."""
     seen = {Path(os.path.realpath(path)) for path in beside}
     for path in paths:
         with suppress(OSError):  # Writing reports what is wrong with the path.
@@ -138,7 +142,7 @@ def refuse_conflicts(paths: Sequence[Path], beside: Sequence[Path] = ()) -> None
 
 
 def _is_database(path: Path) -> bool:
-    # SQLite has its latest changes in a second file.
+    # SQLite has the latest changes of `cases.sqlite` in `cases.sqlite-wal`, which must not be replaced either.
     with Path(os.path.realpath(path).removesuffix("-wal")).open("rb") as file:
         return file.read(len(_SQLITE)) == _SQLITE
 

@@ -1,6 +1,7 @@
-"""The user's TOML settings file: display options and the location of the case store.
+"""Reads the user's `config.toml`: display options, such as `color = "never"`, and where support cases are stored.
 
-Dates, documents and packs are never settings, so that the same command gives everyone the same answer.
+Whatever changes an answer (the date, the documents, the packs of vendors' rules) is never a setting, so that the same command gives
+everyone the same answer.
 """
 
 import sys
@@ -17,14 +18,16 @@ _COMMAND_LINE_ONLY = ("as_of", "as-of", "known", "document", "documents", "pack"
 
 
 class Settings(NamedTuple):
-    """`color` is auto, always or never; `width` is in columns, 0 for the terminal's; `full` selects the full report; `store` holds
-    cases.
-    """
+    """The settings, with their defaults."""
 
     color: str = "auto"
+    """One of `WHEN`."""
     width: int = 0
+    """In columns; 0 for the terminal's width."""
     full: bool = False
+    """Whether to print the full report."""
     store: str = ""
+    """The database of support cases."""
 
 
 def settings_file(environment: Mapping[str, str]) -> Path | None:
@@ -35,9 +38,12 @@ def settings_file(environment: Mapping[str, str]) -> Path | None:
     """
     if "SUPPORTABLE_CONFIG" in environment:
         return Path(environment["SUPPORTABLE_CONFIG"]) if environment["SUPPORTABLE_CONFIG"] else None
-    base = environment.get("XDG_CONFIG_HOME") or (environment.get("APPDATA") if sys.platform == "win32" else None)
-    home = environment.get("HOME")
-    return Path(base or f"{home}/.config") / "supportable" / "config.toml" if base or home else None
+    base = environment.get("XDG_CONFIG_HOME")
+    if not base and sys.platform == "win32":
+        base = environment.get("APPDATA")
+    if not base and environment.get("HOME"):
+        base = f"{environment['HOME']}/.config"
+    return Path(base) / "supportable" / "config.toml" if base else None
 
 
 def read_settings(environment: Mapping[str, str]) -> Settings:
@@ -66,18 +72,18 @@ def settings_of(text: str, file: str) -> Settings:
         found = tomllib.loads(text)
     except tomllib.TOMLDecodeError as error:
         raise UsageError(f"the settings file is not valid TOML: {error}", Place(file), 'for example: `color = "never"`') from None
-    known = Settings._field_defaults
+    defaults = Settings._field_defaults
     for name, value in found.items():
         if name in _COMMAND_LINE_ONLY:
             hint = "pass it on the command line, so that the same command gives everyone the same answer"
             raise UsageError(f"`{name}` is not a setting", Place(file), hint)
-        if name not in known:
-            near = nearest(name, known)
-            raise UsageError(
-                f"`{name}` is not a setting", Place(file), f"did you mean `{near}`?" if near else f"settings: {', '.join(known)}"
-            )
-        if type(value) is not type(known[name]):
-            kind = {str: "a quoted string", int: "a whole number", bool: "true or false"}[type(known[name])]
+        if name not in defaults:
+            closest = nearest(name, defaults)
+            hint = f"did you mean `{closest}`?" if closest else f"settings: {', '.join(defaults)}"
+            raise UsageError(f"`{name}` is not a setting", Place(file), hint)
+        expected_type = type(defaults[name])
+        if type(value) is not expected_type:
+            kind = {str: "a quoted string", int: "a whole number", bool: "true or false"}[expected_type]
             raise UsageError(f"`{name}` must be {kind}", Place(file))
     parsed = Settings(**found)
     if parsed.color not in WHEN:

@@ -1,7 +1,11 @@
-"""Parses YAML or JSON into nodes with line and column numbers, rejecting ambiguous constructs.
+r"""Parses YAML or JSON into nodes with line and column numbers, rejecting ambiguous constructs.
 
-Scalars stay strings: the field, not YAML 1.1, decides what `2003`, `no` and `5.50` mean. Anchors, aliases, tags, merge keys, duplicate keys
-and multiple documents are reported as problems.
+Scalars stay strings: the caller, not YAML 1.1, decides what `2003`, `no` and `5.50` mean. Anchors, aliases, tags, duplicate keys and
+multiple documents are reported as problems.
+
+>>> tree, problems = read_marked("release: 5.50\nrelease: 6", "a.yaml")
+>>> tree.get("release").text, problems[0].message, problems[0].place.line
+('5.50', 'duplicate key `release`', 2)
 """
 
 import re
@@ -21,6 +25,7 @@ NODES_MAX = 500_000
 
 _BEGINS = (yaml.ScalarEvent, yaml.SequenceStartEvent, yaml.MappingStartEvent)
 # JSON escapes characters above U+FFFF as surrogate pairs (RFC 8259, section 7), which YAML rejects.
+# The groups are: any escaped backslashes before it, the high half, and the low half if there is one.
 _SURROGATE_PAIR = lazy_pattern(rb"(?<!\\)((?:\\\\)*)\\u([dD][89abAB][0-9a-fA-F]{2})(?:\\u([dD][c-fC-F][0-9a-fA-F]{2}))?")
 _LOW_SURROGATE = lazy_pattern(rb"(?<!\\)((?:\\\\)*)\\u[dD][c-fC-F][0-9a-fA-F]{2}")
 
@@ -29,11 +34,12 @@ def read_marked(text: str | bytes, file: str) -> tuple[Node | None, list[ErrorDe
     """Return the node tree of one document and every problem; the tree is `None` when the text cannot be parsed at all."""
     data = text.encode() if isinstance(text, str) else _recode_windows_text(text)
     problems: list[ErrorDetail] = []
-    if data.lstrip()[:1] in (b"{", b"["):
+    looks_like_json = data.lstrip()[:1] in (b"{", b"[")
+    if looks_like_json:
         # YAML forbids tabs where JSON allows them; inside JSON strings a raw tab is not valid anyway.
         data = data.replace(b"\t", b" ")
         if b"\\ud" in data or b"\\uD" in data:
-            data = _LOW_SURROGATE.sub(rb"\1\\ufffd", _SURROGATE_PAIR.sub(_joined, data))
+            data = _LOW_SURROGATE.sub(rb"\1\\ufffd", _SURROGATE_PAIR.sub(_join_surrogates, data))
     try:
         return _Builder(file, problems).build(data), problems
     except yaml.MarkedYAMLError as error:
@@ -66,11 +72,13 @@ def _recode_line(line: bytes) -> bytes:
     return line
 
 
-def _joined(found: re.Match[bytes]) -> bytes:
+def _join_surrogates(found: re.Match[bytes]) -> bytes:
     """Convert a surrogate pair to a YAML escape. A lone surrogate becomes U+FFFD."""
-    if found[3] is None:
-        return found[1] + rb"\ufffd"
-    return found[1] + rb"\U%08X" % (0x10000 + ((int(found[2], 16) - 0xD800) << 10) + int(found[3], 16) - 0xDC00)
+    backslashes, high, low = found.groups()
+    if low is None:
+        return backslashes + rb"\ufffd"
+    code_point = 0x10000 + ((int(high, 16) - 0xD800) << 10) + int(low, 16) - 0xDC00
+    return backslashes + rb"\U%08X" % code_point
 
 
 class _OpenCollection(NamedTuple):
@@ -88,21 +96,25 @@ class _Builder:
         self.problems = problems
         self.root: Node | None = None
         self.stack: list[_OpenCollection] = []
-        self.keys: list[Scalar | None] = []
-        self.skipped = 0
+        # For each collection on the stack, the key that waits for its value, if any.
+        self.pending_keys: list[Scalar | None] = []
+        # How many collections are open beyond `DEPTH_MAX`. Their contents are ignored.
+        self.excess_depth = 0
 
     def build(self, data: bytes) -> Node | None:
         """Return the tree of the first document."""
         documents = count = 0
+        # The loader in C is faster, but not every build of PyYAML has it.
+        loader = getattr(yaml, "CBaseLoader", yaml.BaseLoader)(data)
         # Event types are tested in order of frequency.
-        for event in iter(getattr(yaml, "CBaseLoader", yaml.BaseLoader)(data).get_event, None):
+        for event in iter(loader.get_event, None):
             if isinstance(event, _BEGINS):
                 count += 1
                 if count > NODES_MAX:
                     self.add_problem(f"more than {NODES_MAX} values", event, "split the file")
                     break
                 self.begin(event)
-                if self.skipped > GIVE_UP_DEPTH - DEPTH_MAX:
+                if self.excess_depth > GIVE_UP_DEPTH - DEPTH_MAX:
                     break
             elif isinstance(event, yaml.CollectionEndEvent):
                 self.end()
@@ -111,15 +123,16 @@ class _Builder:
                 if documents > 1:
                     self.add_problem("a second document starts here", event, "put each document in a separate file")
                     break
-            elif isinstance(event, yaml.AliasEvent) and not self.skipped:
+            elif isinstance(event, yaml.AliasEvent) and not self.excess_depth:
                 self.add_problem(f"alias `*{event.anchor}` is not allowed", event, "write the value itself")
                 self.attach(Scalar("", self.place(event)))
         return self.root
 
     def begin(self, event: yaml.ScalarEvent | yaml.SequenceStartEvent | yaml.MappingStartEvent) -> None:
         """Add a scalar, or open a sequence or mapping."""
-        if self.skipped:
-            self.skipped += not isinstance(event, yaml.ScalarEvent)
+        if self.excess_depth:
+            if not isinstance(event, yaml.ScalarEvent):
+                self.excess_depth += 1
             return
         if event.anchor is not None or (event.tag is not None and event.tag != "!"):
             self.add_problem("anchors and tags are not allowed", event, "write the plain value")
@@ -129,41 +142,41 @@ class _Builder:
         elif len(self.stack) >= DEPTH_MAX:
             self.add_problem(f"nested deeper than {DEPTH_MAX} levels", event, "flatten this part")
             self.attach(Scalar("", place))
-            self.skipped = 1
+            self.excess_depth = 1
         else:
             node: Items | Table = Items([], place) if isinstance(event, yaml.SequenceStartEvent) else Table([], place)
             self.attach(node)
             self.stack.append(_OpenCollection(node, {}))
-            self.keys.append(None)
+            self.pending_keys.append(None)
 
     def end(self) -> None:
         """Close the innermost sequence or mapping."""
-        if self.skipped:
-            self.skipped -= 1
+        if self.excess_depth:
+            self.excess_depth -= 1
         else:
             self.stack.pop()
-            self.keys.pop()
+            self.pending_keys.pop()
 
     def attach(self, node: Node) -> None:
         """Attach a node as the root, a list item, a key, or the value of the preceding key."""
         if not self.stack:
             self.root = node
             return
-        parent, key = self.stack[-1], self.keys[-1]
+        parent, key = self.stack[-1], self.pending_keys[-1]
         if isinstance(parent.node, Items):
             parent.node.items.append(node)
         elif key is not None:
             parent.node.pairs.append((key, node))
-            self.keys[-1] = None
+            self.pending_keys[-1] = None
         elif not isinstance(node, Scalar):
             self.problems.append(ErrorDetail("a key must be a plain word", node.place, "start the line with `name:`"))
-            self.keys[-1] = Scalar("", node.place)
+            self.pending_keys[-1] = Scalar("", node.place)
         else:
             if node.text in parent.keys:
                 hint = f"it first appears on line {parent.keys[node.text].line}; remove one of them"
                 self.problems.append(ErrorDetail(f"duplicate key `{node.text}`", node.place, hint))
             parent.keys.setdefault(node.text, node.place)
-            self.keys[-1] = node
+            self.pending_keys[-1] = node
 
     def add_problem(self, message: str, event: yaml.Event, hint: str) -> None:
         self.problems.append(ErrorDetail(message, self.place(event), hint))

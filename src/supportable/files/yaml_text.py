@@ -1,4 +1,8 @@
-"""Quote inventory text for use as keys and values in a mapping file."""
+"""Writes arbitrary text, such as the column titles of a spreadsheet, as keys and values of a generated YAML file.
+
+>>> print(keys_text(["host", "OS name", "no"]))
+[host, "OS name", "no"]
+"""
 
 from __future__ import annotations
 
