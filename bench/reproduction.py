@@ -13,7 +13,8 @@ import sys
 from itertools import islice
 from random import Random
 
-from supportable.trials.decision import Decision, Goal, Plan, decide, plan
+from supportable.trials.decision import Decision, Plan, decide, plan
+from supportable.trials.goal import Goal
 
 GOALS = (
     Goal(rate=0.1),

@@ -18,13 +18,15 @@ from supportable.case.duties.actions import PROVIDER
 from supportable.case.duties.case_policy import question_of
 from supportable.case.duties.ruling import Allowed
 from supportable.case.entries import TypedRecord, make_closing, make_record, moment, now, person, word
-from supportable.case.evidence import judge_environment
+from supportable.case.environments import judge_environment
 from supportable.case.letters import letter_forms
 from supportable.case.letters.letter import write_letter
 from supportable.case.letters.letter_due import KINDS, choose_letter
 from supportable.case.letters.letter_parts import person_from
-from supportable.case.log.commands import Command, EntryDetails, Perform, Reply, Try, require_one_of
+from supportable.case.loading import load_case
+from supportable.case.log.command_types import Command, EntryDetails, Perform, Reply, Try
 from supportable.case.log.date_input import parse_date
+from supportable.case.log.input_checks import require_one_of
 from supportable.case.log.next_step import Step
 from supportable.case.output.shortfalls import find_shortfall
 from supportable.case.output.text import trial_hint
@@ -174,7 +176,7 @@ class Case:
     @contextmanager
     def _load(self) -> Iterator[tuple[CaseStore, CaseFile]]:
         with self._advisor.scope(), _connect(self._store) as store:
-            yield store, casework.load_case(store, self.id, self._advisor.question().cache).about(self._component)
+            yield store, load_case(store, self.id, self._advisor.question().cache).about(self._component)
 
     def __repr__(self) -> str:
         return f"<Case {self.id!r}>"

@@ -13,7 +13,8 @@ import pytest
 
 from cases import FULL, at, duties, opened, recorded
 from prerequisites import POSTGRESQL
-from supportable.case.log.commands import Arrive, Ask, Close, Record, Reopen, Try, handle
+from supportable.case.log.command_types import Arrive, Ask, Close, Record, Reopen, Try
+from supportable.case.log.commands import handle
 from supportable.case.log.date_input import parse_date, parse_time
 from supportable.case.log.state import ledger_of
 

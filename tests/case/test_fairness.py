@@ -25,7 +25,8 @@ from supportable.case.duties.new_facts import component_given, with_components
 from supportable.case.duties.objections import NOT_PROVIDED, NOT_SHOWN, Objection
 from supportable.case.duties.rules import Duty, State
 from supportable.case.duties.ruling import Allowed, ruling_on
-from supportable.case.log.commands import Perform, begin, handle
+from supportable.case.log.command_types import Perform
+from supportable.case.log.commands import begin, handle
 from supportable.case.log.compliance import actions_in_doubt, conduct
 from supportable.evidence.read import read_files
 from supportable.facts.component import Component

@@ -16,7 +16,7 @@ from supportable.case.casework import Opening, open_case, store_at
 from supportable.case.duties.actions import CUSTOMER, PROVIDER, REMOVAL_REQUESTS
 from supportable.case.duties.ruling import Allowed, ruling_on
 from supportable.case.letters.letter_due import choose_letter
-from supportable.case.log.commands import Close, Perform, Record, Try
+from supportable.case.log.command_types import Close, Perform, Record, Try
 from supportable.case.log.compliance import conduct
 from supportable.case.log.state import ledger_of
 from supportable.policy.question import PolicyQuery

@@ -20,7 +20,8 @@ import pytest
 import time_machine
 
 from shipped import shipped_packs
-from supportable.case.casework import load_case, store_at
+from supportable.case.casework import store_at
+from supportable.case.loading import load_case
 
 FOLDER = Path(__file__).parents[1] / "scenarios" / "cases"
 STORIES = sorted(FOLDER.glob("*.txt"))

@@ -18,9 +18,12 @@ from shipped import CACHE
 from supportable.case import casework
 from supportable.case.duties.actions import ACT_OF, ACTS, PROVIDER
 from supportable.case.duties.rules import ATTRIBUTIONS, EFFORTS
+from supportable.case.loading import load_case
 from supportable.case.log.addressing import check_component_is_named, with_party_ids
-from supportable.case.log.commands import REPLIES, REPRODUCTIONS, Command, handle
+from supportable.case.log.command_types import Command
+from supportable.case.log.commands import REPLIES, handle
 from supportable.case.log.next_step import Step
+from supportable.case.log.record_details import REPRODUCTIONS
 from supportable.case.log.state import ledger_of
 from supportable.case.output import brief
 from supportable.facts.truth import FALSE
@@ -96,7 +99,7 @@ class Desk:
         else:
             self.run("open", system, "--name", "c", "--issue", "It stops", "--as-of", DAY, "--known", DAY, "--at", NOW)
         with closing(casework.store_at(self._store)) as store:
-            case = casework.load_case(store, "c", CACHE)
+            case = load_case(store, "c", CACHE)
         case = case._replace(log=case.log[:1], ledger=ledger_of(case.log[:1]))
         # Most of a vendor's duties are for other systems, and would be passed over at every step.
         duties = tuple(duty for duty in case.duties if duty.applies is not FALSE)

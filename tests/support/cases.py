@@ -11,9 +11,11 @@ from supportable import judge
 from supportable.case.duties.case_policy import Policy, duties_of
 from supportable.case.duties.rules import ATTRIBUTIONS, EFFORTS, Duty
 from supportable.case.duties.ruling import ruling_on
-from supportable.case.log.commands import Close, Perform, Record, Try, acts_of, begin, handle
+from supportable.case.log.act_names import acts_of
+from supportable.case.log.command_types import Close, Perform, Record, Try
+from supportable.case.log.commands import begin, handle
 from supportable.case.log.events import Event
-from supportable.case.log.state import Environment
+from supportable.case.log.ledger import Environment
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Known

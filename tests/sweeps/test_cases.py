@@ -27,9 +27,10 @@ from supportable.case.duties.rules import State, after_act
 from supportable.case.duties.ruling import Allowed, ruling_on
 from supportable.case.letters.letter import write_letter
 from supportable.case.letters.letter_due import OBJECTION, choose_letter, letters_due
-from supportable.case.log.commands import Perform, handle
+from supportable.case.log.command_types import Perform
+from supportable.case.log.commands import handle
 from supportable.case.log.compliance import conduct, next_acts
-from supportable.case.rehearsal.rehearsal import moves
+from supportable.case.rehearsal.exploration import moves
 
 pytestmark = pytest.mark.system("a sweep")
 

@@ -11,7 +11,8 @@ from hypothesis import strategies as st
 
 from supportable.errors import UsageError
 from supportable.trials.attribution import Difference, attribute, differences, level
-from supportable.trials.decision import Goal, decide
+from supportable.trials.decision import decide
+from supportable.trials.goal import Goal
 
 NAMES = ("agent", "cluster", "driver", "firmware", "os", "storage")
 GOAL = Goal(rate=0.5, alpha=0.05, beta=0.05, background=0.1)

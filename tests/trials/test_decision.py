@@ -12,7 +12,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from supportable.errors import UsageError
-from supportable.trials.decision import OUTCOMES, Count, Goal, check_goal, compare, decide, plan
+from supportable.trials.decision import OUTCOMES, Count, compare, decide, plan
+from supportable.trials.goal import Goal, check_goal
 
 CASES = 2000
 GOALS = [

@@ -17,9 +17,10 @@ from supportable.authoring.importing import catalogue_packs
 from supportable.authoring.importing.catalogue_files import read_mapping, read_rows
 from supportable.authoring.importing.catalogues import parse_entries, parse_mapping
 from supportable.authoring.importing.life_cycle_files import read_tree, read_waiting_vocabulary, save_pack
+from supportable.authoring.importing.life_cycle_formats import recognise_format
 from supportable.authoring.importing.life_cycle_history import with_history
 from supportable.authoring.importing.life_cycle_packs import find_day_of_data, pack_files
-from supportable.authoring.importing.life_cycles import LifeCycle, joined, parse_life_cycle, recognise_format
+from supportable.authoring.importing.life_cycles import LifeCycle, joined, parse_life_cycle
 from supportable.authoring.importing.openeox import document_of, file_name, is_openeox, parse_document, rows_of
 from supportable.authoring.importing.own_life_cycles import is_own_application, list_dates
 from supportable.authoring.importing.own_products import DateList

@@ -30,23 +30,22 @@ from supportable.case.loading import (
     ContentsWithNew,
     build_case,
     case_from_log,
-    duties_after_removal,
     latest_evidence,
     load_case,
-    policy_of,
     read_log,
     with_longer_log,
 )
 from supportable.case.log.addressing import check_component_is_named, view_for_command, with_party_ids
 from supportable.case.log.case_file import CaseFile
-from supportable.case.log.commands import Command, EntryDetails, Erase, Record, begin, handle
+from supportable.case.log.command_types import Command, EntryDetails, Erase, Record
+from supportable.case.log.commands import begin, handle
 from supportable.case.log.events import Event, canonical
 from supportable.case.log.state import ledger_of
 from supportable.case.stores import files
-from supportable.case.stores.places import default_store, open_store
-from supportable.case.stores.store import CaseRow, CaseStore, Removal
+from supportable.case.stores.places import open_store
+from supportable.case.stores.store import CaseStore, Removal
 from supportable.case.stores.store import verify_case as verify_stored
-from supportable.case.summaries import is_outdated, listed, summary, with_present_step, with_store_in_commands
+from supportable.case.summaries import summary
 from supportable.errors import CaseConflict, CaseError, CaseFileError, ErrorDetail, Place, UsageError, reason_of
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.component import Component
@@ -61,24 +60,6 @@ from supportable.policy.load import compiled_packs
 from supportable.policy.pack_copies import copy_pack
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import Verdict, judge
-
-# Callers reach loading and summaries through this module too.
-__all__ = [
-    "CaseFile",
-    "CaseRow",
-    "CaseStore",
-    "default_store",
-    "duties_after_removal",
-    "is_outdated",
-    "latest_evidence",
-    "listed",
-    "load_case",
-    "policy_of",
-    "read_log",
-    "summary",
-    "with_present_step",
-    "with_store_in_commands",
-]
 
 
 class Opening(NamedTuple):

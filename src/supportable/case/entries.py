@@ -16,11 +16,14 @@ from typing import Any, NamedTuple
 from supportable.case.duties.actions import ACTS, CUSTOMER, PROVIDER
 from supportable.case.duties.grounds import GROUNDS, NO_GROUND
 from supportable.case.duties.rules import ATTRIBUTIONS, ENDS, RELATED
-from supportable.case.log.commands import EVERY_TIME, PRIORITIES, Ask, Close, Record, require_one_of
+from supportable.case.log.command_types import Ask, Close, Record
+from supportable.case.log.commands import EVERY_TIME
 from supportable.case.log.date_input import parse_time
+from supportable.case.log.input_checks import require_one_of
+from supportable.case.log.record_details import PRIORITIES
 from supportable.errors import UsageError
 from supportable.policy.engine.clauses import PARTIES
-from supportable.trials.decision import Goal
+from supportable.trials.goal import Goal
 
 RECORDS = {
     "effort": "WHAT --outcome resolved|not-resolved|pending",

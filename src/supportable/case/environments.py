@@ -1,8 +1,9 @@
 """Checks whether an environment in which someone tries to reproduce an issue is supported by the policy of the support case.
 
 A vendor's rules may depend on whether the issue also appears in a fully supported environment. So trials in a lab count only if the lab's
-level is `full`, or a person vouches for the facts that are unknown. `judge_environment` reads the lab's evidence (its paths, or a
-description) and returns an `Environment` with that level. A component is a third party's product that may cause the issue.
+level is `full` (apart from an end of support that the system with the issue shares), or a person vouches for the facts that are unknown.
+`judge_environment` reads the lab's evidence (its paths, or a description) and returns an `Environment` with that level.
+A component is a third party's product that may cause the issue.
 """
 
 from __future__ import annotations
@@ -14,14 +15,16 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from supportable.answer.output.unchecked_words import find_clauses
-from supportable.case.casework import CaseFile, policy_of, read_for_case
+from supportable.case.casework import CaseFile, read_for_case
 from supportable.case.duties.answers import result_apart_from_end, vendor_answer
 from supportable.case.duties.case_policy import by_policy, level_word, question_of
 from supportable.case.duties.components import has_cluster_service
 from supportable.case.duties.outcomes import LIMITED, NOT_SUPPORTED, SUPPORTED
 from supportable.case.duties.rules import NOT_REPRODUCED
+from supportable.case.loading import policy_of
 from supportable.case.log.events import canonical
-from supportable.case.log.state import UNDECIDED_LEVEL, Environment, entries_of
+from supportable.case.log.ledger import UNDECIDED_LEVEL, Environment
+from supportable.case.log.timeline import entries_of
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
 from supportable.evidence.read import Reading

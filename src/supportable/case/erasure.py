@@ -14,7 +14,7 @@ from typing import Any
 
 from supportable.case.log.commands import ERASABLE_FIELDS
 from supportable.case.log.events import REMOVAL, REMOVED_TEXT, Event
-from supportable.case.log.state import effective_events
+from supportable.case.log.timeline import effective_events
 from supportable.case.stores.store import Removal, files_only_of
 from supportable.errors import UsageError
 

@@ -12,21 +12,13 @@ from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.case.attachments import (
-    MAX_ATTACHMENT_BYTES,
-    file_digest,
-    files_of,
-    read_attachments,
-    warn_of_stored_secrets,
-    warn_of_unredacted,
-)
-from supportable.case.casework import NO_ENTRY_DETAILS, CaseFile, add, evidence_fields, policy_of, read_for_case
+from supportable.case.casework import NO_ENTRY_DETAILS, CaseFile, add, evidence_fields, read_for_case
 from supportable.case.duties.answers import overall_of, vendor_answer, vendor_line, waivers_of
 from supportable.case.duties.case_policy import by_policy, every_pack, question_of, select_policy
 from supportable.case.duties.components import describe_component, renamed
 from supportable.case.duties.new_facts import replaced
-from supportable.case.environments import LEVELS, judge_environment
-from supportable.case.log.commands import EntryDetails, Judge
+from supportable.case.loading import policy_of
+from supportable.case.log.command_types import EntryDetails, Judge
 from supportable.case.log.events import canonical
 from supportable.case.stores.store import CaseStore
 from supportable.errors import SupportableError
@@ -39,18 +31,6 @@ from supportable.facts.third_party import components_of
 from supportable.instances import keep_worst_instance
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.question import PolicyQuery
-
-# Callers reach attachments and trial environments through this module too.
-__all__ = [
-    "LEVELS",
-    "MAX_ATTACHMENT_BYTES",
-    "file_digest",
-    "files_of",
-    "judge_environment",
-    "read_attachments",
-    "warn_of_stored_secrets",
-    "warn_of_unredacted",
-]
 
 
 class Change(NamedTuple):

@@ -28,7 +28,8 @@ from supportable.case.erasure import restored
 from supportable.case.log.case_file import CaseFile, ComponentDuties
 from supportable.case.log.causes import causes_of
 from supportable.case.log.events import Event
-from supportable.case.log.state import entries_of, ledger_of, retracted_events
+from supportable.case.log.state import ledger_of
+from supportable.case.log.timeline import entries_of, retracted_events
 from supportable.case.stores.store import CaseStore
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment

@@ -15,11 +15,14 @@ from supportable import checking
 from supportable.answer.judgement import Judgement
 from supportable.case import casework, evidence
 from supportable.case.casework import CaseFile
-from supportable.case.log.commands import EntryDetails, Record, Try
-from supportable.case.log.state import UNDECIDED_LEVEL, Environment
+from supportable.case.environments import LEVELS, judge_environment
+from supportable.case.loading import load_case
+from supportable.case.log.command_types import EntryDetails, Record, Try
+from supportable.case.log.ledger import UNDECIDED_LEVEL, Environment
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
-from supportable.trials.decision import UNDECIDED, Decision, Goal, check_goal, decide
+from supportable.trials.decision import UNDECIDED, Decision, decide
+from supportable.trials.goal import Goal, check_goal
 from supportable.trials.lab_file import Lab, read_lab
 from supportable.trials.perform import Progress, perform
 from supportable.trials.trial import Trial
@@ -63,9 +66,9 @@ def _describe_environment(judgement: Judgement, name: str, role: str) -> Environ
     level = min(decided_levels).word if levels and len(decided_levels) == len(levels) else ""
     apart_level = ""
     if (answer := judgement.answer) is not None:
-        level = level or evidence.LEVELS.get(answer.status, "")
+        level = level or LEVELS.get(answer.status, "")
         if answer.apart_from_end:
-            apart_level = evidence.LEVELS.get(answer.apart_from_end.status, UNDECIDED_LEVEL)
+            apart_level = LEVELS.get(answer.apart_from_end.status, UNDECIDED_LEVEL)
     return Environment(name, role, judgement.deployment.name, digest="", level=level, apart_from_end=apart_level)
 
 
@@ -83,7 +86,7 @@ def run_lab_for_case(
 ) -> tuple[Run, CaseFile]:
     """Run the trials that are missing from `folder`, and record the new ones in a case."""
     lab = _check_and_seed(read_lab(path), seed)
-    case = casework.load_case(store, name, cache)
+    case = load_case(store, name, cache)
     goal, case_goal = lab.goal, case.ledger.goal
     if goal != case_goal and case.ledger.state.reproduction != "none":
         goal_text = ", ".join(f"{part}: {getattr(case_goal, part):g}" for part in Goal._fields)
@@ -95,7 +98,7 @@ def run_lab_for_case(
     environments: dict[str, Environment] = {}
     contents: dict[str, bytes] = {}
     for planned in lab.environments:
-        environment, snapshot = evidence.judge_environment(case, store, [planned.deployment], planned.name, planned.role, cache)
+        environment, snapshot = judge_environment(case, store, [planned.deployment], planned.name, planned.role, cache)
         environments[planned.name] = environment
         contents |= snapshot
     trials = perform(lab, folder, _until_decided(goal), on_progress, now)

@@ -15,8 +15,10 @@ from supportable.case.erasure import restored
 from supportable.case.loading import latest_evidence, load_case
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import Event
+from supportable.case.log.ledger import Ledger
 from supportable.case.log.next_step import Step, next_step
-from supportable.case.log.state import Ledger, ledger_of, opening_of
+from supportable.case.log.state import ledger_of
+from supportable.case.log.timeline import opening_of
 from supportable.case.printed_commands import with_store
 from supportable.case.stores.store import CaseRow, CaseStore
 from supportable.errors import SupportableError

@@ -23,7 +23,8 @@ from supportable.case.duties.rules import CONDITION_OF, DutyStatus, State, is_ou
 from supportable.case.log.causes import describe_causes
 from supportable.case.log.compliance import ActionInDoubt, PartyDuties
 from supportable.case.log.events import Event
-from supportable.case.log.state import Environment, order_of
+from supportable.case.log.ledger import Environment
+from supportable.case.log.timeline import order_of
 from supportable.case.printed_commands import case_command
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import slot_name
@@ -31,7 +32,7 @@ from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import UNKNOWN
 from supportable.pages.words import counted, printable
 from supportable.policy.engine.clauses import CASE_CONDITIONS, Clause, Pack
-from supportable.trials.decision import Goal
+from supportable.trials.goal import Goal
 from supportable.verdict.judge import Verdict
 
 TimeFormatter = Callable[[str], str]

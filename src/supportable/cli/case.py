@@ -14,18 +14,20 @@ import argparse
 from collections.abc import Mapping
 from pathlib import Path
 
-from supportable.case import casework
+from supportable.case import casework, summaries
+from supportable.case.attachments import files_of, warn_of_stored_secrets
 from supportable.case.casework import Opening
 from supportable.case.duties.new_facts import component_given
 from supportable.case.duties.rules import RELATED
 from supportable.case.entries import moment, now, person, word
-from supportable.case.evidence import files_of, warn_of_stored_secrets
 from supportable.case.log.addressing import require_party, resolve_party
-from supportable.case.log.commands import PRIORITIES, EntryDetails
+from supportable.case.log.command_types import EntryDetails
 from supportable.case.log.next_step import OWN_PRODUCT
+from supportable.case.log.record_details import PRIORITIES
 from supportable.case.output import brief
 from supportable.case.packets import packets
 from supportable.case.rehearsal import rehearsal_setup
+from supportable.case.summaries import with_present_step, with_store_in_commands
 from supportable.cli import case_advise, case_entries, case_letter
 from supportable.cli.case_shared import (
     FORMATS,
@@ -172,8 +174,8 @@ def _list(options: argparse.Namespace) -> int:
     if owner == "":
         raise UsageError("your user name is not known", None, "set SUPPORTABLE_PERSON to your name, or use `--owner NAME`")
     with open_store(options) as store:
-        rows = [casework.with_present_step(store, row, cache()) for row in casework.listed(store)]
-        rows = [casework.with_store_in_commands(store, row) for row in rows]
+        rows = [with_present_step(store, row, cache()) for row in summaries.listed(store)]
+        rows = [with_store_in_commands(store, row) for row in rows]
     matching = [row for row in rows if brief.matches_filters(row.summary, today(), owner=owner, is_open=options.open, late=options.late)]
     print_report(report_in(options).listing(brief.by_urgency(matching, today()), _shown_location(options), today(), store.option))
     return MET

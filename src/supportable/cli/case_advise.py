@@ -21,7 +21,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from supportable.case import casework
 from supportable.case.duties.new_facts import component_given
 from supportable.case.entries import now, person
-from supportable.case.log.commands import EntryDetails
+from supportable.case.log.command_types import EntryDetails
 from supportable.case.output.json import SCHEMA, case_of
 from supportable.cli import case_entries
 from supportable.cli.case_shared import (

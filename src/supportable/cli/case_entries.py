@@ -15,28 +15,17 @@ from datetime import date
 from pathlib import Path
 
 from supportable.case import casework, erasure, evidence
+from supportable.case.attachments import file_digest
 from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import ACT_OF
 from supportable.case.duties.case_policy import question_of
 from supportable.case.duties.new_facts import component_given, listing, read_field_values, suspect_ids
 from supportable.case.duties.rules import EFFORTS, ENDS
 from supportable.case.entries import RECORDS, TypedRecord, make_closing, make_record, moment, now, person, word
-from supportable.case.log.commands import (
-    EVERY_TIME,
-    REPLIES,
-    ROLES,
-    Arrive,
-    Ask,
-    Correct,
-    EntryDetails,
-    Erase,
-    Perform,
-    Record,
-    Reopen,
-    Reply,
-    Try,
-)
-from supportable.case.log.commands import Command as Entry
+from supportable.case.environments import judge_environment
+from supportable.case.log.command_types import Arrive, Ask, Correct, EntryDetails, Erase, Perform, Record, Reopen, Reply, Try
+from supportable.case.log.command_types import Command as Entry
+from supportable.case.log.commands import EVERY_TIME, REPLIES, ROLES
 from supportable.case.log.date_input import local_time, parse_date
 from supportable.case.log.state import reproduction_of
 from supportable.cli.case_shared import cache, component_argument, entry_arguments, load, open_store, read_attached, report_in, system_given
@@ -46,7 +35,7 @@ from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
 from supportable.policy.engine.clauses import PARTIES, VENDORS
 from supportable.policy.question import PolicyQuery
-from supportable.trials.decision import Goal
+from supportable.trials.goal import Goal
 from supportable.trials.trial import OUTCOMES
 
 
@@ -106,7 +95,7 @@ def _record(options: argparse.Namespace) -> int:
             print_note(f"`--{option}` was ignored: it applies only to a record of an {kind}")
     at = now()
     when = moment(options.at, at)
-    file_digests = tuple(evidence.file_digest(Path(file)) for file in options.files if options.what == "attribution")
+    file_digests = tuple(file_digest(Path(file)) for file in options.files if options.what == "attribution")
     typed = TypedRecord(options.what, options.words, options.outcome or "", options.basis, options.text, file_digests)
     return _add(options, make_record(typed, options.by, when, read_due=lambda text: _parse_due_date(text, when)), at)
 
@@ -382,12 +371,12 @@ def _trial(options: argparse.Namespace) -> int:
     require_choice(options.role, ROLES, "role of an environment")
     require_choice(options.outcome, OUTCOMES, "outcome of a trial")
     files, contents = read_attached(options)
-    file_digests = tuple(evidence.file_digest(Path(file)) for file in options.files)
+    file_digests = tuple(file_digest(Path(file)) for file in options.files)
     with open_store(options) as store:
         case = load(store, options)
         system = system_given(options.paths, question_of(case.opening))
         vouched = bool(options.vouched_by)
-        environment, evidence_files = evidence.judge_environment(case, store, system, options.environment, options.role, cache(), vouched)
+        environment, evidence_files = judge_environment(case, store, system, options.environment, options.role, cache(), vouched)
         trial = Try(environment, options.outcome, options.by, when, options.count, options.reason, file_digests, (), options.vouched_by)
         entries: list[Entry] = [trial]
         if options.every_time and case.ledger.goal != Goal(**EVERY_TIME):

@@ -14,8 +14,9 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from supportable.case import casework
+from supportable.case.attachments import read_attachments, warn_of_unredacted
 from supportable.case.casework import CaseFile
-from supportable.case.evidence import read_attachments, warn_of_unredacted
+from supportable.case.loading import load_case
 from supportable.case.log.date_input import local_time
 from supportable.case.output.reports import CaseReport, reporter
 from supportable.case.stores.places import users_store
@@ -130,14 +131,14 @@ def cache() -> Path | None:
 
 def load(store: casework.CaseStore, options: argparse.Namespace) -> CaseFile:
     """Return the case that the command names, for the component that it names."""
-    return casework.load_case(store, options.case, cache()).about(getattr(options, "component", ""))
+    return load_case(store, options.case, cache()).about(getattr(options, "component", ""))
 
 
 def load_instead_of_file(name: str, options: argparse.Namespace) -> CaseFile:
     """Load a case whose id was given for an argument that also takes files; the error for an unknown name mentions both."""
     with open_store(options) as store:
         try:
-            return casework.load_case(store, name, cache()).about(options.component)
+            return load_case(store, name, cache()).about(options.component)
         except UnknownCase as error:
             raise UsageError(f"`{name}` is neither a file nor a case", hint=error.hint) from None
 

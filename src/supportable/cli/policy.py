@@ -1,7 +1,7 @@
 """`supportable policy`: the commands for those who write policy packs. Dates default to today.
 
 A *pack* is a folder with the rules (*clauses*) of one vendor (*issuer*) on one subject. `policy new` starts one from the text of a
-document, and `policy lint` checks it. A *witness* is an example deployment file that shows a problem or a difference which was result.
+document, and `policy lint` checks it. A *witness* is an example deployment file that shows a problem or a difference which was found.
 
 Each command is a pair of functions: one declares its options, and the other calls `supportable.authoring` and returns the exit code.
 """

@@ -15,13 +15,14 @@ from secrets import randbelow
 from supportable.case import reproduction
 from supportable.case.entries import now, person
 from supportable.case.log.causes import attribution_of
-from supportable.case.log.commands import EntryDetails
+from supportable.case.log.command_types import EntryDetails
 from supportable.case.log.state import reproduction_of
 from supportable.cli.case_shared import PLAIN, cache, case_arguments, format_argument, load, open_store, report_in, store_arguments
 from supportable.cli.terminal import MET, UNDECIDED, Command, print_note, print_report, progress, require_choice, today
 from supportable.policy.engine.clauses import PARTIES
 from supportable.trials.decision import UNDECIDED as NOT_DECIDED
-from supportable.trials.decision import Goal, plan
+from supportable.trials.decision import plan
+from supportable.trials.goal import Goal
 
 
 def commands() -> Mapping[str, Command]:

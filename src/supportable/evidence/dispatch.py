@@ -42,7 +42,6 @@ from supportable.facts.patterns import lazy_pattern
 if TYPE_CHECKING:
     from supportable.evidence.readers.parsing.parts import Part
 
-__all__ = ["NEVER_QUOTED", "FileResult", "is_written", "read_file", "read_generated", "read_oversized"]
 
 # These formats are never split: hand-written files can quote a command in a comment, and generated documents contain no other output.
 _NEVER_SPLIT = (*NEVER_QUOTED, "powershell-clixml", "exchange-setup-log")

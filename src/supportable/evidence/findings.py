@@ -107,7 +107,10 @@ class Findings:
         return assigned
 
     def machine_of(self, entry: Observation | Hint | Unsettled) -> str:
-        """Return the machine that a finding is about, in lower case and without its domain. For an unnamed one, return its folder."""
+        """Return the machine that a finding is about, in lower case and without its domain.
+
+        If neither the finding nor another file names the machine, return the folder of the finding's file.
+        """
         file = entry.source.file
         folder = file.rpartition("/")[0]
         return item_key(NODES, entry.item or self.machines_by_file.get(file, folder))

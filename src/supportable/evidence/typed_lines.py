@@ -11,9 +11,10 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from supportable.evidence.dispatch import NEVER_QUOTED, read_file
+from supportable.evidence.dispatch import read_file
 from supportable.evidence.opening.stray_inventories import is_inventory
 from supportable.evidence.pasted.unwrapping import PASTED_BYTES_MAX, is_document, unwrapped
+from supportable.evidence.reader_calls import NEVER_QUOTED
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import PASTED_TEXT
 from supportable.facts.patterns import lazy_pattern

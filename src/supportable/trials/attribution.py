@@ -19,7 +19,8 @@ from typing import NamedTuple
 
 from supportable.errors import UsageError, nearest
 from supportable.facts.fact import equal_by_type
-from supportable.trials.decision import REPRODUCED, UNDECIDED, Decision, Goal, decide
+from supportable.trials.decision import REPRODUCED, UNDECIDED, Decision, decide
+from supportable.trials.goal import Goal
 
 Configuration = frozenset[str]
 """The components that are as in the subject; all others that differ are as in the reference."""

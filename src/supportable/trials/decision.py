@@ -15,9 +15,7 @@ from typing import NamedTuple
 
 from supportable.errors import UsageError, nearest
 from supportable.facts.fact import equal_by_type
-from supportable.trials.goal import Goal as Goal
-from supportable.trials.goal import check_goal as check_goal
-from supportable.trials.goal import check_possible
+from supportable.trials.goal import Goal, check_goal, check_possible
 from supportable.trials.rate_bounds import rate_bounds
 from supportable.trials.sample_sizes import expected_trials, smallest_fixed_test
 from supportable.trials.trial import APPEARED, NO_OUTCOME, NOT_APPEARED, OUTCOMES

@@ -19,7 +19,7 @@ from supportable.errors import ErrorDetail, LabError, Place, reason_of
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of, required_scalar
 from supportable.files.yaml_nodes import Scalar, Table
-from supportable.trials.decision import Goal
+from supportable.trials.goal import Goal
 
 ROLES = ("subject", "reference", "other")
 LIMITS_S = {"set_up_once": 300.0, "set_up": 120.0, "trigger": 60.0, "probe": 60.0, "tear_down": 60.0, "tear_down_once": 120.0}

@@ -10,7 +10,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from cases import SINCE, at
-from supportable.case.log.commands import Perform, Record, begin, handle
+from supportable.case.log.command_types import Perform, Record
+from supportable.case.log.commands import begin, handle
 from supportable.case.log.state import ledger_of
 from supportable.facts.third_party import component_kinds, component_named
 

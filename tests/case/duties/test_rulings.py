@@ -11,7 +11,7 @@ from supportable.case.duties.actions import CUSTOMER, HELP, PROVIDER
 from supportable.case.duties.objections import AGAINST, NOT_PROVIDED, NOT_SHOWN
 from supportable.case.duties.rules import CONDITION_OF, NOT_REPRODUCED, OPPOSITES, Duty, State, after_act, after_change, duty_statuses
 from supportable.case.duties.ruling import Moot, ruling_on
-from supportable.case.log.commands import Close, Perform, Record, Reopen, Reply, Try
+from supportable.case.log.command_types import Close, Perform, Record, Reopen, Reply, Try
 from supportable.case.log.next_step import next_step
 from supportable.case.log.state import ledger_of
 from supportable.facts.component import CLUSTER_SERVICE

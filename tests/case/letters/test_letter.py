@@ -17,7 +17,8 @@ from supportable.case.letters.letter import write_letter
 from supportable.case.letters.letter_due import choose_letter, letters_due
 from supportable.case.letters.letter_forms import as_mail, as_markdown, as_text, plain
 from supportable.case.letters.letter_parts import person_from
-from supportable.case.log.commands import Close, Correct, Perform, Record
+from supportable.case.loading import load_case
+from supportable.case.log.command_types import Close, Correct, Perform, Record
 from supportable.case.log.state import ledger_of
 from supportable.cli.case_shared import cache
 
@@ -37,7 +38,7 @@ def enter(typed):
     """Open the case `c`; each call adds entries to it, and returns it."""
     typed(OPEN)
     with closing(casework.store_at("cases.sqlite")) as store:
-        case = casework.load_case(store, "c", cache())
+        case = load_case(store, "c", cache())
 
         def add(*commands):
             nonlocal case

@@ -12,27 +12,14 @@ from cases import FULL, PARTS, SUBJECT, at, commands, duties, logs, objections, 
 from supportable.case.duties.objections import AGAINST, NOT_MET, NOT_SHOWN, is_permission
 from supportable.case.duties.rules import CONDITION_OF, State
 from supportable.case.erasure import plan_erasure, restored
-from supportable.case.log.commands import (
-    Arrive,
-    Ask,
-    Close,
-    Correct,
-    EntryDetails,
-    Erase,
-    Perform,
-    Record,
-    Reopen,
-    Reply,
-    Try,
-    act_named,
-    begin,
-    handle,
-)
+from supportable.case.log.act_names import act_named
+from supportable.case.log.command_types import Arrive, Ask, Close, Correct, EntryDetails, Erase, Perform, Record, Reopen, Reply, Try
+from supportable.case.log.commands import begin, handle
 from supportable.case.log.compliance import conduct, next_acts
 from supportable.case.log.events import append, check_log, hashed_body, with_texts
 from supportable.case.log.next_step import next_step
 from supportable.case.log.state import ledger_of, reproduction_of
-from supportable.case.rehearsal.rehearsal import explore
+from supportable.case.rehearsal.exploration import explore
 from supportable.case.stores.store import Removal
 from supportable.errors import CaseError, SupportableError, UsageError
 from supportable.facts.truth import TRUE

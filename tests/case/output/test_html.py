@@ -13,17 +13,19 @@ import pytest
 
 from html_page import Page
 from judgements import HOSTILE
-from supportable.case import casework, evidence
+from supportable.case import casework
 from supportable.case.casework import Opening
 from supportable.case.duties.actions import ACTS
-from supportable.case.log.commands import Close, Perform, Record, Try
+from supportable.case.environments import judge_environment
+from supportable.case.log.command_types import Close, Perform, Record, Try
 from supportable.case.log.state import reproduction_of
 from supportable.case.output.reports import reporter
 from supportable.case.rehearsal import rehearsal_setup
 from supportable.case.words import event_words, party_name
 from supportable.pages.words import printable
 from supportable.policy.question import PolicyQuery
-from supportable.trials.decision import Goal, plan
+from supportable.trials.decision import plan
+from supportable.trials.goal import Goal
 
 AT, DAY = "2026-11-25T15:46:00Z", "2026-11-25"
 MAIL = Path(__file__).parents[3] / "examples" / "contoso-mail"
@@ -64,7 +66,7 @@ def stored_case(tmp_path_factory):
     file = hostile_deployment(folder)
     opening = Opening((str(file),), HOSTILE, PolicyQuery(documents=("KB810986",), as_of=DAY, known=DAY), "yes", when=AT)
     case = casework.open_case(store, opening, AT)
-    environment, contents = evidence.judge_environment(case, store, [file], HOSTILE, "subject", None)
+    environment, contents = judge_environment(case, store, [file], HOSTILE, "subject", None)
     commands = (
         Record("effort", "support-provider", AT, {"effort": HOSTILE, "outcome": "not-resolved", "text": HOSTILE}),
         Record("attribution", "support-provider", AT, {"attribution": "suspected", "basis": HOSTILE, "evidence": [[HOSTILE, "0" * 64]]}),

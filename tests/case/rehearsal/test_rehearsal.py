@@ -12,10 +12,12 @@ from cases import FULL, at, duties, objections, opened, recorded
 from supportable.case.duties.actions import ONGOING
 from supportable.case.duties.objections import NOT_MET
 from supportable.case.duties.rules import Duty, State, duty_statuses
-from supportable.case.log.commands import Close, Perform, Record, Try
+from supportable.case.log.command_types import Close, Perform, Record, Try
 from supportable.case.log.compliance import conduct
 from supportable.case.log.state import ledger_of
-from supportable.case.rehearsal.rehearsal import END_ORDER, Move, end_of, explore, moves, picture, rehearse
+from supportable.case.rehearsal.exploration import END_ORDER, Move, end_of, explore, moves
+from supportable.case.rehearsal.rehearsal import rehearse
+from supportable.case.rehearsal.stage_edges import picture
 from supportable.facts.truth import TRUE
 
 

@@ -8,7 +8,9 @@ from pathlib import Path
 import pytest
 
 from supportable.case.rehearsal import rehearsal_setup
-from supportable.case.rehearsal.rehearsal import END_ORDER, STAGES, end_of, left_undone, picture, stage_of, stages_along, within_stages
+from supportable.case.rehearsal.exploration import END_ORDER, end_of
+from supportable.case.rehearsal.rehearsal import left_undone
+from supportable.case.rehearsal.stage_edges import STAGES, picture, stage_of, stages_along, within_stages
 from supportable.facts.truth import FALSE
 from supportable.policy.question import PolicyQuery
 

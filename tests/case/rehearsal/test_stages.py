@@ -16,7 +16,9 @@ from supportable.case.duties.rules import Duty
 from supportable.case.output import reports
 from supportable.case.output.mermaid import plain
 from supportable.case.rehearsal import rehearsal_setup
-from supportable.case.rehearsal.rehearsal import END_ORDER, STAGES, picture, rehearse
+from supportable.case.rehearsal.exploration import END_ORDER
+from supportable.case.rehearsal.rehearsal import rehearse
+from supportable.case.rehearsal.stage_edges import STAGES, picture
 from supportable.case.rehearsal.stage_map import draw
 from supportable.case.rehearsal.stages import ENDS, GROUPS, Diagram, diagram, members
 from supportable.facts.truth import TRUE

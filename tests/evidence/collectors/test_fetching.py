@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from supportable.evidence.collectors.fetching import Fetched, collection_context, fetch
+from supportable.evidence.collectors.fetched import Fetched
+from supportable.evidence.collectors.fetching import collection_context, fetch
 from supportable.evidence.collectors.items import Copy, Item, Run
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.readers.linux.machine_value import FIRMWARE

@@ -13,7 +13,7 @@ from running_console import EXAMPLES, database_for
 from shipped import CACHE
 from supportable.answer.endings import Ending
 from supportable.case import casework
-from supportable.case.log.commands import EntryDetails, Record
+from supportable.case.log.command_types import EntryDetails, Record
 from supportable.policy.question import PolicyQuery
 from supportable.serve import clock
 from supportable.serve.access import people

@@ -13,7 +13,7 @@ from running_console import DAY
 from shipped import CACHE
 from supportable.ask.system_description import reading_of_words
 from supportable.case import casework
-from supportable.case.log.commands import EntryDetails
+from supportable.case.log.command_types import EntryDetails
 from supportable.policy.question import PolicyQuery
 
 pytestmark = pytest.mark.system("runs whole cases through a console")

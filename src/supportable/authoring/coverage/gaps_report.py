@@ -12,8 +12,8 @@ from typing import Any
 from supportable.authoring.coverage.deployment_files import deployment_file, in_short
 from supportable.authoring.coverage.gaps import NEEDED, RELATED, Facts, FoundGaps, SupportGap, witness_of
 from supportable.case.output.json import clause_of, course_of
-from supportable.case.output.text import course_lines
-from supportable.case.rehearsal.rehearsal import GAP_TITLES
+from supportable.case.output.text_rehearsal import course_lines
+from supportable.case.rehearsal.gaps import GAP_TITLES
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names import name_of as name_of_value
 from supportable.facts.component import CLUSTER_SERVICE

@@ -28,7 +28,7 @@ from supportable.case.duties.components import is_of_a_component, needs_componen
 from supportable.case.duties.new_facts import with_components
 from supportable.case.duties.rules import Duty
 from supportable.case.duties.ruling import Allowed, ruling_on
-from supportable.case.log.commands import act_named, acts_of
+from supportable.case.log.act_names import act_named, acts_of
 from supportable.errors import UsageError, nearest
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.cluster_software import find_mentioned_software

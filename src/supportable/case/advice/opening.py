@@ -11,7 +11,7 @@ from supportable.case.advice.related import NEW_CASE, state_before
 from supportable.case.advice.table import DemandTable
 from supportable.case.casework import CaseFile, CaseStore, Opening, add, open_case
 from supportable.case.duties.actions import CUSTOMER, PROVIDER
-from supportable.case.log.commands import EntryDetails, Perform, Record
+from supportable.case.log.command_types import EntryDetails, Perform, Record
 from supportable.errors import UsageError
 
 

@@ -16,7 +16,7 @@ from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import ASSIST, CUSTOMER, PROVIDER, REMOVAL_REQUESTS
 from supportable.case.duties.rules import DutyStatus, State, duty_statuses
 from supportable.case.duties.ruling import ruling_on
-from supportable.case.log.state import DatedEvent
+from supportable.case.log.timeline import DatedEvent
 from supportable.facts.truth import TRUE
 
 DECLINE, ENGAGE, RETURN = "decline", "engage", "return"

@@ -18,7 +18,7 @@ from supportable.case.letters.letter_due import TITLES, Due, is_about
 from supportable.case.letters.letter_parts import Letter, Part, Person, Source, address_of
 from supportable.case.letters.reply_phrases import CONDITION, what_support_did
 from supportable.case.log.events import REMOVED_TEXT
-from supportable.case.log.state import DatedEvent, effective_events
+from supportable.case.log.timeline import DatedEvent, effective_events
 from supportable.case.short_texts import CUT, first_words
 from supportable.evidence.names import issuer_name
 from supportable.pages.words import day_in_words

@@ -22,7 +22,7 @@ from supportable.case.letters.draft import Draft, Limits, Reply, day_of, paragra
 from supportable.case.letters.letter_due import OBJECTION, QUESTIONS, Due, own_duties
 from supportable.case.letters.letter_parts import NOBODY, Letter, Part, Person
 from supportable.case.letters.reply_phrases import CONDITION, COOPERATION, questions_about
-from supportable.case.log.state import DatedEvent
+from supportable.case.log.timeline import DatedEvent
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import CASE_CONDITIONS
 

@@ -23,7 +23,7 @@ from supportable.case.duties.objections import AGAINST, NOT_MET, NOT_PROVIDED, N
 from supportable.case.duties.rules import NOT_REPRODUCED, DutyStatus, State, duty_statuses
 from supportable.case.duties.ruling import Ruling
 from supportable.case.letters.customer_occasions import DECLINE, DUE_WHEN, ENGAGE, RETURN, find_occasions
-from supportable.case.log.state import DatedEvent, effective_events
+from supportable.case.log.timeline import DatedEvent, effective_events
 from supportable.case.short_texts import one_line
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE

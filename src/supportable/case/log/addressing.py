@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from supportable.case.duties.actions import PROVIDER
 from supportable.case.duties.components import has_cluster_service, needs_component
+from supportable.case.log.act_names import act_named, acts_of
 from supportable.case.log.case_file import CaseFile, ComponentDuties
-from supportable.case.log.commands import Command, Perform, Reply, act_named, acts_of
+from supportable.case.log.command_types import Command, Perform, Reply
 from supportable.case.log.events import Event
-from supportable.case.log.state import entries_of
+from supportable.case.log.timeline import entries_of
 from supportable.errors import CaseError, unknown_word
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, Component

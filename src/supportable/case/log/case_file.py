@@ -31,9 +31,11 @@ from supportable.case.log.compliance import (
 )
 from supportable.case.log.contested import find_contested, set_aside
 from supportable.case.log.events import Event
+from supportable.case.log.ledger import Ledger
 from supportable.case.log.next_step import Step, next_step
-from supportable.case.log.state import Ledger, effective_events, entries_of, ledger_of, opening_of
+from supportable.case.log.state import ledger_of
 from supportable.case.log.step_options import warn_of_removal
+from supportable.case.log.timeline import effective_events, entries_of, opening_of
 from supportable.case.printed_commands import case_command
 from supportable.errors import UsageError
 from supportable.evidence.names import issuer_name, name_of

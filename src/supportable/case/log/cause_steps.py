@@ -15,8 +15,8 @@ from collections.abc import Sequence
 from supportable.case.duties.actions import CUSTOMER, PROVIDER, REPRODUCTION_REQUESTS, WORK_TOGETHER, act_words
 from supportable.case.duties.rules import NOT_REPRODUCED, Duty, DutyStatus, State, duty_statuses, find_appearance_elsewhere
 from supportable.case.log.causes import describe_causes
+from supportable.case.log.ledger import Ledger
 from supportable.case.log.proposals import TRIAL, Proposal, ProposedOption, offer_letter, propose_act, propose_attribution, propose_effort
-from supportable.case.log.state import Ledger
 from supportable.case.log.vendor_steps import engage_vendor, find_permits, is_the_cause, offer_reply, refer
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.field_names import SERVICE

@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.case.duties.case_policy import Contents, stored_deployment
-from supportable.case.log.state import Environment, Ledger
+from supportable.case.log.ledger import Environment, Ledger
 from supportable.errors import CaseError
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known

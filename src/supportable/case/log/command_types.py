@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from supportable.case.log.state import Environment
+from supportable.case.log.ledger import Environment
 
 
 class Record(NamedTuple):

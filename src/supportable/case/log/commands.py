@@ -14,7 +14,7 @@ from typing import Any
 from supportable.case.duties.actions import ACTS
 from supportable.case.duties.components import components_in, is_of_a_component
 from supportable.case.duties.rules import ENDS, RELATED, Duty
-from supportable.case.log.act_names import act_named, acts_of, check_act, normalise_name
+from supportable.case.log.act_names import act_named, check_act, normalise_name
 from supportable.case.log.command_types import (
     Arrive,
     Ask,
@@ -32,42 +32,16 @@ from supportable.case.log.command_types import (
 )
 from supportable.case.log.events import Event, append, is_time
 from supportable.case.log.input_checks import require_date, require_one_of, require_text
-from supportable.case.log.record_details import PRIORITIES, REPRODUCTIONS, read_record_details
-from supportable.case.log.state import Environment, entries_of, ledger_of, open_requests, retracted_events
+from supportable.case.log.ledger import Environment
+from supportable.case.log.record_details import read_record_details
+from supportable.case.log.state import ledger_of, open_requests
+from supportable.case.log.timeline import entries_of, retracted_events
 from supportable.case.printed_commands import case_command
 from supportable.errors import CaseError, UsageError
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.policy.engine.clauses import PARTIES, VENDORS
 from supportable.redaction.values import redact_values
 from supportable.trials.trial import OUTCOMES
-
-__all__ = [
-    "ERASABLE_FIELDS",
-    "EVERY_TIME",
-    "PRIORITIES",
-    "REPLIES",
-    "REPRODUCTIONS",
-    "ROLES",
-    "Arrive",
-    "Ask",
-    "Close",
-    "Command",
-    "Correct",
-    "EntryDetails",
-    "Erase",
-    "Judge",
-    "Perform",
-    "Record",
-    "Reopen",
-    "Reply",
-    "Try",
-    "act_named",
-    "acts_of",
-    "begin",
-    "closed_by",
-    "handle",
-    "require_one_of",
-]
 
 ROLES = ("subject", "reference", "other")
 """What the environment of a trial is: the system with the issue, a lab that is meant to be fully supported, or neither."""

@@ -15,7 +15,9 @@ from supportable.case.duties.objections import NOT_MET, Objection, is_permission
 from supportable.case.duties.rules import Duty, DutyStatus, State, duty_statuses
 from supportable.case.duties.ruling import Ruling, ruling_on
 from supportable.case.log.events import Event
-from supportable.case.log.state import DatedEvent, Ledger, LedgerBuilder, effective_events
+from supportable.case.log.ledger import Ledger
+from supportable.case.log.state import LedgerBuilder
+from supportable.case.log.timeline import DatedEvent, effective_events
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import PARTIES, VENDORS

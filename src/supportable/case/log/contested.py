@@ -17,7 +17,9 @@ from supportable.case.duties.rules import Duty
 from supportable.case.duties.ruling import ruling_on
 from supportable.case.log.compliance import Earlier, conduct
 from supportable.case.log.events import Event
-from supportable.case.log.state import DatedEvent, Ledger, LedgerBuilder, effective_events, ledger_of
+from supportable.case.log.ledger import Ledger
+from supportable.case.log.state import LedgerBuilder, ledger_of
+from supportable.case.log.timeline import DatedEvent, effective_events
 from supportable.facts.component import Component
 
 

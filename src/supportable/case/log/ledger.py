@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from supportable.case.duties.rules import State
 from supportable.facts.component import CLUSTER_SERVICE, Component
-from supportable.trials.decision import Goal
+from supportable.trials.goal import Goal
 
 UNDECIDED_LEVEL = "undecided"
 

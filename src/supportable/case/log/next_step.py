@@ -19,8 +19,8 @@ from supportable.case.duties.outcomes import NOT_SUPPORTED, OPEN
 from supportable.case.duties.rules import Duty, DutyStatus, State, duty_statuses
 from supportable.case.log import cause_steps, vendor_steps
 from supportable.case.log.contested import ContestedDemand
+from supportable.case.log.ledger import Ledger
 from supportable.case.log.proposals import Proposal, ProposedOption, offer_letter, propose_act, propose_attribution, propose_effort
-from supportable.case.log.state import Ledger
 from supportable.case.log.step_options import add_providers_letters, recall_removals
 from supportable.case.printed_commands import case_command
 from supportable.facts.component import CLUSTER_SERVICE, Component

@@ -16,12 +16,13 @@ from supportable.case.duties.rules import ATTRIBUTIONS, EFFORTS, RELATED
 from supportable.case.log.command_types import Record
 from supportable.case.log.events import Event
 from supportable.case.log.input_checks import require_date, require_one_of, require_text
-from supportable.case.log.state import effective_events, ledger_of
+from supportable.case.log.state import ledger_of
+from supportable.case.log.timeline import effective_events
 from supportable.errors import CaseError, UsageError
 from supportable.facts.component import Component
 from supportable.policy.engine.clauses import PARTIES
 from supportable.redaction.text import redact
-from supportable.trials.decision import Goal, check_goal
+from supportable.trials.goal import Goal, check_goal
 
 PRIORITIES = ("urgent", "high", "normal", "low")
 REPRODUCTIONS = ("appeared", "not-appeared")

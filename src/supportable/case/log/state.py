@@ -17,26 +17,11 @@ from supportable.case.duties.components import components_in, default_component,
 from supportable.case.duties.grounds import after_grounds
 from supportable.case.duties.rules import State, after_act, after_change
 from supportable.case.log.events import Event
-from supportable.case.log.ledger import UNDECIDED_LEVEL, Attempt, CaseDetails, Deadline, Environment, Ledger, Request, VendorReply
-from supportable.case.log.timeline import DatedEvent, effective_events, entries_of, opening_of, order_of, retracted_events
+from supportable.case.log.ledger import Attempt, CaseDetails, Deadline, Environment, Ledger, Request, VendorReply
+from supportable.case.log.timeline import DatedEvent, effective_events, entries_of
 from supportable.facts.component import CLUSTER_SERVICE, Component
-from supportable.trials.decision import Decision, Goal, decide
-
-__all__ = [
-    "UNDECIDED_LEVEL",
-    "DatedEvent",
-    "Environment",
-    "Ledger",
-    "LedgerBuilder",
-    "effective_events",
-    "entries_of",
-    "ledger_of",
-    "open_requests",
-    "opening_of",
-    "order_of",
-    "reproduction_of",
-    "retracted_events",
-]
+from supportable.trials.decision import Decision, decide
+from supportable.trials.goal import Goal
 
 
 def ledger_of(log: Sequence[Event], component: Component | None = None) -> Ledger:

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.case.duties.actions import CUSTOMER, PROVIDER, REFERRAL, kind_of
+from supportable.case.log.ledger import Ledger
 from supportable.case.log.proposals import Proposal, ProposedOption, offer_letter
-from supportable.case.log.state import Ledger
 from supportable.facts.component import Component
 
 

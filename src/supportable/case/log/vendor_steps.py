@@ -16,8 +16,8 @@ from supportable.case.duties.actions import ACTS, ASSIST, CUSTOMER, PROVIDER, WO
 from supportable.case.duties.objections import is_promise
 from supportable.case.duties.rules import Duty, DutyStatus, State
 from supportable.case.duties.ruling import ruling_on
+from supportable.case.log.ledger import Ledger
 from supportable.case.log.proposals import Proposal, ProposedOption, offer_letter, propose_act, propose_closing, propose_effort
-from supportable.case.log.state import Ledger
 from supportable.facts.component import CLUSTER_SERVICE, Component
 
 

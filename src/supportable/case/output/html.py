@@ -21,10 +21,12 @@ from supportable.case.evidence import EvidenceComparison
 from supportable.case.letters.letter_parts import address_of
 from supportable.case.log.compliance import ComplianceProblem, PartyDuties
 from supportable.case.log.events import REMOVED_TEXT, Event
-from supportable.case.log.state import Environment, retracted_events
+from supportable.case.log.ledger import Environment
+from supportable.case.log.timeline import retracted_events
 from supportable.case.output.brief import status_in_words
 from supportable.case.output.trial_words import compare_environments, describe_finding, describe_trial_result, remark_on_few_trials
-from supportable.case.rehearsal.rehearsal import GAP_TITLES, ends_in_order
+from supportable.case.rehearsal.exploration import ends_in_order
+from supportable.case.rehearsal.gaps import GAP_TITLES
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.rehearsal.stage_map import draw
 from supportable.case.rehearsal.stages import GROUPS, TONES, diagram

@@ -18,9 +18,11 @@ from supportable.case.duties.rules import CONDITION_OF, DutyStatus, is_our_readi
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.log.compliance import ActionInDoubt, ComplianceProblem, PartyDuties
 from supportable.case.log.events import Event
-from supportable.case.log.state import Environment
-from supportable.case.rehearsal.rehearsal import Transition, WorstOutcome, picture
+from supportable.case.log.ledger import Environment
+from supportable.case.rehearsal.exploration import Transition
+from supportable.case.rehearsal.rehearsal import WorstOutcome
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
+from supportable.case.rehearsal.stage_edges import picture
 from supportable.case.stores.store import CaseRow
 from supportable.case.words import TimeFormatter
 from supportable.policy.engine.clauses import Clause

@@ -8,7 +8,7 @@ from typing import Protocol, cast
 from supportable.case.casework import CaseFile, Verified
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.log.compliance import ComplianceProblem, PartyDuties
-from supportable.case.log.state import Environment
+from supportable.case.log.ledger import Environment
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.stores.store import CaseRow
 from supportable.errors import unknown_word

@@ -22,12 +22,12 @@ from supportable.case.letters.customer_occasions import ENGAGE
 from supportable.case.letters.letter_due import OBJECTION, QUESTIONS, letters_due
 from supportable.case.log.compliance import ComplianceProblem, PartyDuties
 from supportable.case.log.events import REMOVED_TEXT, Event
+from supportable.case.log.ledger import Environment
 from supportable.case.log.proposals import TRIAL
-from supportable.case.log.state import Environment, effective_events, retracted_events
+from supportable.case.log.timeline import effective_events, retracted_events
 from supportable.case.output import brief, text_rehearsal, text_trials
 from supportable.case.output.shortfalls import find_shortfall
 from supportable.case.output.text_parts import full_heading, quotation_lines
-from supportable.case.output.text_rehearsal import course_lines
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.stores.store import CaseRow
 from supportable.case.words import (
@@ -52,8 +52,6 @@ from supportable.pages.words import counted, printable, wrap_lines
 from supportable.policy.engine.clauses import VENDORS
 from supportable.trials.attribution import Difference, SearchStep
 from supportable.trials.decision import Decision, Plan
-
-__all__ = ["Report", "course_lines", "trial_hint"]
 
 
 def _status_lines(case: CaseFile, width: int) -> Iterator[str]:

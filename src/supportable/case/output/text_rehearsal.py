@@ -13,7 +13,9 @@ from supportable.case.duties.components import describe_component
 from supportable.case.duties.relationships import FOLLOWED, relationships
 from supportable.case.output import brief
 from supportable.case.output.text_parts import quotation_lines
-from supportable.case.rehearsal.rehearsal import GAP_TITLES, Transition, WorstOutcome
+from supportable.case.rehearsal.exploration import Transition
+from supportable.case.rehearsal.gaps import GAP_TITLES
+from supportable.case.rehearsal.rehearsal import WorstOutcome
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.words import duty_sentence, party_name, sources_of
 from supportable.evidence.names import issuer_name

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import CUSTOMER, PROVIDER
-from supportable.case.log.state import Environment
+from supportable.case.log.ledger import Environment
 from supportable.case.output import brief
 from supportable.case.output.text_parts import full_heading
 from supportable.case.output.trial_words import compare_environments, describe_finding, describe_trial_result, remark_on_few_trials

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.case.log.state import Environment, Ledger
+from supportable.case.log.ledger import Environment, Ledger
 from supportable.pages.words import counted, printable
 from supportable.trials.decision import NOT_REPRODUCED, REPRODUCED, Decision, compare
 

@@ -16,9 +16,9 @@ from hashlib import sha256
 from typing import Any
 
 from supportable.answer.judgement import make_judgement
-from supportable.case.casework import latest_evidence
 from supportable.case.duties.components import describe_component
 from supportable.case.duties.rules import DutyStatus
+from supportable.case.loading import latest_evidence
 from supportable.case.log.events import Event
 from supportable.case.log.state import reproduction_of
 from supportable.case.output.html import PLACES, Report, interval

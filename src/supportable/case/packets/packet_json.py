@@ -1,6 +1,7 @@
 """Turns a redacted support case into the values of `packet.json`, which another vendor receives. `packet_schema.json` describes them.
 
-Names and secrets are already replaced. This module also leaves out the fields that only the sender needs, such as the owner of the case.
+Secrets are already replaced, and so are names, unless the user keeps them. This module also leaves out the fields that only the sender
+needs, such as the owner of the case.
 A clause is one cited rule of a policy, a duty is a clause on what a party must or may do, and a trial is an attempt to reproduce the issue.
 """
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from supportable.case.casework import CaseFile
 from supportable.case.duties.rules import DutyStatus
-from supportable.case.log.state import DatedEvent
+from supportable.case.log.timeline import DatedEvent
 from supportable.case.packets.redaction import Redacted, Renamed
 
 

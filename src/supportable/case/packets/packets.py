@@ -1,4 +1,4 @@
-"""Builds a packet: the ZIP file with which another vendor can take over a support case, without secrets or names.
+"""Builds a packet: the ZIP file with which another vendor can take over a support case, without secrets and, by default, without names.
 
 `supportable case packet mail --to cluster-vendor -o packet.zip` takes these steps:
 
@@ -17,13 +17,15 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from supportable.case.casework import CaseFile, duties_after_removal, policy_of
+from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import ACTS
 from supportable.case.duties.case_policy import Policy, by_policy, duties_of, stored_deployment
 from supportable.case.duties.components import components_in, is_about, list_version_fields
 from supportable.case.duties.rules import Duty, DutyStatus, duty_statuses
+from supportable.case.loading import duties_after_removal, policy_of
 from supportable.case.log.events import Event
-from supportable.case.log.state import effective_events, entries_of, ledger_of, retracted_events
+from supportable.case.log.state import ledger_of
+from supportable.case.log.timeline import effective_events, entries_of, retracted_events
 from supportable.case.packets.packet_parts import Packet, Referral
 from supportable.case.packets.pseudonyms import guess_names, names_of
 from supportable.case.packets.redaction import Redacted, Redaction, Rules, fields_to_include, redact_deployment, redact_event, texts_of

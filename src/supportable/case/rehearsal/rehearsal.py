@@ -16,25 +16,16 @@ from typing import NamedTuple
 from supportable.case.duties.actions import ACTS, CUSTOMER
 from supportable.case.duties.rules import Duty, State, duty_statuses, is_our_reading
 from supportable.case.rehearsal.exploration import (
-    END_ORDER,
     Exploration,
-    Move,
     Transition,
     end_of,
     end_rank,
     ends_in_order,
     explore,
-    moves,
 )
-from supportable.case.rehearsal.gaps import GAP_TITLES, Gap, support_gaps
-from supportable.case.rehearsal.stage_edges import STAGES, picture, stage_of, stages_along, within_stages
+from supportable.case.rehearsal.gaps import Gap, support_gaps
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import BINDING_MODALITIES, Clause
-
-__all__ = [
-    "END_ORDER", "GAP_TITLES", "STAGES", "Gap", "Move", "PossibleRequest", "Rehearsal", "Transition", "WorstOutcome", "end_of",
-    "ends_in_order", "explore", "left_undone", "moves", "picture", "rehearse", "stage_of", "stages_along", "support_gaps", "within_stages",
-]  # fmt: skip
 
 _REQUESTS = [act for act, action in ACTS.items() if action.burdens and not action.denies]
 """The actions that ask something of the customer. A refusal burdens them too, but asks nothing."""

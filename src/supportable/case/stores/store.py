@@ -4,7 +4,7 @@ A store holds three things: the log of each case, whose events form a chain of h
 refer to by their SHA-256 digest; and a summary of each case for lists. After `store.append([first, second])`, `store.head(case)` is
 `(2, second.digest)`. That pair is a *receipt*: whoever keeps it can later tell whether the log was cut or rewritten.
 
-A store returns what it was given, without checking it: `verify_case` checks that a log is intact.
+A store checks contents against their digests, but returns events unchecked: `verify_case` checks that a log is intact.
 """
 
 from __future__ import annotations

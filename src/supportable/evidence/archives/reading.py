@@ -15,7 +15,7 @@ from supportable.evidence.archives.gaps import expected_roles, short_name, usual
 from supportable.evidence.archives.kept_files import KeptFile
 from supportable.evidence.archives.provenance import add_provenance
 from supportable.evidence.archives.survey import SupportArchive
-from supportable.evidence.dispatch import FileResult, is_written, read_file, read_generated
+from supportable.evidence.dispatch import is_written, read_file, read_generated
 from supportable.evidence.findings import Findings
 from supportable.evidence.layouts.expected_items import lose_item
 from supportable.evidence.layouts.layout import SECTION, Item, Role
@@ -24,6 +24,7 @@ from supportable.evidence.layouts.vendor_archives import OWN_FILES
 from supportable.evidence.names.own_names import Named, names_in_output
 from supportable.evidence.node_reports.items import ReportItem, describe_item
 from supportable.evidence.pasted.unwrapping import unwrapped
+from supportable.evidence.reader_calls import FileResult
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 from supportable.evidence.readers.reader import Evidence, Found, Hint

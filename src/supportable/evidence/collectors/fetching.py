@@ -17,8 +17,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable.evidence.collectors.copying import copy_files, copy_settings
-from supportable.evidence.collectors.fetched import BYTES_MAX, nothing_to_read, record_data
-from supportable.evidence.collectors.fetched import Fetched as Fetched
+from supportable.evidence.collectors.fetched import BYTES_MAX, Fetched, nothing_to_read, record_data
 from supportable.evidence.collectors.items import FILE, PATHS, Copy, Home, Item, Run
 from supportable.evidence.collectors.locations import command_as_owner, existing_paths, has_line, programs
 from supportable.evidence.collectors.products import CREDENTIALS

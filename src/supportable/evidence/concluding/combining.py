@@ -16,10 +16,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.dispatch import NEVER_QUOTED
 from supportable.evidence.findings import Findings
 from supportable.evidence.names.own_names import Named
 from supportable.evidence.opening.file_findings import FileFindings
+from supportable.evidence.reader_calls import NEVER_QUOTED
 from supportable.evidence.readers.reader import Found, Hint, OptionFile
 from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_ASIDES, Asides, Remark

@@ -15,7 +15,7 @@ import re
 from enum import Enum, auto
 from typing import NamedTuple
 
-from supportable.evidence.dispatch import FileResult
+from supportable.evidence.reader_calls import FileResult
 from supportable.facts.fact import Source
 
 CIB = "pacemaker-cib"

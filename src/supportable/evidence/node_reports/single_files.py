@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import re
 
-from supportable.evidence.dispatch import FileResult
 from supportable.evidence.layouts.times import add_time
+from supportable.evidence.reader_calls import FileResult
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import THIS_MACHINE, Collected, CollectedBy, Observation, Source

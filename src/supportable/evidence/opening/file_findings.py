@@ -11,13 +11,14 @@ from collections.abc import Callable, Iterable, Mapping
 from itertools import islice
 from typing import TYPE_CHECKING, NamedTuple
 
-from supportable.evidence.dispatch import NEVER_QUOTED, FileResult, read_file, read_oversized
+from supportable.evidence.dispatch import read_file, read_oversized
 from supportable.evidence.findings import Findings
 from supportable.evidence.layouts.expected_items import describe_damaged, lose_archive
 from supportable.evidence.names.own_names import Named, names_in_output
 from supportable.evidence.opening.integrity import ManifestVerifier
 from supportable.evidence.opening.walking import Member
 from supportable.evidence.pasted.unwrapping import unwrapped
+from supportable.evidence.reader_calls import NEVER_QUOTED, FileResult
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, Found, Unopened
 from supportable.facts.asides import KeyNotes, Remark

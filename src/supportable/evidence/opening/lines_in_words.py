@@ -14,9 +14,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.dispatch import NEVER_QUOTED, FileResult
 from supportable.evidence.names.table import names_in
 from supportable.evidence.pasted.unwrapping import PASTED_BYTES_MAX, is_document
+from supportable.evidence.reader_calls import NEVER_QUOTED, FileResult
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.asides import Remark
 from supportable.facts.fact import Source

@@ -2,7 +2,7 @@
 
 Under the header `Server,OS,Password`, the row `db1,RHEL 8,hunter2` becomes `db1,RHEL 8,`. There are three kinds of column:
 
-- needed: the mapping (the user's file that says what each column means) reads it, so it stays;
+- needed: the mapping (the user's file that says what each column means) reads it, so it stays, except after a label such as `Password:`;
 - secret: its header names a secret, so it is emptied;
 - any other: its cells go through `redact`, which hides what looks like a secret, such as `password=...`.
 

@@ -10,7 +10,7 @@ from datetime import timedelta
 from hashlib import sha256
 from urllib.parse import quote
 
-from supportable.case import casework, erasure
+from supportable.case import erasure, summaries
 from supportable.case.casework import CaseRow, CaseStore
 from supportable.case.output import brief
 from supportable.pages.words import day_in_words
@@ -134,7 +134,7 @@ def scan_cases(database: Database, store: CaseStore) -> None:
 
     The cases are read before the database is locked. A request that opens a case holds that lock until the case has its owner.
     """
-    rows, cursors, since = casework.listed(store), events.marks(database, CASE_ASSIGNED), events.mark(database, _ENABLED)
+    rows, cursors, since = summaries.listed(store), events.marks(database, CASE_ASSIGNED), events.mark(database, _ENABLED)
     changed = [row for row in rows if row.number > int(cursors.get(row.case, 0)) and row.last_at >= since]
     handovers = [handover for row in changed for handover in _handovers(store, row, int(cursors.get(row.case, 0)), since)]
     database.begin()

@@ -11,12 +11,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.evidence.dispatch import FileResult
 from supportable.evidence.node_reports.items import ReportItem, Scope, describe_item
 from supportable.evidence.node_reports.members import list_names, node_key
 from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.node_reports.replacing import View
 from supportable.evidence.node_reports.report import Report
+from supportable.evidence.reader_calls import FileResult
 from supportable.facts.deployment import Deployment, Listing
 from supportable.facts.fact import Collected, Fact, ReportUse, Source
 from supportable.facts.field_names import FROM_ANY_MEMBER

@@ -15,16 +15,21 @@ from hashlib import sha256
 
 from starlette.responses import Response
 
-from supportable.case import casework, erasure, evidence
+from supportable.case import casework, erasure, evidence, summaries
+from supportable.case.attachments import MAX_ATTACHMENT_BYTES, files_of, read_attachments, warn_of_unredacted
 from supportable.case.casework import CaseFile, CaseRow, CaseStore, Opening
 from supportable.case.duties.case_policy import case_vendors
 from supportable.case.duties.new_facts import read_field_values
-from supportable.case.log.commands import EVERY_TIME, Command, EntryDetails, Erase, Record, Try
+from supportable.case.environments import judge_environment
+from supportable.case.loading import load_case, read_log
+from supportable.case.log.command_types import Command, EntryDetails, Erase, Record, Try
+from supportable.case.log.commands import EVERY_TIME
 from supportable.case.log.compliance import ComplianceProblem
 from supportable.case.log.state import ledger_of, reproduction_of
 from supportable.case.output import brief
 from supportable.case.output.trial_words import describe_finding, remark_on_few_trials
 from supportable.case.packets import packets
+from supportable.case.summaries import is_outdated, with_present_step
 from supportable.evidence.names import issuer_called, issuer_name
 from supportable.evidence.read import Reading
 from supportable.files.archive import archive
@@ -67,7 +72,7 @@ def listed(call: Call, *, owner: str = "", is_open: bool = False, late: bool = F
     """Return the visible cases that match the filters."""
     is_visible, today = visibility.visible_cases(call.database, call.who), clock.today()
     with call.cases() as store:
-        rows = [_with_present_step(call, store, row) for row in casework.listed(store) if is_visible(row.case)]
+        rows = [_with_present_step(call, store, row) for row in summaries.listed(store) if is_visible(row.case)]
     rows = [row for row in rows if brief.matches_filters(row.summary, today, owner=owner, is_open=is_open, late=late)]
     if ticket:
         return [row for row in rows if row.summary.get("ticket") == ticket]
@@ -76,9 +81,9 @@ def listed(call: Call, *, owner: str = "", is_open: bool = False, late: bool = F
 
 def _with_present_step(call: Call, store: CaseStore, row: CaseRow) -> CaseRow:
     """Recompute a case's next step if an earlier version stored it. That evaluates the case, so it is cached until the log grows."""
-    if not casework.is_outdated(row):
+    if not is_outdated(row):
         return row
-    renew = partial(casework.with_present_step, store, row, call.console.question().cache)
+    renew = partial(with_present_step, store, row, call.console.question().cache)
     step = call.console.present_steps.get((call.who.tenant, row.case, row.number, row.last_at), lambda: renew().summary["next"])
     return row._replace(summary={**row.summary, "next": step})
 
@@ -98,8 +103,8 @@ def load(call: Call) -> CaseFile:
     name, loaded = call.part("case"), call.console.loaded_cases
     with call.cases() as store:
         # Loading re-evaluates the case, so it is cached until its log changes.
-        read = partial(casework.load_case, store, name, call.console.question().cache)
-        log = casework.read_log(store, name)
+        read = partial(load_case, store, name, call.console.question().cache)
+        log = read_log(store, name)
         case: CaseFile = loaded.get((call.who.tenant, name), read)
         if case.log != log:
             loaded.forget((call.who.tenant, name))
@@ -183,9 +188,9 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
         raise changed_meanwhile("case")
     call.audit(audit.DELETION if kind == "forget" else audit.CHANGE, f"Case {case.id}: added an entry ({kind})")
     for upload in call["attached"]:
-        if upload.path.stat().st_size > evidence.MAX_ATTACHMENT_BYTES:
-            raise Refusal(413, f"`{upload.name}` is larger than {evidence.MAX_ATTACHMENT_BYTES // MB} MB", "attach only the relevant part")
-    files, contents = evidence.read_attachments([upload.path for upload in call["attached"]])
+        if upload.path.stat().st_size > MAX_ATTACHMENT_BYTES:
+            raise Refusal(413, f"`{upload.name}` is larger than {MAX_ATTACHMENT_BYTES // MB} MB", "attach only the relevant part")
+    files, contents = read_attachments([upload.path for upload in call["attached"]])
     reading = _read_new_facts(call, case) if kind in ("evidence", "fact", "component", "trial") else None
     # `at` is when the entry is written, and `when` is when the thing that it records happened.
     at, beside, by = clock.now(), EntryDetails(call.who.person, files), entries.party_of(call.given)
@@ -223,7 +228,7 @@ def warn_of_attachments(call: Call, case: CaseFile) -> list[str]:
     if not files:
         return []
     with call.cases() as store:
-        return evidence.warn_of_unredacted(files, store.content)
+        return warn_of_unredacted(files, store.content)
 
 
 def _read_new_facts(call: Call, case: CaseFile) -> Reading:
@@ -244,9 +249,7 @@ def _read_new_facts(call: Call, case: CaseFile) -> Reading:
 def _build_trial(call: Call, store: CaseStore, *, case: CaseFile, reading: Reading, when: str) -> tuple[list[Command], dict[str, bytes]]:
     """Return the commands that record an attempt to reproduce the issue in the environment `reading`, and the files to store with them."""
     by, vouched_by = entries.party_of(call.given), call["vouched_by"]
-    environment, trial_files = evidence.judge_environment(
-        case, store, reading, "", call["role"], call.console.question().cache, bool(vouched_by)
-    )
+    environment, trial_files = judge_environment(case, store, reading, "", call["role"], call.console.question().cache, bool(vouched_by))
     tried = Try(
         environment=environment, outcome=call["outcome"], by=by, when=when, trials=call["count"], reason=call["text"], vouched_by=vouched_by
     )
@@ -299,7 +302,7 @@ def download_log(call: Call) -> Sequence[Row]:
 
 def attached(call: Call) -> Response:
     """Download an attachment by its digest."""
-    name = next((name for name, digest in evidence.files_of(load(call)).items() if digest == call.part("digest")), None)
+    name = next((name for name, digest in files_of(load(call)).items() if digest == call.part("digest")), None)
     if name is None:
         raise not_found("file")
     with call.cases() as store:

@@ -12,8 +12,9 @@ from typing import Any, NamedTuple
 
 from supportable.case.duties.grounds import GROUNDS, NO_GROUND
 from supportable.case.duties.rules import ENDS
-from supportable.case.log.commands import PRIORITIES, Arrive, Ask, Close, Command, Correct, Perform, Record, Reopen, Reply
+from supportable.case.log.command_types import Arrive, Ask, Close, Command, Correct, Perform, Record, Reopen, Reply
 from supportable.case.log.next_step import OWN_PRODUCT
+from supportable.case.log.record_details import PRIORITIES
 from supportable.policy.engine.clauses import PARTIES, VENDORS
 from supportable.serve.use_cases.deployments import MACHINE
 from supportable.serve.use_cases.intake import FILES, PASTED

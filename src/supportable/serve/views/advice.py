@@ -20,7 +20,7 @@ from supportable.case.advice.reported import read_report
 from supportable.case.advice.table import DemandTable, make_table
 from supportable.case.casework import Opening
 from supportable.case.duties.new_facts import component_given
-from supportable.case.log.commands import EntryDetails
+from supportable.case.log.command_types import EntryDetails
 from supportable.case.mail.mail import BYTES_MAX
 from supportable.case.mail.mail_facts import MailFacts
 from supportable.errors import SupportableError

@@ -18,7 +18,8 @@ from supportable.case.letters.letter_due import is_about, letters_due
 from supportable.case.letters.letter_forms import FORMS
 from supportable.case.log.date_input import local_time
 from supportable.case.log.events import REMOVED_TEXT
-from supportable.case.log.state import effective_events, reproduction_of, retracted_events
+from supportable.case.log.state import reproduction_of
+from supportable.case.log.timeline import effective_events, retracted_events
 from supportable.case.output import brief, html, ticket_fields
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label

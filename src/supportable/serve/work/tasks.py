@@ -113,12 +113,13 @@ def timeline(reading: Reading, question: PolicyQuery) -> Report:
 def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> Report:
     """Return a page with every course that a support case can take under the vendor's policy."""
     from supportable.case import casework
+    from supportable.case.loading import load_case
     from supportable.case.log import date_input
     from supportable.case.output import html
     from supportable.case.rehearsal import rehearsal_setup
 
     with closing(casework.store_at(store)) as opened:
-        loaded = casework.load_case(opened, case, cache).about(component)
+        loaded = load_case(opened, case, cache).about(component)
     return {"html": html.Report(0, date_input.local_time).rehearsal(rehearsal_setup.rehearse_case(loaded))}
 
 

@@ -12,8 +12,7 @@ import re
 from typing import NamedTuple
 
 from supportable.evidence.readers.parsing.completeness import LineChecker
-from supportable.evidence.readers.parsing.printed_columns import MAY_BE_EMPTY, RESOURCE_STATES, RESOURCE_TYPES, row_pattern
-from supportable.evidence.readers.parsing.printed_columns import NODE_STATES as NODE_STATES
+from supportable.evidence.readers.parsing.printed_columns import MAY_BE_EMPTY, NODE_STATES, RESOURCE_STATES, RESOURCE_TYPES, row_pattern
 
 Row = dict[str, tuple[str, int]]
 """The text and line number of each property."""

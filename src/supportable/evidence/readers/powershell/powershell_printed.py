@@ -18,7 +18,8 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.parsing.clixml_objects import printed_object
 from supportable.evidence.readers.parsing.completeness import LineChecker
-from supportable.evidence.readers.parsing.printed_tables import NODE_STATES, Row, table_in
+from supportable.evidence.readers.parsing.printed_columns import NODE_STATES
+from supportable.evidence.readers.parsing.printed_tables import Row, table_in
 from supportable.evidence.readers.parsing.texts import lines_of, plain
 from supportable.evidence.readers.powershell.powershell_kinds import is_known_command, kind_of_output, kind_of_properties
 from supportable.evidence.readers.reader import Evidence, Found, Reader
