@@ -1,4 +1,11 @@
-"""`policy coverage`: by product, the rules that forbid something, how many evidence can reach, and how many were tested."""
+"""Renders `policy coverage`: a table that tells the authors of packs how well each product's rules are backed.
+
+A pack is a folder with one vendor's rules on one subject. For a product such as "SQL Server", the row has three numbers:
+
+- `rules`: the rules of its packs that forbid or limit something;
+- `reached`: those of them that can fail on a cluster's files alone, without a fact that a person states;
+- `tested`: those of them that a test case, written from the vendor's document, makes fail.
+"""
 
 from __future__ import annotations
 
@@ -19,13 +26,13 @@ class _Row(NamedTuple):
 
 
 def render(packs: Sequence[Pack], scopes: Sequence[Scope], width: int) -> str:
-    """Return the figures for all packs together, then a row for each product. A pack that belongs to none has its own."""
+    """Return the totals, then a row for each product. `scopes` say which packs belong to a product; any other pack has its own row."""
     groups = {scope.product: scope.own(packs) for scope in scopes}
-    listed = {pack.id for own in groups.values() for pack in own}
-    groups |= {pack.id: [pack] for pack in packs if pack.id not in listed}
-    shown = showable()
-    rows = [_row(product, own, shown) for product, own in groups.items()]
-    total = _row("", packs, shown)
+    grouped_ids = {pack.id for own in groups.values() for pack in own}
+    groups |= {pack.id: [pack] for pack in packs if pack.id not in grouped_ids}
+    evidence = showable()
+    rows = [_row(product, own, evidence) for product, own in groups.items()]
+    total = _row("", packs, evidence)
     summary = (
         f"Evidence can reach {total.reached:,} of the {total.rules:,} rules that forbid or limit something. "
         f"{total.tested:,} of the {total.rules:,} were tested with cases written from their document alone."
@@ -36,7 +43,7 @@ def render(packs: Sequence[Pack], scopes: Sequence[Scope], width: int) -> str:
     return "\n".join([*wrap_lines(summary, width), "", *table, "", *wrap_lines(others, width)]) + "\n"
 
 
-def _row(product: str, packs: Sequence[Pack], shown: Showable) -> _Row:
-    reaches = [reach_of(pack, shown) for pack in packs]
+def _row(product: str, packs: Sequence[Pack], evidence: Showable) -> _Row:
+    reaches = [reach_of(pack, evidence) for pack in packs]
     rules, reached = sum(reach.rules for reach in reaches), sum(reach.reached for reach in reaches)
     return _Row(product, rules, reached, tested_rules(packs))

@@ -1,4 +1,11 @@
-"""Writes facts as a YAML deployment file that `supportable check` reads back as the same facts."""
+"""Writes example systems that a search has found, as YAML files that `supportable check` reads back as the same facts, or in one line.
+
+A listing is a list in such a file, such as `nodes`, and an item is one of its members. The examples come in two forms:
+
+- `Facts` are pairs of field and value, such as `("nodes.os.release", "windows-2000")`. A listing has at most one item.
+- A `Witness` has pairs of `(field, item)` and value. `(("nodes", None), 3)` says that there are three nodes. The item is "1" for a
+  fact of the first node, "2" for a fact of all further nodes, and `None` for a fact of the whole system.
+"""
 
 from __future__ import annotations
 
@@ -7,13 +14,13 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from supportable.authoring.coverage.gaps import Facts
+from supportable.authoring.coverage.example_systems import Facts
 from supportable.authoring.testing.witnesses import Witness
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS, NOT_SET
 
-_PLAIN = re.compile(r"[a-z][a-z0-9-]*")
-_WORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
+_NEEDS_NO_QUOTES = re.compile(r"[a-z][a-z0-9-]*")
+_RESERVED_WORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
 """Strings that YAML 1.1 or a deployment file would read as something else."""
 
 
@@ -35,7 +42,7 @@ def deployment_file(facts: Facts, name: str) -> str:
         if listing is not None:
             items.setdefault(listing, {})[field] = value
     whole = [(field, value) for field, value in facts if FIELDS[field].listing is None]
-    return _written(name, whole, {listing: [item] for listing, item in items.items()})
+    return _file_text(name, whole, {listing: [item] for listing, item in items.items()})
 
 
 def witness_file(witness: Witness, name: str) -> str:
@@ -49,27 +56,42 @@ def witness_file(witness: Witness, name: str) -> str:
         virtual: true
     changes: none
     """
+    system_facts = []
     items: dict[str, list[dict[str, Value | Absence]]] = {}
     for (field, item), value in witness:
-        if field in LISTINGS and item is None:
-            item_facts = [
-                {of: fact for (of, number), fact in witness if number == index and of.startswith(f"{field}.")} for index in ("1", "2")
-            ]
-            items[field] = [item_facts[min(number, 1)] for number in range(int(value) if value is not ABSENT else 0)]
-    return _written(name, [(field, value) for (field, item), value in witness if item is None and field not in LISTINGS], items)
+        if item is not None:
+            continue
+        if field in LISTINGS:
+            size = 0 if value is ABSENT else int(value)
+            first, further = _facts_of_item(witness, field, "1"), _facts_of_item(witness, field, "2")
+            items[field] = [further if index else first for index in range(size)]
+        else:
+            system_facts.append((field, value))
+    return _file_text(name, system_facts, items)
 
 
-def _written(name: str, facts: Iterable[tuple[str, Value | Absence]], items: Mapping[str, Sequence[Mapping[str, Value | Absence]]]) -> str:
-    lines = [f"deployment: {_scalar(name)}", *_tree(_nested(facts), 0)]
-    for listing, many in items.items():
-        lines.append(f"{listing}:" if many else f"{listing}: none")
-        for number, item in enumerate(many, 1):
-            below = _nested(item.items(), f"{listing}.")
-            lines += [f"  - name: {listing.removesuffix('s')} {number}", *_tree(below, 4)]
+def _facts_of_item(witness: Witness, listing: str, item: str) -> dict[str, Value | Absence]:
+    return {field: value for (field, its_item), value in witness if its_item == item and field.startswith(f"{listing}.")}
+
+
+def _file_text(
+    name: str, facts: Iterable[tuple[str, Value | Absence]], items: Mapping[str, Sequence[Mapping[str, Value | Absence]]]
+) -> str:
+    lines = [f"deployment: {_scalar(name)}", *_yaml_lines(_nest_fields(facts), indent=0)]
+    for listing, members in items.items():
+        lines.append(f"{listing}:" if members else f"{listing}: none")
+        for number, item in enumerate(members, 1):
+            item_tree = _nest_fields(item.items(), prefix=f"{listing}.")
+            lines += [f"  - name: {listing.removesuffix('s')} {number}", *_yaml_lines(item_tree, indent=4)]
     return "\n".join(lines) + "\n"
 
 
-def _nested(facts: Iterable[tuple[str, Value | Absence]], prefix: str = "") -> dict[str, Any]:
+def _nest_fields(facts: Iterable[tuple[str, Value | Absence]], prefix: str = "") -> dict[str, Any]:
+    """Turn dotted fields into nested mappings, without their `prefix`.
+
+    >>> _nest_fields([("nodes.os.release", "rhel-9")], prefix="nodes.")
+    {'os': {'release': 'rhel-9'}}
+    """
     top: dict[str, Any] = {}
     for field, value in facts:
         tree = top
@@ -80,11 +102,11 @@ def _nested(facts: Iterable[tuple[str, Value | Absence]], prefix: str = "") -> d
     return top
 
 
-def _tree(tree: Mapping[str, Any], indent: int) -> Iterator[str]:
+def _yaml_lines(tree: Mapping[str, Any], indent: int) -> Iterator[str]:
     for key, value in tree.items():
         if isinstance(value, dict):
             yield f"{' ' * indent}{key}:"
-            yield from _tree(value, indent + 2)
+            yield from _yaml_lines(value, indent + 2)
         else:
             yield f"{' ' * indent}{key}: {_scalar(value)}"
 
@@ -95,7 +117,7 @@ def _scalar(value: object) -> str:
     if isinstance(value, bool | int):
         return str(value).lower()
     text = str(value)
-    return text if _PLAIN.fullmatch(text) and text not in _WORDS else json.dumps(text)
+    return text if _NEEDS_NO_QUOTES.fullmatch(text) and text not in _RESERVED_WORDS else json.dumps(text)
 
 
 def in_short(facts: Facts) -> str:

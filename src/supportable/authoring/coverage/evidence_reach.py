@@ -1,6 +1,10 @@
-"""Works out which rules that forbid or limit something can fail on evidence alone, without a fact that a person states.
+"""Works out which rules can fail on evidence alone, that is, on a cluster's files, without a fact that a person states.
 
-The result is an upper bound: a field that some reader yields counts with all its values, on every platform.
+A rule can fail if evidence can make its `applies` condition true and its `requires` condition false. So a rule that forbids a topic
+(something that a system uses, such as BitLocker) is out of reach if no file can show that the topic is used.
+
+`showable` collects all that evidence can show, and `reach_of` counts the rules of a pack (one vendor's rules on one subject) against it.
+The result is an upper bound: a field that some reader of files yields counts with all its values, on every platform.
 """
 
 from __future__ import annotations
@@ -52,7 +56,10 @@ class Showable(NamedTuple):
         return self.can_be(TRUE, topic_test(topic))
 
     def can_be(self, truth: Truth, condition: Condition, matrices: Sequence[Matrix] = ()) -> bool:
-        """Return whether evidence can make a condition true, or false. Its parts are considered separately."""
+        """Return whether evidence can give a condition this `truth`. Its parts are tried separately, even if they exclude each other.
+
+        `matrices` are the tables, such as those of compatible releases, to which the condition may refer.
+        """
         match condition:
             case Always():
                 return condition.truth is truth
@@ -75,17 +82,21 @@ class Showable(NamedTuple):
                 return self._can_decide(truth, matrix)
 
     def _can_decide(self, truth: Truth, matrix: Matrix) -> bool:
-        """Return whether evidence can match a row with this result or, where that is the result for the rest, miss every row."""
-        rows = [(row, All(tuple(cell for cell in row.cells if cell is not None))) for row in matrix.rows]
-        # A row that lists a combination until some date excludes it afterwards.
-        deciding = [cells for row, cells in rows if row.listed == (truth is TRUE) or row.dates.until]
-        if any(self.can_be(TRUE, cells) for cells in deciding):
-            return True
-        return matrix.unlisted is truth and all(self.can_be(FALSE, cells) for _, cells in rows)
+        """Return whether evidence can make the look-up in a table give `truth`: by matching a row, or by missing all rows."""
+        row_conditions = []
+        for row in matrix.rows:
+            condition = All(tuple(cell for cell in row.cells if cell is not None))
+            row_conditions.append(condition)
+            # A row with an end date can give both results: it lists a combination until then, and excludes it afterwards.
+            gives_truth = row.listed == (truth is TRUE) or row.dates.until
+            if gives_truth and self.can_be(TRUE, condition):
+                return True
+        return matrix.unlisted is truth and all(self.can_be(FALSE, condition) for condition in row_conditions)
 
     def _values(self, field: str) -> list[Value | Absence]:
-        shown = [value for name, value in self.facts if name == field]
-        return [*shown, unused(field)] if field in TOPICS else shown
+        """Return the values that evidence can show for a field. A topic can also turn out to be unused."""
+        values = [value for name, value in self.facts if name == field]
+        return [*values, unused(field)] if field in TOPICS else values
 
 
 class Reach(NamedTuple):
@@ -97,7 +108,11 @@ class Reach(NamedTuple):
 
 
 def showable() -> Showable:
-    """Return what readers, signs and the catalogue of products show, and all that follows from it."""
+    """Return all that evidence can show, directly or by inference.
+
+    It has three sources: the fields that readers of files yield; signs, which are names in evidence that show a topic or a product; and
+    the third-party products that leave a known trace.
+    """
     signs = table("signs")
     open_fields = {*YIELDED, *(sign.version_in for sign in signs if sign.version_in)}
     open_fields |= {field for sign in signs for field, _ in sign.numbers}
@@ -105,31 +120,34 @@ def showable() -> Showable:
     facts = {fact for sign in signs for fact in sign.shows}
     traceable = [product for product in products() if any(map(product.names_in, Trace))]
     facts |= {fact for product in traceable for fact in of_product(product).implies.items()}
-    shown, before = Showable(frozenset(open_fields), frozenset(facts)), None
-    while shown != before:
-        shown, before = _with_consequences(shown), shown
-    return shown
+    evidence = Showable(frozenset(open_fields), frozenset(facts))
+    while (extended := _with_consequences(evidence)) != evidence:
+        evidence = extended
+    return evidence
 
 
-def _with_consequences(shown: Showable) -> Showable:
-    open_fields, facts = set(shown.open_fields), set(shown.facts)
+def _with_consequences(evidence: Showable) -> Showable:
+    """Add what follows in one step, by the rules that derive facts from others and by the definitions of topics."""
+    open_fields, facts = set(evidence.open_fields), set(evidence.facts)
     for rule in derived.rules():
-        if rule.usual or not all(shown.can_be(TRUE, test) for _, test in rule.when):
+        # A `usual` value is only assumed, not shown.
+        if rule.usual or not all(evidence.can_be(TRUE, test) for _, test in rule.when):
             continue
-        if rule.value_of is None and rule.length is None and rule.quotient is None:
+        sets_fixed_value = rule.value_of is None and rule.length is None and rule.quotient is None
+        if sets_fixed_value:
             facts.add((rule.field, rule.value))
         else:
             open_fields.add(rule.field)
     for topic, definition in definitions().items():
-        if shown.has_topic(topic):
+        if evidence.has_topic(topic):
             facts |= {(setting.field, setting.value) for setting in definition.says if not isinstance(setting.value, Own)}
     return Showable(frozenset(open_fields), frozenset(facts))
 
 
-def reach_of(pack: Pack, shown: Showable) -> Reach:
+def reach_of(pack: Pack, evidence: Showable) -> Reach:
     """Count the requirements of a pack, topic rules included, and those that evidence can make fail."""
     forbidding = forbidding_rules(pack)
-    return Reach(pack.id, len(forbidding), sum(_can_fail(clause, pack, shown) for clause in forbidding))
+    return Reach(pack.id, len(forbidding), sum(_can_fail(clause, pack, evidence) for clause in forbidding))
 
 
 def forbidding_rules(pack: Pack) -> list[Clause]:
@@ -138,16 +156,18 @@ def forbidding_rules(pack: Pack) -> list[Clause]:
 
 
 def _lowers_support(tier: str | None, pack: Pack) -> bool:
+    """Return whether a rule's `caps`, the vendor's grade of support that remains if the rule fails, is less than full support."""
     return bool(tier) and pack.tier(tier or "").level is not Level.FULL
 
 
-def _can_fail(clause: Clause, pack: Pack, shown: Showable) -> bool:
+def _can_fail(clause: Clause, pack: Pack, evidence: Showable) -> bool:
     if clause.requires is None:
         return False
-    return shown.can_be(TRUE, clause.applies, pack.matrices) and shown.can_be(FALSE, clause.requires, pack.matrices)
+    return evidence.can_be(TRUE, clause.applies, pack.matrices) and evidence.can_be(FALSE, clause.requires, pack.matrices)
 
 
-def unshown_topics(pack: Pack, shown: Showable) -> tuple[str, ...]:
+def unshown_topics(pack: Pack, evidence: Showable) -> tuple[str, ...]:
     """Return the names of the topics that a pack forbids or limits, and that no evidence shows."""
-    forbidden = {topic for rule in pack.topic_rules if _lowers_support(rule.caps, pack) for topic in rule.uses}
-    return tuple(sorted(topic.removeprefix(USES) for topic in forbidden if not shown.has_topic(topic)))
+    forbidding = [rule for rule in pack.topic_rules if _lowers_support(rule.caps, pack)]
+    forbidden = {topic for rule in forbidding for topic in rule.uses}
+    return tuple(sorted(topic.removeprefix(USES) for topic in forbidden if not evidence.has_topic(topic)))

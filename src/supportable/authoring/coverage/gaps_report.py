@@ -1,6 +1,8 @@
-"""Renders support gaps as text or JSON (schema `supportable/gaps/1`).
+"""Renders the gaps that `gaps.find_gaps` has found, as text or JSON (schema `supportable/gaps/1`).
 
-Each witness is a YAML deployment file that `supportable check` and `supportable case rehearse` accept.
+A gap is a support case in which no party is responsible, as when two vendors refer the customer to each other. Each is shown with the
+steps of the case that lead to it, the rules (clauses) that cause it, and a witness: a small example system, written as a YAML file that
+`supportable check` and `supportable case rehearse` accept.
 """
 
 from __future__ import annotations
@@ -10,7 +12,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from supportable.authoring.coverage.deployment_files import deployment_file, in_short
-from supportable.authoring.coverage.gaps import NEEDED, RELATED, Facts, FoundGaps, SupportGap, witness_of
+from supportable.authoring.coverage.example_systems import NEEDED, Facts, witness_of
+from supportable.authoring.coverage.gaps import RELATED, FoundGaps, SupportGap
 from supportable.case.output.json import clause_of, course_of
 from supportable.case.output.text import course_lines
 from supportable.case.rehearsal.rehearsal import GAP_TITLES
@@ -33,37 +36,44 @@ def name_of(number: int) -> str:
 
 
 def witness_file(gap: SupportGap, number: int) -> str:
-    """Return the deployment file that shows a gap; it lists the component where the facts do not show one of its kind."""
-    shown = {kind for component in components_of(witness_of(gap.witness)) for kind in component.kinds}
-    listed = "" if gap.component == CLUSTER_SERVICE or gap.component.id in shown else f"third_party: [{gap.component.id}]\n"
-    return deployment_file(gap.witness, name_of(number)) + listed
+    """Return the deployment file that shows a gap. It lists the third-party component of the case, unless the facts imply one."""
+    implied_kinds = {kind for component in components_of(witness_of(gap.witness)) for kind in component.kinds}
+    text = deployment_file(gap.witness, name_of(number))
+    if gap.component == CLUSTER_SERVICE or gap.component.id in implied_kinds:
+        return text
+    return f"{text}third_party: [{gap.component.id}]\n"
 
 
 def render(
     found: FoundGaps, packs: Iterable[Pack], as_of: str, width: int, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()
 ) -> str:
-    """Return the gaps as text. `makers` are the cluster services whose vendors have no known case policy."""
+    """Return the gaps as text.
+
+    `makers` are the cluster services whose vendors have no known policy on support cases, and `not_found` describes the documents of
+    such vendors that were searched for in vain.
+    """
     packs = list(packs)
-    sources = {clause.id: pack for pack in packs for clause in pack.clauses}
+    pack_of_clause = {clause.id: pack for pack in packs for clause in pack.clauses}
     lines = wrap_lines(f"{counted(len(found.gaps), 'support gap')} in the policies in force on {as_of}", width, 0, 0)
     if makers:
-        lines += ["", *_makers(makers, packs, width)]
+        lines += ["", *_silent_vendor_lines(makers, packs, width)]
     if not_found:
         lines += ["", *wrap_lines("Cluster software vendors' documents that were searched for and not found:", width, 0, 0)]
         lines += [line for text in not_found for line in wrap_lines(f"- {text}", width, 2, 4)]
     for number, gap in enumerate(found.gaps, 1):
-        lines += ["", *_gap(number, gap, sources, width)]
+        lines += ["", *_gap_lines(number, gap, pack_of_clause, width)]
     return "\n".join([*lines, "", *wrap_lines(f"checked: {_search_coverage(found)}", width, 0, 0)]) + "\n"
 
 
-def _makers(makers: Sequence[str], packs: Sequence[Pack], width: int) -> Iterator[str]:
+def _silent_vendor_lines(makers: Sequence[str], packs: Sequence[Pack], width: int) -> Iterator[str]:
     names = ", ".join(name_of_value("cluster.service", maker) for maker in makers)
     yield from wrap_lines(
         f"Responsibilities: no published policy was found from the vendors of {names}. Agree on them by contract.", width, 0, 0
     )
     for pack in packs:
-        for clause in (clause for clause in pack.clauses if clause.kind == "responsibility" and clause.party == "cluster-vendor"):
-            yield from wrap_lines(f"- {issuer_name(pack.issuer)} says: {clause.says} ({clause.id})", width, 2, 4)
+        for clause in pack.clauses:
+            if clause.kind == "responsibility" and clause.party == "cluster-vendor":
+                yield from wrap_lines(f"- {issuer_name(pack.issuer)} says: {clause.says} ({clause.id})", width, 2, 4)
 
 
 def _search_coverage(found: FoundGaps) -> str:
@@ -76,7 +86,7 @@ def _search_coverage(found: FoundGaps) -> str:
     )
 
 
-def _gap(number: int, support_gap: SupportGap, sources: Mapping[str, Pack], width: int) -> Iterator[str]:
+def _gap_lines(number: int, support_gap: SupportGap, pack_of_clause: Mapping[str, Pack], width: int) -> Iterator[str]:
     system = " with ".join(name_of_value(field, str(value)) for field, value in support_gap.witness if field in NEEDED)
     about = "" if support_gap.component == CLUSTER_SERVICE else f", in a case about {support_gap.component.name}"
     title = _TITLES.get(support_gap.gap.kind, support_gap.gap.kind)
@@ -91,7 +101,7 @@ def _gap(number: int, support_gap: SupportGap, sources: Mapping[str, Pack], widt
         yield from wrap_lines("after", width, 3, 3)
         yield from course_lines(support_gap.gap.course, width, 5)
     for clause in support_gap.gap.clauses:
-        quote, place = cited(clause, sources[clause.id])
+        quote, place = cited(clause, pack_of_clause[clause.id])
         yield from wrap_lines(f'"{quote}"' if quote else clause.says, width, 3, 4)
         yield from wrap_lines(f"{place}; {clause.id}", width, 3, 5)
     yield from wrap_lines("example deployment:", width, 3, 3)
@@ -101,7 +111,7 @@ def _gap(number: int, support_gap: SupportGap, sources: Mapping[str, Pack], widt
 
 
 def render_json(found: FoundGaps, as_of: str, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()) -> str:
-    """Return the gaps as JSON."""
+    """Return the gaps as JSON. The arguments are those of `render`."""
     document = {
         "schema": SCHEMA,
         "as_of": as_of,
@@ -116,27 +126,26 @@ def render_json(found: FoundGaps, as_of: str, *, not_found: Sequence[str] = (), 
             "silent_of": found.silent_of,
             "whole": found.whole,
         },
-        "gaps": [
-            {
-                "kind": gap.gap.kind,
-                "why": gap.gap.why,
-                "provider": gap.provider or None,
-                "component": gap.component.id,
-                "issue": RELATED.get(gap.issue),
-                "groups": gap.groups,
-                "course": course_of(gap.gap.course),
-                "clauses": [clause_of(clause) for clause in gap.gap.clauses],
-                "witness": {
-                    "facts": _plain(gap.witness),
-                    "deployment_file": witness_file(gap, number),
-                },
-                "others": [_plain(other) for other in gap.others],
-            }
-            for number, gap in enumerate(found.gaps, 1)
-        ],
+        "gaps": [_gap_json(number, gap) for number, gap in enumerate(found.gaps, 1)],
     }
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
 
-def _plain(facts: Facts) -> dict[str, Any]:
+def _gap_json(number: int, support_gap: SupportGap) -> dict[str, Any]:
+    gap = support_gap.gap
+    return {
+        "kind": gap.kind,
+        "why": gap.why,
+        "provider": support_gap.provider or None,
+        "component": support_gap.component.id,
+        "issue": RELATED.get(support_gap.issue),
+        "groups": support_gap.groups,
+        "course": course_of(gap.course),
+        "clauses": [clause_of(clause) for clause in gap.clauses],
+        "witness": {"facts": _facts_json(support_gap.witness), "deployment_file": witness_file(support_gap, number)},
+        "others": [_facts_json(other) for other in support_gap.others],
+    }
+
+
+def _facts_json(facts: Facts) -> dict[str, Any]:
     return {field: None if value is ABSENT else value for field, value in facts}

@@ -1,19 +1,19 @@
-"""Generates `docs/generated/packs.md`: the scope by product, the results for typical systems, and the documents of each pack.
+"""Generates the Markdown page `docs/generated/packs.md`, which tells users what the packs cover.
 
-Sentences are counted only where clauses, rows or `no_rule` refer to them by hash. For other documents, the confidence shows how much was
-read.
+A pack is a folder with the rules (clauses) of one vendor (its issuer) on one subject. The page has three parts: a row for each product,
+such as "SQL Server"; the answers for typical systems; and for each pack a table of the vendor's documents that its clauses cite.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from supportable.authoring.coverage.scope import COLUMNS, Scope
 from supportable.authoring.coverage.systems import Outcome
 from supportable.authoring.coverage.systems_report import summary, table
 from supportable.pages.words import counted
-from supportable.policy.engine.clauses import KINDS, Pack
+from supportable.policy.engine.clauses import KINDS, Clause, Pack
 from supportable.policy.engine.documents import Document
 from supportable.verdict.words import CONFIDENCE_WORDS
 
@@ -40,56 +40,83 @@ _SYSTEMS = """\
 The output of `supportable policy coverage --systems` for {day}, unless a system has its own date. Only the facts in its name are given;
 the rest is assumed.
 """
-_COLUMNS = ("Document", "Revision", "Published", "Clauses", "Sentences", "Read", "Missing")
+_DOCUMENT_COLUMNS = ("Document", "Revision", "Published", "Clauses", "Sentences", "Read", "Missing")
 
 
 def render(packs: Sequence[Pack], scopes: Sequence[Scope], systems: Sequence[Outcome], day: str) -> str:
     """Return the page as Markdown. `day` is the date for systems without their own."""
-    held = {document.id for pack in packs for document in pack.documents}
+    known_ids = {document.id for pack in packs for document in pack.documents}
     documents = sum(len(pack.documents) for pack in packs)
     clauses = sum(len(pack.clauses) for pack in packs)
     issuers = len({pack.issuer for pack in packs})
-    held_in = f"{counted(len(packs), 'pack')} of {counted(issuers, 'issuer')}"
-    total = f"{held_in}: {counted(documents, 'document')}, {counted(clauses, 'clause')}."
-    lines = [*_HEAD.splitlines(), "", _row(COLUMNS), _row("---" for _ in COLUMNS), *(_row(scope.cells(packs)) for scope in scopes)]
+    packs_in_words = f"{counted(len(packs), 'pack')} of {counted(issuers, 'issuer')}"
+    total = f"{packs_in_words}: {counted(documents, 'document')}, {counted(clauses, 'clause')}."
+    lines = [*_HEAD.splitlines(), "", *_table_head(COLUMNS)]
+    lines += [_row(scope.cells(packs)) for scope in scopes]
     lines += ["", *_SYSTEMS.format(day=day).splitlines(), "", summary(systems), "", *table(systems)]
     lines += ["", *_DOCUMENTS.format(total=total).splitlines()]
     for pack in packs:
-        lines += ["", f"### {pack.id}", "", f"{_plain(pack.subject)}. Issuer {pack.issuer}, revision {pack.revision}.", ""]
-        lines += [_row(_COLUMNS), _row("---" for _ in _COLUMNS)]
-        lines += [_row(_cells(document, pack, held)) for document in pack.documents]
+        lines += ["", f"### {pack.id}", "", f"{_escape(pack.subject)}. Issuer {pack.issuer}, revision {pack.revision}.", ""]
+        lines += _table_head(_DOCUMENT_COLUMNS)
+        lines += [_row(_cells(document, pack, known_ids)) for document in pack.documents]
     return "\n".join(lines) + "\n"
 
 
-def _cells(document: Document, pack: Pack, held: set[str]) -> Iterator[str]:
+def _cells(document: Document, pack: Pack, known_ids: set[str]) -> list[str]:
+    """Return a document's cells, in the order of `_DOCUMENT_COLUMNS`. `known_ids` are those of the documents of all packs."""
     clauses = [clause for clause in pack.clauses if clause.citation.document == document.id]
-    kinds = Counter(clause.kind for clause in clauses)
-    linked = document.address.startswith(("https://", "http://")) and not set(" ()|") & set(document.address)
-    name = f"[{document.id}]({document.address})" if linked else document.id
-    yield f"{name}: {_plain(document.title)}"
-    yield _plain(document.revision)
-    yield document.published or (f"not before {document.not_before}" if document.not_before else "no date")
+    earliest_date = f"not before {document.not_before}" if document.not_before else "no date"
+    return [
+        f"{_link(document)}: {_escape(document.title)}",
+        _escape(document.revision),
+        document.published or earliest_date,
+        _count_by_kind(clauses, pack),
+        _count_sentences(document, clauses, pack),
+        CONFIDENCE_WORDS[document.confidence] or "read in full",
+        _describe_missing(document, clauses, known_ids),
+    ]
+
+
+def _link(document: Document) -> str:
+    is_web_address = document.address.startswith(("https://", "http://"))
+    breaks_markdown = any(character in document.address for character in " ()|")
+    return f"[{document.id}]({document.address})" if is_web_address and not breaks_markdown else document.id
+
+
+def _count_by_kind(clauses: Sequence[Clause], pack: Pack) -> str:
+    counts = Counter(clause.kind for clause in clauses)
     ids = {clause.id for clause in clauses}
-    kinds["topic rule"] = sum(rule.part_of in ids for rule in pack.topic_rules)
-    yield ", ".join(counted(kinds[kind], kind) for kind in (*KINDS, "topic rule") if kinds[kind]) or "none"
-    yield _sentences(document, pack)
-    yield CONFIDENCE_WORDS[document.confidence] or "read in full"
-    absent = dict.fromkeys(name for clause in clauses for name in clause.documents if name not in held)
-    includes = f"includes {', '.join(absent)}, which no pack contains" if absent else ""
-    yield "; ".join(text for text in (includes, _plain(document.note).rstrip(".")) if text)
+    counts["topic rule"] = sum(rule.part_of in ids for rule in pack.topic_rules)
+    parts = [counted(counts[kind], kind) for kind in (*KINDS, "topic rule") if counts[kind]]
+    return ", ".join(parts) or "none"
 
 
-def _sentences(document: Document, pack: Pack) -> str:
-    encoded = {name for clause in pack.clauses if clause.citation.document == document.id for name in clause.citation.sentences}
-    encoded |= {name for of, name, _ in pack.row_sentences if of == document.id}
-    without = {rule.sentence for rule in pack.no_rules if rule.document == document.id}
-    return f"{len(encoded)} encoded, {len(without - encoded)} without a rule" if encoded or without else ""
+def _count_sentences(document: Document, clauses: Sequence[Clause], pack: Pack) -> str:
+    """Count the sentences that clauses, table rows or `no_rule` entries refer to by hash. Without such references, the cell is empty."""
+    encoded = {digest for clause in clauses for digest in clause.citation.sentences}
+    encoded |= {digest for document_id, digest, _ in pack.row_sentences if document_id == document.id}
+    without_rule = {rule.sentence for rule in pack.no_rules if rule.document == document.id}
+    if not encoded and not without_rule:
+        return ""
+    return f"{len(encoded)} encoded, {len(without_rule - encoded)} without a rule"
 
 
-def _row(cells: Iterator[str] | Sequence[str]) -> str:
+def _describe_missing(document: Document, clauses: Sequence[Clause], known_ids: set[str]) -> str:
+    included = dict.fromkeys(name for clause in clauses for name in clause.documents)
+    missing = [name for name in included if name not in known_ids]
+    includes = f"includes {', '.join(missing)}, which no pack contains" if missing else ""
+    note = _escape(document.note).rstrip(".")
+    return "; ".join(filter(None, (includes, note)))
+
+
+def _table_head(columns: Sequence[str]) -> list[str]:
+    return [_row(columns), _row(["---"] * len(columns))]
+
+
+def _row(cells: Sequence[str]) -> str:
     return f"| {' | '.join(cells)} |"
 
 
-def _plain(text: str) -> str:
+def _escape(text: str) -> str:
     """Escape a text for a Markdown table cell."""
     return " ".join(text.split()).replace("\\", "\\\\").replace("|", "\\|").replace("<", "&lt;")

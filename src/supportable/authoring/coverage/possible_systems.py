@@ -1,6 +1,7 @@
 """Checks whether a combination of product, cluster service, operating system and topology can exist, supported or not.
 
-The table `impossible` only keeps absurd examples out of searches. No verdict depends on it, and anything that it omits is possible.
+Searches for example systems use this to skip absurd ones, such as Exchange on Pacemaker. The packs list those in the table `impossible`.
+No verdict depends on that table, and anything that it omits counts as possible.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ from supportable.facts.scopes import Known, fits
 from supportable.policy.tables.products import impossible_combinations
 
 OF_A_SYSTEM = ("workload.product", "cluster.service", "nodes.os.release", "workload.release", "workload.topology")
+"""The fields that say what kind of system it is."""
 
 
 def is_possible(known: Known) -> bool:
@@ -20,5 +22,7 @@ def is_possible(known: Known) -> bool:
     >>> is_possible({"workload.product": "sql-server", "cluster.service": "pacemaker", "nodes.os.release": "rhel-9"})
     True
     """
-    owner = family_of(known.get("workload.release"), "workload.release")
-    return owner in ("", known.get("workload.product")) and not any(fits(when, known) for when in impossible_combinations())
+    product_of_release = family_of(known.get("workload.release"), "workload.release")
+    if product_of_release not in ("", known.get("workload.product")):
+        return False
+    return not any(fits(when, known) for when in impossible_combinations())

@@ -1,6 +1,11 @@
-"""The first table of `docs/generated/packs.md`: by product, what the packs cover, how well, and what they lack.
+"""Reads `packs/scope.yaml`, which groups the packs (folders of vendors' rules) by product, and makes each product's table row.
 
-The sentences come from `packs/scope.yaml`, and the numbers from the packs.
+The rows form the first table of `docs/generated/packs.md`. Their sentences come from the file, and their numbers from the packs:
+
+    - product: SQL Server
+      packs: [microsoft-sql-server-*]
+      covers: failover cluster instances and availability groups on Windows and Linux, editions, upgrades, life cycle
+      lacks: Kubernetes, Site Recovery, Azure Backup
 """
 
 from __future__ import annotations
@@ -28,15 +33,21 @@ class Scope(NamedTuple):
 
     def own(self, packs: Sequence[Pack]) -> list[Pack]:
         """Return the packs of this product."""
-        return [pack for pack in packs if any(fnmatchcase(pack.id, pattern) for pattern in self.packs)]
+        return [pack for pack in packs if self._includes(pack)]
+
+    def _includes(self, pack: Pack) -> bool:
+        return any(fnmatchcase(pack.id, pattern) for pattern in self.packs)
 
     def cells(self, packs: Sequence[Pack]) -> tuple[str, ...]:
-        """Return its row. Rules are those that `check` evaluates."""
+        """Return the product's row, in the order of `COLUMNS`. "Rules" are those that `check` evaluates."""
         own = self.own(packs)
-        rules = sum(sum(clause.judged for clause in pack.clauses) + len(pack.topic_rules) for pack in own)
-        read = [document.confidence == "full" for pack in own for document in pack.documents]
+        clauses = [clause for pack in own for clause in pack.clauses]
+        rules = sum(clause.judged for clause in clauses) + sum(len(pack.topic_rules) for pack in own)
         forbidding = sum(len(forbidding_rules(pack)) for pack in own)
-        return self.product, self.covers, str(rules), f"{tested_rules(own)} of {forbidding}", f"{sum(read)} of {len(read)}", self.lacks
+        tested = f"{tested_rules(own)} of {forbidding}"
+        documents = [document for pack in own for document in pack.documents]
+        read_in_full = sum(document.confidence == "full" for document in documents)
+        return self.product, self.covers, str(rules), tested, f"{read_in_full} of {len(documents)}", self.lacks
 
 
 def tested_rules(packs: Sequence[Pack]) -> int:

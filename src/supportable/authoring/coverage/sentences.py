@@ -1,4 +1,7 @@
-"""Splits a document into sentences with hashes, so that a pack can record which ones it encodes.
+"""Splits a vendor's document into sentences, and tells for each whether a pack (a folder of rules) has dealt with it.
+
+A pack names a sentence by its hash: in the rule or table row that encodes it, or under `no_rule` with the reason why it needs none.
+So an author can see which sentences are left.
 
 A sentence ends at a line break, or at a full stop before a capital. The hash covers only letters and digits, because copies of a
 document differ in quotation marks, spaces and broken characters.
@@ -46,7 +49,11 @@ def sentence_hash(text: str) -> str:
 
 
 def sentences(text: str) -> list[Sentence]:
-    """Return the sentences of a document in order, the nth copy of one named `hash-n`; lines without a word are left out."""
+    """Return the sentences of a document in order. Lines without a word are left out, and the nth copy of a sentence is named `hash-n`.
+
+    >>> [(sentence.line, sentence.text, sentence.hash[16:]) for sentence in sentences("Yes. No.\\n---\\nYes")]
+    [(1, 'Yes.', ''), (1, 'No.', ''), (3, 'Yes', '-2')]
+    """
     found: list[Sentence] = []
     times: dict[str, int] = {}
     for number, line in enumerate(text.splitlines(), 1):
@@ -60,7 +67,7 @@ def sentences(text: str) -> list[Sentence]:
 
 
 def coverage(pack: Pack, document: str, text: str) -> list[Covered]:
-    """Return every sentence of `text` with what `pack` says of it under `document`."""
+    """Return every sentence of `text`, with what `pack` says of it. `document` is the id under which the pack cites this text."""
     encoded: dict[str, list[str]] = {}
     for clause in pack.clauses:
         if clause.citation.document == document:

@@ -1,6 +1,13 @@
-"""Evaluates the typical systems, as a user's question would be answered.
+"""Reads the list of typical systems, and answers each as a user's question would be answered, to show what the vendors' rules cover.
 
-An uncovered system is a fault of the packs only if no search for a document is recorded.
+An entry of `packs/systems.yaml` has a name, facts, the expected status, and optionally a `day`:
+
+    - system: Exchange SE, database availability group on Windows Server 2022
+      status: supported
+      facts: {workload: Exchange SE DAG, os: Windows Server 2022, nodes: [A, B]}
+
+If no rule covers a system, that is a fault of the packs (the folders of rules), unless they record that somebody searched for the
+vendor's document in vain (`looked_for`).
 """
 
 from __future__ import annotations
@@ -42,7 +49,7 @@ class System(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """The answer for a system, its date, and the expected status."""
+    """The answer for the system with this name, the date for which it was checked, and the expected status."""
 
     system: str
     day: str
@@ -66,7 +73,7 @@ class Outcome(NamedTuple):
 
     @property
     def because(self) -> str:
-        """The headline, the first open question, or everything that is not covered."""
+        """The reason to show: all that is not covered, the first question if facts are missing, or else the answer's headline."""
         if self.answer.status == NOT_COVERED:
             return " ".join(self.answer.not_covered)
         if self.decided or not self.answer.questions:
@@ -99,7 +106,8 @@ def parse_systems(tree: Node, problems: Problems) -> tuple[System, ...]:
             problems.extend(error.problems)
             continue
         if name is not None and expected is not None:
-            systems[name.text] = System(name=name.text, day=day.text if day is not None else "", deployment=deployment, expected=expected)
+            own_day = "" if day is None else day.text
+            systems[name.text] = System(name.text, own_day, deployment, expected)
     return tuple(systems.values())
 
 
@@ -114,7 +122,7 @@ def _parse_expected(entry: Table, problems: Problems) -> Expected | None:
 
 
 def outcomes(systems: Iterable[System], packs_on: Callable[[str], list[Compiled]], today: str) -> list[Outcome]:
-    """Evaluate each system with the packs of its date, as known `today`."""
+    """Answer each system for its date, with what is known `today`. `packs_on` returns the rules that are in force on a date."""
     compiled = cache(packs_on)
     found = []
     for system in systems:

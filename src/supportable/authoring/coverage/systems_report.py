@@ -1,4 +1,8 @@
-"""Renders the results for typical systems as text, JSON (schema `supportable/systems/1`) or the table in `docs/generated/packs.md`."""
+"""Renders the answers for the typical systems, which show what the vendors' rules cover.
+
+Each system, such as "Exchange SE, database availability group on Windows Server 2022", is shown with its status and the reason: as text,
+as JSON (schema `supportable/systems/1`), or as the table in `docs/generated/packs.md`.
+"""
 
 from __future__ import annotations
 
@@ -11,43 +15,44 @@ from supportable.authoring.coverage.systems import Outcome
 from supportable.pages.words import counted, wrap_lines
 
 SCHEMA = "supportable/systems/1"
-_WORDS = {
+_STATUS_WORDS = {
     SUPPORTED: "supported",
     LIMITED: "limited",
     NOT_SUPPORTED: "not supported",
     NOT_COVERED: "not covered",
     OPEN: "more info needed",
 }
-_LABEL = max(map(len, _WORDS.values())) + 2
+_STATUS_WIDTH = max(map(len, _STATUS_WORDS.values())) + 2
 
 
-def summary(found: Sequence[Outcome]) -> str:
-    """Summarise how many systems are decided, not covered, or missing information."""
-    decided = sum(outcome.decided for outcome in found)
-    waiting = sum(outcome.answer.status == OPEN for outcome in found)
-    missing = sum(outcome.unexplained for outcome in found)
-    searched = len(found) - decided - waiting - missing
+def summary(outcomes: Sequence[Outcome]) -> str:
+    """Count the systems that have a yes, no or limited; those that no document covers; and those that need more information."""
+    decided = sum(outcome.decided for outcome in outcomes)
+    waiting = sum(outcome.answer.status == OPEN for outcome in outcomes)
+    unexplained = sum(outcome.unexplained for outcome in outcomes)
+    searched = len(outcomes) - decided - waiting - unexplained
     parts = [f"{decided} decided", f"{searched} not covered by any document that could be found", f"{waiting} in need of more information"]
-    parts += [f"{missing} not covered, with no recorded search for a document"] if missing else []
-    return f"{counted(len(found), 'typical system')}: {', '.join(parts)}."
+    if unexplained:
+        parts.append(f"{unexplained} not covered, with no recorded search for a document")
+    return f"{counted(len(outcomes), 'typical system')}: {', '.join(parts)}."
 
 
-def render(found: Sequence[Outcome], width: int) -> str:
+def render(outcomes: Sequence[Outcome], width: int) -> str:
     """Return the systems as text."""
-    lines = [*wrap_lines(summary(found), width), ""]
-    for outcome in found:
-        first, *rest = wrap_lines(outcome.system, width, _LABEL, _LABEL)
+    lines = [*wrap_lines(summary(outcomes), width), ""]
+    for outcome in outcomes:
+        first, *rest = wrap_lines(outcome.system, width, _STATUS_WIDTH, _STATUS_WIDTH)
         lines += [
-            f"{_WORDS[outcome.answer.status]:<{_LABEL}}{first.lstrip()}",
+            f"{_STATUS_WORDS[outcome.answer.status]:<{_STATUS_WIDTH}}{first.lstrip()}",
             *rest,
-            *wrap_lines(outcome.because, width, _LABEL + 2, _LABEL + 2),
+            *wrap_lines(outcome.because, width, _STATUS_WIDTH + 2, _STATUS_WIDTH + 2),
         ]
         for text in outcome.answer.looked_for:
-            lines += wrap_lines(f"Searched for but not found: {text}.", width, _LABEL + 2, _LABEL + 2)
+            lines += wrap_lines(f"Searched for but not found: {text}.", width, _STATUS_WIDTH + 2, _STATUS_WIDTH + 2)
     return "\n".join(lines) + "\n"
 
 
-def render_json(found: Sequence[Outcome]) -> str:
+def render_json(outcomes: Sequence[Outcome]) -> str:
     """Return the systems as JSON."""
     systems = [
         {
@@ -57,20 +62,25 @@ def render_json(found: Sequence[Outcome]) -> str:
             "looked_for": list(outcome.answer.looked_for),
             "answer": plain_of(outcome.answer),
         }
-        for outcome in found
+        for outcome in outcomes
     ]
     return json.dumps({"schema": SCHEMA, "systems": systems}, indent=2, ensure_ascii=False) + "\n"
 
 
-def table(found: Sequence[Outcome]) -> Iterator[str]:
+def table(outcomes: Sequence[Outcome]) -> Iterator[str]:
     """Yield a Markdown table with each system's status and, unless it is supported, the reason."""
     yield from ("| System | Answer | Because |", "| --- | --- | --- |")
-    for outcome in found:
-        cells = (outcome.system, _WORDS[outcome.answer.status], _reason(outcome))
-        yield f"| {' | '.join(cell.replace('|', chr(92) + '|').replace('<', '&lt;') for cell in cells)} |"
+    for outcome in outcomes:
+        cells = (outcome.system, _STATUS_WORDS[outcome.answer.status], _reason(outcome))
+        escaped = [cell.replace("|", "\\|").replace("<", "&lt;") for cell in cells]
+        yield f"| {' | '.join(escaped)} |"
 
 
 def _reason(outcome: Outcome) -> str:
+    answer = outcome.answer
     if outcome.decided:
-        return outcome.answer.findings[0].text if outcome.answer.findings else ""
-    return f"Searched for but not found: {'; '.join(outcome.answer.looked_for)}." if outcome.answer.looked_for else outcome.because
+        problems = answer.findings
+        return problems[0].text if problems else ""
+    if answer.looked_for:
+        return f"Searched for but not found: {'; '.join(answer.looked_for)}."
+    return outcome.because

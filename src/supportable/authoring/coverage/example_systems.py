@@ -1,0 +1,60 @@
+"""Small made-up systems, with which the searches for support gaps probe the vendors' rules (clauses).
+
+Such a system is a few `Facts`, such as `(("workload.product", "sql-server"), ("cluster.service", "pacemaker"))`. This module chooses the
+values that are worth trying, and turns facts into a deployment that the rules can judge. One that shows a gap is called its witness.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from supportable.facts.deployment import Deployment, Listing, deployment_of, item_of
+from supportable.facts.fact import ABSENT, Absence, Fact, Value, fact_for
+from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.policy.engine.clauses import Clause, Pack, fields_read
+from supportable.policy.engine.compile import Compiled
+from supportable.verdict.deciding import domains
+from supportable.verdict.judge import judge
+
+NEEDED = ("workload.product", "cluster.service")
+"""The fields that every clustered deployment has."""
+
+Facts = tuple[tuple[str, Value | Absence], ...]
+
+
+def witness_of(facts: Facts, name: str = "witness") -> Deployment:
+    """Return a deployment with only these facts. A listing, such as `nodes`, gets one item if a fact is about it."""
+    by_field: dict[str, Fact] = {field: fact_for(value) for field, value in facts}
+    listings = {}
+    for listing in LISTINGS:
+        item_facts = {field: fact for field, fact in by_field.items() if FIELDS[field].listing == listing}
+        if item_facts:
+            item = item_of(f"{listing.removesuffix('s')} 1", item_facts)
+            listings[listing] = Listing((item,), True, "")
+    system_facts = {field: fact for field, fact in by_field.items() if FIELDS[field].listing is None}
+    return deployment_of(name, system_facts, listings)
+
+
+def any_document_applies(facts: Facts, packs: Sequence[Compiled]) -> bool:
+    """Return whether some vendor's rules in these packs are for a system with these facts."""
+    return any(verdict.applies for verdict in judge(witness_of(facts), packs))
+
+
+def values_to_try(clauses: Iterable[tuple[Clause, Pack]]) -> dict[str, tuple[Value | Absence, ...]]:
+    """Return the values to try for each field on which it depends whether these clauses apply.
+
+    One value stands for all that the clauses treat the same. The `NEEDED` fields come first, then those that most clauses read.
+    """
+    scopes = [(clause._replace(requires=None), pack.matrices) for clause, pack in clauses]
+    readers: dict[str, int] = dict.fromkeys(NEEDED, 0)
+    for clause, matrices in scopes:
+        for name in fields_read(clause, matrices):
+            if name not in LISTINGS:
+                readers[name] = readers.get(name, 0) + 1
+    values_of = domains(scopes, Deployment("witness"))
+    values: dict[str, tuple[Value | Absence, ...]] = {}
+    for name in NEEDED:
+        values[name] = tuple(value for value in values_of((name, None)) if value is not ABSENT)
+    for name in sorted(readers.keys() - set(NEEDED), key=lambda name: (-readers[name], name)):
+        values[name] = tuple(values_of((name, None)))
+    return values

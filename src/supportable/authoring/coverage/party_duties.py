@@ -1,0 +1,200 @@
+"""Works out, for made-up systems, the duties in a support case about a third party's product, and the gaps that they leave.
+
+A duty is a rule (clause) on what a party must or may do in a case, such as "refer the customer to the cluster vendor". The issuer is the
+vendor who published it, and with whom the case is opened. The component is the kind of third-party product that the case is about, such
+as the cluster service. A gap is a point that a case can reach at which no party is responsible.
+
+`gaps.find_gaps` takes each system from `combinations`, gets its `duties`, and their `gaps`, and then the `smallest_witness` of each.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import product
+from math import prod
+from typing import NamedTuple
+
+from supportable.authoring.coverage.example_systems import NEEDED, Facts, any_document_applies, values_to_try, witness_of
+from supportable.authoring.coverage.possible_systems import OF_A_SYSTEM, is_possible
+from supportable.case.duties.actions import ACTS, HELP, duty_for
+from supportable.case.duties.rules import Duty, State
+from supportable.case.rehearsal.rehearsal import Gap, explore, support_gaps
+from supportable.facts.component import CLUSTER_SERVICE, Component
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import Absence, Value
+from supportable.facts.scopes import fits
+from supportable.facts.third_party import without_component
+from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
+from supportable.policy.engine.clauses import VENDORS, Clause, Pack
+from supportable.policy.engine.compile import CODE_TRUE, NOT_APPLICABLE, Compiled, compile_pack, listings_of
+from supportable.policy.tables.required_questions import involved_issuers
+
+DutyTruths = tuple[Truth, Truth]
+"""Whether a duty applies: to the system as it is, and with the component removed."""
+
+_TRUTH_OF_CODE = {CODE_TRUE: TRUE, NOT_APPLICABLE: FALSE}
+
+
+class GapKey(NamedTuple):
+    """What makes two gaps the same: whether the issue is related to the workload (`yes` or `no`), the kind, and the clauses' ids."""
+
+    issue: str
+    kind: str
+    clauses: tuple[str, ...]
+
+
+class PartyDuties:
+    """The duties of all parties in cases about one kind of component. `values` are those to try, by issuer and field."""
+
+    def __init__(self, packs: Sequence[Compiled], component: Component) -> None:
+        self.component = component
+        self._packs = packs
+        # `_clauses` and the outcomes of `_duty_packs` have the same order, so an index names a duty in both.
+        self._clauses: list[tuple[Clause, Pack]] = []
+        self._duty_packs: list[Compiled] = []
+        for compiled in packs:
+            duties = tuple(_duties_in(compiled.pack, component))
+            if duties:
+                self._clauses += [(duty, compiled.pack) for duty in duties]
+                self._duty_packs.append(compile_pack(compiled.pack._replace(clauses=duties)))
+        # An issuer without such duties has the same gap everywhere, and is left out.
+        issuers = [pack.issuer for duty, pack in self._clauses if _is_for_component(duty, component)]
+        self.issuers = tuple(dict.fromkeys(issuers))
+        self._indexes = {issuer: self._indexes_in_case(issuer) for issuer in self.issuers}
+        self.values: dict[str, dict[str, tuple[Value | Absence, ...]]] = {}
+        for issuer, indexes in self._indexes.items():
+            self.values[issuer] = values_to_try(self._clauses[index] for index in indexes)
+        self._systems = {issuer: _possible_systems(values) for issuer, values in self.values.items()}
+        self._gaps_cache: dict[tuple[str, tuple[DutyTruths, ...]], dict[GapKey, Gap]] = {}
+
+    def _indexes_in_case(self, issuer: str) -> list[int]:
+        """Return the duties that count in a case with an issuer. Another issuer's customers and support are not parties to it."""
+        indexes = []
+        for index, (duty, pack) in enumerate(self._clauses):
+            if pack.issuer == issuer or duty.party in VENDORS:
+                indexes.append(index)
+        return indexes
+
+    def combinations(self, issuer: str) -> Iterator[Facts]:
+        """Yield the systems that the duties in a case with an issuer tell apart."""
+        for system in self._systems[issuer]:
+            for further_facts in product(*self._further_choices(issuer)):
+                yield (*system, *further_facts)
+
+    def count_combinations(self, issuer: str) -> int:
+        """Return how many systems `combinations` yields."""
+        return len(self._systems[issuer]) * prod(map(len, self._further_choices(issuer)))
+
+    def _further_choices(self, issuer: str) -> list[Facts]:
+        """Return the facts to choose from, for each field that does not say what kind of system it is."""
+        choices = []
+        for name, values in self.values[issuer].items():
+            if name not in OF_A_SYSTEM:
+                choices.append(tuple((name, value) for value in values))
+        return choices
+
+    def duties(self, issuer: str, facts: Facts) -> tuple[Duty, ...]:
+        """Return the duties in a case with an issuer, each with whether it applies to a system."""
+        deployment = witness_of(facts)
+        applies = self._evaluate_duties(deployment)
+        when_removed = self._evaluate_duties(without_component(deployment, self.component))
+        duties = []
+        for index in self._indexes[issuer]:
+            clause, _ = self._clauses[index]
+            duties.append(Duty(clause, applies[index], when_removed[index], self.component))
+        return tuple(duties)
+
+    def _evaluate_duties(self, deployment: Deployment) -> list[Truth]:
+        listings = listings_of(deployment)
+        codes = (code for compiled in self._duty_packs for code in compiled.run(deployment.values, listings).outcomes)
+        return [_TRUTH_OF_CODE.get(code, UNKNOWN) for code in codes]
+
+    def may_apply(self, issuer: str, facts: Facts) -> bool:
+        """Return whether an issuer is involved in a system, and one of its documents applies."""
+        involved = involved_issuers()
+        if issuer in involved and not any(fits(when, dict(facts)) for when in involved[issuer]):
+            return False
+        own_packs = [compiled for compiled in self._packs if compiled.pack.issuer == issuer]
+        return any_document_applies(facts, own_packs)
+
+    def gaps(self, issuer: str, duties: tuple[Duty, ...]) -> dict[GapKey, Gap]:
+        """Return the gaps that the duties leave, for an issue that is related to the workload and for one that is not."""
+        key = (issuer, truths_of(duties))
+        if key not in self._gaps_cache:
+            self._gaps_cache[key] = dict(_explore_gaps(duties))
+        return self._gaps_cache[key]
+
+    def smallest_witness(self, issuer: str, facts: Facts, key: GapKey) -> tuple[Facts, Gap]:
+        """Drop each fact without which a gap still shows. Return the remaining facts, and the gap for those."""
+        duties = self.duties(issuer, facts)
+        witness, gap = facts, self.gaps(issuer, duties)[key]
+        cited = [duty for duty in duties if duty.clause in gap.clauses]
+        # Drop the last facts first: the fewest clauses read them.
+        for field, value in reversed(facts):
+            fewer = tuple(fact for fact in witness if fact != (field, value))
+            if field in NEEDED or not self.may_apply(issuer, fewer):
+                continue
+            duties = self.duties(issuer, fewer)
+            # A witness keeps the facts that make the cited clauses apply, such as the hypervisor for VMware's.
+            if not all(duty in duties for duty in cited):
+                continue
+            same_gap = self.gaps(issuer, duties).get(key)
+            if same_gap is not None:
+                witness, gap = fewer, same_gap
+        return witness, gap
+
+
+def truths_of(duties: tuple[Duty, ...]) -> tuple[DutyTruths, ...]:
+    """Return which of the duties apply. With one issuer, the gaps depend on nothing else."""
+    return tuple((duty.applies, duty.when_removed) for duty in duties)
+
+
+def _duties_in(pack: Pack, component: Component) -> Iterator[Clause]:
+    for clause in pack.clauses:
+        duty = duty_for(clause, component) if clause.kind == "duty" else None
+        # An act without a known effect cannot resolve a case, and its conditions would only multiply the combinations.
+        if duty is None or duty.act not in ACTS:
+            continue
+        # Of the general duties, the one to help matters for every kind of component.
+        if _is_for_component(duty, component) or duty.act == HELP:
+            yield duty
+
+
+def _is_for_component(duty: Clause, component: Component) -> bool:
+    """General duties, which name no kind of component, are explored only once: with the cluster service."""
+    return component == CLUSTER_SERVICE or bool(duty.components)
+
+
+def _explore_gaps(duties: tuple[Duty, ...]) -> Iterator[tuple[GapKey, Gap]]:
+    duties = tuple(duty for duty in duties if duty.applies is not FALSE)
+    for gap in support_gaps(explore(duties), duties):
+        yield _key("yes", gap), gap
+    # An issue that is not related to the workload is a separate gap only if a clause on help makes that distinction from the start.
+    for gap in support_gaps(explore(duties, State(related="no")), duties):
+        is_unhelped_from_start = gap.kind == "no one troubleshoots" and not gap.course
+        if is_unhelped_from_start and any(clause.act == "help-troubleshoot" for clause in gap.clauses):
+            yield _key("no", gap), gap
+
+
+def _key(issue: str, gap: Gap) -> GapKey:
+    return GapKey(issue, gap.kind, tuple(clause.id for clause in gap.clauses))
+
+
+def _possible_systems(values: Mapping[str, tuple[Value | Absence, ...]]) -> list[Facts]:
+    """Combine the values that say what kind of system it is, field by field. A field with no compatible value stays unknown."""
+    systems: list[Facts] = [()]
+    for name in values:
+        if name not in OF_A_SYSTEM:
+            continue
+        if name in NEEDED:
+            # The value that stands for all products which no clause names may be compatible with nothing, so add `other`.
+            choices = dict.fromkeys((*values[name], "other"))
+        else:
+            choices = dict.fromkeys(reversed(values[name]))  # Newer releases first.
+        longer: list[Facts] = []
+        for system in systems:
+            extended = [(*system, (name, value)) for value in choices]
+            possible = [facts for facts in extended if is_possible(dict(facts))]
+            longer += possible or [system]
+        systems = longer
+    return systems
