@@ -1,6 +1,8 @@
 """Reads files from local git clones of public repositories, at any commit.
 
-Only existing git objects are read: nothing is fetched or changed, and no repository filter runs. Bare clones work.
+Some vendors keep their documents in repositories, such as MicrosoftDocs/sql-docs. With a clone, the text that a rule cites can be
+compared with the newest one. Only existing git objects are read: nothing is fetched or changed, and no repository filter runs. Bare
+clones work.
 """
 
 from __future__ import annotations
@@ -14,9 +16,11 @@ from pathlib import Path
 
 from supportable.errors import UsageError, reason_of
 
-_LIMIT_S = 120
-_LOGGED = re.compile(r"\x01([0-9a-f]+) ([0-9-]+)\0\n([^\0]+)")
-_URL = re.compile(r"[:/]([^:/]+/[^:/]+?)(?:\.git)?/?$")
+_TIMEOUT_S = 120
+_LOG_ENTRY = re.compile(r"\x01([0-9a-f]+) ([0-9-]+)\0\n([^\0]+)")
+"""The commit, date and path of one entry, in the format that `Checkout.revisions` asks for."""
+_REPOSITORY_IN_URL = re.compile(r"[:/]([^:/]+/[^:/]+?)(?:\.git)?/?$")
+"""`MicrosoftDocs/sql-docs` in `git@github.com:MicrosoftDocs/sql-docs.git`."""
 
 
 class Checkout:
@@ -30,7 +34,7 @@ class Checkout:
         done = self._run("rev-parse", "--verify", "HEAD")
         if done.returncode:
             reason = (done.stderr.decode("utf-8", "replace").splitlines() or ["no reason given"])[0].removeprefix("fatal: ")
-            raise UsageError(f"git cannot read `{self.folder}`: {reason}", None, f"check the output of `git -C {self.folder} log`")
+            raise UsageError(f"git cannot read `{self.folder}`: {reason}", hint=f"check the output of `git -C {self.folder} log`")
 
     def has(self, commit: str) -> bool:
         """Return whether the clone has a commit."""
@@ -55,33 +59,45 @@ class Checkout:
         place = f"{commit}:{path}"
         kind = self._git("cat-file", "-t", place)
         if kind == b"tree\n":
-            names = (self._git("ls-tree", "-r", "--name-only", "-z", "--full-tree", commit, f"{path}/") or b"").decode().split("\0")
-            return "\n\n".join(self.text(name, commit) or "" for name in names if name)
-        data = self._git("cat-file", "blob", place) if kind == b"blob\n" else None
+            listing = self._git("ls-tree", "-r", "--name-only", "-z", "--full-tree", commit, f"{path}/") or b""
+            names = filter(None, listing.decode().split("\0"))
+            return "\n\n".join(self.text(name, commit) or "" for name in names)
+        if kind != b"blob\n":
+            return None
+        data = self._git("cat-file", "blob", place)
         return data.decode("utf-8", "replace") if data is not None else None
 
     def moved_to(self, path: str, at: str) -> str:
         """Return the new path of a file that no longer exists at a commit, or an empty string if the history shows no rename."""
-        commit = (self._git("log", "-1", "--format=%H", "--diff-filter=D", "--no-renames", at, "--", path) or b"").decode().strip()
-        changes = self._git("show", "-M", "--diff-filter=R", "--name-status", "--format=", "-z", commit) if commit else None
-        parts = (changes or b"").decode("utf-8", "replace").split("\0")
-        return next((new for old, new in zip(parts[1::3], parts[2::3], strict=False) if old == path), "")
+        deleting_commit = self._git_text("log", "-1", "--format=%H", "--diff-filter=D", "--no-renames", at, "--", path).strip()
+        if not deleting_commit:
+            return ""
+        # Each rename has three parts: its status, the old path and the new path.
+        parts = self._git_text("show", "-M", "--diff-filter=R", "--name-status", "--format=", "-z", deleting_commit).split("\0")
+        old_paths, new_paths = parts[1::3], parts[2::3]
+        return next((new for old, new in zip(old_paths, new_paths, strict=False) if old == path), "")
 
     def revisions(self, name: str) -> Iterator[tuple[str, str]]:
         """Yield the date and text of each revision of a file in this folder, following renames."""
-        log = self._git("log", "--follow", "--no-show-signature", "--format=%x01%H %cs", "--name-only", "-z", "--", f":(literal){name}")
-        for commit, day, path in _LOGGED.findall((log or b"").decode("utf-8", "replace")):
-            yield day, (self._git("cat-file", "blob", f"{commit}:{path}") or b"").decode("utf-8", "replace")
+        options = ("--follow", "--no-show-signature", "--format=%x01%H %cs", "--name-only", "-z")
+        log = self._git_text("log", *options, "--", f":(literal){name}")
+        for commit, day, path in _LOG_ENTRY.findall(log):
+            yield day, self._git_text("cat-file", "blob", f"{commit}:{path}")
 
     def is_shallow(self) -> bool:
         """Return whether the history was cut off when the clone was made."""
         return self._git("rev-parse", "--is-shallow-repository") == b"true\n"
 
     def name(self) -> str:
-        """Return OWNER/NAME of the clone's remote, or an empty string."""
-        urls = (self._git("config", "--get-regexp", r"^remote\..*\.url$") or b"").decode("utf-8", "replace").splitlines()
-        found = [match[1] for url in urls for match in [_URL.search(url)] if match]
-        return found[0].casefold() if found else ""
+        """Return OWNER/NAME of the clone's remote in lower case, or an empty string."""
+        for line in self._git_text("config", "--get-regexp", r"^remote\..*\.url$").splitlines():
+            if match := _REPOSITORY_IN_URL.search(line):
+                return match[1].casefold()
+        return ""
+
+    def _git_text(self, *arguments: str) -> str:
+        """Return git's output as text, which is empty if it fails."""
+        return (self._git(*arguments) or b"").decode("utf-8", "replace")
 
     def _git(self, *arguments: str) -> bytes | None:
         """Return git's output, or `None` if it fails."""
@@ -94,42 +110,50 @@ class Checkout:
             return subprocess.run(
                 ["git", "-C", str(self.folder), "--no-pager", *arguments],
                 capture_output=True,
-                timeout=_LIMIT_S,
+                timeout=_TIMEOUT_S,
                 check=False,
                 env=environment,
                 stdin=subprocess.DEVNULL,
             )
         except FileNotFoundError:
-            raise UsageError("git is not installed", None, "install git; the documents are read from git clones") from None
+            raise UsageError("git is not installed", hint="install git; the documents are read from git clones") from None
         except (OSError, subprocess.TimeoutExpired) as error:
-            raise UsageError(f"git did not respond for `{self.folder}`", None, f"check that `git -C {self.folder} log` works") from error
+            raise UsageError(f"git did not respond for `{self.folder}`", hint=f"check that `git -C {self.folder} log` works") from error
 
 
 def find_checkouts(folder: Path) -> dict[str, Checkout]:
     """Return the clones in a folder, keyed by their remote's name and by their folder name."""
     found: dict[str, Checkout] = {}
     try:
-        for place in _clones(folder, 2):
+        for place in _clones(folder, depth=2):
             checkout = Checkout(place)
             checkout.check()
             for name in filter(None, (checkout.name(), place.name.removesuffix(".git").casefold())):
                 found.setdefault(name, checkout)
     except OSError as error:
-        raise UsageError(f"`{folder}` cannot be read: {reason_of(error)}", None, "specify the folder that contains the clones") from None
+        raise UsageError(f"`{folder}` cannot be read: {reason_of(error)}", hint="specify the folder that contains the clones") from None
     return found
 
 
 def checkout_around(path: Path) -> Checkout | None:
     """Return a file's folder as a checkout, if it is inside one and git is installed."""
     place = path.resolve()
-    return Checkout(place.parent) if shutil.which("git") and any((parent / ".git").exists() for parent in place.parents) else None
+    if not shutil.which("git"):
+        return None
+    is_in_clone = any((parent / ".git").exists() for parent in place.parents)
+    return Checkout(place.parent) if is_in_clone else None
 
 
 def checkout_of(repository: str, checkouts: dict[str, Checkout]) -> Checkout | None:
     """Return the clone of a repository such as MicrosoftDocs/sql-docs, falling back on a mirror or fork."""
     name = repository.casefold()
-    last = name.rpartition("/")[2]
-    return checkouts.get(name) or next((checkout for known, checkout in checkouts.items() if known.rpartition("/")[2] == last), None)
+    if name in checkouts:
+        return checkouts[name]
+    without_owner = name.rpartition("/")[2]
+    for other_name, checkout in checkouts.items():
+        if other_name.rpartition("/")[2] == without_owner:
+            return checkout
+    return None
 
 
 def _clones(folder: Path, depth: int) -> Iterator[Path]:

@@ -1,4 +1,9 @@
-"""What a pack takes from one document, and which of its rules a change affects."""
+"""Collects what a pack (a folder of rules, or clauses) takes from one vendor's document, and tells which clauses a change in it affects.
+
+A clause depends on a document if it quotes it, paraphrases it, or reads a table that was copied from it. When the quoted words are
+gone, for example, `affected_by` yields the clause with "its quotation was removed". A topic rule is a part of a clause that rules on
+one thing that a system may use, such as BitLocker; its `part_of` names that clause.
+"""
 
 from __future__ import annotations
 
@@ -31,17 +36,18 @@ class Citations(NamedTuple):
         return [clause for clause in self.clauses if not clause.part_of]
 
     def affected_by(self, items: Sequence[Item]) -> Iterator[AffectedClause]:
-        """Yield the clauses to review. A paraphrase has no known position, so any item may concern it."""
-        lost = {clause for item in items if item.kind is Kind.LOST_QUOTATION for clause in item.clauses}
-        near = {clause for item in items for clause in item.clauses}
+        """Yield the clauses to review for these changes. A paraphrase has no known position, so any change may concern it."""
+        lost_quotations = [item for item in items if item.kind is Kind.LOST_QUOTATION]
+        with_lost_quotation = {clause for item in lost_quotations for clause in item.clauses}
+        in_changed_paragraph = {clause for item in items for clause in item.clauses}
         quoting = {clause for quotation in self.quotations for clause in quotation.clauses}
         rows_differ = any(item.kind is Kind.ROWS for item in items)
         for clause in self.clauses:
-            if clause.id in lost:
+            if clause.id in with_lost_quotation:
                 yield AffectedClause(clause.id, "its quotation was removed")
             elif rows_differ and clause.id in self.reading_tables:
                 yield AffectedClause(clause.id, "a table in the document has changed")
-            elif clause.id in near:
+            elif clause.id in in_changed_paragraph:
                 yield AffectedClause(clause.id, "the paragraph that contains its quotation has changed")
             elif items and clause.id not in quoting and not clause.part_of:
                 yield AffectedClause(clause.id, "its quotation is not literally in the cited text")
@@ -51,7 +57,7 @@ def citations_of(pack: Pack, document: str) -> Citations:
     """Return what a pack takes from a document."""
     tables = {name for name, citation in pack.matrix_citations if citation.document == document}
     clauses, reading_tables = [], set()
-    quoting: dict[str, list[str]] = {}
+    quoting: dict[str, list[str]] = {}  # The ids of the clauses, by the words that they quote.
     for clause in (*pack.clauses, *_quoting_topic_clauses(pack)):
         cited = [clause.citation.words, clause.level_words] if clause.citation.document == document else []
         if clause.cannot_work is not None and clause.cannot_work.document == document:
@@ -61,8 +67,9 @@ def citations_of(pack: Pack, document: str) -> Citations:
         if cited or clause.id in reading_tables:
             clauses.append(clause)
         for words in dict.fromkeys(cited):
-            is_inherited = clause.part_of in quoting.get(words, ())
-            if words_of(words) and not words.startswith("[") and not is_inherited:
+            is_literal = words_of(words) and not words.startswith("[")  # Square brackets mark a paraphrase.
+            repeats_its_clause = clause.part_of in quoting.get(words, ())
+            if is_literal and not repeats_its_clause:
                 quoting.setdefault(words, []).append(clause.id)
     quotations = tuple(Quotation(words, tuple(ids)) for words, ids in quoting.items())
     return Citations(tuple(clauses), quotations, frozenset(reading_tables))

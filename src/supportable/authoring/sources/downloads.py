@@ -1,4 +1,8 @@
-"""Downloads documents politely: one at a time, with pauses, within limits, and as far as robots.txt allows."""
+"""Downloads vendors' documents, so that they can be compared with the rules that cite them.
+
+`Downloader.get` returns a page's bytes as a `Reply`, or raises `UnavailableError` with a reason for the user, such as "it redirects too
+often". It is polite: one request at a time, with pauses, within limits of size and time, and as far as robots.txt allows.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +60,7 @@ class Downloader:
         self._failures: Counter[str] = Counter()
 
     def get(self, address: str, etag: str = "", modified: str = "") -> Reply:
-        """Return what an address holds, or raise `UnavailableError`."""
+        """Return what an address holds, or raise `UnavailableError`. An earlier reply's `etag` or `modified` makes it conditional."""
         conditions = {name: value for name, value in (("If-None-Match", etag), ("If-Modified-Since", modified)) if value}
         try:
             return self._follow(address, conditions, ask_robots=True)
@@ -79,7 +83,7 @@ class Downloader:
                 if error.code not in _REDIRECTS or not error.headers["Location"]:
                     raise UnavailableError(_status_in_words(error.code)) from None
                 address = urljoin(address, error.headers["Location"])
-                # Another page may also be unmodified since that day.
+                # The conditions were for the old address. A different page could answer "not modified" too, and pass for the old one.
                 conditions = {}
         raise UnavailableError("it redirects too often")
 
@@ -104,8 +108,9 @@ class Downloader:
         try:
             with self._opener.open(request.Request(address, headers=_HEADERS | conditions), timeout=WAIT_S) as response:  # noqa: S310
                 self._failures[host] = 0
-                return _reply(address, response)
+                return _read_reply(address, response)
         except HTTPError as error:
+            # Any status shows that the host works, but "too many requests" ends all requests to it.
             self._failures[host] = _FAILURES_MAX if error.code == HTTPStatus.TOO_MANY_REQUESTS else 0
             raise
         except (OSError, HTTPException) as error:
@@ -123,7 +128,7 @@ class Downloader:
             time.sleep(max(0, self._last_request[parts.netloc] + pause - time.monotonic()))
 
 
-def _reply(address: str, response: HTTPResponse) -> Reply:
+def _read_reply(address: str, response: HTTPResponse) -> Reply:
     headers = response.headers
     if response.status != HTTPStatus.OK:
         raise UnavailableError(_status_in_words(response.status))
@@ -137,7 +142,7 @@ def _reply(address: str, response: HTTPResponse) -> Reply:
             raise TimeoutError
     if len(data) > SIZE_MAX:
         raise UnavailableError(f"it is larger than {SIZE_MAX >> 20} MiB")
-    if response.length:
+    if response.length:  # The bytes that were announced and did not arrive.
         raise UnavailableError("the reply broke off")
     charset = headers.get_content_charset() or ""
     return Reply(address, bytes(data), headers.get_content_type(), charset, headers.get("ETag", ""), headers.get("Last-Modified", ""))

@@ -1,4 +1,9 @@
-"""Compares the cited revision of a document with the newest one in a clone, to find the clauses that need review."""
+"""Compares the revision of a vendor's document that a pack cites with the newest one in a git clone, for `policy freshness`.
+
+A pack is a folder of rules (clauses), which quote documents. `compare_document` takes both texts, and returns a state and the clauses to
+review: if a quoted paragraph was edited, the state is "changed", with the clause that quotes it. It also reports quotations that were
+never in the cited text. The other records here hold the results for the report.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +12,7 @@ from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from supportable.authoring.importing.life_cycle_history import FRONT
-from supportable.authoring.sources.changes import Item, baseline_of, items_to_review, missing_from
+from supportable.authoring.sources.changes import Item, Quotation, baseline_of, items_to_review, missing_from
 from supportable.authoring.sources.citations import AffectedClause, citations_of
 from supportable.authoring.sources.paragraphs import Form, Paragraph, paragraphs, words_of
 from supportable.policy.engine.clauses import Pack
@@ -55,7 +60,7 @@ class Clone(NamedTuple):
 
 
 class Freshness(NamedTuple):
-    """The comparison results for all documents of some packs. `sources` is the folder of the clones."""
+    """The results for all documents of some packs: those `followed` in a repository, and the others. `sources` is the clones' folder."""
 
     followed: Sequence[DocumentComparison]
     unwatched: Sequence[ManualDocument]
@@ -63,44 +68,58 @@ class Freshness(NamedTuple):
     sources: str
 
 
-_BY_WORDS = "only the quoted words were compared, because the clone lacks the cited commit"
-_NO_DAYS = "life-cycle dates: the clone of {} lacks the cited commit, or the pack cites none"
+_ONLY_QUOTATIONS_COMPARED = "only the quoted words were compared, because the clone lacks the cited commit"
+_DATES_NOT_COMPARED = "life-cycle dates: the clone of {} lacks the cited commit, or the pack cites none"
 
 
 def compare_document(pack: Pack, source: DocumentSource, then: str | None, now: str | None, note: str = "") -> DocumentComparison:
-    """Compare a document's cited text `then` (`None` if unavailable) with its current text."""
+    """Compare a document's cited text with its current one.
+
+    `then` is `None` if the clone lacks the cited commit. `now` is `None` if the document is gone; only then is `note` used.
+    """
     citations = citations_of(pack, source.document)
     if now is None:
         touched = tuple(AffectedClause(clause.id, "its document no longer exists") for clause in citations.clauses)
-        return DocumentComparison(pack.id, source, GONE, touched, (), note)
+        return DocumentComparison(pack.id, source, GONE, touched, note=note)
     new = paragraphs(now, source.path)
     old = new if then is None or then == now else paragraphs(then, source.path)
-    front = FRONT.match(then or now)
     absent = missing_from(old, citations.quotations)
-    wrong = [quotation for quotation in absent if not (front and quotation.is_in(words_of(front[0])))]
-    misquoted = tuple(AffectedClause(clause, quotation.words) for quotation in wrong for clause in quotation.clauses)
+    misquoted = _misquoting_clauses(absent, then or now)
     number = sum(len(quotation.clauses) for quotation in citations.quotations)
     result = DocumentComparison(pack.id, source, UNCHANGED, quotations=number, misquoted=misquoted)
     if then is None:
         return _by_quotations(result, new)
+    # Only a quotation that was in the cited text can have been lost since.
     present = tuple(quotation for quotation in citations.quotations if quotation not in absent)
     items = tuple(items_to_review(baseline_of(old, present), new, present))
     touched = tuple(citations._replace(quotations=present).affected_by(items))
-    return result._replace(state=CHANGED if items else UNCHANGED, touched=touched, lines=tuple(_difference(old, new)), items=items)
+    state = CHANGED if items else UNCHANGED
+    return result._replace(state=state, touched=touched, lines=tuple(_difference(old, new)), items=items)
+
+
+def _misquoting_clauses(absent: Sequence[Quotation], text: str) -> tuple[AffectedClause, ...]:
+    """Return the clauses whose quotation is `absent` from a text's paragraphs, and is not in its front matter either."""
+    front_matter = FRONT.match(text)
+    clauses = []
+    for quotation in absent:
+        if front_matter and quotation.is_in(words_of(front_matter[0])):
+            continue
+        clauses += [AffectedClause(clause, quotation.words) for clause in quotation.clauses]
+    return tuple(clauses)
 
 
 def _by_quotations(result: DocumentComparison, text: Sequence[Paragraph]) -> DocumentComparison:
-    """Return the result for a document whose cited text is unavailable."""
+    """Without the cited text, only look for the quotations in the current `text`. That says nothing about a list of releases' dates."""
     touched = tuple(dict.fromkeys(AffectedClause(wrong.clause, "its quotation is not in the text") for wrong in result.misquoted))
     if not touched and any(paragraph.form is Form.RELEASE for paragraph in text):
-        return result._replace(state=NOT_COMPARED, note=_NO_DAYS.format(result.source.repository))
-    return result._replace(state=CHANGED if touched else UNCHANGED, touched=touched, note=_BY_WORDS)
+        return result._replace(state=NOT_COMPARED, note=_DATES_NOT_COMPARED.format(result.source.repository))
+    return result._replace(state=CHANGED if touched else UNCHANGED, touched=touched, note=_ONLY_QUOTATIONS_COMPARED)
 
 
 def _difference(old: Sequence[Paragraph], new: Sequence[Paragraph]) -> Iterator[str]:
     """Yield the removed paragraphs with `-`, and the added ones with `+`."""
     matcher = SequenceMatcher(None, [paragraph.words for paragraph in old], [paragraph.words for paragraph in new], autojunk=False)
-    for kind, first, last, start, end in matcher.get_opcodes():
+    for kind, old_start, old_end, start, end in matcher.get_opcodes():
         if kind != "equal":
-            yield from (f"- {paragraph.text}" for paragraph in old[first:last])
+            yield from (f"- {paragraph.text}" for paragraph in old[old_start:old_end])
             yield from (f"+ {paragraph.text}" for paragraph in new[start:end])

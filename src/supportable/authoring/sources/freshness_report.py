@@ -1,4 +1,8 @@
-"""Renders the results of `policy freshness` as text or JSON (schema `supportable/freshness/1`)."""
+"""Renders the results of `policy freshness` as text or JSON (schema `supportable/freshness/1`).
+
+That command compares the vendors' documents that rules (clauses) cite with their newest text in local git clones. The report names each
+document that changed or is gone, with the clauses to review, and then all that could not be checked, such as missing clones.
+"""
 
 from __future__ import annotations
 
@@ -24,26 +28,16 @@ SCHEMA = "supportable/freshness/1"
 
 def render(report: Freshness, width: int) -> str:
     """Return the report as text: what needs attention first."""
-    found, cloned = report.followed, {clone.repository for clone in report.clones if clone.day}
-    sections = [
-        list(_summary(report, width)),
-        *(list(_document(document, width)) for document in found if document.state in (CHANGED, GONE)),
-        _section("Quotations that are not in their document:", _misquoted(found), width),
-        _section(
-            "Changed only in passages that do not speak of support:",
-            [
-                f"{document.source.document}: {_diff_command(document)}"
-                for document in found
-                if document.state == UNCHANGED and document.lines
-            ],
-            width,
-        ),
-        _section(
-            "Not compared:",
-            sorted({document.note for document in found if document.state == NOT_COMPARED and document.source.repository in cloned}),
-            width,
-        ),
-        _section("Clones, oldest first. Changes after these dates are not visible:", _ages(report.clones), width),
+    documents = report.followed
+    sections = [list(_summary(report, width))]
+    for document in documents:
+        if document.state in (CHANGED, GONE):
+            sections.append(list(_changed_document_lines(document, width)))
+    sections += [
+        _section("Quotations that are not in their document:", _misquoted(documents), width),
+        _section("Changed only in passages that do not speak of support:", _harmless_changes(documents), width),
+        _section("Not compared:", _reasons_not_compared(report), width),
+        _section("Clones, oldest first. Changes after these dates are not visible:", _clone_ages(report.clones), width),
         _clone_commands(report),
         _section("Not in a repository; check these by hand. Least recently read first:", _manual_check_lines(report.unwatched), width),
     ]
@@ -51,14 +45,14 @@ def render(report: Freshness, width: int) -> str:
 
 
 def _summary(report: Freshness, width: int) -> Iterator[str]:
-    found = report.followed
-    number = {state: sum(document.state == state for document in found) for state in (UNCHANGED, CHANGED, GONE, NOT_COMPARED)}
-    total = f"{counted(len(found), 'document')} of these packs are in a public repository: "
-    yield from wrap_lines(
-        total + ", ".join(f"{count} {state}" for state, count in number.items() if count or state != NOT_COMPARED) + ".", width
-    )
-    if quotations := sum(document.quotations for document in found):
-        missing = sum(len(document.misquoted) for document in found)
+    documents = report.followed
+    states = [document.state for document in documents]
+    counts = [f"{states.count(state)} {state}" for state in (UNCHANGED, CHANGED, GONE)]
+    if NOT_COMPARED in states:
+        counts.append(f"{states.count(NOT_COMPARED)} {NOT_COMPARED}")
+    yield from wrap_lines(f"{counted(len(documents), 'document')} of these packs are in a public repository: {', '.join(counts)}.", width)
+    if quotations := sum(document.quotations for document in documents):
+        missing = sum(len(document.misquoted) for document in documents)
         yield f"{quotations - missing} of {counted(quotations, 'quotation')} were found in these texts."
     if report.unwatched:
         yield f"{counted(len(report.unwatched), 'other document')} cannot be checked with clones."
@@ -66,18 +60,40 @@ def _summary(report: Freshness, width: int) -> Iterator[str]:
 
 
 def _section(title: str, entries: Sequence[str], width: int) -> list[str]:
-    return (
-        [*wrap_lines(title, width), *(line for entry in entries for line in wrap_lines(printable(entry), width, 2, 4))] if entries else []
-    )
+    if not entries:
+        return []
+    lines = list(wrap_lines(title, width))
+    for entry in entries:
+        lines += wrap_lines(printable(entry), width, 2, 4)
+    return lines
 
 
-def _misquoted(found: Sequence[DocumentComparison]) -> list[str]:
-    return [f'{wrong.clause}: "{wrong.why}"' for document in found for wrong in document.misquoted]
+def _misquoted(documents: Sequence[DocumentComparison]) -> list[str]:
+    return [f'{wrong.clause}: "{wrong.why}"' for document in documents for wrong in document.misquoted]
 
 
-def _ages(clones: Sequence[Clone]) -> list[str]:
-    present = sorted((clone for clone in clones if clone.day), key=lambda clone: clone.day)
-    return [f"{clone.day} {clone.repository} ({counted(clone.documents, 'document')})" for clone in present]
+def _harmless_changes(documents: Sequence[DocumentComparison]) -> list[str]:
+    """A document counts as unchanged although its lines differ if no rule can be affected."""
+    unchanged = [document for document in documents if document.state == UNCHANGED]
+    edited = [document for document in unchanged if document.lines]
+    return [f"{document.source.document}: {_diff_command(document)}" for document in edited]
+
+
+def _reasons_not_compared(report: Freshness) -> list[str]:
+    """A missing clone is not among the reasons: it has its own section."""
+    cloned = {clone.repository for clone in _existing_clones(report.clones)}
+    not_compared = [document for document in report.followed if document.state == NOT_COMPARED]
+    return sorted({document.note for document in not_compared if document.source.repository in cloned})
+
+
+def _existing_clones(clones: Sequence[Clone]) -> list[Clone]:
+    """A repository that was not cloned has no date of its newest commit."""
+    return [clone for clone in clones if clone.day]
+
+
+def _clone_ages(clones: Sequence[Clone]) -> list[str]:
+    oldest_first = sorted(_existing_clones(clones), key=lambda clone: clone.day)
+    return [f"{clone.day} {clone.repository} ({counted(clone.documents, 'document')})" for clone in oldest_first]
 
 
 def _clone_command(clone: Clone, sources: str) -> str:
@@ -94,11 +110,10 @@ def _manual_check_lines(unwatched: Sequence[ManualDocument]) -> list[str]:
     return [f"{document.read_on} {document.document} {document.address}" for document in unwatched]
 
 
-def _document(followed: DocumentComparison, width: int) -> Iterator[str]:
+def _changed_document_lines(followed: DocumentComparison, width: int) -> Iterator[str]:
     yield from wrap_lines(f"{followed.state}: {followed.source.document} ({followed.pack})", width, 0, 2)
-    yield from wrap_lines(
-        f"{followed.source.repository}, {followed.source.path}{f'; {followed.note}' if followed.note else ''}", width, 2, 4
-    )
+    note = f"; {followed.note}" if followed.note else ""
+    yield from wrap_lines(f"{followed.source.repository}, {followed.source.path}{note}", width, 2, 4)
     for touched in followed.touched:
         yield from wrap_lines(f"{touched.clause}: {touched.why}", width, 2, 4)
     for item in followed.items:
@@ -115,23 +130,29 @@ def _diff_command(followed: DocumentComparison) -> str:
 
 def render_json(report: Freshness) -> str:
     """Return the documents as JSON."""
-    documents = [
-        {
-            "pack": document.pack,
-            "document": document.source.document,
-            "repository": document.source.repository,
-            "path": document.source.path,
-            "commit": document.source.commit or None,
-            "state": document.state,
-            "clauses": [touched._asdict() for touched in document.touched],
-            "difference": list(document.lines),
-            "items": [item_json(item) for item in document.items],
-            "note": document.note or None,
-            "quotations": document.quotations,
-            "misquoted": [{"clause": wrong.clause, "words": wrong.why} for wrong in document.misquoted],
-        }
-        for document in report.followed
-    ]
-    clones = [{**clone._asdict(), "day": clone.day or None, "command": _clone_command(clone, report.sources)} for clone in report.clones]
-    whole = {"schema": SCHEMA, "documents": documents, "clones": clones, "unwatched": [document._asdict() for document in report.unwatched]}
+    documents = [_document_json(document) for document in report.followed]
+    clones = [_clone_json(clone, report.sources) for clone in report.clones]
+    unwatched = [document._asdict() for document in report.unwatched]
+    whole = {"schema": SCHEMA, "documents": documents, "clones": clones, "unwatched": unwatched}
     return json.dumps(whole, indent=2, ensure_ascii=False) + "\n"
+
+
+def _document_json(document: DocumentComparison) -> dict[str, object]:
+    return {
+        "pack": document.pack,
+        "document": document.source.document,
+        "repository": document.source.repository,
+        "path": document.source.path,
+        "commit": document.source.commit or None,
+        "state": document.state,
+        "clauses": [touched._asdict() for touched in document.touched],
+        "difference": list(document.lines),
+        "items": [item_json(item) for item in document.items],
+        "note": document.note or None,
+        "quotations": document.quotations,
+        "misquoted": [{"clause": wrong.clause, "words": wrong.why} for wrong in document.misquoted],
+    }
+
+
+def _clone_json(clone: Clone, sources: str) -> dict[str, object]:
+    return {**clone._asdict(), "day": clone.day or None, "command": _clone_command(clone, sources)}

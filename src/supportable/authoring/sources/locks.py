@@ -1,4 +1,9 @@
-"""The format of a pack's `sources.lock`: hashes of each document as it was last accepted, and of the text that awaits a review."""
+"""Reads and writes `sources.lock`, the JSON file in which a pack (a folder of rules) remembers the vendors' documents that it cites.
+
+For each document, the file has up to two snapshots: the text that a person last `accepted`, and a `pending` one that awaits review.
+A snapshot holds hashes, never the vendor's words. Its `text` has one word for each sentence or table row: a letter for its `Role`, such
+as "r" for a row, followed by its hash.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +11,7 @@ import json
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from supportable.authoring.sources.changes import Baseline, Mark, Role
+from supportable.authoring.sources.baselines import Baseline, Mark, Role
 from supportable.errors import SupportableError
 from supportable.facts.dates import is_date
 
@@ -44,15 +49,16 @@ def parse_lock(data: bytes, name: str) -> dict[str, Entry]:
             raise ValueError(lock["schema"])
         entries = {}
         for document, entry in lock["documents"].items():
-            entries[document] = Entry(**{key: _snapshot(written) for key, written in entry.items()})
+            entries[document] = Entry(**{key: _parse_snapshot(written) for key, written in entry.items()})
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
         hint = "restore it from version control, or delete it and review the pack's documents again"
-        raise SupportableError(f"`{name}` is damaged, or was written by a newer version", None, hint) from None
+        raise SupportableError(f"`{name}` is damaged, or was written by a newer version", hint=hint) from None
     return entries
 
 
-def _snapshot(written: Mapping[str, Any]) -> Snapshot:
-    if not all(isinstance(written[key], str) for key in Snapshot._fields) or not is_date(written["day"]) or not written["text"].strip():
+def _parse_snapshot(written: Mapping[str, Any]) -> Snapshot:
+    has_only_strings = all(isinstance(written[key], str) for key in Snapshot._fields)
+    if not has_only_strings or not is_date(written["day"]) or not written["text"].strip():
         raise ValueError(written)
     return Snapshot(
         address=written["address"],
@@ -69,12 +75,13 @@ def lock_text(entries: Mapping[str, Entry]) -> str:
     """Return the text of a lock file."""
     documents = {}
     for document, entry in sorted(entries.items()):
-        if snapshots := {key: _written(snapshot) for key, snapshot in entry._asdict().items() if snapshot}:
+        snapshots = {key: _snapshot_json(snapshot) for key, snapshot in entry._asdict().items() if snapshot}
+        if snapshots:
             documents[document] = snapshots
     return json.dumps({"schema": _SCHEMA, "documents": documents}, indent=2) + "\n"
 
 
-def _written(snapshot: Snapshot) -> dict[str, str]:
+def _snapshot_json(snapshot: Snapshot) -> dict[str, str]:
     return {
         **snapshot._asdict(),
         "found": " ".join(sorted(snapshot.found)),

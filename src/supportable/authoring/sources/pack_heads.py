@@ -1,4 +1,11 @@
-"""Edits the revision and the documents' dates in the text of a `pack.yaml`, keeping its comments and layout."""
+"""Edits the text of a `pack.yaml`, the head of a folder of rules, and keeps its comments and layout.
+
+It sets the pack's `revision`, and the day on which each cited document was last seen to be current. The YAML parser only finds the
+positions; the new values are spliced into the text.
+
+>>> with_next_revision("revision: 2026-01-01  # Reviewed.", "2026-03-04")
+'revision: "2026-03-04"  # Reviewed.'
+"""
 
 from __future__ import annotations
 
@@ -8,7 +15,8 @@ from collections.abc import Mapping
 
 import yaml
 
-_COUNTED = re.compile(r"(\d{4}-\d\d-\d\d\S*\.)([1-8])")
+_WITH_COUNTER = re.compile(r"(\d{4}-\d\d-\d\d\S*\.)([1-8])")
+"""A revision such as `2026-03-04.1`. A 9 is not counted up, because as text, `.10` sorts before `.9`."""
 _DATED = re.compile(r"\d{4}-\d\d")
 
 
@@ -24,37 +32,43 @@ def next_revision(revision: str, today: str) -> str:
         return f"{own}+{next_revision(day, today)}" if _DATED.match(day) else f"{revision}+{today}"
     if revision < today:
         return today
-    counted = _COUNTED.fullmatch(revision)
-    return f"{counted[1]}{int(counted[2]) + 1}" if counted else f"{revision}.1"
+    with_counter = _WITH_COUNTER.fullmatch(revision)
+    return f"{with_counter[1]}{int(with_counter[2]) + 1}" if with_counter else f"{revision}.1"
 
 
 def with_next_revision(head: str, today: str) -> str:
     """Return the text with a later revision."""
-    _, revision = _pairs(yaml.compose(head, yaml.BaseLoader))["revision"]
-    return _replaced(head, revision, next_revision(revision.value, today))
+    _, revision = _nodes_by_key(yaml.compose(head, yaml.BaseLoader))["revision"]
+    return _replace_value(head, revision, next_revision(revision.value, today))
 
 
 def with_current_dates(head: str, days: Mapping[str, str]) -> str:
-    """Return the text with `current_on` set for these documents."""
-    _, documents = _pairs(yaml.compose(head, yaml.BaseLoader))["documents"]
+    """Return the text with `current_on` set for the documents whose ids are in `days`. A new key goes before `retrieved`."""
+    _, documents = _nodes_by_key(yaml.compose(head, yaml.BaseLoader))["documents"]
     line_end = "\r\n" if "\r\n" in head else "\n"
     # From the end, so that the earlier offsets stay valid.
     for document in reversed(documents.value):
-        pairs = _pairs(document)
-        day = days.get(pairs["id"][1].value)
-        if day and "current_on" in pairs:
-            head = _replaced(head, pairs["current_on"][1], day)
-        elif day:
-            place = pairs["retrieved"][0].start_mark
+        nodes = _nodes_by_key(document)
+        _, document_id = nodes["id"]
+        day = days.get(document_id.value)
+        if not day:
+            continue
+        if "current_on" in nodes:
+            _, old_day = nodes["current_on"]
+            head = _replace_value(head, old_day, day)
+        else:
+            retrieved_key, _ = nodes["retrieved"]
+            place = retrieved_key.start_mark
             separator = ", " if document.flow_style else line_end + " " * place.column
             head = f'{head[: place.index]}current_on: "{day}"{separator}{head[place.index :]}'
     return head
 
 
-def _pairs(mapping: yaml.Node | None) -> dict[str, tuple[yaml.Node, yaml.Node]]:
+def _nodes_by_key(mapping: yaml.Node | None) -> dict[str, tuple[yaml.Node, yaml.Node]]:
+    """Return the node of each key of a mapping, and that of its value."""
     assert mapping is not None
     return {key.value: (key, value) for key, value in mapping.value}
 
 
-def _replaced(head: str, node: yaml.Node, value: str) -> str:
+def _replace_value(head: str, node: yaml.Node, value: str) -> str:
     return head[: node.start_mark.index] + json.dumps(value, ensure_ascii=False) + head[node.end_mark.index :]

@@ -1,4 +1,9 @@
-"""Turns a download or a saved file into paragraphs. Trafilatura, from the extra `fetch`, finds the main text of a web page."""
+"""Turns a downloaded or saved copy of a vendor's document into paragraphs, which can be compared with the rules that quote it.
+
+Of a web page, only the main text counts, so that a new menu or footer is no change. Trafilatura, from the extra `fetch`, finds that
+text. Since it guesses, prohibitions and quoted words from the rest of the page are added. The result also says whether the page looks
+like a barrier in front of the document: a login form, or an error such as "Page not found".
+"""
 
 from __future__ import annotations
 
@@ -9,7 +14,7 @@ from contextlib import suppress
 from importlib.util import find_spec
 from typing import Any, NamedTuple
 
-from supportable.authoring.sources.changes import PROHIBITION, Quotation, missing_from
+from supportable.authoring.sources.changes import Quotation, missing_from
 from supportable.authoring.sources.downloads import Reply, UnavailableError
 from supportable.authoring.sources.paragraphs import Paragraph, paragraphs, words_of
 from supportable.errors import SupportableError
@@ -17,15 +22,17 @@ from supportable.files.byte_order import encoding_of
 from supportable.files.installation import install_command
 
 _HTML = re.compile(r"^\s*(?:<[?!][^>]*>\s*)*<(?:!doctype html|html|head|body)\b", re.I)
+_PROHIBITION = re.compile(r"\b(?:(?:un|de)supported|(?:not|t|no longer|never|only) (?:be )?support(?:s|ed)?|must not|prohibited)\b")
+"""Like the next two, it is for words without punctuation: "isn't supported" arrives as "isn t supported"."""
 _BARRIER = re.compile(
     r"\b(?:(?:log|sign) ?in (?:or \w+ )?(?:to (?:view|read|continue|see|access)|for full|required)|please (?:log|sign) ?in|"
     r"subscriber exclusive|subscription required|access denied|enable javascript|you are (?:a )?human|page (?:was )?not found|"
     r"(?:service|temporarily) unavailable|internal server error)\b"
 )
 _BARRIER_TITLE = re.compile(r"\b(?:(?:log|sign) ?(?:in|on)|not found|40[134]|50[023])\b|^error\b")
-_AS_HTML = {"head": "h2", "item": "li", "cell": "td", "quote": "p", "lb": "br", "hi": "span", "ref": "span", "del": "span"}
-"""Trafilatura's elements."""
-_BLOCKS = "//p | //li | //tr | //h1 | //div[not(.//p | .//div | .//li | .//tr)] | //aside[not(.//p | .//div | .//li)]"
+_HTML_TAG_OF = {"head": "h2", "item": "li", "cell": "td", "quote": "p", "lb": "br", "hi": "span", "ref": "span", "del": "span"}
+"""The HTML tag for each element of Trafilatura's XML."""
+_BLOCKS_XPATH = "//p | //li | //tr | //h1 | //div[not(.//p | .//div | .//li | .//tr)] | //aside[not(.//p | .//div | .//li)]"
 
 
 class PageText(NamedTuple):
@@ -43,7 +50,7 @@ def require_library(name: str) -> None:
 
 def read_text(replies: Sequence[Reply], quotations: Sequence[Quotation]) -> PageText:
     """Return the text of a page, or of a file with those that it includes; raise `UnavailableError` if there is none."""
-    text = "\n\n".join(map(_decoded, replies))
+    text = "\n\n".join(map(_decode, replies))
     if "html" in replies[0].media_type or _HTML.match(text[:4000]):
         page = _web_page(text, quotations)
     else:
@@ -53,7 +60,8 @@ def read_text(replies: Sequence[Reply], quotations: Sequence[Quotation]) -> Page
     return page
 
 
-def _decoded(reply: Reply) -> str:
+def _decode(reply: Reply) -> str:
+    """Decode a file as Unicode, else in the charset that the server named, else as Windows-1252."""
     if reply.data.startswith(b"%PDF"):
         raise UnavailableError("it is a PDF file; save its text")
     text = reply.data.decode("cp1252", "replace")
@@ -61,7 +69,8 @@ def _decoded(reply: Reply) -> str:
         with suppress(ValueError, LookupError):
             text = reply.data.decode(encoding)
             break
-    if "\0" in text or "Content-Type: multipart/related" in text[:2000]:
+    is_mhtml_archive = "Content-Type: multipart/related" in text[:2000]
+    if "\0" in text or is_mhtml_archive:
         raise UnavailableError("it is neither HTML nor text")
     return text
 
@@ -83,12 +92,13 @@ def _web_page(text: str, quotations: Sequence[Quotation]) -> PageText:
 
 
 def _expose_content(tree: Any) -> None:
-    """Keep what would be dropped as decoration: notes, closed tabs, and the links and ticks in tables."""
+    """Change the tree so that Trafilatura keeps what it would drop as decoration: notes, closed tabs, and the links and ticks in tables."""
     for element in tree.xpath("//*[@role='tabpanel'] | //aside[contains(@class, 'note') or contains(@class, 'warning')]"):
         element.tag = "div"
         element.attrib.clear()
     for image in tree.xpath("//td//img"):
-        image.text = f" {words_of(image.get('alt') or image.get('src', '').rpartition('/')[2][:40])} "
+        file_name = image.get("src", "").rpartition("/")[2]
+        image.text = f" {words_of(image.get('alt') or file_name[:40])} "
         image.tag = "span"
         image.attrib.clear()
     for link in tree.xpath("//table[.//th]//a"):
@@ -108,7 +118,7 @@ def _main_text(page: str) -> list[Paragraph]:
         return []
     tree = etree.fromstring(extracted, etree.XMLParser(recover=True))
     for element in tree.iter():
-        element.tag = _AS_HTML.get(element.tag, element.tag)
+        element.tag = _HTML_TAG_OF.get(element.tag, element.tag)
     return _paragraphs_in(tree)
 
 
@@ -119,14 +129,15 @@ def _paragraphs_in(element: Any) -> list[Paragraph]:
 
 
 def _overlooked(tree: Any, main: Sequence[Paragraph], quotations: Sequence[Quotation]) -> Iterator[Paragraph]:
-    """Yield prohibitions and quotations from outside the main text, because finding that text is a guess."""
+    """Yield the paragraphs outside the main text that forbid something, or that hold a quotation which the main text lacks."""
     missing = missing_from(main, quotations)
-    seen = "".join(paragraph.words for paragraph in main).replace(" ", "")
-    for block in tree.xpath(_BLOCKS):
-        is_link = not block.xpath("boolean(.//text()[normalize-space()][not(ancestor::a)])")
+    seen_letters = "".join(paragraph.words for paragraph in main).replace(" ", "")
+    for block in tree.xpath(_BLOCKS_XPATH):
+        has_text_outside_links = block.xpath("boolean(.//text()[normalize-space()][not(ancestor::a)])")
         for paragraph in _paragraphs_in(block):
-            prohibits = not is_link and PROHIBITION.search(paragraph.words)
+            prohibits = has_text_outside_links and _PROHIBITION.search(paragraph.words)
+            matters = prohibits or any(quotation.is_in(paragraph.words) for quotation in missing)
             letters = paragraph.words.replace(" ", "")
-            if (prohibits or any(quotation.is_in(paragraph.words) for quotation in missing)) and letters not in seen:
-                seen += letters
+            if matters and letters not in seen_letters:
+                seen_letters += letters
                 yield paragraph

@@ -1,4 +1,13 @@
-"""Splits Markdown, AsciiDoc, reStructuredText, DocBook or plain text into paragraphs that do not depend on its layout."""
+"""Splits Markdown, AsciiDoc, reStructuredText, DocBook or plain text into paragraphs that do not depend on its layout.
+
+Two revisions of a vendor's document are compared by these paragraphs, so that new wrapping or markup is no change.
+
+>>> [(paragraph.form.name, paragraph.text) for paragraph in paragraphs("# Disks\\nNFS is **not**\\nsupported.\\n\\n<li>iSCSI</li>")]
+[('HEADING', 'Disks'), ('PROSE', 'NFS is not supported.'), ('LIST_ITEM', 'iSCSI')]
+
+The steps are: make code listings plain text; rewrite XML and HTML as Markdown (`_without_tags`); group the lines into paragraphs
+(`_blocks`); and drop emphasis and the targets of links.
+"""
 
 from __future__ import annotations
 
@@ -35,6 +44,7 @@ class Paragraph(NamedTuple):
         return self.form in (Form.ROW, Form.RELEASE)
 
 
+# XML and HTML
 _INLINE = (
     "a|abbrev|acronym|b|citetitle|code|command|constant|em|emphasis|envar|filename|guimenu|i|link|literal|option|package|parameter|phrase|"
     "productname|quote|replaceable|span|strong|sub|sup|systemitem|varname|xref"
@@ -51,9 +61,12 @@ _ITEM_TAG = re.compile(rf"<(?:listitem|li|term|member){_ATTRIBUTES}>\s*(?:<(?:pa
 _TAG = re.compile(r"(?<!\\)<[/?]?(?![A-Z]+[a-z])[A-Za-z][^<>]*>")
 """A tag, but not a placeholder such as <ServerName>."""
 _DECLARATION = re.compile(r"""<!ENTITY\s+([\w.-]+)\s+(["'])((?:(?!\2).)*)\2\s*>""", re.S)
+"""A document's own entity: `<!ENTITY ha "High Availability">`."""
 _ENTITY = re.compile(r"&(#?[\w.-]{1,60});")
 _EXPANDED_MAX = 10_000_000
+"""Entities are not written out if that would add this many characters."""
 
+# Markdown, AsciiDoc and reStructuredText
 _ROW_LINE = re.compile(r"^[ \t]*\|.*", re.M)
 _DIRECTIVE = re.compile(r"^(?://.*|\[\[[^]\n]*\]\]|\[(?:source|\w+=)[^]\n]*\]|\+|(?:image|ifn?def|endif)::.*|\{%[^%\n]*%\})$", re.M)
 """A line of AsciiDoc or of a template that readers do not see."""
@@ -65,8 +78,10 @@ _ALERT = re.compile(r"\[!(NOTE|TIP|IMPORTANT|CAUTION|WARNING)\]", re.I)
 _QUOTE_MARK = re.compile(r"^[ \t]*(?:>(?!=) ?)+", re.M)
 _HEADING_MARK = re.compile(r"(?:#{1,6}|={1,6}) +")
 _ITEM_MARK = re.compile(r"(?:[-+•]|\*+|\.+|(?P<number>\d{1,2})[.)]) +")
-_RULE = re.compile(r"[-=~^+|: ]{3,}")
+_UNDERLINE = re.compile(r"[-=~^+|: ]{3,}")
+"""The line below a heading, `=====`, or below the first row of a table, `| --- | --- |`."""
 _LINK = re.compile(r"\]\([^()\s]*(?:\([^()]*\)[^()\s]*)*\)")
+"""The target of a link, from the closing bracket on: `](https://x.example/y)`."""
 _EMPHASIS = re.compile(r"\*\*|`")
 _WORD = re.compile(r"[a-z0-9]+")
 _DATA_SUFFIXES = (".json", ".yaml", ".yml", ".csv", ".py", ".ps1", ".sh")
@@ -114,40 +129,48 @@ def _without_tags(text: str) -> str:
     text = _TAG.sub("\n\n", _ITEM_TAG.sub("\n\n- ", text))
     text = _DIRECTIVE.sub("", _QUOTE_MARK.sub("", text))
     text = _ALERT.sub(lambda alert: _own_line(alert[1]), text)
-    return _ENTITY.sub(_character, text)
+    return _ENTITY.sub(_entity_character, text)
 
 
 def _own_line(text: str) -> str:
     return f"\n\n{' '.join(text.split())}\n\n"
 
 
-def _character(entity: re.Match[str]) -> str:
+def _entity_character(entity: re.Match[str]) -> str:
     """Return the character that an entity stands for. A document's own entity stays, even if it begins like a standard one."""
     character = unescape(entity[0])
     return character if len(character) == 1 else entity[0]
 
 
 def _blocks(text: str) -> Iterator[tuple[Form, list[str]]]:
-    """Yield the lines of each paragraph, without the marks of headings and lists."""
+    """Yield the form and the lines of each paragraph, without the marks of headings and lists. Some have no lines.
+
+    `form` and `lines` are the paragraph so far. It ends at an empty line, an underline or a line with a mark; a heading ends with its line.
+    `in_table` holds below a table's underline while the lines have a `|`, because a row need not begin with one.
+    """
     form, in_table = Form.PROSE, False
     lines: list[str] = []
     for line in map(str.strip, [*text.split("\n"), ""]):
-        if _RULE.fullmatch(line):
+        if _UNDERLINE.fullmatch(line):
             in_table = "|" in line
-            underlined = Form.ROW if in_table else Form.HEADING
-            yield (underlined if form is Form.PROSE and len(lines) == 1 else form), lines
+            if form is Form.PROSE and len(lines) == 1:
+                form = Form.ROW if in_table else Form.HEADING
+            yield form, lines
             form, lines = Form.PROSE, []
             continue
         in_table = in_table and "|" in line
-        begins, rest = (Form.ROW, line) if in_table else _marked(line, in_prose=form is Form.PROSE and bool(lines))
-        if not line or begins is not Form.PROSE or form is Form.HEADING:
+        if in_table:
+            line_form, rest = Form.ROW, line
+        else:
+            line_form, rest = _split_mark(line, in_prose=form is Form.PROSE and bool(lines))
+        if not line or line_form is not Form.PROSE or form is Form.HEADING:
             yield form, lines
-            form, lines = begins, []
+            form, lines = line_form, []
         if rest:
             lines.append(rest)
 
 
-def _marked(line: str, *, in_prose: bool) -> tuple[Form, str]:
+def _split_mark(line: str, *, in_prose: bool) -> tuple[Form, str]:
     """Return the form that a line begins, and the line without its mark."""
     if line.startswith("|"):
         return Form.ROW, line
@@ -177,5 +200,8 @@ def _with_entities(text: str) -> str:
 
 def _releases(text: str) -> list[Paragraph]:
     """Return the releases of a product file of endoflife.date as rows, in an order that does not depend on the file's."""
-    rows = [f"release {entry.cycle}: " + ", ".join(f"{key} {day}" for key, day in sorted(entry.days.items())) for entry in entries(text)]
+    rows = []
+    for entry in entries(text):
+        days = ", ".join(f"{key} {day}" for key, day in sorted(entry.days.items()))
+        rows.append(f"release {entry.cycle}: {days}")
     return [Paragraph(row, words_of(row), Form.RELEASE) for row in sorted(rows)]

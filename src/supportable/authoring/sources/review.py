@@ -1,4 +1,8 @@
-"""The results of comparing documents with their live text."""
+"""The results of `policy freshness --fetch`, which compares the vendors' documents that rules cite with their live text.
+
+A `Review` has one `Result` for each document. If a document has changed, its result has items: the places that a person must read,
+such as a table with a new row. `watching` makes the results, and `review_report` shows them.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,11 @@ from supportable.policy.engine.documents import Document
 
 
 class State(StrEnum):
-    """What became of a document. One that is skipped has no live text to watch."""
+    """What the comparison of a document gave.
+
+    With `NO_BASELINE`, its text was read, but there is no earlier one to compare with. With `NOT_COMPARED`, its text could not be had.
+    One that is `SKIPPED` has no live text to watch.
+    """
 
     UNCHANGED = "unchanged"
     CHANGED = "changed"
@@ -44,7 +52,10 @@ class Review(NamedTuple):
 
     def with_state(self, *states: State) -> list[Result]:
         """Return the results with these states, in the order of the states."""
-        return [result for state in states for result in self.results if result.state is state]
+        results = []
+        for state in states:
+            results += [result for result in self.results if result.state is state]
+        return results
 
     @property
     def items(self) -> list[Item]:

@@ -1,4 +1,9 @@
-"""Renders a review as text, as a page, or as JSON (schema `supportable/review/1`)."""
+"""Renders a review as text, as an HTML page, or as JSON (schema `supportable/review/1`).
+
+A review compares the vendors' documents that rules (clauses) cite with their live text. For each changed document, the report shows the
+items to read, such as a new table row, and the rules that cite it. Then it lists the documents that were not compared, by reason.
+A document "without a baseline" has no earlier text to compare with.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +35,10 @@ def headline(review: Review) -> str:
 
 def _counts(review: Review) -> str:
     words = {State.NO_BASELINE: "without a baseline"}
-    counts = [f"{len(results)} {words.get(state, state)}" for state in State if (results := review.with_state(state))]
+    counts = []
+    for state in State:
+        if results := review.with_state(state):
+            counts.append(f"{len(results)} {words.get(state, state)}")
     return f"{counted(len(review.results), 'document')}: {', '.join(counts)}."
 
 
@@ -110,18 +118,19 @@ def item_json(item: Item) -> dict[str, object]:
 
 def render_json(review: Review) -> str:
     """Return the review as JSON."""
-    documents = [
-        {
-            "pack": result.pack,
-            "document": result.document.id,
-            "address": result.link,
-            "state": result.state,
-            "note": result.note or None,
-            "items": [item_json(item) for item in result.items],
-            "clauses": [affected._asdict() for affected in result.citations.affected_by(result.items)],
-            "cited_by": [clause.id for clause in result.citations.rules],
-        }
-        for result in review.results
-    ]
+    documents = [_result_json(result) for result in review.results]
     whole = {"schema": SCHEMA, "day": review.day, "items": len(review.items), "words": review.words, "documents": documents}
     return json.dumps(whole, indent=2, ensure_ascii=False) + "\n"
+
+
+def _result_json(result: Result) -> dict[str, object]:
+    return {
+        "pack": result.pack,
+        "document": result.document.id,
+        "address": result.link,
+        "state": result.state,
+        "note": result.note or None,
+        "items": [item_json(item) for item in result.items],
+        "clauses": [affected._asdict() for affected in result.citations.affected_by(result.items)],
+        "cited_by": [clause.id for clause in result.citations.rules],
+    }

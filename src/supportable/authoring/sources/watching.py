@@ -1,7 +1,10 @@
-"""Compares one document with its live page, or with a saved copy of that page.
+"""Compares one vendor's document that a pack (a folder of rules) cites with its live page, or with a saved copy of that page.
 
-A document is as old as its text, not as our reading. Only such a comparison, or an accepted review,
-advances its date. Lock files hold hashes, never a vendor's words.
+The earlier text is known by its baseline, a hash for each sentence. That comes from the snapshot that a person last accepted, or else
+from the git commit that the pack cites. The result is "unchanged", or "changed" with the places to review, or says why nothing was
+compared, such as "it is a login page or an error page".
+
+Only such a comparison, or an accepted review, advances the date on which a document counts as current. Reading an old copy again does not.
 """
 
 from __future__ import annotations
@@ -10,7 +13,8 @@ from collections.abc import Sequence
 from hashlib import sha256
 from urllib.parse import unquote, urlsplit
 
-from supportable.authoring.sources.changes import Baseline, baseline_of, items_to_review, missing_from, mostly_kept
+from supportable.authoring.sources.baselines import Baseline, baseline_of, mostly_kept
+from supportable.authoring.sources.changes import items_to_review, missing_from
 from supportable.authoring.sources.citations import citations_of
 from supportable.authoring.sources.downloads import Downloader, Reply, UnavailableError
 from supportable.authoring.sources.locks import Snapshot
@@ -23,7 +27,7 @@ from supportable.policy.parsing.upkeep import DocumentSource, Upkeep, source_of
 RAW_FILES = "https://raw.githubusercontent.com"
 _GITHUB = "https://github.com/"
 _WORDS_MIN = 40
-"""A shorter text counts as the document only if it is recognised."""
+"""A page with fewer words counts as the document only if it has a quotation, or most of the earlier text."""
 
 
 class Watched:
@@ -40,22 +44,24 @@ class Watched:
             branch = self._source.branch or "HEAD"
             self._addresses = _raw_addresses(self._source, branch)
             link = f"{_GITHUB}{self._source.repository}/blob/{branch}/{self._source.path}"
-        self._result = Result(pack.id, document, citations_of(pack, document.id), link, State.NOT_COMPARED)
-        self._quotations = self._result.citations.quotations
+        self._not_compared = Result(pack.id, document, citations_of(pack, document.id), link, State.NOT_COMPARED)
+        self._quotations = self._not_compared.citations.quotations
 
     def fetch(self, today: str) -> Result:
         """Compare the live text."""
         assert self._downloader is not None
         if reason := self._why_skipped():
-            return self._result._replace(state=State.SKIPPED, note=reason)
+            return self._not_compared._replace(state=State.SKIPPED, note=reason)
         try:
-            replies = [self._downloader.get(address, *self._validators()) for address in self._addresses]
+            replies = [self._downloader.get(address, *self._request_conditions()) for address in self._addresses]
             if replies[0].not_modified and self._accepted:
-                return self._result._replace(state=State.UNCHANGED, snapshot=self._accepted._replace(day=today))
-            is_moved = _last_name(replies[0].address) != _last_name(self._addresses[0])
-            return self._compare(replies, today, moved_to=replies[0].address.partition("?")[0] if is_moved else "")
+                return self._not_compared._replace(state=State.UNCHANGED, snapshot=self._accepted._replace(day=today))
+            final_address = replies[0].address
+            is_moved = _last_name(final_address) != _last_name(self._addresses[0])
+            moved_to = _without_query(final_address) if is_moved else ""
+            return self._compare(replies, today, moved_to)
         except UnavailableError as error:
-            return self._result._replace(note=str(error))
+            return self._not_compared._replace(note=str(error))
 
     def read_saved(self, file: Reply, saved_on: str) -> Result:
         """Compare a saved page, which shows the text of the day on which it was saved."""
@@ -64,13 +70,14 @@ class Watched:
             # Copying the file gives it a new date, but does not make it newer.
             saved_on = self._accepted.day
         if saved_on < self._document.last_current:
-            return self._result._replace(note=f"the saved file, of {saved_on}, is older than the known text")
+            return self._not_compared._replace(note=f"the saved file, of {saved_on}, is older than the known text")
         try:
             return self._compare([file], saved_on)
         except UnavailableError as error:
-            return self._result._replace(note=f"the saved file was not used: {error}")
+            return self._not_compared._replace(note=f"the saved file was not used: {error}")
 
     def _why_skipped(self) -> str:
+        """Return why the document has no live text to watch, or an empty string if it has one."""
         document = self._document
         if document.final or document.replaced:
             return "its text is final"
@@ -82,17 +89,19 @@ class Watched:
             return "it was read in a whole repository, not in one file"
         if not document.address.casefold().startswith(("http://", "https://")):
             return "it has no web address"
-        if document.address.startswith(_GITHUB) and (self._source is None or "." not in self._source.path.rpartition("/")[2]):
-            return "" if "/blob/" in document.address else "its address is a repository or a folder, not one file"
+        source_is_file = self._source is not None and "." in self._source.path.rpartition("/")[2]
+        if document.address.startswith(_GITHUB) and not source_is_file and "/blob/" not in document.address:
+            return "its address is a repository or a folder, not one file"
         return ""
 
-    def _validators(self) -> tuple[str, ...]:
-        """Return the conditions for the request. A quotation that was never searched needs the text itself."""
+    def _request_conditions(self) -> tuple[str, ...]:
+        """Return the ETag and the date with which the server may answer "not modified", or nothing if the text itself is needed."""
         accepted = self._accepted
         if accepted is None or [accepted.address] != self._addresses:
             return ()
         searched = accepted.found | accepted.missing
-        return (accepted.etag, accepted.modified) if all(quotation.digest in searched for quotation in self._quotations) else ()
+        has_new_quotation = any(quotation.digest not in searched for quotation in self._quotations)
+        return () if has_new_quotation else (accepted.etag, accepted.modified)
 
     def _compare(self, replies: Sequence[Reply], day: str, moved_to: str = "") -> Result:
         page = read_text(replies, self._quotations)
@@ -100,15 +109,21 @@ class Watched:
         found = frozenset(quotation.digest for quotation in self._quotations) - missing
         first = replies[0]
         text = baseline_of(page.paragraphs, self._quotations)
-        snapshot = Snapshot(first.address.partition("?")[0], day, first.etag, first.modified, found, missing, text)
+        snapshot = Snapshot(_without_query(first.address), day, first.etag, first.modified, found, missing, text)
         baseline = self._accepted.text if self._accepted else self._pinned_baseline()
         _check_identity(page, snapshot, baseline, moved_to)
+        # A quotation that was already missing from the accepted text is not reported again.
         excused = missing & self._accepted.missing if self._accepted else frozenset()
         expected = [quotation for quotation in self._quotations if quotation.digest not in excused]
         items = tuple(items_to_review(baseline, page.paragraphs, expected))
-        state = State.CHANGED if items else State.UNCHANGED
+        if not baseline:
+            state = State.NO_BASELINE
+        elif items:
+            state = State.CHANGED
+        else:
+            state = State.UNCHANGED
         note = f"it redirects to {moved_to}" if moved_to else ""
-        return self._result._replace(state=state if baseline else State.NO_BASELINE, note=note, items=items, snapshot=snapshot)
+        return self._not_compared._replace(state=state, note=note, items=items, snapshot=snapshot)
 
     def _pinned_baseline(self) -> Baseline:
         """Return the hashes of the commit from which the rules were written, if it can be had."""
@@ -126,7 +141,11 @@ def _has_imported_dates(pack: Pack) -> bool:
 
 
 def _check_identity(page: PageText, snapshot: Snapshot, baseline: Baseline, moved_to: str) -> None:
-    """Raise `UnavailableError` for a page that stands in for the document. Sites send those with status 200 too."""
+    """Raise `UnavailableError` if the page is not the document but, say, a login form. Sites send those with status 200 too.
+
+    A page with most of the earlier text (without one: most of the quotations) is the document, even if it also has a login form.
+    Otherwise, one quotation is enough, unless the page looks like a login or an error.
+    """
     is_recognised = mostly_kept(baseline, snapshot.text) if baseline else len(snapshot.found) > len(snapshot.missing)
     if is_recognised:
         return
@@ -142,6 +161,10 @@ def _check_identity(page: PageText, snapshot: Snapshot, baseline: Baseline, move
 
 def _raw_addresses(source: DocumentSource, revision: str) -> list[str]:
     return [f"{RAW_FILES}/{source.repository}/{revision}/{path}" for path in (source.path, *source.parts)]
+
+
+def _without_query(address: str) -> str:
+    return address.partition("?")[0]
 
 
 def _last_name(address: str) -> str:
