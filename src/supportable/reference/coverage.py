@@ -1,4 +1,9 @@
-"""Which subjects and years the packs cover for a product or vendor, and what they know to be missing."""
+"""Tells what the rules cover for a product or vendor, and which of the vendor's documents are known to be missing.
+
+For "Exchange", the result lists each pack (one vendor's rules on one subject) that has rules for it, with the years of its documents; the
+releases that these rules name, "Exchange Server 5.5 to Exchange Server SE"; and the gaps. A gap is a document that a pack's author
+looked for and did not find.
+"""
 
 from __future__ import annotations
 
@@ -46,28 +51,39 @@ def coverage_of(catalogue: RuleCatalogue, product: Product | None = None, about:
         if product is None or product.is_subject_of(entry):
             by_pack.setdefault(entry.pack.id, []).append(entry)
     groups = sorted(by_pack.values(), key=len, reverse=True)
-    packs = {entry.pack.id: entry.pack for entry in (*(group[0] for group in groups), *catalogue.values())}
-    clause_ids = {entry.clause.id for group in groups for entry in group}
-    gaps = [
-        sought
-        for pack in packs.values()
-        for sought in pack.looked_for
-        if product is None or pack.issuer == product.issuer or _is_about(sought, product, clause_ids)
-    ]
-    texts = dict.fromkeys(sought.text for sought in (_with_words(gaps, about) if about.strip() else gaps))
-    return Coverage(tuple(map(_subject, groups)), _releases(groups, product) if product else "", tuple(texts))
+    rules = [entry for group in groups for entry in group]
+    gaps = _gaps_for(product, rules, catalogue)
+    if about.strip():
+        gaps = _with_words(gaps, about)
+    subjects = tuple(map(_subject, groups))
+    releases = _releases_in_words(rules, product) if product else ""
+    return Coverage(subjects, releases, tuple(dict.fromkeys(gap.text for gap in gaps)))
+
+
+def _gaps_for(product: Product | None, rules: Sequence[CatalogueEntry], catalogue: RuleCatalogue) -> list[LookedFor]:
+    """Return the gaps of all packs that concern a product, beginning with the packs that hold its `rules`."""
+    packs = {entry.pack.id: entry.pack for entry in (*rules, *catalogue.values())}
+    rule_ids = {entry.clause.id for entry in rules}
+    gaps: list[LookedFor] = []
+    for pack in packs.values():
+        if product is None or pack.issuer == product.issuer:
+            gaps += pack.looked_for
+        else:
+            gaps += [gap for gap in pack.looked_for if _is_about(gap, product, rule_ids)]
+    return gaps
 
 
 def _with_words(gaps: Sequence[LookedFor], words: str) -> list[LookedFor]:
     """Return the gaps that have some of the words or their synonyms in their text, fields or rules, those with the most first."""
     query = query_of(words)
-    wanted = stems_in(words) | stems_in(" ".join(term for term in query.synonyms if " " not in term and term not in query.aliases))
+    one_word_synonyms = [term for term in query.synonyms if " " not in term and term not in query.aliases]
+    wanted = stems_in(words) | stems_in(" ".join(one_word_synonyms))
     matches = []
-    for sought in gaps:
-        described = " ".join((sought.text, *(field for field, _ in sought.about), *sought.clauses))
+    for gap in gaps:
+        described = " ".join((gap.text, *(field for field, _ in gap.about), *gap.clauses))
         if count := len(wanted & stems_in(described)):
-            matches.append((count, sought))
-    return [sought for _, sought in sorted(matches, key=lambda match: -match[0])]
+            matches.append((count, gap))
+    return [gap for _, gap in sorted(matches, key=lambda match: -match[0])]
 
 
 def _subject(rules: Sequence[CatalogueEntry]) -> Subject:
@@ -76,21 +92,36 @@ def _subject(rules: Sequence[CatalogueEntry]) -> Subject:
     years = [int(document.published[:4]) for document in documents if document.published]
     span = (min(years), max(years)) if years else None
     retrieved = max(document.retrieved for document in documents)
-    return Subject(pack.issuer, pack.subject, len(rules), len(documents), span, len(documents) - len(years), retrieved)
+    undated = len(documents) - len(years)
+    return Subject(pack.issuer, pack.subject, len(rules), len(documents), span, undated, retrieved)
 
 
-def _releases(groups: Sequence[Sequence[CatalogueEntry]], product: Product) -> str:
+def _releases_in_words(rules: Sequence[CatalogueEntry], product: Product) -> str:
+    """Return the first and last release that the rules name, for each series of releases of an application or operating system."""
     field = RELEASE if PRODUCT in product.values else SYSTEM
-    scopes = [entry.entry.scope.get(field, ()) for group in groups for entry in group]
-    named = {value for values in scopes if values and is_specific(field, values) for value in values}
+    named: set[str] = set()
+    for rule in rules:
+        releases = rule.entry.scope.get(field, ())
+        if releases and is_specific(field, releases):
+            named.update(releases)
     if field == SYSTEM or field in product.values:
         named &= set(product.names.get(field, ()))
-    runs = ([name_of(field, value) for value in family if value in named] for family in FIELDS[field].families)
-    return "; ".join(f"{run[0]} to {run[-1]}" if len(run) > 1 else run[0] for run in runs if run)
+    ranges = []
+    for family in FIELDS[field].families:
+        names = [name_of(field, release) for release in family if release in named]
+        if names:
+            ranges.append(f"{names[0]} to {names[-1]}" if len(names) > 1 else names[0])
+    return "; ".join(ranges)
 
 
-def _is_about(sought: LookedFor, product: Product, rules: set[str]) -> bool:
-    tests = [test for _, condition in sought.about for test in walk(condition) if isinstance(test, Is | Order | Present)]
-    if any(product.meets(test) is False for _, test in sought.about if isinstance(test, Is | Order)):
-        return False
-    return any(may_be_for(test, product) for test in tests) or not rules.isdisjoint(sought.clauses)
+def _is_about(gap: LookedFor, product: Product, rule_ids: set[str]) -> bool:
+    """Return whether a missing document names the product or would complete one of its rules, and is not for another product."""
+    conditions = [condition for _, condition in gap.about]
+    for condition in conditions:
+        if isinstance(condition, Is | Order) and product.meets(condition) is False:
+            return False
+    for condition in conditions:
+        tests = [part for part in walk(condition) if isinstance(part, Is | Order | Present)]
+        if any(may_be_for(test, product) for test in tests):
+            return True
+    return not rule_ids.isdisjoint(gap.clauses)

@@ -1,4 +1,10 @@
-"""Finds the fields and topics that can express some words, best first, each with an example."""
+"""Finds the fields and topics with which some words can be stated as facts, best first, each with an example.
+
+A field is a property of a system, and a topic is something that it uses. For "three corosync rings", the first result is the field
+`cluster.links`, with the example `{"cluster.links": 3}`. For "bitlocker", it is the topic `uses.bitlocker`, with `{"uses": ["bitlocker"]}`.
+
+A field's score begins with its keywords, of which the best match counts 1. The three constants below then adjust it.
+"""
 
 from __future__ import annotations
 
@@ -15,14 +21,16 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, TOPICS, USES, Field
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.tokens import stem_of
-from supportable.reference.rule_catalogue import Product, RuleCatalogue
+from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue
 from supportable.search.query import word_list, words_of
 from supportable.search.scope import SCOPE_FIELDS
 
-RECOGNISED, IN_A_RULE, UNREAD = 1.5, 0.6, 0.5
-"""Bonuses relative to 1 for the best keyword match: a phrase sets the field; the closest rule reads it. The last is a factor for a field
-that none of the product's rules reads.
-"""
+RECOGNISED = 1.5
+"""The bonus for a field that the words set when they are parsed as a description of a system."""
+IN_A_RULE = 0.6
+"""The bonus for a field that the closest rule reads. It is smaller for later rules, and for rules that read many fields."""
+UNREAD = 0.5
+"""The factor for a field that none of the product's rules reads."""
 
 _SAMPLES: Mapping[str, object] = {"boolean": True, "integer": 2, "version": "1.0", "date": "2026-01-31", "text": "TEXT"}
 
@@ -46,26 +54,45 @@ class FoundField(NamedTuple):
 
 def fields_for(words: str, catalogue: RuleCatalogue, closest: Sequence[Rule], product: Product | None, *, limit: int) -> list[FoundField]:
     """Return the fields and topics for some words; `closest` are the rules that search finds for them."""
-    stems, index = stems_in(words), _index()
-    scores: dict[str, float] = {}
-    for stem in sorted(stems & index.keys()):
-        for name, weight in index[stem].items():
-            scores[name] = scores.get(name, 0.0) + weight * log(1 + len(TOPICS) / len(index[stem]))
-    best = max(scores.values(), default=1)
-    ranks = {name: score / best for name, score in scores.items()}
+    stems = stems_in(words)
+    scores = _keyword_scores(stems)
     stated = {name: value for name, value in stated_facts(parse(words).deployment).items() if name in FIELDS}
     for name in stated:
-        ranks[name] = ranks.get(name, 0.0) + RECOGNISED
+        scores[name] = scores.get(name, 0.0) + RECOGNISED
     for place, rule in enumerate(closest, 1):
-        read = [name for name in catalogue[rule.clause].fields if name in FIELDS and name not in SCOPE_FIELDS]
-        for name in read:
-            ranks[name] = ranks.get(name, 0.0) + IN_A_RULE / place / len(read) ** 0.5
-    readers = Counter(name for entry in catalogue.values() if product is None or product.is_subject_of(entry) for name in entry.fields)
-    order = sorted(ranks, key=lambda name: (-ranks[name] * (1 if readers[name] else UNREAD), name))
-    return [_found(FIELDS[name], stems, stated.get(name), readers[name]) for name in order[:limit]]
+        names = _tested_fields(catalogue[rule.clause])
+        for name in names:
+            scores[name] = scores.get(name, 0.0) + IN_A_RULE / place / len(names) ** 0.5
+    rule_counts: Counter[str] = Counter()
+    for entry in catalogue.values():
+        if product is None or product.is_subject_of(entry):
+            rule_counts.update(entry.fields)
+    for name in scores:
+        if not rule_counts[name]:
+            scores[name] *= UNREAD
+    best_first = sorted(scores, key=lambda name: (-scores[name], name))
+    return [_describe_field(FIELDS[name], stems, stated.get(name), rule_counts[name]) for name in best_first[:limit]]
 
 
-def _found(field: Field, stems: set[str], stated: object, rules: int) -> FoundField:
+def _keyword_scores(stems: set[str]) -> dict[str, float]:
+    """Score the fields that have some of the stems, from 0 to 1. A stem that few fields have counts more."""
+    index = _index()
+    scores: dict[str, float] = {}
+    for stem in sorted(stems & index.keys()):
+        rarity = log(1 + len(TOPICS) / len(index[stem]))
+        for name, weight in index[stem].items():
+            scores[name] = scores.get(name, 0.0) + weight * rarity
+    best = max(scores.values(), default=1)
+    return {name: score / best for name, score in scores.items()}
+
+
+def _tested_fields(entry: CatalogueEntry) -> list[str]:
+    """Return the fields that a rule reads, without those that say which products it is for."""
+    return [name for name in entry.fields if name in FIELDS and name not in SCOPE_FIELDS]
+
+
+def _describe_field(field: Field, stems: set[str], stated: object, rules: int) -> FoundField:
+    """Describe a field. Its example has the value that the words `stated`, or else the value closest to their `stems`, or else a sample."""
     values = sorted(field.values, key=lambda value: (value != stated, -len(stems & _value_stems(field.name, value))))
     value = "none" if stated is ABSENT else stated
     if value is None:
@@ -75,6 +102,7 @@ def _found(field: Field, stems: set[str], stated: object, rules: int) -> FoundFi
         topic = field.name.removeprefix(USES)
         example = {"uses": [topic if field.kind == "boolean" else {topic: value}]}
     elif field.listing not in (None, "nodes"):
+        # Only for nodes does a dotted key such as `nodes.os` apply to every item; other lists are written out.
         example = {field.listing: [{field.name.partition(".")[2]: value}]}
     return FoundField(field.name, field.meaning, field.kind, tuple(values), example, rules)
 
@@ -93,7 +121,8 @@ def _index() -> dict[str, dict[str, int]]:
     """Return the fields by stem: it counts 3 in a name, 2 in the meaning, 1 in a value."""
     index: dict[str, dict[str, int]] = {}
     for field in (*FIELDS.values(), *TOPICS.values()):
-        values = {stem for value in field.values for stem in _value_stems(field.name, value)} if not field.like else set()
+        own_values = () if field.like else field.values  # A field that is `like` another has that one's values.
+        values = {stem for value in own_values for stem in _value_stems(field.name, value)}
         names = stems_in(" ".join((field.name.removeprefix(USES), field.label, *field.keys)))
         for weight, stems in ((1, values), (2, stems_in(field.meaning)), (3, names)):
             for stem in stems:

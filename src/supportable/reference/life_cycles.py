@@ -1,34 +1,38 @@
 """Builds one life-cycle table per product, with each release's dates, paid extensions and status.
 
-The clause that reads a pack's table determines its meaning: a requirement's table holds end-of-support dates, that of a statement with an
-`offer` holds paid extensions, and that of a statement answering "unreleased" holds the period before a release.
+In go the packs, each with one vendor's rules (clauses) and tables on a subject. Out comes, say, "VMware vSphere" with the release
+"VMware vSphere 9.1", its last day of regular support, and the period "Technical Guidance" after that.
+
+What the dates in a pack's table mean depends on the clause that reads it:
+
+- a requirement: the end of support, after which the clause's tier (the vendor's own grade of support) remains;
+- a statement with an `offer`: the end of a paid extension;
+- a statement that answers "unreleased": the last day before the release.
 """
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from supportable.answer.problems.sentences import cell_in_words
-from supportable.evidence.names import full_name_of, name_of
-from supportable.facts.conditions import All, Condition, Every, Is, Matrix, Order, Present, Row, Some, holds
+from supportable.evidence.names import name_of
+from supportable.facts.conditions import All, Matrix, Row, holds
 from supportable.facts.dates import next_date
-from supportable.facts.fact import ABSENT, Value
+from supportable.facts.fact import Value
 from supportable.facts.field_names import RELEASE, SYSTEM
-from supportable.facts.fields import FIELDS, family_of
+from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.facts.versions import version_key
 from supportable.policy.engine.clauses import Clause, Level, Pack, Tier, matrices_read
-from supportable.policy.tables.products import minor_release_rules, minor_releases, release_fields
+from supportable.policy.tables.products import minor_release_rules, minor_releases
 from supportable.policy.tables.required_questions import UNRELEASED
+from supportable.reference.row_releases import family_name, fixed_values, lowest_values, release_field, releases_of_row
 
 NOT_RELEASED, SUPPORTED, ENDS_SOON, PAID, LIMITED, ENDED = "not-out", "supported", "ends-soon", "paid", "limited", "ended"
 SOON = timedelta(days=365)
-_PRODUCTS = ("workload.product", "cluster.service", "nodes.hypervisor")
 _NEVER = "9999-12-31"
+"""Stands in for an end that is not announced, when dates are compared."""
 _ALWAYS_SHOWN = 5
 
 
@@ -41,7 +45,10 @@ class Period(NamedTuple):
 
 
 class Release(NamedTuple):
-    """`facts` describe one installation, unless it is a `version`. `until` is the last day of regular support; `None` is not known."""
+    """One row of a life cycle. `until` is the last day of regular support, or `None` if that is not known; `periods` follow it.
+
+    `facts` describe one installation of the release, unless it is known only by its `version`, such as 9.1.
+    """
 
     name: str
     facts: Mapping[str, Value]
@@ -117,19 +124,13 @@ class _OfferRow(NamedTuple):
     row: Row
 
 
-class _Named(NamedTuple):
-    """A release that a row stands for."""
-
-    product: str
-    name: str
-    facts: Mapping[str, Value]
-    version: str = ""
-
-
 def life_cycles_in(packs: Sequence[Pack]) -> list[LifeCycle]:
     """Return the life cycles in the order of the products' names."""
-    cycles = [cycle for pack in packs if pack.life_cycle for cycle in _life_cycles_of_pack(pack)]
-    # A vendor's rules on guests may repeat its dates for the hosts.
+    cycles: list[LifeCycle] = []
+    for pack in packs:
+        if pack.life_cycle:
+            cycles += _life_cycles_of_pack(pack)
+    # Other packs only add products: a vendor's rules on guests may repeat its dates for the hosts.
     dated = {(cycle.issuer, cycle.product) for cycle in cycles}
     for pack in packs:
         if not pack.life_cycle:
@@ -140,42 +141,44 @@ def life_cycles_in(packs: Sequence[Pack]) -> list[LifeCycle]:
 def _life_cycles_of_pack(pack: Pack) -> Iterator[LifeCycle]:
     if not any(clause.life_cycle for clause in pack.clauses):
         return
-    tables = {}
-    for matrix in pack.matrices:
-        tables[matrix.id] = [row for row in matrix.rows if row.listed and is_current(row)]
-    early: list[Row] = []
-    on_sale: list[_OfferRow] = []
+    tables = {matrix.id: _listed_rows(matrix) for matrix in pack.matrices}
+    unreleased_rows: list[Row] = []
+    offer_rows: list[_OfferRow] = []
     for table, (role, offer) in table_roles(pack).items():
         if role == NOT_RELEASED:
-            early += tables[table]
+            unreleased_rows += tables[table]
         elif role == PAID:
-            on_sale += [_OfferRow(offer, table, row) for row in tables[table]]
-    ends = [*_ends(pack, tables), *_minor_ends(pack, tables)]
+            offer_rows += [_OfferRow(offer, table, row) for row in tables[table]]
+    ends = [*_release_ends(pack, tables), *_minor_ends(pack, tables)]
     for product, by_release in _group_prevailing(ends).items():
         releases, documents = [], []
         for its_ends in by_release.values():
-            releases.append(_release(its_ends, early, on_sale))
+            releases.append(_release_from_ends(its_ends, unreleased_rows, offer_rows))
             documents += [end.clause.citation.document for end in its_ends]
-        releases.sort(key=_age, reverse=True)
-        offers = _offer_clauses(pack, releases, on_sale)
+        releases.sort(key=_release_order, reverse=True)
+        offers = _offer_clauses(pack, releases, offer_rows)
         yield LifeCycle(product, pack.id, pack.issuer, tuple(dict.fromkeys(documents)), offers, tuple(releases))
+
+
+def _listed_rows(matrix: Matrix) -> list[Row]:
+    return [row for row in matrix.rows if row.listed and is_current(row)]
 
 
 def _group_prevailing(ends: Sequence[_End]) -> dict[str, dict[str, list[_End]]]:
     """Group ends by product and release. One is left out if its clause yields to another that dates the same release."""
-    dated = {(end.clause.id, _main(end)) for end in ends}
+    dated = {(end.clause.id, _release_key(end)) for end in ends}
     products: dict[str, dict[str, list[_End]]] = {}
     for end in ends:
-        if not any((other.clause, _main(end)) in dated for other in end.clause.yields_to):
+        if not any((other.clause, _release_key(end)) in dated for other in end.clause.yields_to):
             by_release = products.setdefault(end.product, {})
             by_release.setdefault(end.name, []).append(end)
     return products
 
 
-def _offer_clauses(pack: Pack, releases: Sequence[Release], on_sale: Sequence[_OfferRow]) -> tuple[str, ...]:
+def _offer_clauses(pack: Pack, releases: Sequence[Release], offer_rows: Sequence[_OfferRow]) -> tuple[str, ...]:
     """Return the clauses that offer an extension for any of these releases."""
     tables = set()
-    for _, table, row in on_sale:
+    for _, table, row in offer_rows:
         if table not in tables and any(_fits(row, release) for release in releases):
             tables.add(table)
     offers = [clause for clause in pack.clauses if clause.offer is not None]
@@ -201,11 +204,11 @@ def table_roles(pack: Pack) -> dict[str, tuple[str, str]]:
         if (minor := minor_releases(family)) is not None:
             roles |= {f"{minor.document}.{offer}": (PAID, name_of("nodes.os.extended_support", offer)) for offer in minor.offers}
             roles[f"{minor.document}.{minor.table}"] = (SUPPORTED, "")
-    roles |= {name: (SUPPORTED, "") for clause in pack.clauses for name in _required(clause)}
+    roles |= {name: (SUPPORTED, "") for clause in pack.clauses for name in _required_tables(clause)}
     return {matrix.id: roles[matrix.id] for matrix in pack.matrices if matrix.id in roles}
 
 
-def _required(clause: Clause) -> list[str]:
+def _required_tables(clause: Clause) -> list[str]:
     """Return the tables in which a requirement of a life cycle wants a release to be."""
     if clause.id in minor_release_rules():
         # Minor releases are listed with each of their offers instead.
@@ -216,22 +219,24 @@ def _required(clause: Clause) -> list[str]:
     return list(matrices_read(without_scope))
 
 
-def _ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_End]:
+def _release_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_End]:
     for matrix in pack.matrices:
         # If several requirements read one table, the most severe is the one about the release itself.
-        readers = [clause for clause in pack.clauses if matrix.id in _required(clause)]
+        readers = [clause for clause in pack.clauses if matrix.id in _required_tables(clause)]
         if not readers:
             continue
         clause = max(readers, key=lambda reader: pack.tier_rank(reader.caps or ""))
+        # Cite the clause from the table's own document, if there is one.
         cited = next((reader for reader in readers if matrix.id.startswith(f"{reader.citation.document}.")), clause)
         tier = pack.tier(clause.caps or "")
-        fixed = dict(_fixed(clause.applies))
+        fixed = dict(fixed_values(clause.applies))
         for row in tables[matrix.id]:
-            for product, name, facts, version in _named(row, matrix, fixed):
+            for product, name, facts, version in releases_of_row(row, matrix, fixed):
                 yield _End(product or pack.subject, name, facts, row.dates.until, tier, cited, version)
 
 
 def _minor_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_End]:
+    """Yield the ends of the minor releases of operating systems, which are listed as products of their own."""
     for family in FIELDS[SYSTEM].family_names:
         minor = minor_releases(family)
         if minor is not None and (table := f"{minor.document}.{minor.table}") in tables:
@@ -239,92 +244,17 @@ def _minor_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_En
             # The end of fixes for a minor release does not start a support phase.
             tier = pack.tiers[-1]._replace(level=Level.UNSUPPORTED)
             for row in tables[table]:
-                product = f"{_family_name(SYSTEM, family)}, minor releases"
-                yield _End(product, f"{minor.name} {row.id}", _example(row.cells), row.planned_end or row.dates.until, tier, clause)
+                product = f"{family_name(SYSTEM, family)}, minor releases"
+                yield _End(product, f"{minor.name} {row.id}", lowest_values(row.cells), row.planned_end or row.dates.until, tier, clause)
 
 
-def _fixed(condition: Condition) -> Iterator[tuple[str, Value]]:
-    """Yield the values that a clause applies to and no others."""
-    if isinstance(condition, Is) and len(condition.values) == 1:
-        yield from _example([condition]).items()
-    elif isinstance(condition, Every | Some):
-        yield from _fixed(condition.part)
-    elif isinstance(condition, All):
-        for part in condition.parts:
-            yield from _fixed(part)
-
-
-def _example(cells: Sequence[Is | Order | Present | None]) -> dict[str, Value]:
-    """Return the lowest values that fit these cells."""
-    values: dict[str, Value] = {}
-    for cell in cells:
-        if isinstance(cell, Is) and (value := cell.values[0]) is not ABSENT:
-            values[cell.field] = value
-        elif isinstance(cell, Order) and isinstance(cell.bound, int):
-            values[cell.field] = {"at_least": cell.bound, "above": cell.bound + 1}.get(cell.operator, 0)
-    return values
-
-
-def _named(row: Row, matrix: Matrix, fixed: Mapping[str, Value]) -> Iterator[_Named]:
-    """Yield each release of a row. `fixed` are the values to which the table's clause applies."""
-    editions = [field for field in fixed if field.endswith(".edition")]
-    facts = {field: value for field, value in fixed.items() if field in (*_PRODUCTS, SYSTEM, RELEASE, *editions)}
-    facts |= _example(row.cells)
-    field = _release_field(facts)
-    if field is None:
-        if _release_field(matrix.columns) is None:
-            # The releases are versions, often given as ranges: the row's id is what the vendor calls it.
-            product = _product_of_versions(matrix, fixed)
-            yield _Named(product, f"{product} {row.id}".strip(), facts, version=row.id)
-        return
-    cells = {cell.field: cell for cell in row.cells if cell is not None}
-    listed = cells.pop(field, None)
-    releases = listed.values if isinstance(listed, Is) else (facts[field],)
-    updates = _updates_in_words(cells.values(), facts)
-    edition = [name_of(name, fixed[name]) for name in editions]
-    for release in map(str, releases):
-        product = " ".join([_family_name(field, family_of(release, field)), *edition])
-        name = " ".join([name_of(field, release), *updates, *edition])
-        yield _Named(product, name, {**facts, field: release})
-
-
-def _release_field(fields: Collection[str]) -> str | None:
-    return next((field for field in (SYSTEM, RELEASE) if field in fields), None)
-
-
-def _product_of_versions(matrix: Matrix, fixed: Mapping[str, Value]) -> str:
-    for entry in release_fields():
-        if entry.field in matrix.columns:
-            return entry.name
-    owners = ("nodes.hypervisor",) if "nodes.hypervisor_version" in matrix.columns else _PRODUCTS
-    for field in owners:
-        if field in fixed:
-            return name_of(field, fixed[field])
-    return ""
-
-
-def _updates_in_words(cells: Collection[Is | Order | Present], facts: Mapping[str, Value]) -> list[str]:
-    updates = [cell for cell in cells if facts.get(cell.field) or isinstance(cell, Order)]
-    if updates:
-        # Omit "no update" if another update is named.
-        return [cell_in_words(cell) for cell in updates]
-    return [f"({cell_in_words(cell)})" for cell in cells]
-
-
-def _family_name(field: str, family: str) -> str:
-    """Return the name that precedes the number in most releases of a family."""
-    if field == RELEASE:
-        return name_of("workload.product", family)
-    full_names = [full_name_of(field, release) for release in FIELDS[field].family(family)]
-    beginnings = Counter(re.split(r"\s+\d", name)[0] for name in full_names)
-    return beginnings.most_common(1)[0][0]
-
-
-def _main(end: _End) -> tuple[str, Value]:
+def _release_key(end: _End) -> tuple[str, Value]:
+    """Return the product and its release, without updates such as a service pack."""
     return end.product, end.facts.get(SYSTEM) or end.facts.get(RELEASE) or end.name
 
 
 def _fits(row: Row, release: _End | Release) -> bool:
+    """Return whether a row of another table, such as that of a paid extension, is for a release."""
     cells = [cell for cell in row.cells if cell is not None]
     facts = release.facts
     if release.version and all(FIELDS[cell.field].kind == "version" for cell in cells):
@@ -332,42 +262,45 @@ def _fits(row: Row, release: _End | Release) -> bool:
     return all(cell.field in facts and holds(cell, facts[cell.field]) is TRUE for cell in cells)
 
 
-def _release(ends: Sequence[_End], early: Sequence[Row], on_sale: Sequence[_OfferRow]) -> Release:
+def _release_from_ends(ends: Sequence[_End], unreleased_rows: Sequence[Row], offer_rows: Sequence[_OfferRow]) -> Release:
+    """Combine the ends of one release. The earliest ends regular support; a later one ends the reduced support that follows."""
     ordered = sorted(ends, key=lambda end: end.until or _NEVER)
     first = ordered[0]
-    periods = list(_paid_periods(first, on_sale))
+    periods = list(_paid_periods(first, offer_rows))
     if first.tier.level is not Level.UNSUPPORTED:
         # Some support remains after the first end, unless the final one is on the same day.
         final = next((end.until for end in ordered if end.tier.level is Level.UNSUPPORTED), None)
         if final is None or final != first.until:
             periods.append(Period(first.tier.label, final, bought=False))
-    return Release(first.name, first.facts, _released_on(first, early), first.until, tuple(periods), first.version)
+    return Release(first.name, first.facts, _released_on(first, unreleased_rows), first.until, tuple(periods), first.version)
 
 
-def _paid_periods(end: _End, on_sale: Sequence[_OfferRow]) -> Iterator[Period]:
+def _paid_periods(end: _End, offer_rows: Sequence[_OfferRow]) -> Iterator[Period]:
     last_days: dict[str, str] = {}
-    for offer, _, row in on_sale:
+    for offer, _, row in offer_rows:
         if _fits(row, end):
             last_days[offer] = max(last_days.get(offer, ""), row.dates.until or _NEVER)
     for offer, until in sorted(last_days.items(), key=lambda pair: pair[1]):
         yield Period(offer, None if until == _NEVER else until, bought=True)
 
 
-def _released_on(end: _End, early: Sequence[Row]) -> str | None:
+def _released_on(end: _End, unreleased_rows: Sequence[Row]) -> str | None:
     """Return the day after the last on which a release is listed as not yet released."""
-    # A service pack has its own release date.
-    updates = {field for field, value in end.facts.items() if isinstance(value, int) and value}
+    # A service pack has its own release date, so a row counts only if it names each update that the release has.
+    numbers = {field: value for field, value in end.facts.items() if isinstance(value, int)}
+    updates = {field for field, number in numbers.items() if number != 0}
     last_days = []
-    for row in early:
+    for row in unreleased_rows:
         fields = {cell.field for cell in row.cells if cell}
         if row.dates.until and updates <= fields and _fits(row, end):
             last_days.append(row.dates.until)
     return next_date(max(last_days)) if last_days else None
 
 
-def _age(release: Release) -> tuple[object, ...]:
+def _release_order(release: Release) -> tuple[object, ...]:
+    """Return a key that sorts the releases of one product from old to new."""
     facts = release.facts
-    field = _release_field(facts)
+    field = release_field(facts)
     if field is None:
         return (version_key(release.version) or version_key("0"), release.until or _NEVER)
     updates = [value for value in facts.values() if isinstance(value, int)]

@@ -1,4 +1,10 @@
-"""What the rules say about two releases of one product: upgrading from one to the other, restoring its backups, running both."""
+"""Finds what the rules say about two releases of one product: upgrading from one to the other, restoring its backups, running both.
+
+For SQL Server 2019 and 2022, one result is the rule `sql-server-2022-upgrades.in-place`, on "in-place upgrade from", which is met.
+
+"In-place upgrade from" is a topic: something that a system does, here with a release as its value. So the newer release is taken as the
+system, each such topic is set to the older release in turn, and the rules (clauses) on that topic are evaluated.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +48,8 @@ def are_one_product(products: Sequence[Product]) -> bool:
     if len(products) != 2:
         return False
     first, second = ({field: product.values.get(field) for field in (RELEASE, SYSTEM)} for product in products)
-    return (first == second and any(first.values())) or pair_of(products) is not None
+    is_same_release = first == second and any(first.values())
+    return is_same_release or pair_of(products) is not None
 
 
 def pair_of(products: Sequence[Product]) -> ReleasePair | None:
@@ -58,7 +65,8 @@ def pair_of(products: Sequence[Product]) -> ReleasePair | None:
 
 def rules_on_pair(pair: ReleasePair, system: Deployment, packs: Sequence[Pack]) -> Iterator[PairRule]:
     """Yield the rules for a `system` of the newer release that involve the older one."""
-    for topic in [topic for topic in TOPICS.values() if topic.like == pair.field]:
+    topics_with_release = [topic for topic in TOPICS.values() if topic.like == pair.field]
+    for topic in topics_with_release:
         with_older = system.with_facts({topic.name: Known(pair.older_release)})
         for pack in packs:
             yield from _topic_rules(pack, topic.name, with_older)
@@ -76,13 +84,14 @@ def _topic_rules(pack: Pack, topic: str, system: Deployment) -> Iterator[PairRul
     for clause in topic_clauses(pack, {topic}):
         if topic in fields_read(clause, pack.matrices) and evaluate(clause.applies, system, matrices).truth is not FALSE:
             results.setdefault(clause.part_of, []).append(_is_met(clause, system, matrices))
-    for rule_id, each in results.items():
-        is_open = None in each and False not in each
-        met = None if is_open else all(each)
+    for rule_id, outcomes in results.items():
+        is_open = None in outcomes and False not in outcomes
+        met = None if is_open else all(outcomes)
         yield PairRule(rule_id, TOPICS[topic].meaning, met)
 
 
 def _is_met(clause: Clause, system: Deployment, matrices: Mapping[str, Matrix]) -> bool | None:
+    """Return `None` if facts are missing, or if the clause has a further condition in words (`provided`), which cannot be evaluated."""
     truth = evaluate(clause.requires, system, matrices).truth if clause.requires is not None else TRUE
     if truth is UNKNOWN or (truth is TRUE and clause.provided):
         return None
@@ -91,5 +100,7 @@ def _is_met(clause: Clause, system: Deployment, matrices: Mapping[str, Matrix]) 
 
 def _compares_nodes(clause: Clause, field: str) -> bool:
     """Return whether a clause requires the nodes to have the same release."""
-    compared = [part.field for part in walk(clause.requires) if isinstance(part, Same)] if clause.requires is not None else []
+    if clause.requires is None:
+        return False
+    compared = [part.field for part in walk(clause.requires) if isinstance(part, Same)]
     return any(field in (name, FIELDS[name].like) for name in compared)

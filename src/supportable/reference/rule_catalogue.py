@@ -1,4 +1,9 @@
-"""A catalogue of all rules of all dates by id, and the lookup of products by name."""
+"""What the look-ups in this package share: a catalogue of all rules by id, and the product or vendor that a user's words name.
+
+A rule is also called a clause, a vendor an issuer, and a pack holds one vendor's clauses on one subject. The catalogue has the clauses
+of all dates. `product_called` turns "Exchange 2019" into a `Product` with the values `exchange-server` and `2019`, "Exchange" into one
+with every release, and "Microsoft" into one that has only an issuer.
+"""
 
 from __future__ import annotations
 
@@ -39,11 +44,11 @@ def catalogue_of(packs: Sequence[Pack], index: Index) -> RuleCatalogue:
     entries = {entry.rule.clause: entry for entry in index.entries(numbers).values()}
     catalogue = {}
     for pack in packs:
-        parts: dict[str, list[TopicRule]] = {}
+        topic_rules_of: dict[str, list[TopicRule]] = {}
         for rule in pack.topic_rules:
-            parts.setdefault(rule.part_of, []).append(rule)
+            topic_rules_of.setdefault(rule.part_of, []).append(rule)
         for clause in pack.clauses:
-            rules = tuple(parts.get(clause.id, ()))
+            rules = tuple(topic_rules_of.get(clause.id, ()))
             fields = (*fields_read(clause, pack.matrices), *(topic for rule in rules for topic in rule.uses))
             catalogue[clause.id] = CatalogueEntry(clause, pack, entries[clause.id], rules, tuple(dict.fromkeys(fields)))
     return catalogue
@@ -58,11 +63,13 @@ class Product(NamedTuple):
     @property
     def names(self) -> dict[str, list[str]]:
         """The values that are names, as search compares them with the scope of a rule."""
-        return {field: [str(value) for value in values] for field, values in self.values.items() if field in SCOPE_FIELDS}
+        return {field: list(map(str, values)) for field, values in self.values.items() if field in SCOPE_FIELDS}
 
     def meets(self, test: Is | Order | Present) -> bool | None:
         """Return whether a test holds for one of the values; `None` for a test of another field."""
-        return any(holds(test, value) is TRUE for value in self.values[test.field]) if test.field in self.values else None
+        if test.field not in self.values:
+            return None
+        return any(holds(test, value) is TRUE for value in self.values[test.field])
 
     def is_subject_of(self, entry: CatalogueEntry) -> bool:
         """Return whether a rule is written for this product, or by this vendor."""
@@ -76,22 +83,34 @@ def product_called(text: str, catalogue: RuleCatalogue) -> Product:
     """Return the product, with its release if any, or the vendor that words name; raise `UsageError` with the nearest names."""
     issuers = {entry.pack.issuer for entry in catalogue.values()}
     understood = understand(text)
-    meanings = [
-        *(mention.fields for mention in understood.mentions),
-        *(meaning for question in understood.questions for meaning in question.meanings),
-    ]
-    values: dict[str, dict[Value, None]] = {}
-    for meaning in (*meanings, _implied_product(understood.fields)):
+    # A mention has one meaning. An ambiguous name gives a question instead, and then all its meanings count.
+    meanings: list[Mapping[str, Value | Absence]] = [mention.fields for mention in understood.mentions]
+    for question in understood.questions:
+        meanings += question.meanings
+    values = _values_by_field([*meanings, _implied_product(understood.fields)])
+    issuer = issuer_called(text)
+    has_unknown_words = bool(understood.left)
+    is_product_name = bool(understood.mentions) and not has_unknown_words
+    if issuer in issuers and not is_product_name:
+        return Product({}, issuer)
+    if not values or has_unknown_words:
+        raise _unknown_product_error(text, values, issuers)
+    return Product(values)
+
+
+def _values_by_field(meanings: Sequence[Mapping[str, Value | Absence]]) -> dict[str, tuple[Value, ...]]:
+    """Collect the distinct values of each field. An application without a release gets all its releases."""
+    values: dict[str, list[Value]] = {}
+    for meaning in meanings:
         for field, value in meaning.items():
             if not isinstance(value, Absence | bool):
-                values.setdefault(field, {})[value] = None
-    if releases := [release for product in values.get(PRODUCT, ()) for release in FIELDS[RELEASE].family(str(product))]:
-        values.setdefault(RELEASE, dict.fromkeys(releases))
-    if (issuer := issuer_called(text)) in issuers and (understood.left or not understood.mentions):
-        return Product({}, issuer)
-    if not values or understood.left:
-        raise _unknown(text, {field: tuple(distinct) for field, distinct in values.items()}, issuers)
-    return Product({field: tuple(distinct) for field, distinct in values.items()})
+                values.setdefault(field, []).append(value)
+    all_releases: list[Value] = []
+    for product in values.get(PRODUCT, ()):
+        all_releases += FIELDS[RELEASE].family(str(product))
+    if all_releases:
+        values.setdefault(RELEASE, all_releases)
+    return {field: tuple(dict.fromkeys(its_values)) for field, its_values in values.items()}
 
 
 def _implied_product(fields: Mapping[str, Value | Absence]) -> dict[str, Value | Absence]:
@@ -99,16 +118,18 @@ def _implied_product(fields: Mapping[str, Value | Absence]) -> dict[str, Value |
     return {field: value for field, value in fields.items() if field in (PRODUCT, "nodes.hypervisor")}
 
 
-def _unknown(text: str, partly: Mapping[str, Collection[Value]], issuers: Collection[str]) -> UsageError:
+def _unknown_product_error(text: str, partly: Mapping[str, Collection[Value]], issuers: Collection[str]) -> UsageError:
     names = [name_of(field, value) for field in SCOPE_FIELDS for value in FIELDS[field].values]
     near = nearest(text, (*names, *issuers))
     known = [name_of(field, value) for field, values in partly.items() for value in values]
     hint = f"did you mean `{near}`? " if near else ""
     hint += f"Recognised: {', '.join(known[-8:])}. " if known else ""
-    return UsageError(f"`{text}` is not a product or vendor with its own rules", None, f"{hint}{_ELSEWHERE}")
+    return UsageError(f"`{text}` is not a product or vendor with its own rules", hint=f"{hint}{_ELSEWHERE}")
 
 
 def may_be_for(test: Is | Order | Present, product: Product) -> bool:
-    """Return whether a test names the product, rather than leaving it among many."""
-    is_name = FIELDS[test.field].kind == "name"
-    return bool(product.meets(test)) and (not is_name or len(values_of(test)) * 2 <= len(FIELDS[test.field].values))
+    """Return whether a test singles out the product. One that more than half of a field's named values pass does not."""
+    field = FIELDS[test.field]
+    if not product.meets(test):
+        return False
+    return field.kind != "name" or len(values_of(test)) * 2 <= len(field.values)

@@ -1,4 +1,8 @@
-"""One rule in full: its source, its condition in words, its rulings on topics, and the rows of its tables."""
+"""Looks up one rule (clause) by its id, with all that is needed to cite it: its source, its conditions in words, and its tables' rows.
+
+A clause may have topic rules, each of which allows or forbids something that a system uses. They are put into words too: for
+`exchange-storage.volumes`, one is "san: allowed".
+"""
 
 from __future__ import annotations
 
@@ -51,7 +55,9 @@ def rule_details(rule_id: str, catalogue: RuleCatalogue, question: PolicyQuery, 
     entry = catalogue.get(rule_id) or _by_topic_rule(rule_id, catalogue)
     clause, pack = entry.clause, entry.pack
     document = pack.document(clause.citation.document)
-    rule = as_shown(entry.entry, Query("", (), (), (), (), product.names if product else {}, ()), question)
+    product_names = product.names if product else {}
+    query_without_words = Query("", (), (), (), (), product_names, ())
+    rule = as_shown(entry.entry, query_without_words, question)
     tables = [matrix for matrix in pack.matrices if matrix.id in matrices_read(clause)]
     rows = rows_of(tables, [product] if product else [], question)
     replaced = (f"the vendor replaced this text on {document.replaced}; the new one could not be read",) if document.replaced else ()
@@ -65,31 +71,39 @@ def rule_details(rule_id: str, catalogue: RuleCatalogue, question: PolicyQuery, 
         applies=_in_one_line(clause.applies),
         requires=_in_one_line(clause.requires) if clause.requires is not None else "",
         leaves=f"{tier.label} ({tier.level.word})" if tier else "",
-        topics=tuple(dict.fromkeys(map(_ruling, entry.topic_rules))),
+        topics=tuple(dict.fromkeys(map(_topic_rule_in_words, entry.topic_rules))),
         fields=tuple(field for field in entry.fields if field in FIELDS),
         age=source_age_in_words(document.last_current, document.final),
     )
 
 
 def _by_topic_rule(rule_id: str, catalogue: RuleCatalogue) -> CatalogueEntry:
-    holder = next((entry for entry in catalogue.values() for rule in entry.topic_rules if rule.id == rule_id), None)
-    if holder is None:
-        document = rule_id.partition(".")[0]
-        near = nearest(rule_id, [name for name in catalogue if name.startswith(f"{document}.")] or catalogue)
-        hint = f"did you mean `{near}`? " if near else ""
-        raise UsageError(f"unknown rule `{rule_id}`", None, f"{hint}Find rules with `supportable search`")
-    return holder
+    """Return the clause that has a topic rule with this id, or raise `UsageError`."""
+    for entry in catalogue.values():
+        if any(rule.id == rule_id for rule in entry.topic_rules):
+            return entry
+    document = rule_id.partition(".")[0]
+    ids_in_document = [name for name in catalogue if name.startswith(f"{document}.")]
+    near = nearest(rule_id, ids_in_document or catalogue)
+    suggestion = f"did you mean `{near}`? " if near else ""
+    raise UsageError(f"unknown rule `{rule_id}`", hint=f"{suggestion}Find rules with `supportable search`")
 
 
-def _ruling(rule: TopicRule) -> str:
+def _topic_rule_in_words(rule: TopicRule) -> str:
+    """Return "TOPICS, where SCOPE: allowed if CONDITION, unless with TOPICS", or "not allowed", without the parts that a rule lacks."""
     topics = " + ".join(topic.removeprefix(USES) for topic in rule.uses)
-    conditions = [part for part in conjuncts(rule.applies) if part != Always(TRUE) and part not in map(topic_test, rule.uses)]
-    where = f", where {_in_one_line(All(tuple(conditions)))}" if conditions else ""
-    unless = f", unless with {' or '.join(topic.removeprefix(USES) for topic in rule.unless_uses)}" if rule.unless_uses else ""
+    # That the topics are used goes without saying.
+    obvious = [Always(TRUE), *map(topic_test, rule.uses)]
+    scope = tuple(part for part in conjuncts(rule.applies) if part not in obvious)
+    where = f", where {_in_one_line(All(scope))}" if scope else ""
+    exceptions = " or ".join(topic.removeprefix(USES) for topic in rule.unless_uses)
+    unless = f", unless with {exceptions}" if rule.unless_uses else ""
     if rule.requires == Always(FALSE):
         return f"{topics}{where}: not allowed{unless}"
-    condition = " and ".join(filter(None, (_in_one_line(rule.requires) if rule.requires is not None else "", rule.provided)))
-    return f"{topics}{where}: allowed{f' if {condition}' if condition else ''}{unless}"
+    required = _in_one_line(rule.requires) if rule.requires is not None else ""
+    condition = " and ".join(filter(None, (required, rule.provided)))
+    allowed = f"allowed if {condition}" if condition else "allowed"
+    return f"{topics}{where}: {allowed}{unless}"
 
 
 def _in_one_line(condition: Condition) -> str:
@@ -106,8 +120,10 @@ def _in_one_line(condition: Condition) -> str:
         case Not(part):
             return f"not ({_in_one_line(part)})"
         case Every() | Some():
-            return f"on {'each' if isinstance(condition, Every) else 'one'} of the {condition.listing} ({_in_one_line(condition.part)})"
+            how_many = "each" if isinstance(condition, Every) else "one"
+            return f"on {how_many} of the {condition.listing} ({_in_one_line(condition.part)})"
         case Is(field, values) if len(values) > 1:
-            return f"{field} is one of [{', '.join('none' if value is ABSENT else str(value) for value in values)}]"
+            names = ["none" if value is ABSENT else str(value) for value in values]
+            return f"{field} is one of [{', '.join(names)}]"
         case _:
             return condition_lines(condition)[0]

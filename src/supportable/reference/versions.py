@@ -1,4 +1,10 @@
-"""What the tables of the packs say about a release, alone or with another product. No cluster is assumed, so nothing gets a status."""
+"""Looks up what the vendors' rules (clauses) and tables (matrices) say about a release, alone or with another product.
+
+For SQL Server 2019, `life_cycle` has a rule with the row "SQL Server 2019: until 8 January 2030". With Windows Server 2022 as the second
+product, `compatibility` has the rule `kb2681562.windows-releases`, which is met, and the row that lists both.
+
+No cluster is assumed, so each rule is evaluated alone, and there is no overall status.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +57,7 @@ class Versions(NamedTuple):
 
 
 def versions_of(products: Sequence[Product], catalogue: RuleCatalogue, packs: Sequence[Compiled], question: PolicyQuery) -> Versions:
-    """Return the rules in effect on the releases of one product, or on two together; `packs` are compiled for the date."""
+    """Return the rules on the releases of one product, or on two together. `packs` hold the rules that are in effect on the date."""
     if not all(product.values for product in products):
         raise UsageError("versions are looked up for a product, not for a vendor", hint="`supportable policy show` lists its subjects")
     if are_one_product(products):
@@ -69,17 +75,17 @@ def versions_of(products: Sequence[Product], catalogue: RuleCatalogue, packs: Se
         needed = 1 if clause.life_cycle else len(products)
         if len(about) < needed or evaluate(clause.applies, facts, matrices).truth is FALSE:
             continue
-        met = None
-        is_whole = all(map(_has_release, about)) and (clause.life_cycle or len(products) > 1)
-        if is_whole and clause.requires is not None:
-            truth = evaluate(clause.requires, facts, matrices).truth
-            met = None if truth is UNKNOWN else truth is TRUE
+        # A rule can be met only by definite releases, and a rule on compatibility needs two products.
+        can_decide = all(map(_has_release, about)) and (clause.life_cycle or len(products) > 1)
+        met = _is_met(clause, facts, matrices) if can_decide else None
         shown = _version_rule(entry, about, question, met=met)
         has_rows = bool(shown.rule.rows)
         if clause.life_cycle and (has_rows or shown.unlisted):
-            product_place = products.index(about[0])
-            ends.append(_Ranked((product_place, met is None, clause.kind != "requirement", not has_rows), shown))
+            # In the order of the products; for each, decided rules first, then requirements, then those with rows.
+            rank = (products.index(about[0]), met is None, clause.kind != "requirement", not has_rows)
+            ends.append(_Ranked(rank, shown))
             continue
+        # Without rows, a rule is shown only if it settles something, and is not for a product that nobody named.
         is_decisive = shown.unlisted or (met is not None and _requires_a_release(clause, about))
         if has_rows or (is_decisive and not fit.unnamed):
             # Rules for a feature or a product that nobody named come last, and so do those about more than releases.
@@ -87,12 +93,21 @@ def versions_of(products: Sequence[Product], catalogue: RuleCatalogue, packs: Se
             further_fields = set(fields_in(clause.requires, pack.matrices)) - names.keys() - {"nodes"}
             others = sum(not _is_release(field) for field in further_fields)
             combinations.append(_Ranked((unnamed, not has_rows, others), shown))
-    return Versions(_in_order(ends), _in_order(combinations))
+    return Versions(_sort_by_rank(ends), _sort_by_rank(combinations))
 
 
 class _Ranked(NamedTuple):
+    """A rule to show; the lowest rank comes first."""
+
     rank: tuple[int, ...]
     shown: VersionRule
+
+
+def _is_met(clause: Clause, facts: Deployment, matrices: Mapping[str, Matrix]) -> bool | None:
+    if clause.requires is None:
+        return None
+    truth = evaluate(clause.requires, facts, matrices).truth
+    return None if truth is UNKNOWN else truth is TRUE
 
 
 def _clauses_on_releases(packs: Sequence[Compiled], catalogue: RuleCatalogue) -> Iterator[tuple[Clause, Pack, Mapping[str, Matrix]]]:
@@ -125,23 +140,25 @@ def _pair_rules(pair: ReleasePair, catalogue: RuleCatalogue, packs: Sequence[Com
 def rows_of(
     matrices: Sequence[Matrix], products: Sequence[Product], question: PolicyQuery, *, naming: Sequence[Product] | None = None
 ) -> tuple[str, ...]:
-    """Return in words the known rows that none of the products contradicts, those that ended longest ago last.
+    """Return in words the rows of some tables that none of the products contradicts: current ones first, then those that ended last.
 
-    With `naming`, only those that have a release and name each of these products. Rows of several tables begin with the name of theirs.
+    With `naming`, a row must also have a release, match one of `products`, and match each product in `naming`.
+    Rows of several tables begin with the name of theirs.
     """
     dated_rows = []
     for matrix in matrices:
         table = f"{matrix.id.rpartition('.')[2]}: " if len(matrices) > 1 else ""
         for row in matrix.rows:
-            if row.dates.known_on(question.known) and _fits(row, products, naming):
+            if row.dates.known_on(question.known) and _is_row_for(row, products, naming):
                 ended_on = str(row.dates.until) if row.dates.over_by(question.as_of) else NO_DATE
                 dated_rows.append((ended_on, table + table_row(row).text))
     dated_rows.sort(key=lambda pair: pair[0], reverse=True)
     return tuple(dict.fromkeys(text for _, text in dated_rows if text))
 
 
-def _fits(row: Row, products: Sequence[Product], naming: Sequence[Product] | None) -> bool:
+def _is_row_for(row: Row, products: Sequence[Product], naming: Sequence[Product] | None) -> bool:
     cells = [cell for cell in row.cells if cell is not None]
+    # `True` if a cell names a product, `False` if it excludes one, and `None` if it is about something else.
     meets = {product.meets(cell) for cell in cells for product in products}
     if False in meets:
         return False
@@ -152,7 +169,7 @@ def _fits(row: Row, products: Sequence[Product], naming: Sequence[Product] | Non
     return all(any(map(product.meets, cells)) for product in naming)
 
 
-def _in_order(found: Sequence[_Ranked]) -> tuple[VersionRule, ...]:
+def _sort_by_rank(found: Sequence[_Ranked]) -> tuple[VersionRule, ...]:
     """Sort rules by rank, then newest document first. An undated page is assumed to be current."""
     ordered = sorted(found, key=lambda entry: entry.shown.rule.published or NO_DATE, reverse=True)
     ordered.sort(key=lambda entry: entry.rank)
@@ -160,6 +177,7 @@ def _in_order(found: Sequence[_Ranked]) -> tuple[VersionRule, ...]:
 
 
 def _version_rule(entry: CatalogueEntry, products: Sequence[Product], question: PolicyQuery, *, met: bool | None) -> VersionRule:
+    """Return a rule with its rows for the products. If it requires a row and none has their combination, return the nearest rows."""
     clause = entry.clause
     # A table in `applies` only says whom a requirement is for.
     matrix_ids = matrices_read(clause._replace(applies=clause.requires or clause.applies))
@@ -170,6 +188,7 @@ def _version_rule(entry: CatalogueEntry, products: Sequence[Product], question: 
         rows = rows_of(tables, products, question)
     else:
         tables = [matrix for matrix in tables if _is_compatibility_table(matrix, named)]
+        # A row need not name the product that the whole rule is written for.
         beyond_scope = [product for product in products if not product.is_subject_of(entry)]
         rows = rows_of(tables, products, question, naming=beyond_scope)
     must_be_listed = tables and clause.kind == "requirement" and tables[0].unlisted is not TRUE
@@ -201,7 +220,8 @@ def _is_release(field: str) -> bool:
 
 
 def _requires_a_release(clause: Clause, products: Sequence[Product]) -> bool:
-    fields = {test.field for test in walk(clause.requires or clause.applies) if isinstance(test, Is | Order)}
+    condition = clause.requires or clause.applies
+    fields = {test.field for test in walk(condition) if isinstance(test, Is | Order)}
     releases = set(filter(_is_release, fields))
     return any(not releases.isdisjoint(product.values) for product in products)
 
@@ -211,12 +231,12 @@ def _is_about(entry: CatalogueEntry, product: Product) -> bool:
     if product.is_subject_of(entry):
         return True
     if entry.clause.life_cycle:
-        return any(may_be_for(test, product) for test in _tests(entry) if FIELDS[test.field].kind == "name")
+        return any(may_be_for(test, product) for test in _table_cells(entry) if FIELDS[test.field].kind == "name")
     required = fields_in(entry.clause.requires, entry.pack.matrices)
     return any(field in required and FIELDS[field].kind == "name" for field in product.values)
 
 
-def _tests(entry: CatalogueEntry) -> Iterator[Is | Order]:
+def _table_cells(entry: CatalogueEntry) -> Iterator[Is | Order]:
     matrix_ids = matrices_read(entry.clause)
     for matrix in entry.pack.matrices:
         if matrix.id in matrix_ids:
