@@ -1,4 +1,10 @@
-"""What the page's worker calls: it takes the box and the inputs of a form or link, and returns HTML or a file to save."""
+"""The entry point of the page that runs in a browser without a server: it answers each request of the page's web worker.
+
+The page has one box, into which the user types words or drops a cluster's files. A request holds that box and the inputs of the form or
+link that was used, such as `{"view": "plan"}`. The reply is HTML to show, or a file to save.
+
+All that the user has answered so far comes back in the inputs. `subject` decides what the box holds, and `views` fills each tab.
+"""
 
 from __future__ import annotations
 
@@ -61,10 +67,10 @@ class Saved(StrEnum):
     ADVICE = "supportable-advice.txt"
 
 
-_STATE = (Input("view", "View", choices=labelled(list(View)), default=View.ANSWER), Input("part", "Part of the box"), ANSWERS, RULE)
+_SCREEN_INPUTS = (Input("view", "View", choices=labelled(list(View)), default=View.ANSWER), Input("part", "Part of the box"), ANSWERS, RULE)
 """The inputs that say what was on the screen; they are all that remains of a form with a mistake."""
 _INPUTS = (
-    *_STATE,
+    *_SCREEN_INPUTS,
     *TICKED,
     FREE_TEXT_ANSWER,
     FIELD,
@@ -78,6 +84,8 @@ _INPUTS = (
 
 
 class _Form(NamedTuple):
+    """The validated inputs, in the shape in which the server's functions for questions expect a request."""
+
     given: Mapping[str, Any]
 
 
@@ -103,9 +111,12 @@ class Session:
             if inputs.get("part"):
                 subject = subject.part(self._advisor, inputs["part"])
             elif subject.systems:
-                return json.dumps({"html": self._render(sent={}, refused=None, view=None, **overview(self._advisor, subject)), "style": ""})
-            is_opened = inputs.keys() <= {"part"}
-            return json.dumps(self._reply_to(subject, {**subject.opening, **inputs} if is_opened else inputs))
+                html = self._render(sent={}, refused=None, view=None, **overview(self._advisor, subject))
+                return json.dumps({"html": html, "style": ""})
+            if inputs.keys() <= {"part"}:
+                # No form was used yet, so open the tab that the text asks for.
+                inputs = {**subject.opening, **inputs}
+            return json.dumps(self._reply_to(subject, inputs))
         except SupportableError as error:
             return json.dumps({"html": self._render(sent={}, refused=error, view=None), "style": ""})
 
@@ -119,17 +130,18 @@ class Session:
 
     def _reply_to(self, subject: Subject, sent: Mapping[str, str]) -> dict[str, str]:
         try:
-            step = self._step(subject, sent)
+            step = self._read_step(subject, sent)
             if step.given["save"]:
-                return {"file": step.given["save"], "text": _file(step)}
+                return {"file": step.given["save"], "text": _file_text(step)}
             return self._show(step, sent, None, VALUES[View(step.given["view"])](step))
         except SupportableError as error:
-            step = self._step(subject, {field.name: sent.get(field.name, "") for field in _STATE})
+            step = self._read_step(subject, {field.name: sent.get(field.name, "") for field in _SCREEN_INPUTS})
             # The answer stays on the screen with its forms. Any other view would fail again, so only its form is shown.
             values = VALUES[View.ANSWER](step) if step.given["view"] == View.ANSWER else {}
             return self._show(step, sent, error, values)
 
-    def _step(self, subject: Subject, sent: Mapping[str, str]) -> Step:
+    def _read_step(self, subject: Subject, sent: Mapping[str, str]) -> Step:
+        """Validate the inputs, and answer for the system, with any answer that the user has just typed or pasted as a command's output."""
         form = _Form(check_inputs(sent, _INPUTS, strict=False))
         advice = subject.advice(self._advisor, answers_of(form), form.given["rule"])
         if form.given["output"]:
@@ -142,7 +154,7 @@ class Session:
 
     def _show(self, step: Step, sent: Mapping[str, str], refused: SupportableError | None, values: dict[str, Any]) -> dict[str, str]:
         view, advice = View(step.given["view"]), step.advice
-        # The facts of a text that got no verdict may have been misread.
+        # The other tabs are offered only for a system that got a verdict: the facts of any other text may have been misread.
         is_system = advice.answer.kind == VERDICT and not step.given["rule"] and has_facts(advice.judgement.deployment)
         shared = {"view": view, "subject": step.subject, "advice": advice, "kept": step.kept, "fields": form_fields(view)}
         shared |= about_the_box(step)
@@ -153,7 +165,7 @@ class Session:
         return self._templates.get_template("browser/result.html.jinja").render(values)
 
 
-def _file(step: Step) -> str:
+def _file_text(step: Step) -> str:
     match Saved(step.given["save"]):
         case Saved.REPORT:
             return step.advice.render("html")

@@ -1,4 +1,16 @@
-"""Decides what the page's one box holds: the evidence of one or several systems, words, or both."""
+"""Decides what the user put into the one box of the browser page: evidence of one or several systems, words, or both.
+
+Evidence is a cluster's files or the pasted output of a command. Words are a question, such as "RHEL 9.6 Pacemaker cluster, 2 nodes,
+fencing off". They may also ask about a planned change, or about a demand: something that the vendor's support told the user to do.
+Then the page opens at that tab.
+
+`subject_of` takes the first case that fits:
+
+1. With files, those are the evidence, together with any command output in the text. The rest of the text is words about it.
+2. A text of several lines, or a very long one, is evidence if facts are found in it. Without facts, it is a question, unless it is too
+   long for one, or lists several clusters.
+3. One line is a question. Only if that gets no full answer is it tried as evidence.
+"""
 
 from __future__ import annotations
 
@@ -29,9 +41,9 @@ from supportable.serve.work.tasks import UNPACKED_MAX, refuse_several_systems
 from supportable.words_and_files import with_words
 
 TEXT_ALONE = "text"
-"""The `part` of a box that is its words without its files."""
+"""The name of a part of the box (see `Subject.part`): its words without its files."""
 SHORTER = "shorter"
-"""The `part` of a box that is its question without the words that withhold the verdict."""
+"""The name of a part of the box: its question without the words that prevented a verdict."""
 _WHAT_TO_GIVE = "add the files that a collector writes on each node, paste the output of a command, or describe the system in words"
 
 
@@ -63,14 +75,14 @@ class Subject(NamedTuple):
     def part(self, advisor: Advisor, name: str) -> Subject:
         """Return the question for `TEXT_ALONE` or `SHORTER`, or one of several systems by its number from 1."""
         if name == TEXT_ALONE:
-            return _question(advisor, self.words, self.as_of)[0]
+            return _subject_of_question(advisor, self.words, self.as_of).subject
         if name == SHORTER:
             whole = self.plain or advisor.ask(self.words, as_of=self.as_of or None)
-            return _question(advisor, whole.answer.ask_without or self.words, self.as_of)[0]
+            return _subject_of_question(advisor, whole.answer.ask_without or self.words, self.as_of).subject
         numbered = {str(number): system for number, system in enumerate(self.systems, 1)}
         if name not in numbered:
-            raise UsageError("the files have changed", None, "check them again")
-        return _with_words(advisor, interpreted(numbered[name]), self.words, self.as_of)
+            raise UsageError("the files have changed", hint="check them again")
+        return _subject_with_words(advisor, interpreted(numbered[name]), self.words, self.as_of)
 
     def advice(self, advisor: Advisor, answers: Answers, rule: str = "") -> Advice:
         """Return the answer, given the user's answers to its questions."""
@@ -88,39 +100,48 @@ class Subject(NamedTuple):
         return merging.apply_answers(Knowledge(reading), answers).reading
 
 
+class _Question(NamedTuple):
+    """The subject that words give as a question. `is_answered` if it gets a verdict with every word understood, or opens another tab."""
+
+    subject: Subject
+    is_answered: bool
+
+
 def subject_of(advisor: Advisor, text: str, files: Sequence[File], as_of: str) -> Subject:
     """Return what the box holds. Its text is a question unless files come with it or a reader finds facts in it."""
-    text = text.encode(errors="replace").decode()
+    text = text.encode(errors="replace").decode()  # A browser's string can hold half of a surrogate pair.
     words = " ".join(redact_typed(text).split())
     if not words and not files:
-        raise UsageError("there is nothing to check yet", None, _WHAT_TO_GIVE)
+        raise UsageError("there is nothing to check yet", hint=_WHAT_TO_GIVE)
     pasted = [File(PASTED, len(text), text.encode)] if words else []
     if files:
         typed = split_text(text)
-        return _of_evidence(advisor, _read([*files, *(pasted if typed.output else ())]), typed.words, as_of)
+        all_files = [*files, *pasted] if typed.output else files
+        return _subject_of_evidence(advisor, _read(all_files), typed.words, as_of)
     is_long = len(words) > QUESTION_MAX
     if is_long or len(text.strip().splitlines()) > 1:
         reading = _read(pasted)
         if intake.has_facts(reading.deployment):
-            return _of_evidence(advisor, reading, split_text(text).words, as_of)
+            return _subject_of_evidence(advisor, reading, split_text(text).words, as_of)
         if is_long or reading.has_several_clusters or reading.inventories:
-            return _of_evidence(advisor, reading, "", as_of)
-        return _question(advisor, words, as_of)[0]
-    # In one line, a reader could find a release and pass over the rest, so it is a question unless that gets no verdict.
-    question, is_answered = _question(advisor, words, as_of)
+            return _subject_of_evidence(advisor, reading, "", as_of)
+        return _subject_of_question(advisor, words, as_of).subject
+    # The question comes first, because a reader of evidence could find a release in the line and pass over the rest.
+    question, is_answered = _subject_of_question(advisor, words, as_of)
     if not is_answered:
         with suppress(SupportableError):
-            return _with_words(advisor, _with_facts(_read(pasted), mentions_count=False), split_text(text).words, as_of)
+            reading = _require_facts(_read(pasted), accept_mentions=False)
+            return _subject_with_words(advisor, reading, split_text(text).words, as_of)
     return question
 
 
-def _of_evidence(advisor: Advisor, reading: Reading, words: str, as_of: str) -> Subject:
+def _subject_of_evidence(advisor: Advisor, reading: Reading, words: str, as_of: str) -> Subject:
     if reading.systems:
         return Subject(as_of, words, systems=reading.systems)
-    return _with_words(advisor, _with_facts(reading), words, as_of)
+    return _subject_with_words(advisor, _require_facts(reading), words, as_of)
 
 
-def _with_words(advisor: Advisor, reading: Reading, words: str, as_of: str) -> Subject:
+def _subject_with_words(advisor: Advisor, reading: Reading, words: str, as_of: str) -> Subject:
     both = with_words(reading, words, today=advisor.question(as_of or None).as_of)
     if both.changes:
         opening = _change_inputs(both.changes)
@@ -141,23 +162,25 @@ def _demand_inputs(demand: AskedDemand) -> dict[str, str]:
     return {"view": "demand", "demand": demand.demand, "component": demand.component, "issuer": demand.issuer}
 
 
-def _question(advisor: Advisor, words: str, as_of: str) -> tuple[Subject, bool]:
-    """Return the subject of a question, and whether it gets a verdict or advice."""
+def _subject_of_question(advisor: Advisor, words: str, as_of: str) -> _Question:
+    """Read words as a planned change, else as a demand of support, else as a plain question."""
     change = asked_change(words)
     if change is not None and cluster_asked(change, advisor.question(as_of or None).as_of) is not None:
-        return Subject(as_of, change.system, opening=_change_inputs(change.changes)), True
+        return _Question(Subject(as_of, change.system, opening=_change_inputs(change.changes)), is_answered=True)
     advice = advisor.ask(words, as_of=as_of or None)
     demand = advice.answer.demand
     if demand is not None and demand.words:
-        return Subject(advice.judgement.as_of, demand.words, opening=_demand_inputs(demand)), True
-    if demand_asked(words) and not read_asked_demand(words):
+        return _Question(Subject(advice.judgement.as_of, demand.words, opening=_demand_inputs(demand)), is_answered=True)
+    is_unclear_demand = demand_asked(words) and not read_asked_demand(words)
+    if is_unclear_demand:
         with suppress(SupportableError):
-            return _open_table(advisor, words, advice.judgement.as_of), True
-    return Subject(as_of, words, plain=advice), advice.answer.kind == VERDICT and not advice.answer.not_understood
+            return _Question(_subject_for_all_demands(advisor, words, advice.judgement.as_of), is_answered=True)
+    is_answered = advice.answer.kind == VERDICT and not advice.answer.not_understood
+    return _Question(Subject(as_of, words, plain=advice), is_answered)
 
 
-def _open_table(advisor: Advisor, words: str, as_of: str) -> Subject:
-    """Return the system of a half-read demand, opened at the rulings on all kinds."""
+def _subject_for_all_demands(advisor: Advisor, words: str, as_of: str) -> Subject:
+    """For a demand that was only partly understood, return its system, opened at the table of all that support may and may not demand."""
     # Imported lazily: the rules of a case take long to load.
     from supportable.case.advice.reported import read_report
 
@@ -170,25 +193,25 @@ def _read(files: Sequence[File]) -> Reading:
     size = sum(file.size for file in files)
     if size > intake.EVIDENCE_MAX:
         largest = max(files, key=lambda file: file.size)
+        megabytes = -(-size // MB)  # Rounded up.
         raise UsageError(
-            f"the files have {-(-size // MB):,} MB, and this page reads at most {intake.EVIDENCE_MAX // MB} MB",
-            None,
-            f"remove `{largest.name}`, and use a collector: it writes a small file with only what is needed",
+            f"the files have {megabytes:,} MB, and this page reads at most {intake.EVIDENCE_MAX // MB} MB",
+            hint=f"remove `{largest.name}`, and use a collector: it writes a small file with only what is needed",
         )
     contents = []
     for file in files:
         data = file.read()
         if data is None:
             hint = "remove it; if it is a folder, add its files or a zip of it; if it has changed, add it again"
-            raise UsageError(f"`{file.name}` cannot be read", None, hint)
+            raise UsageError(f"`{file.name}` cannot be read", hint=hint)
         contents.append((file.name, data))
     return interpreted(read_files(contents, bytes_max=UNPACKED_MAX))
 
 
-def _with_facts(reading: Reading, *, mentions_count: bool = True) -> Reading:
-    if intake.has_facts(reading.deployment) or (mentions_count and reading.asides.mentioned):
+def _require_facts(reading: Reading, *, accept_mentions: bool = True) -> Reading:
+    """Return a reading that has facts, or raise an error that says why it has none. With `accept_mentions`, a mere mention is enough."""
+    if intake.has_facts(reading.deployment) or (accept_mentions and reading.asides.mentioned):
         return reading
     refuse_several_systems(reading)
-    raise with_problems(
-        422, [ErrorDetail("no facts were found, so nothing was checked", None, _WHAT_TO_GIVE), *intake.why_no_facts(reading)]
-    )
+    no_facts = ErrorDetail("no facts were found, so nothing was checked", None, _WHAT_TO_GIVE)
+    raise with_problems(422, [no_facts, *intake.why_no_facts(reading)])

@@ -1,4 +1,13 @@
-"""The four views of a system: its answer, its plan, a change to it, and a demand of support. Each returns the values of its template."""
+"""Computes what the four tabs of the browser page show about the system in its box (the field for words and files).
+
+- Answer: whether it is supported.
+- Plan: the steps that make and keep it supported.
+- Change: what a planned change, such as an upgrade, would do.
+- Demand: whether the vendor's support may demand something, such as removing a third party's product.
+
+`VALUES` has a function for each tab. It takes a `Step`, which is one request, and returns the values for `result.html.jinja`.
+The functions named `..._report` make the files that the user can save.
+"""
 
 from __future__ import annotations
 
@@ -96,8 +105,10 @@ def overview(advisor: Advisor, box: Subject) -> dict[str, Any]:
     for number, reading in enumerate(box.systems, 1):
         part = box.part(advisor, str(number))
         systems.append((system_title(reading.deployment), part.advice(advisor, {}).answer, address(part=number)))
-    left = [entry for entry in box.systems[0].unread if all(entry in system.unread for system in box.systems)]
-    return {"systems": systems, "left": left, "has_words": bool(box.words)}
+    unread_by_all = list(box.systems[0].unread)
+    for reading in box.systems[1:]:
+        unread_by_all = [file for file in unread_by_all if file in reading.unread]
+    return {"systems": systems, "left": unread_by_all, "has_words": bool(box.words)}
 
 
 def about_the_box(step: Step) -> dict[str, Any]:
@@ -111,7 +122,7 @@ def about_the_box(step: Step) -> dict[str, Any]:
     return values
 
 
-def _answer(step: Step) -> dict[str, Any]:
+def _answer_tab(step: Step) -> dict[str, Any]:
     advice, rule, part = step.advice, step.given["rule"], step.given["part"]
     values = answer_values(step.advisor, advice, Target("#", {**step.kept, "rule": rule}, is_saved=False), _policy_page)
     undo_links = [(text, address(rule=rule, part=part, answers=json.dumps(rest))) for text, rest in answers_to_undo(advice.answers)]
@@ -125,28 +136,36 @@ def _answer(step: Step) -> dict[str, Any]:
 
 
 def _without_partial_form(row: FactRow) -> FactRow:
-    """An answer names no node, so it cannot correct what was read from only some of them."""
+    """Remove the form for correcting a fact that was read from only some nodes: the user's answer would apply to all of them."""
     return row._replace(form=None) if row.items and row.sources else row
 
 
 def plan_report(step: Step) -> tasks.Report:
-    """Return the plan in each format."""
+    """Return the plan in each format. Without evidence, the words may also say what the plan should achieve."""
     question, until = step.question, step.given["until"]
     requested = None if step.subject.evidence else read_request(step.subject.words, question)
     subject = step.subject._replace(evidence=requested.reading) if requested else step.subject
     reading = subject.reading(step.advisor, step.advice.answers)
     if until and until <= question.as_of:
-        raise UsageError(f"{until} is not after {question.as_of}", None, "specify a later date for the plan")
-    if unrecognised := [f"`{word.words}`" for word in reading.deployment.words if word.is_unread]:
-        without_words = reading.deployment.with_words(reading.deployment.list_further_applications())
-        facts_alone = step.advisor.check(reading._replace(deployment=without_words), as_of=question.as_of)
-        if facts_alone.answer.status != step.advice.answer.status:
-            message = f"the answer depends on {', '.join(unrecognised)}, which a plan would ignore"
-            raise UsageError(message, None, "write it differently, or leave it out if it is irrelevant")
+        raise UsageError(f"{until} is not after {question.as_of}", hint="specify a later date for the plan")
+    _refuse_deciding_unknown_words(step, reading, question.as_of)
     return tasks.plan(reading, question, until=until, path=step.given["order"], in_place=step.given["in_place"], requested=requested)
 
 
-def _plan(step: Step) -> dict[str, Any]:
+def _refuse_deciding_unknown_words(step: Step, reading: Reading, as_of: str) -> None:
+    """A plan ignores words that were not recognised. Raise `UsageError` if the answer's status would differ without them."""
+    deployment = reading.deployment
+    unrecognised = [f"`{word.words}`" for word in deployment.words if word.is_unread]
+    if not unrecognised:
+        return
+    without_words = deployment.with_words(deployment.list_further_applications())
+    facts_alone = step.advisor.check(reading._replace(deployment=without_words), as_of=as_of)
+    if facts_alone.answer.status != step.advice.answer.status:
+        message = f"the answer depends on {', '.join(unrecognised)}, which a plan would ignore"
+        raise UsageError(message, hint="write it differently, or leave it out if it is irrelevant")
+
+
+def _plan_tab(step: Step) -> dict[str, Any]:
     report, deployment = plan_report(step), step.reading.deployment
     style, parts = report_parts(report["html"])
     questions, assumed = json.loads(report.get(tasks.OPEN_QUESTIONS, "[[], []]"))
@@ -161,7 +180,7 @@ def _plan(step: Step) -> dict[str, Any]:
     }
 
 
-def _change(step: Step) -> dict[str, Any]:
+def _change_tab(step: Step) -> dict[str, Any]:
     return comparison_values(step.advisor, step.question, step.reading, step.given["planned"])
 
 
@@ -169,7 +188,7 @@ def change_report(step: Step) -> str:
     """Return the comparison as the command prints it."""
     changes = changes_in(step.given["planned"])
     if not changes:
-        raise UsageError("there is no change to save", None, "enter the planned changes first")
+        raise UsageError("there is no change to save", hint="enter the planned changes first")
     return compare(step.reading, changes, step.question, lambda query, _: step.advisor.packs(query), with_plan=False).render()
 
 
@@ -178,11 +197,12 @@ def demand_report(step: Step) -> str:
     from supportable.case.advice.advice_forms import as_text
 
     if not step.given["demand"]:
-        raise UsageError("there is no advice to save", None, "choose what support told you first")
-    return as_text(_demand(step)["demand"], _TEXT_WIDTH, full=True)
+        raise UsageError("there is no advice to save", hint="choose what support told you first")
+    return as_text(_demand_tab(step)["demand"], _TEXT_WIDTH, full=True)
 
 
-def _demand(step: Step) -> dict[str, Any]:
+def _demand_tab(step: Step) -> dict[str, Any]:
+    """Return the advice on the chosen demand or, before one is chosen, the table of all kinds of demand."""
     # Imported lazily: the rules of a case take long to load, and other views do not need them.
     from supportable.case.advice import advice_forms, table_forms
 
@@ -202,4 +222,9 @@ def form_fields(view: View) -> tuple[Input, ...]:
     return tuple(field._replace(choices=kinds) if field.name == "component_kind" else field for field in fields)
 
 
-VALUES: dict[View, Callable[[Step], dict[str, Any]]] = {View.ANSWER: _answer, View.PLAN: _plan, View.CHANGE: _change, View.DEMAND: _demand}
+VALUES: dict[View, Callable[[Step], dict[str, Any]]] = {
+    View.ANSWER: _answer_tab,
+    View.PLAN: _plan_tab,
+    View.CHANGE: _change_tab,
+    View.DEMAND: _demand_tab,
+}

@@ -1,13 +1,17 @@
-"""The parts of an answer as an assistant gets them."""
+"""Turns the result of a check into the plain values that the tool `check` sends to an AI assistant.
+
+A finding, which is a rule that the system breaks, becomes a dictionary with the keys `rule`, `text`, `fix` and so on. Empty values are
+left in here, and `replies` drops them later. The order of the keys is the order in the reply. `full` asks for every detail.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from supportable.advisor import Advice
 from supportable.answer.output.next_step_words import next_entries
 from supportable.answer.output.stack_words import describe_stack
-from supportable.answer.parts import OpenQuestion
+from supportable.answer.parts import ComponentNote, OpenQuestion, Passage, PassedCheck
 from supportable.answer.problem import Problem
 from supportable.change.make import CheckedChange
 from supportable.change.words import changes_in_words, replacement_in_words
@@ -29,33 +33,54 @@ def question_reply(question: OpenQuestion) -> Reply:
 
 
 def _finding(problem: Problem, *, full: bool) -> Reply:
-    places = [f"{place.file}:{place.line}" if place.line else place.file for place in problem.where if place.file]
-    reply = {"rule": problem.rule, "status": problem.status, "text": problem.text, "fix": problem.fix, "unless": problem.unless}
-    source = (
-        {"quotation": problem.words, "author": problem.author, "document": problem.document, "address": problem.address} if full else {}
-    )
-    reply |= {"basis": "" if problem.basis is Basis.GRADE else problem.basis, "source_note": problem.source_note}
-    reply["source_age"] = problem.source_age(full=full)
-    return {**reply, "tested": problem.tested, "where": places if full else places[:PLACES], **source}
+    places = []
+    for place in problem.where:
+        if place.file:
+            places.append(f"{place.file}:{place.line}" if place.line else place.file)
+    reply: Reply = {
+        "rule": problem.rule,
+        "status": problem.status,
+        "text": problem.text,
+        "fix": problem.fix,
+        "unless": problem.unless,
+        "basis": "" if problem.basis is Basis.GRADE else problem.basis,
+        "source_note": problem.source_note,
+        "source_age": problem.source_age(full=full),
+        "tested": problem.tested,
+        "where": places if full else places[:PLACES],
+    }
+    if full:
+        reply |= {"quotation": problem.words, "author": problem.author, "document": problem.document, "address": problem.address}
+    return reply
 
 
 def answer_reply(advice: Advice, *, full: bool) -> Reply:
-    """Return the parts of an answer below its headline."""
+    """Return the parts of an answer below its headline. `stack` says who supports each product, and `fine` lists what is allowed."""
     answer = advice.answer
+    assumptions = dict.fromkeys(assumption.text for assumption in answer.assumed)
+    next_steps = [f"{label}: {text}" for label, text in next_entries(answer)]
     return {
-        "findings": [_finding(problem, full=full) for problem in answer.findings],
+        "findings": _findings(answer.findings, full=full),
         "stack": [row.sentence for row in describe_stack(answer)],
-        "next": [f"{label}: {text}" for label, text in next_entries(answer)],
+        "next": next_steps,
         "not_judged": answer.not_judged,
         "not_covered": answer.not_covered,
         "questions": [*map(question_reply, answer.questions)],
-        "fine": [{"rule": check.clause, "text": check.text} for check in answer.fine],
-        "third_party": [{"rule": note.clause, "text": note.text} for note in answer.third_party],
-        "advice": [{"rule": passage.clause, "text": passage.text} for passage in answer.advice],
+        "fine": [*map(_rule_and_text, answer.fine)],
+        "third_party": [*map(_rule_and_text, answer.third_party)],
+        "advice": [*map(_rule_and_text, answer.advice)],
         "caveats": (*answer.caveats, *answer.bought),
-        "assumed": list(dict.fromkeys(assumed.text for assumed in answer.assumed)),
+        "assumed": list(assumptions),
         "missing_documents": answer.looked_for,
     }
+
+
+def _findings(problems: Iterable[Problem], *, full: bool) -> list[Reply]:
+    return [_finding(problem, full=full) for problem in problems]
+
+
+def _rule_and_text(note: PassedCheck | ComponentNote | Passage) -> Reply:
+    return {"rule": note.clause, "text": note.text}
 
 
 def change_reply(checked: CheckedChange, *, full: bool) -> Reply:
@@ -63,15 +88,17 @@ def change_reply(checked: CheckedChange, *, full: bool) -> Reply:
     comparison, after = checked.comparison, checked.answer
     reply: Reply = {"effect": checked.effect, "headline": checked.headline, "status": after.status, "until": after.until}
     reply |= {"before": comparison.before.headline, "after": after.headline, "details": after.details}
+    # Whether the vendor permits the change in place, and a cluster with old and new nodes meanwhile.
     for name, ruling in (("in_place", comparison.in_place), ("mixed_cluster", comparison.mixed)):
         if ruling is not None:
             why = [{"rule": reason.clause, "text": reason.text, "fix": reason.fix} for reason in ruling.reasons]
             reply |= {name: ruling.permission, f"{name}_why": why}
+    prerequisites = [{"text": entry.sentence, "state": entry.state} for entry in comparison.prerequisites]
     return reply | {
-        "newly_failing": [_finding(problem, full=full) for problem in comparison.new_problems],
+        "newly_failing": _findings(comparison.new_problems, full=full),
         "change": changes_in_words(comparison),
         "result": comparison.result.effect,
-        "prerequisites": [{"text": entry.sentence, "state": entry.state} for entry in comparison.prerequisites],
+        "prerequisites": prerequisites,
         "replacements": [*map(replacement_in_words, comparison.replacements)],
         "also_needed": comparison.also_needed,
         "fixed": [problem.text for problem in comparison.fixed],
@@ -82,24 +109,29 @@ def change_reply(checked: CheckedChange, *, full: bool) -> Reply:
 
 
 def focus_reply(advice: Advice) -> Reply:
-    """Return the verdict on the focus, in place of the parts of the answer."""
+    """Return the verdict on the focus: the few facts, such as BitLocker, that the assistant asked about."""
     focus = advice.focus
     assert focus is not None
+    rules = [rule._asdict() for rule in focus.rules]
+    for rule in rules:
+        rule.pop("issuer", None)
     return {
         "focus_status": focus.status,
-        "focus_rules": [{key: value for key, value in rule._asdict().items() if key != "issuer"} for rule in focus.rules],
+        "focus_rules": rules,
         "not_covered": focus.not_covered,
         "questions": [*map(question_reply, focus.questions)],
     }
 
 
 def facts_in_words(deployment: Deployment) -> Iterator[str]:
-    """Yield the values of fields, and no line of the evidence."""
+    """Yield `FIELD: VALUES` for each field that is known, with the distinct values of all nodes. No line of the evidence is quoted."""
     nodes = deployment.nodes
     names = [node.name for node in nodes if node.name not in UNNAMED_NODES]
-    yield from [f"nodes: {', '.join(names)}"] if names else ()
-    around = [deployment.values, *(node.values for node in nodes)]
-    for field in in_order({field for values in around for field in values}):
+    if names:
+        yield f"nodes: {', '.join(names)}"
+    fact_sets = [deployment.values, *(node.values for node in nodes)]
+    for field in in_order({field for facts in fact_sets for field in facts}):
         absent = absent_text(field) or "none"
-        values = dict.fromkeys(absent if known[field] is ABSENT else str(known[field]).lower() for known in around if field in known)
-        yield f"{field}: {', '.join(values)}"
+        values = [facts[field] for facts in fact_sets if field in facts]
+        texts = [absent if value is ABSENT else str(value).lower() for value in values]
+        yield f"{field}: {', '.join(dict.fromkeys(texts))}"

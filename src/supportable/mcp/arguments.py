@@ -1,4 +1,11 @@
-"""Converts an assistant's `facts` and `evidence` into the input of `Advisor.check`. Evidence is always text, never a path."""
+"""Converts the arguments `facts` and `evidence` of an AI assistant's tool call into a reading: the input of `Advisor.check`.
+
+`facts` are structured like a deployment file: `{"workload": "SQL Server 2022", "nodes": 2, "nodes.os": "Windows Server 2022"}`.
+`evidence` is the text of a cluster's files or of commands' output, never a path.
+
+Both are limited in size. Evidence may contain passwords, so what could not be read in it is not quoted back. Words in `facts` that were
+not recognised are reported, each with what to write instead.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +27,9 @@ from supportable.facts.fields import FIELDS, UNKNOWN_KEY
 from supportable.search.scope import SCOPE_FIELDS
 
 FACTS_MAX, EVIDENCE_MAX, FILES_MAX, ITEMS_MAX, DEPTH_MAX = 32_000, 1_000_000, 50, 128, 8
+_FILE_NAME_MAX = 200
 VALUES_LISTED = 12
+"""A hint lists the values of a field only if it has at most this many."""
 NAME = "my cluster"
 UNREAD = "facts"
 """The location reported for unrecognised words."""
@@ -31,76 +40,111 @@ _PROGRAM = re.compile(r"[A-Za-z][\w-]* ")
 def reading_of(facts: Mapping[str, Any] | None, evidence: str | Mapping[str, str] | None = None) -> Reading:
     """Return facts and evidence as one deployment. A key `nodes.FIELD` applies to every node, and `nodes` may be a count."""
     if not facts and not evidence:
-        raise UsageError("no facts or evidence given", None, "pass `facts`; `supportable facts --fields` finds their names")
-    tree, of_nodes = _split(facts or {})
-    if not evidence and _has_count(of_nodes):
+        raise UsageError("no facts or evidence given", hint="pass `facts`; `supportable facts --fields` finds their names")
+    tree, node_facts = _split(facts or {})
+    if not evidence and _has_node_count(node_facts):
         # These describe the whole system, so they are read and completed as a file is.
-        tree, of_nodes = tree | of_nodes, {}
+        tree, node_facts = tree | node_facts, {}
     reading = Reading(deployment_from(tree, name=NAME), (), ())
     if evidence:
         stated = {"facts.json": json.dumps({"deployment": NAME, **tree}).encode()} if tree else {}
-        reading = _read(stated, dict(_files(evidence)))
-    deployment = with_answers(reading.deployment, of_nodes)
+        reading = _read_evidence(stated, dict(_evidence_files(evidence)))
+    deployment = with_answers(reading.deployment, node_facts)
     for name, listing in deployment.listings.items():
         if len(listing.items) > ITEMS_MAX:
-            raise UsageError(f"`{name}` has {len(listing.items)} items", None, f"one call checks one cluster, with up to {ITEMS_MAX}")
+            raise UsageError(f"`{name}` has {len(listing.items)} items", hint=f"one call checks one cluster, with up to {ITEMS_MAX}")
     return reading._replace(deployment=deployment)
 
 
 def _split(facts: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return the facts in the form of a deployment file, and those that are about every node."""
-    facts = _checked(facts)
-    of_nodes = {key: value for key, value in facts.items() if key.startswith("nodes.") or (key == "nodes" and str(value).isdecimal())}
-    return _nested({key: value for key, value in facts.items() if key not in of_nodes}), of_nodes
+    _check_size(facts)
+    system_facts, node_facts = {}, {}
+    for key, value in facts.items():
+        is_node_count = key == "nodes" and str(value).isdecimal()
+        if is_node_count or key.startswith("nodes."):
+            node_facts[key] = value
+        else:
+            system_facts[key] = value
+    return _nest_workload(system_facts), node_facts
 
 
-def _has_count(of_nodes: Mapping[str, Any]) -> bool:
-    return str(of_nodes.get("nodes")) in map(str, range(1, ITEMS_MAX + 1))
+def _has_node_count(node_facts: Mapping[str, Any]) -> bool:
+    return str(node_facts.get("nodes")) in map(str, range(1, ITEMS_MAX + 1))
 
 
-def _read(stated: Mapping[str, bytes], texts: Mapping[str, bytes]) -> Reading:
-    """Read evidence. Messages about unread parts never quote them, because a command line may contain a password."""
-
-    def unquoted(text: str) -> str:
-        return _QUOTED.sub(lambda found: hidden(found[1]), text)
-
-    def hidden(quoted: str) -> str:
-        if quoted in FIELDS or not any(quoted.encode() in b" ".join(data.split()) or quoted.encode() in data for data in texts.values()):
-            return f"`{quoted}`"
-        return f"`{program[0] if (program := _PROGRAM.match(quoted)) else ''}...`"
-
+def _read_evidence(stated: Mapping[str, bytes], texts: Mapping[str, bytes]) -> Reading:
+    """Read the `stated` facts and the `texts` of the evidence as files. Messages about unread parts never quote the evidence."""
     try:
         reading = read_files([*stated.items(), *texts.items()], name=NAME, bytes_max=4 * EVIDENCE_MAX)
     except WrittenEvidenceError as error:
-        raise DeploymentFileError(problem._replace(message=unquoted(problem.message)) for problem in error.problems[:20]) from None
-    reading = reading._replace(deployment=_hide_unread_settings(reading.deployment, texts))
-    return reading._replace(unread=tuple(file._replace(reason=unquoted(file.reason)) for file in reading.unread))
+        problems = [problem._replace(message=_hide_quotes(problem.message, texts)) for problem in error.problems[:20]]
+        raise DeploymentFileError(problems) from None
+    deployment = _hide_unread_settings(reading.deployment, texts)
+    unread = tuple(file._replace(reason=_hide_quotes(file.reason, texts)) for file in reading.unread)
+    return reading._replace(deployment=deployment, unread=unread)
+
+
+def _hide_quotes(message: str, texts: Mapping[str, bytes]) -> str:
+    """Cut what a message quotes from the evidence down to the program's name, because a command line may contain a password.
+
+    >>> _hide_quotes("`login -p secret` failed; see `help`", {"pasted": b"$ login  -p secret"})
+    '`login ...` failed; see `help`'
+    """
+
+    def hide(match: re.Match[str]) -> str:
+        quoted = match[1]
+        if quoted in FIELDS or not any(_contains(data, quoted.encode()) for data in texts.values()):
+            return match[0]
+        program = _PROGRAM.match(quoted)
+        return f"`{program[0]}...`" if program else "`...`"
+
+    return _QUOTED.sub(hide, message)
+
+
+def _contains(data: bytes, quoted: bytes) -> bool:
+    """A message may quote a line with its white space collapsed."""
+    return quoted in b" ".join(data.split()) or quoted in data
 
 
 def _hide_unread_settings(deployment: Deployment, files: Collection[str]) -> Deployment:
-    """Name a setting in these files by its field, if its value is of the wrong kind."""
+    """Replace the words of a setting in these files by `FIELD: ...` if its value is of the wrong kind, so that it is not quoted."""
     accepted = list_accepted_words(deployment)
     shown = []
     for words in deployment.words:
-        is_setting = words.field in FIELDS and words.field not in PRODUCT_FIELDS and not FIELDS[words.field].or_else
-        is_hidden = is_setting and words.source.file in files and not words.text and words not in accepted
+        is_setting_in_evidence = _is_setting(words.field) and words.source.file in files
+        is_hidden = is_setting_in_evidence and not words.text and words not in accepted
         shown.append(words._replace(words=f"{words.field}: ...") if is_hidden else words)
     return deployment.with_words(shown)
 
 
-def _checked(facts: Mapping[str, Any]) -> Mapping[str, Any]:
+def _is_setting(field: str) -> bool:
+    """Return whether a field holds a setting: not a product's name, and not a name that may belong to another field (`or_else`)."""
+    return field in FIELDS and field not in PRODUCT_FIELDS and not FIELDS[field].or_else
+
+
+def _check_size(facts: Mapping[str, Any]) -> None:
+    """Raise `UsageError` for facts that are too long or too deep. The depth is checked first, because `json.dumps` recurses."""
     level: list[Any] = [facts]
     for _ in range(DEPTH_MAX):
-        level = [
-            inner for outer in level if isinstance(outer, dict | list) for inner in (outer.values() if isinstance(outer, dict) else outer)
-        ]
-    if level or len(json.dumps(facts)) > FACTS_MAX:
-        raise UsageError("`facts` is too large", None, f"send at most {FACTS_MAX} characters, {DEPTH_MAX} levels deep")
-    return facts
+        next_level: list[Any] = []
+        for value in level:
+            if isinstance(value, dict):
+                next_level += value.values()
+            elif isinstance(value, list):
+                next_level += value
+        level = next_level
+    is_too_deep = bool(level)
+    if is_too_deep or len(json.dumps(facts)) > FACTS_MAX:
+        raise UsageError("`facts` is too large", hint=f"send at most {FACTS_MAX} characters, {DEPTH_MAX} levels deep")
 
 
-def _nested(facts: Mapping[str, Any]) -> dict[str, Any]:
-    """Return facts with `workload.release` below `workload`, where it is read together with the product."""
+def _nest_workload(facts: Mapping[str, Any]) -> dict[str, Any]:
+    """Move `workload.release` and the like below `workload`, where they are read together with the product.
+
+    >>> _nest_workload({"workload.product": "Exchange", "workload.release": "2019"})
+    {'workload': {'product': 'Exchange', 'release': '2019'}}
+    """
     tree = {key: dict(value) if isinstance(value, dict) else value for key, value in facts.items()}
     for key in [key for key in tree if key.startswith("workload.")]:
         group, _, rest = key.partition(".")
@@ -111,15 +155,24 @@ def _nested(facts: Mapping[str, Any]) -> dict[str, Any]:
 
 def unrecognised_in(facts: Mapping[str, Any]) -> list[ErrorDetail]:
     """Return the words in facts that were not recognised, each with what to write instead. An assistant can try again."""
-    tree, of_nodes = _split(facts)
-    if _has_count(of_nodes):
-        tree, of_nodes = tree | of_nodes, {}
-    deployment = with_answers(deployment_from(tree, name=NAME), of_nodes)
+    tree, node_facts = _split(facts)
+    if _has_node_count(node_facts):
+        tree, node_facts = tree | node_facts, {}
+    deployment = with_answers(deployment_from(tree, name=NAME), node_facts)
     accepted = list_accepted_words(deployment)
-    unread = [] if other_systems(deployment) else [words for words in deployment.words if words.is_unread and words not in accepted]
-    # A name without its release is no guess: the answer asks which.
-    unread = [words for words in unread if (read := understand(words.words)).left or not read.questions]
-    return list(dict.fromkeys(ErrorDetail(f"`{words.words}` was not recognised", Place(UNREAD), _instead_of(words)) for words in unread))
+    if other_systems(deployment):  # A node has no release, and the words name an operating system that no pack knows.
+        return []
+    problems = []
+    for words in deployment.words:
+        if words.is_unread and words not in accepted and not _is_only_ambiguous(words.words):
+            problems.append(ErrorDetail(f"`{words.words}` was not recognised", Place(UNREAD), _instead_of(words)))
+    return list(dict.fromkeys(problems))
+
+
+def _is_only_ambiguous(text: str) -> bool:
+    """A known name without its release, such as "Windows Server", is no mistake: the answer asks which release it is."""
+    understood = understand(text)
+    return bool(understood.questions) and not understood.left
 
 
 def whole_reading_of(facts: Mapping[str, Any]) -> Reading:
@@ -146,9 +199,11 @@ def _instead_of(words: Interpretation) -> str:
     return f"{choice}. If none fits, keep the word, and tell the user that it was not checked"
 
 
-def _files(evidence: str | Mapping[str, str]) -> list[tuple[str, bytes]]:
+def _evidence_files(evidence: str | Mapping[str, str]) -> list[tuple[str, bytes]]:
     texts = {"pasted": evidence} if isinstance(evidence, str) else evidence
-    if len(texts) > FILES_MAX or sum(map(len, texts.values())) > EVIDENCE_MAX or any(len(name) > 200 for name in texts):
+    characters = sum(map(len, texts.values()))
+    has_long_name = any(len(name) > _FILE_NAME_MAX for name in texts)
+    if len(texts) > FILES_MAX or characters > EVIDENCE_MAX or has_long_name:
         hint = f"send at most {FILES_MAX} texts under short names, {EVIDENCE_MAX} characters in total"
-        raise UsageError("`evidence` is too large", None, hint)
+        raise UsageError("`evidence` is too large", hint=hint)
     return [(name, text.encode(errors="replace")) for name, text in texts.items()]

@@ -1,4 +1,8 @@
-"""The steps of a plan for a reply. A checklist is given whole or not at all."""
+"""Lists the steps of a plan for the tool `plan`, whose reply to an AI assistant has little room.
+
+Each step has a title (`do`) and a checklist of instructions (`how`). A checklist is given whole or not at all, so this module offers
+the same steps in several degrees of detail, and the tool takes the first that fits.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,8 @@ from supportable.plan.output.summary import PlanSummary
 
 def list_choices_of_steps(summary: PlanSummary, *, full: bool) -> Iterator[list[Reply]]:
     """Yield the steps with less and less detail: the instructions that are due, only the warnings, and only the titles."""
-    steps = [step for phase in summary.phases or summary.meanwhile for step in phase.steps]
+    phases = summary.phases or summary.meanwhile
+    steps = [step for phase in phases for step in phase.steps]
     if full:
         yield _list_steps(summary, {step.label: _describe_fully(step) for step in steps})
         return
@@ -25,12 +30,14 @@ def list_choices_of_steps(summary: PlanSummary, *, full: bool) -> Iterator[list[
 
 
 def _list_steps(summary: PlanSummary, details: Mapping[str, Reply]) -> list[Reply]:
-    return [
-        {"when": phase.title if step is phase.steps[0] else "", "do": step.title, "impact": step.impact, "then": step.after}
-        | details.get(step.label, {})
-        for phase in summary.phases or summary.meanwhile
-        for step in phase.steps
-    ]
+    """Return the steps with their `details`, which are given by a step's label. Only the first step of a phase says `when`."""
+    replies = []
+    for phase in summary.phases or summary.meanwhile:
+        for step in phase.steps:
+            when = phase.title if step is phase.steps[0] else ""
+            reply: Reply = {"when": when, "do": step.title, "impact": step.impact, "then": step.after}
+            replies.append(reply | details.get(step.label, {}))
+    return replies
 
 
 def _describe_fully(step: StepSummary) -> Reply:

@@ -1,6 +1,7 @@
-"""Replies that are small enough for an assistant's context, and whose hints name tools.
+"""Makes the reply of a tool fit for an AI assistant: small enough for its context, and with hints that name tools instead of commands.
 
-A reply is sent twice, as structured content and as the same JSON in a text, because clients read one or the other.
+A reply is a dictionary. It is sent twice, as structured content and as the same JSON in a text, because clients read one or the other.
+So every size here counts both copies.
 """
 
 from __future__ import annotations
@@ -15,7 +16,10 @@ Reply = dict[str, Any]
 REPLY_BYTES_MAX = 3_800
 """The size limit for both copies in bytes. The rest of 4 KB is left for the protocol's envelope."""
 TEXT_MAX = 900
+"""The most characters of one string."""
 FULL = "pass full: true"
+_ITEMS_MAX = 99
+"""The most items that a truncated list keeps."""
 
 _COMMAND = re.compile(r"`supportable ([a-z]+)[^`]*`")
 _OPTION = re.compile(r"`--([a-z]+)[^`]*`")
@@ -23,7 +27,9 @@ _TOOLS = {
     "facts": "find_fields", "search": "search_rules", "ask": "search_rules", "explain": "get_rule", "policy": "coverage",
     "plan": "plan", "case": "support_process",
 }  # fmt: skip
+"""The tool for each command. Any other command becomes `check`."""
 _ARGUMENTS = {"issuer": "`vendor`", "kind": "`kind` and `maker`"}
+"""The tools' arguments for the options that have another name there."""
 
 
 def as_text(reply: object) -> str:
@@ -63,19 +69,40 @@ def truncated_to_fit(
     >>> truncated_to_fit({"rows": ["a" * 50] * 4}, room=400)["more"]
     {'rows': 2, 'how': 'pass full: true'}
     """
-    whole: Reply = tidied(reply, room and TEXT_MAX)
+    whole: Reply = tidied(reply, longest=room and TEXT_MAX)  # Without a limit on the room, strings stay whole too.
     if room is None or size_of(whole) <= room:
         return whole
     lists = {key: value for key, value in whole.items() if isinstance(value, list)}
-    shown = dict.fromkeys(lists, 0)
-    room -= size_of({**whole, **{key: [] for key in lists}, "more": {**dict.fromkeys(lists, 99), "how": how}})
-    turns = [(place > 0, key not in first, place, key) for key, items in lists.items() for place in range(min(len(items), 99))]
-    for *_, place, key in sorted(turns, key=lambda turn: (turn[3] != before_all, *turn[:3])):
-        if shown[key] == place and (size := size_of(lists[key][place])) <= room:
-            shown[key], room = place + 1, room - size
-    cut = {key: items[: shown[key]] for key, items in lists.items()}
-    more = {key: len(items) - shown[key] for key, items in lists.items() if len(items) > shown[key]}
-    return {**{key: value for key, value in (whole | cut).items() if value != []}, **({"more": {**more, "how": how}} if more else {})}
+    empty_lists: Reply = {key: [] for key in lists}
+    largest_more = {**dict.fromkeys(lists, _ITEMS_MAX), "how": how}
+    room_for_items = room - size_of({**whole, **empty_lists, "more": largest_more})
+    kept = _count_fitting_items(lists, room_for_items, first, before_all)
+
+    truncated = whole | {key: items[: kept[key]] for key, items in lists.items()}
+    truncated = {key: value for key, value in truncated.items() if value != []}
+    omitted = {key: len(items) - kept[key] for key, items in lists.items() if len(items) > kept[key]}
+    if omitted:
+        truncated["more"] = {**omitted, "how": how}
+    return truncated
+
+
+def _count_fitting_items(lists: Mapping[str, list[Any]], room: int, first: Collection[str], before_all: str) -> dict[str, int]:
+    """Return how many items each list keeps. A list ends at its first item that does not fit; the others go on."""
+
+    def priority(turn: tuple[str, int]) -> tuple[bool, bool, bool, int]:
+        key, index = turn
+        return key != before_all, index > 0, key not in first, index
+
+    turns = [(key, index) for key, items in lists.items() for index in range(min(len(items), _ITEMS_MAX))]
+    kept = dict.fromkeys(lists, 0)
+    for key, index in sorted(turns, key=priority):
+        if index > kept[key]:
+            continue
+        size = size_of(lists[key][index])
+        if size <= room:
+            kept[key] += 1
+            room -= size
+    return kept
 
 
 def size_of(value: object) -> int:

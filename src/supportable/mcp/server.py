@@ -1,4 +1,9 @@
-"""The Model Context Protocol server: on standard input and output, or for single HTTP requests of the console."""
+"""The Model Context Protocol server, through which an AI assistant calls our tools.
+
+It runs on standard input and output, or answers single HTTP requests for the web console. A call, such as `check` with some `facts`, is
+validated against the tool's schema in `tools.yaml`, and passed to the method of `Tools` with the same name. Every error becomes a reply
+with `problems`, so that the assistant can correct its call.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +28,7 @@ from supportable.mcp.replies import Reply, as_text
 from supportable.mcp.tools import Tools
 
 _READ_ONLY = ToolAnnotations(read_only_hint=True, destructive_hint=False, idempotent_hint=True, open_world_hint=False)
-_EXPECTED = {
+_SCHEMA_PROBLEMS = {
     "type": "has the wrong type; expected {}",
     "minLength": "is empty",
     "minItems": "is empty",
@@ -34,7 +39,8 @@ _EXPECTED = {
 }
 MoreTools = Mapping[str, tuple[Mapping[str, Any], Callable[..., Reply]]]
 """Further tools by name: an entry in the form of `tools.yaml`, and the function."""
-_MORE: ContextVar[MoreTools | None] = ContextVar("more_tools", default=None)
+_REQUEST_TOOLS: ContextVar[MoreTools | None] = ContextVar("more_tools", default=None)
+"""The further tools of the HTTP request that is being answered."""
 
 
 class Server(MCPServer[None]):
@@ -55,20 +61,20 @@ class Server(MCPServer[None]):
 
     async def list_tools(self) -> list[Tool]:
         """Return the tools."""
-        return list(self._offered().values())
+        return list(self._offered_tools().values())
 
     async def answer_request(self, scope: Any, receive: Any, send: Any, *, more_tools: MoreTools) -> None:
         """Answer one ASGI request, which the caller has authorised. Nothing outlives it, so any server can take the next one."""
         manager = StreamableHTTPSessionManager(self._lowlevel_server, stateless=True, json_response=True)
-        previous = _MORE.set(more_tools)
+        previous = _REQUEST_TOOLS.set(more_tools)
         try:
             async with manager.run():
                 await manager.handle_request(scope, receive, send)
         finally:
-            _MORE.reset(previous)
+            _REQUEST_TOOLS.reset(previous)
 
-    def _offered(self) -> dict[str, Tool]:
-        return self._listed | {name: _tool(name, entry) for name, (entry, _) in (_MORE.get() or {}).items()}
+    def _offered_tools(self) -> dict[str, Tool]:
+        return self._listed | {name: _tool(name, entry) for name, (entry, _) in (_REQUEST_TOOLS.get() or {}).items()}
 
     async def call_tool(self, name: str, arguments: dict[str, Any], context: Any = None) -> CallToolResult:  # noqa: ARG002
         """Run a tool in a worker thread, so that the protocol's event loop stays responsive."""
@@ -76,18 +82,21 @@ class Server(MCPServer[None]):
         return CallToolResult(content=[TextContent(type="text", text=as_text(reply))], structured_content=reply, is_error=is_error)
 
     def _reply(self, name: str, arguments: Mapping[str, Any]) -> tuple[Reply, bool]:
+        """Return a tool's reply, and whether it is an error."""
         try:
-            if name not in (offered := self._offered()):
+            offered = self._offered_tools()
+            if name not in offered:
                 raise unknown_word(name[:80], offered, "tool")
             schema = offered[name].input_schema
-            given = dict(_given(arguments, schema))
-            for error in Draft202012Validator(schema).iter_errors(given):
-                # The validator's own message repeats the value, however large.
-                problem = _EXPECTED[str(error.validator)].format(error.validator_value).replace("'", "")
-                about = schema["properties"][error.path[0]]["description"]
-                raise UsageError(f"`{'/'.join(str(part)[:80] for part in error.path)}` {problem}", None, about)
-            run = getattr(self._tools, name) if name in self._listed else (_MORE.get() or {})[name][1]
-            reply = run(**{"with_" if key == "with" else key: value for key, value in given.items()})
+            given = dict(_clean_arguments(arguments, schema))
+            _validate(given, schema)
+            if "with" in given:
+                given["with_"] = given.pop("with")  # `with` is a keyword of Python.
+            if name in self._listed:
+                run = getattr(self._tools, name)
+            else:
+                _, run = (_REQUEST_TOOLS.get() or {})[name]
+            reply = run(**given)
             return reply, "problems" in reply
         except SupportableError as error:
             return self._tools.refusal(error), True
@@ -102,7 +111,16 @@ def _tool(name: str, entry: Mapping[str, Any]) -> Tool:
     return Tool(name=name, description=entry["description"], input_schema=schema, annotations=_READ_ONLY)
 
 
-def _given(arguments: Mapping[str, Any], schema: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
+def _validate(arguments: dict[str, Any], schema: Mapping[str, Any]) -> None:
+    """Raise `UsageError` for the first argument that breaks the schema. The validator's own message would repeat a value, however large."""
+    for error in Draft202012Validator(schema).iter_errors(arguments):
+        problem = _SCHEMA_PROBLEMS[str(error.validator)].format(error.validator_value).replace("'", "")
+        description = schema["properties"][error.path[0]]["description"]
+        path = "/".join(str(part)[:80] for part in error.path)
+        raise UsageError(f"`{path}` {problem}", hint=description)
+
+
+def _clean_arguments(arguments: Mapping[str, Any], schema: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
     """Yield the arguments that are not null. Some clients send an object or a list as a string of JSON."""
     for key, value in arguments.items():
         if key not in schema["properties"]:
@@ -111,9 +129,11 @@ def _given(arguments: Mapping[str, Any], schema: Mapping[str, Any]) -> Iterator[
             try:
                 value = json.loads(value)
             except (ValueError, RecursionError):
-                raise UsageError(f"`{key}` is not valid JSON", None, schema["properties"][key]["description"]) from None
+                raise UsageError(f"`{key}` is not valid JSON", hint=schema["properties"][key]["description"]) from None
+        if key == "limit" and isinstance(value, float) and value.is_integer():
+            value = int(value)
         if value is not None:
-            yield key, int(value) if isinstance(value, float) and key == "limit" and value.is_integer() else value
+            yield key, value
     for key in schema["required"]:
         if arguments.get(key) is None:
-            raise UsageError(f"`{key}` is missing", None, schema["properties"][key]["description"])
+            raise UsageError(f"`{key}` is missing", hint=schema["properties"][key]["description"])

@@ -1,4 +1,9 @@
-"""The MCP tools. Each makes one library call and returns a short reply. `tools.yaml` describes them to the assistant."""
+"""The tools that an AI assistant can call over the Model Context Protocol. `tools.yaml` describes them and their arguments.
+
+Each asks the library, and returns a dictionary that is cut to a few KB unless `full` is set. For example,
+`check(facts={"workload": "SQL Server 2022", "nodes": 2, "nodes.os": "Windows Server 2022"})` returns a `status`, a `headline`, open
+`questions` and so on. `truncated_to_fit` drops empty values, so "", `None` or an empty list means that a key is left out.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +34,7 @@ from supportable.reference.versions import VersionRule
 RULES, FIELDS, VALUES, ROWS, SOURCES = 8, 12, 8, 4, 2
 """How many items are shown, unless more are requested."""
 NODES_PLANNED = 64
+"""The most nodes for which a plan is made."""
 _NOT_JUDGED = "No rule read the facts in not_judged: the status says nothing about them."
 _ACCEPTABLE = "If the user agrees to leave the names in acceptable unchecked, list them under accept_unchecked in facts."
 _LATER_SOURCES = "The status rests on later_sources, which are newer than as_of: the rules of that day may have been different."
@@ -47,7 +53,9 @@ class Tools:
         """Return the closest rules in brief."""
         rules = self._advisor.search(query, product=product, limit=limit or RULES, as_of=as_of)
         note = "Closest rules, not a verdict. If none applies, the policies may not cover the question." if rules else "No rule matches."
-        return truncated_to_fit({"note": note, "rules": [*map(_brief, rules)]}, room=None if limit else REPLY_BYTES_MAX, how="pass limit")
+        return truncated_to_fit(
+            {"note": note, "rules": [*map(_rule_in_brief, rules)]}, room=None if limit else REPLY_BYTES_MAX, how="pass limit"
+        )
 
     def get_rule(self, ids: str | Sequence[str], as_of: str | None = None, product: str = "", full: bool = False) -> Reply:
         """Return rules with their sources. The size limit applies to each rule separately."""
@@ -55,17 +63,24 @@ class Tools:
         for rule_id in dict.fromkeys([ids] if isinstance(ids, str) else ids):
             details = self._advisor.rule(rule_id, product=product, as_of=as_of)
             rule = details.rule
-            source = {
+            reply = {
+                **_rule_in_brief(rule),
+                "vendor": issuer_name(rule.issuer),
                 "quotation": rule.words,
                 "author": rule.author,
                 "document": rule.document,
                 "section": details.section,
                 "address": rule.address,
+                "revision": details.revision,
+                "read": f"{details.read}, on {details.retrieved}",
+                "when": rule.conditions or "",
+                "source_age": details.age,
+                "requires": details.requires,
+                "if_it_fails": details.leaves,
+                "topics": details.topics,
+                "rows": rule.rows,
+                "applies_if": details.applies,
             }
-            source |= {"revision": details.revision, "read": f"{details.read}, on {details.retrieved}", "when": rule.conditions or ""}
-            source |= {"source_age": details.age}
-            condition = {"requires": details.requires, "if_it_fails": details.leaves, "topics": details.topics, "rows": rule.rows}
-            reply = {**_brief(rule), "vendor": issuer_name(rule.issuer), **source, **condition, "applies_if": details.applies}
             rules.append(truncated_to_fit(reply, first=("rows",), room=None if full else REPLY_BYTES_MAX - 40))
         return {"rules": rules}
 
@@ -73,7 +88,7 @@ class Tools:
         """Return the fields and topics that can express something."""
         fields = []
         for field in self._advisor.fields(words, product=product, limit=FIELDS):
-            values = _cut(field.values, VALUES, "more", full=full)
+            values = _first_few(field.values, VALUES, "more", full=full)
             fields.append({"name": field.name, "meaning": field.meaning, "values": values, "example": field.example, "rules": field.rules})
         return truncated_to_fit({"fields": fields, "note": "" if fields else "No field or topic matches."}, room=_list_room(full))
 
@@ -94,42 +109,51 @@ class Tools:
         reading = reading_of(facts, evidence)
         if change:
             if focus:
-                raise UsageError("`focus` cannot be used with `change`", None, "omit one of them")
-            reply: Reply = {"problems": [*map(_mistake, unrecognised_in(facts or {}))], **self._changed(reading, change, as_of, full=full)}
+                raise UsageError("`focus` cannot be used with `change`", hint="omit one of them")
+            reply: Reply = {
+                "problems": [*map(_problem_reply, unrecognised_in(facts or {}))],
+                **self._check_change(reading, change, as_of, full=full),
+            }
             return truncated_to_fit(reply, first=("problems", "newly_failing", "in_place_why", "also_needed"), room=_room(full))
         advice = self._advisor.check(reading, as_of=as_of, focus=[focus] if isinstance(focus, str) else focus)
         answer = advice.answer
-        unread = [f"{file.file}: {file.reason}" for file in reading.unread]
         later_sources = advice.later_sources
-        notes = [
-            _NOT_JUDGED if answer.not_judged else "",
-            _LATER_SOURCES if later_sources else "",
-            _ACCEPTABLE if answer.acceptable else "",
-        ]
+        notes = []
+        if answer.not_judged:
+            notes.append(_NOT_JUDGED)
+        if later_sources:
+            notes.append(_LATER_SOURCES)
+        if answer.acceptable:
+            notes.append(_ACCEPTABLE)
         reply = {
-            "problems": [*map(_mistake, unrecognised_in(facts or {}))],
+            "problems": [*map(_problem_reply, unrecognised_in(facts or {}))],
             "status": answer.status,
             "headline": answer.headline,
             "details": answer.details,
             "as_of": advice.judgement.as_of,
             "until": answer.until,
             "dates_as_of": answer.dates_as_of,
+            "note": " ".join(notes),
+            "later_sources": _first_few(later_sources, SOURCES, "more", full=full),
+            "not_judged": answer.not_judged,
+            "not_understood": answer.not_understood,
+            "unread": _unread_files(reading),
+            "not_checked": [item.words for item in answer.not_checked],
+            "acceptable": answer.acceptable,
         }
-        reply |= {"note": " ".join(filter(None, notes)), "later_sources": _cut(later_sources, SOURCES, "more", full=full)}
-        reply |= {"not_judged": answer.not_judged, "not_understood": answer.not_understood, "unread": unread}
-        reply |= {"not_checked": [item.words for item in answer.not_checked], "acceptable": answer.acceptable}
         reply |= focus_reply(advice) if advice.focus else answer_reply(advice, full=full)
-        reply |= {"facts_read": [*facts_in_words(reading.deployment)] if evidence else ()}
+        if evidence:
+            reply["facts_read"] = list(facts_in_words(reading.deployment))
         return truncated_to_fit(
             reply, first=("problems", "findings", "stack", "not_judged", "focus_rules", "not_covered", "unread"), room=_room(full)
         )
 
-    def _changed(self, reading: Reading, change: str | Sequence[str], as_of: str | None, *, full: bool) -> Reply:
+    def _check_change(self, reading: Reading, change: str | Sequence[str], as_of: str | None, *, full: bool) -> Reply:
         question = self._advisor.question(as_of)
         changes = [change] if isinstance(change, str) else change
         with_plan = len(reading.deployment.nodes) <= NODES_PLANNED
         checked = compare(reading, changes, question, lambda query, _: self._advisor.packs(query), with_plan=with_plan)
-        return change_reply(checked, full=full) | {"unread": [f"{file.file}: {file.reason}" for file in reading.unread]}
+        return change_reply(checked, full=full) | {"unread": _unread_files(reading)}
 
     def lookup_versions(self, product: str, release: str = "", with_: str = "", as_of: str | None = None, full: bool = False) -> Reply:
         """Return the life cycle and compatibility rows for a release."""
@@ -138,38 +162,42 @@ class Tools:
             "life_cycle": [_version_rule(rule, full=full) | {"for": ""} for rule in versions.life_cycle],
             "compatibility": [_version_rule(rule, full=full) for rule in versions.compatibility],
         }
-        note = "Single rules, not a verdict on a system."
-        note += (
-            " No table or condition is about this combination; search_rules may find a statement."
-            if with_ and not versions.compatibility
-            else ""
-        )
-        note += " With a `point`, the system has the newer release." if any(rule.point for rule in versions.compatibility) else ""
-        note += "" if versions.life_cycle else " Its life cycle is not known."
-        note = " ".join([note, *age_warnings(self._advisor.question(as_of).as_of)])
-        return truncated_to_fit({"note": note, **lists}, first=("compatibility" if with_ else "life_cycle",), room=_room(full))
+        notes = ["Single rules, not a verdict on a system."]
+        if with_ and not versions.compatibility:
+            notes.append("No table or condition is about this combination; search_rules may find a statement.")
+        if any(rule.point for rule in versions.compatibility):
+            notes.append("With a `point`, the system has the newer release.")
+        if not versions.life_cycle:
+            notes.append("Its life cycle is not known.")
+        notes += age_warnings(self._advisor.question(as_of).as_of)
+        main_list = "compatibility" if with_ else "life_cycle"
+        return truncated_to_fit({"note": " ".join(notes), **lists}, first=(main_list,), room=_room(full))
 
     def plan(self, facts: Facts, as_of: str | None = None, full: bool = False, in_place: bool = False) -> Reply:
         """Return the steps to full support."""
         reading = whole_reading_of(facts)
         if len(reading.deployment.nodes) > NODES_PLANNED:
             hint = "call `check` with all nodes first, because their number matters; then plan for one node of each kind"
-            raise UsageError(f"this tool plans for up to {NODES_PLANNED} nodes", None, hint)
+            raise UsageError(f"this tool plans for up to {NODES_PLANNED} nodes", hint=hint)
         planned = make.plan(reading, make.Request(reasons=False, in_place=in_place), self._advisor.question(as_of))
         summary = summary_of(planned)
+        offers = summary.offers if full else summary.near_offers
+        alternatives = [step.title for phase in summary.work for step in phase.instead]
+        has_more_detail = bool(summary.phases) and not full
         reply = {
             "now": summary.headline,
             "target_met": planned.target_met,
             "result": " ".join(filter(None, (*summary.limits, summary.answer, *summary.urgent[:1]))),
-            "steps": [],
-            "or_first": [step.title for phase in summary.work for step in phase.instead],
+            "steps": [],  # Keeps the key's place; it is filled below.
+            "or_first": alternatives,
             "obstacles": [" ".join(obstacle).strip() for obstacle in summary.obstacles],
-            "notes": (*summary.urgent[1:], *summary.notes, *(summary.offers if full else summary.near_offers)),
+            "notes": (*summary.urgent[1:], *summary.notes, *offers),
             "not_covered": summary.ask,
             "questions": [*map(question_reply, summary.questions)],
             "assumed": summary.assumptions,
-            "note": "" if full or not summary.phases else "full: true adds the checklist, way back, estimate and source of each step.",
+            "note": "full: true adds the checklist, way back, estimate and source of each step." if has_more_detail else "",
         }
+        # Take the most detail with which no step is cut off.
         for steps in list_choices_of_steps(summary, full=full):
             shown = truncated_to_fit(reply | {"steps": steps}, first=("steps", "obstacles"), room=_room(full))
             if "steps" not in shown.get("more", ()):
@@ -186,24 +214,31 @@ class Tools:
         vendor: str = "",
         full: bool = False,
     ) -> Reply:
-        """Return what each party may and must do."""
+        """Return the duties in a support case about a third party's product (the `component`): what each party may and must do."""
         question = self._advisor.question(as_of)
         about = component_given(component or kind, kind, maker) if kind else component
         process = support_process(
             whole_reading_of(facts), question, self._advisor.packs(question), component=about, issuer=issuer_called(vendor)
         )
-        duties = [
-            {"rule": duty.rule, "text": duty.text, "when": " and ".join(duty.when), "until": " or ".join(duty.until)}
-            | {"says": duty.says if full else "", "certain": None if duty.certain else False}
-            | {"our_reading": duty.inferred or None, "replaced": bool(duty.note) or None}
-            for duty in process.duties
-        ]
+        duties = []
+        for duty in process.duties:
+            entry: Reply = {"rule": duty.rule, "text": duty.text, "when": " and ".join(duty.when), "until": " or ".join(duty.until)}
+            if full:
+                entry["says"] = duty.says
+            if not duty.certain:
+                entry["certain"] = False
+            if duty.inferred:
+                entry["our_reading"] = duty.inferred
+            if duty.note:
+                entry["replaced"] = True
+            duties.append(entry)
+        replacement_notes = dict.fromkeys(duty.note for duty in process.duties if duty.note)
         reply = {
             "vendor": issuer_name(process.issuer),
             "component": process.component.name if process.component else "the facts include none; specify one with `component`",
             "system": process.headline,
             "duties": duties,
-            "replaced": "; ".join(dict.fromkeys(duty.note for duty in process.duties if duty.note)),
+            "replaced": "; ".join(replacement_notes),
             "note": "" if duties else "No rule describes this vendor's support process for this case.",
             "other_components": [other.name for other in process.other_components],
         }
@@ -220,24 +255,28 @@ class Tools:
         vendor: str = "",
         full: bool = False,
     ) -> Reply:
-        """Return whether support may make a demand, with the rules and a reply to send. That reply is never shortened."""
+        """Return whether a vendor's support may make a demand, such as `remove`, with the rules and a letter that is never shortened.
+
+        Without a `demand`, return a table of all kinds.
+        """
         reading = whole_reading_of(facts)
         if not demand:
             table = self._advisor.list_rulings(reading, component=component, kind=kind, maker=maker, issuer=vendor, as_of=as_of)
             return _describe_table(table, full=full)
         advice = self._advisor.advise(reading, demand, component=component, kind=kind, maker=maker, issuer=vendor, as_of=as_of)
-        reply = {
+        reply: Reply = {
             "allowed": str(advice.allowed),
             "headline": advice.headline,
             "note": " ".join(age_warnings(advice.as_of)),
-            "rules": [_cited(rule, full=full) for rule in advice.rules],
+            "rules": [_cited_rule_reply(rule, full=full) for rule in advice.rules],
             "other_components": [other.name for other in advice.other_components],
-            "related": [_cited(rule, full=full) for rule in advice.related],
+            "related": [_cited_rule_reply(rule, full=full) for rule in advice.related],
             "expect": advice.expect,
             "choices": [choice.name for choice in advice.choices],
-            "alternatives": [step._asdict() for step in advice.alternatives] if full else [],
-            "system": advice.system if full else "",
         }
+        if full:
+            reply["alternatives"] = [step._asdict() for step in advice.alternatives]
+            reply["system"] = advice.system
         letter = {"reply": advice.reply}
         return truncated_to_fit(reply, first=("rules",), room=None if full else REPLY_BYTES_MAX - size_of(letter)) | letter
 
@@ -249,24 +288,39 @@ class Tools:
             note += " Whether a rule covers it is another question: call search_rules."
             return truncated_to_fit({"note": note, "gaps": covered.gaps}, room=_list_room(full))
         if product or full:
-            subjects = [f"{issuer_name(subject.issuer)}: {subject.subject} ({_extent([subject])})" for subject in covered.subjects]
+            subjects = [f"{issuer_name(subject.issuer)}: {subject.subject} ({_describe_extent([subject])})" for subject in covered.subjects]
             read_on = max((subject.retrieved for subject in covered.subjects), default="")
             note = "" if subjects else "No rule covers it."
             reply = {"note": note, "releases": covered.releases, "read_on": read_on, "subjects": subjects, "gaps": covered.gaps}
             return truncated_to_fit(reply, room=_list_room(full), how="pass about, or full: true")
-        issuers = dict.fromkeys(subject.issuer for subject in covered.subjects)
-        vendors = [f"{issuer_name(name)} ({_extent([entry for entry in covered.subjects if entry.issuer == name])})" for name in issuers]
+        by_issuer: dict[str, list[Subject]] = {}
+        for subject in covered.subjects:
+            by_issuer.setdefault(subject.issuer, []).append(subject)
+        vendors = [f"{issuer_name(issuer)} ({_describe_extent(its_subjects)})" for issuer, its_subjects in by_issuer.items()]
         return truncated_to_fit(
             {"vendors": vendors, "known_gaps": len(covered.gaps), "note": "Name a product or vendor for its subjects and gaps."}
         )
 
     def refusal(self, error: SupportableError) -> Reply:
         """Return every problem of an error; for a mistake in the facts, also the fields that may have been meant."""
-        wrong = [problem for problem in error.problems if problem.place and problem.place.line is None and problem.place.file != UNREAD]
-        words = " ".join(word for problem in wrong[:3] for word in problem.message.split("`")[1::2])[:200]
+        wrong = [problem for problem in error.problems if _is_mistake_in_facts(problem)]
+        in_backticks = [word for problem in wrong[:3] for word in problem.message.split("`")[1::2]]
+        words = " ".join(in_backticks)[:200]
         near = [field.example for field in self._advisor.fields(words, limit=4)] if words else []
-        reply = {"problems": [*map(_mistake, error.problems)], "nearest": near, "note": _NO_FIELD if wrong else ""}
+        reply = {"problems": [*map(_problem_reply, error.problems)], "nearest": near, "note": _NO_FIELD if wrong else ""}
         return truncated_to_fit(reply, first=("problems",), how="fix these first")
+
+
+def _is_mistake_in_facts(problem: ErrorDetail) -> bool:
+    """A place in `facts` has no line, unlike one in a file. Unrecognised words (at `UNREAD`) already have their own hint."""
+    place = problem.place
+    if not place:
+        return False
+    return place.line is None and place.file != UNREAD
+
+
+def _unread_files(reading: Reading) -> list[str]:
+    return [f"{file.file}: {file.reason}" for file in reading.unread]
 
 
 def _room(full: bool) -> int | None:
@@ -278,12 +332,12 @@ def _list_room(full: bool) -> int | None:
     return None if full else 2 * REPLY_BYTES_MAX
 
 
-def _cut(texts: Sequence[str], count: int, more: str, *, full: bool) -> Sequence[str]:
+def _first_few(texts: Sequence[str], count: int, more: str, *, full: bool) -> Sequence[str]:
     """Return the first texts and the number of the others, unless that would save only one."""
     return texts if full or len(texts) <= count + 1 else (*texts[:count], f"({len(texts) - count} {more})")
 
 
-def _brief(rule: Rule) -> Reply:
+def _rule_in_brief(rule: Rule) -> Reply:
     brief = {"id": rule.clause, "text": rule.text, "stance": rule.stance, "for": rule.applies_to, "date": rule.published}
     return {**brief, "note": "; ".join(rule.notes)}
 
@@ -302,7 +356,7 @@ def _describe_table(table: DemandTable, *, full: bool) -> Reply:
     return truncated_to_fit(reply, before_all="rulings", room=_room(full))
 
 
-def _cited(rule: CitedRule, *, full: bool) -> Reply:
+def _cited_rule_reply(rule: CitedRule, *, full: bool) -> Reply:
     whole = {**rule._asdict(), "our_reading": rule.our_reading or None}
     if full:
         return whole
@@ -312,24 +366,29 @@ def _cited(rule: CitedRule, *, full: bool) -> Reply:
     return {key: value for key, value in whole.items() if key not in left_out}
 
 
-def _mistake(problem: ErrorDetail) -> Reply:
+def _problem_reply(problem: ErrorDetail) -> Reply:
     return {"at": str(problem.place or ""), "error": problem.message, "hint": problem.hint}
 
 
 def _version_rule(found: VersionRule, *, full: bool) -> Reply:
     rule = found.rule
-    rows = _cut(rule.rows, ROWS, "more rows", full=full)
+    rows = _first_few(rule.rows, ROWS, "more rows", full=full)
     brief = {"id": rule.clause, "text": rule.text, "for": rule.applies_to}
     return {**brief, "met": found.met, "rows": rows, "no_row": found.unlisted, "point": found.point}
 
 
-def _extent(subjects: Sequence[Subject]) -> str:
-    years = sorted({year for subject in subjects for year in subject.years or ()})
+def _describe_extent(subjects: Sequence[Subject]) -> str:
+    """Return the number of rules and the years of their documents, such as "158 rules, 2000-2024 and undated"."""
+    distinct_years: set[int] = set()
+    for subject in subjects:
+        distinct_years.update(subject.years or ())
+    years = sorted(distinct_years)
     span = f", {years[0]}" if years else ""
     if len(years) > 1:
         span += f"-{years[-1]}"
-    count = sum(subject.rules for subject in subjects)
     undated = ""
     if any(subject.undated for subject in subjects):
         undated = " and undated" if years else ", undated"
-    return f"{count} rule{'s' * (count != 1)}{span}{undated}"
+    count = sum(subject.rules for subject in subjects)
+    noun = "rule" if count == 1 else "rules"
+    return f"{count} {noun}{span}{undated}"
