@@ -24,7 +24,8 @@ from urllib.parse import unquote
 
 from supportable.authoring.packs import named_folders, without_examples
 from supportable.authoring.sources import review_report, watching
-from supportable.authoring.sources.changes import Kind, baseline_of, items_to_review
+from supportable.authoring.sources.baselines import baseline_of
+from supportable.authoring.sources.changes import Kind, items_to_review
 from supportable.authoring.sources.checkouts import Checkout, checkout_of, find_checkouts
 from supportable.authoring.sources.downloads import Downloader
 from supportable.authoring.sources.paragraphs import paragraphs, words_of

@@ -13,7 +13,7 @@ from supportable.advisor import Advisor, as_component, read_described
 from supportable.case import casework
 from supportable.case.advice.case_table import make_case_table
 from supportable.case.advice.table import DemandTable
-from supportable.case.casework import CaseFile, CaseStore, Opening
+from supportable.case.casework import Opening
 from supportable.case.duties.actions import PROVIDER
 from supportable.case.duties.case_policy import question_of
 from supportable.case.duties.ruling import Allowed
@@ -24,6 +24,7 @@ from supportable.case.letters.letter import write_letter
 from supportable.case.letters.letter_due import KINDS, choose_letter
 from supportable.case.letters.letter_parts import person_from
 from supportable.case.loading import load_case
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import Command, EntryDetails, Perform, Reply, Try
 from supportable.case.log.date_input import parse_date
 from supportable.case.log.input_checks import require_one_of
@@ -33,6 +34,7 @@ from supportable.case.output.text import trial_hint
 from supportable.case.output.trial_words import describe_reference
 from supportable.case.short_texts import within
 from supportable.case.stores.places import open_store, users_store
+from supportable.case.stores.store import CaseStore
 from supportable.case.words import doubt_words, event_words
 from supportable.errors import CaseError
 from supportable.evidence.given import System

@@ -20,6 +20,7 @@ from supportable.case.duties.actions import ACT_OF, ACTS, PROVIDER
 from supportable.case.duties.rules import ATTRIBUTIONS, EFFORTS
 from supportable.case.loading import load_case
 from supportable.case.log.addressing import check_component_is_named, with_party_ids
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import Command
 from supportable.case.log.commands import REPLIES, handle
 from supportable.case.log.next_step import Step
@@ -38,7 +39,7 @@ Words = tuple[str, ...]
 class Stage:
     """A state of a case, the shortest course to it, and the stages whose next step leads to it."""
 
-    case: casework.CaseFile
+    case: CaseFile
     step: Step | None
     course: tuple[Words, ...] = ()
     origins: list[Stage] = field(default_factory=list)

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from hashlib import sha256
 from pathlib import Path
 
-from supportable.case.casework import CaseFile
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.commands import ERASABLE_FIELDS
 from supportable.case.printed_commands import case_command
 from supportable.case.stores.store import CaseStore

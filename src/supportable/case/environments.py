@@ -15,13 +15,14 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from supportable.answer.output.unchecked_words import find_clauses
-from supportable.case.casework import CaseFile, read_for_case
+from supportable.case.casework import read_for_case
 from supportable.case.duties.answers import result_apart_from_end, vendor_answer
 from supportable.case.duties.case_policy import by_policy, level_word, question_of
 from supportable.case.duties.components import has_cluster_service
 from supportable.case.duties.outcomes import LIMITED, NOT_SUPPORTED, SUPPORTED
 from supportable.case.duties.rules import NOT_REPRODUCED
 from supportable.case.loading import policy_of
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import canonical
 from supportable.case.log.ledger import UNDECIDED_LEVEL, Environment
 from supportable.case.log.timeline import entries_of

@@ -12,12 +12,13 @@ from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.case.casework import NO_ENTRY_DETAILS, CaseFile, add, evidence_fields, read_for_case
+from supportable.case.casework import NO_ENTRY_DETAILS, add, evidence_fields, read_for_case
 from supportable.case.duties.answers import overall_of, vendor_answer, vendor_line, waivers_of
 from supportable.case.duties.case_policy import by_policy, every_pack, question_of, select_policy
 from supportable.case.duties.components import describe_component, renamed
 from supportable.case.duties.new_facts import replaced
 from supportable.case.loading import policy_of
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails, Judge
 from supportable.case.log.events import canonical
 from supportable.case.stores.store import CaseStore

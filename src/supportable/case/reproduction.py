@@ -13,10 +13,10 @@ from typing import NamedTuple
 
 from supportable import checking
 from supportable.answer.judgement import Judgement
-from supportable.case import casework, evidence
-from supportable.case.casework import CaseFile
+from supportable.case import casework
 from supportable.case.environments import LEVELS, judge_environment
 from supportable.case.loading import load_case
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails, Record, Try
 from supportable.case.log.ledger import UNDECIDED_LEVEL, Environment
 from supportable.case.stores.store import CaseStore

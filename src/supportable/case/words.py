@@ -13,13 +13,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import ACTS, PROVIDER, act_words
 from supportable.case.duties.answers import overall_of
 from supportable.case.duties.components import component_of
 from supportable.case.duties.grounds import describe_grounds
 from supportable.case.duties.objections import is_disclaimer
 from supportable.case.duties.rules import CONDITION_OF, DutyStatus, State, is_our_reading
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.causes import describe_causes
 from supportable.case.log.compliance import ActionInDoubt, PartyDuties
 from supportable.case.log.events import Event

@@ -21,12 +21,14 @@ from supportable.case.duties.new_facts import component_given
 from supportable.case.duties.rules import RELATED
 from supportable.case.entries import moment, now, person, word
 from supportable.case.log.addressing import require_party, resolve_party
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails
 from supportable.case.log.next_step import OWN_PRODUCT
 from supportable.case.log.record_details import PRIORITIES
 from supportable.case.output import brief
 from supportable.case.packets import packets
 from supportable.case.rehearsal import rehearsal_setup
+from supportable.case.stores.store import CaseStore
 from supportable.case.summaries import with_present_step, with_store_in_commands
 from supportable.cli import case_advise, case_entries, case_letter
 from supportable.cli.case_shared import (
@@ -260,7 +262,7 @@ def _verify(options: argparse.Namespace) -> int:
     return FAILED if verification.problems else MET
 
 
-def _note_secrets(store: casework.CaseStore, name: str) -> None:
+def _note_secrets(store: CaseStore, name: str) -> None:
     for warning in warn_of_stored_secrets(store, name):
         print_note(warning)
 
@@ -334,7 +336,7 @@ def _packet(options: argparse.Namespace) -> int:
     return MET
 
 
-def _about_recipient(case: casework.CaseFile, recipient: str) -> casework.CaseFile:
+def _about_recipient(case: CaseFile, recipient: str) -> CaseFile:
     """Return the case as it concerns the recipient, who may be the vendor of another component than the one in question."""
     views = (case, *(case.about(component) for component in case.components))
     for view in views:

@@ -21,6 +21,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from supportable.case import casework
 from supportable.case.duties.new_facts import component_given
 from supportable.case.entries import now, person
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails
 from supportable.case.output.json import SCHEMA, case_of
 from supportable.cli import case_entries
@@ -349,7 +350,7 @@ def _read_mail(path: Path, demand: str) -> MailFacts:
     return facts_of(read_mail(data, str(path)), demand)
 
 
-def _print(options: argparse.Namespace, document: Mapping[str, Any], lines: list[str], case: casework.CaseFile | None = None) -> None:
+def _print(options: argparse.Namespace, document: Mapping[str, Any], lines: list[str], case: CaseFile | None = None) -> None:
     """Print `document` as JSON or `lines` as text, with the case that `--open` opened, if any."""
     if case is not None:
         document = {**document, "case": case_of(case)}

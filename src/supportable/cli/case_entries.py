@@ -16,13 +16,13 @@ from pathlib import Path
 
 from supportable.case import casework, erasure, evidence
 from supportable.case.attachments import file_digest
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import ACT_OF
 from supportable.case.duties.case_policy import question_of
 from supportable.case.duties.new_facts import component_given, listing, read_field_values, suspect_ids
 from supportable.case.duties.rules import EFFORTS, ENDS
 from supportable.case.entries import RECORDS, TypedRecord, make_closing, make_record, moment, now, person, word
 from supportable.case.environments import judge_environment
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import Arrive, Ask, Correct, EntryDetails, Erase, Perform, Record, Reopen, Reply, Try
 from supportable.case.log.command_types import Command as Entry
 from supportable.case.log.commands import EVERY_TIME, REPLIES, ROLES

@@ -11,12 +11,12 @@ import json
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import PROVIDER, word_for
 from supportable.case.duties.components import find_version, list_version_fields
 from supportable.case.entries import word
 from supportable.case.letters.customer_occasions import ENGAGE
 from supportable.case.letters.letter_due import KINDS, OBJECTION, Choice, Due, choose_letter
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.proposals import propose_effort
 from supportable.case.output import ticket_fields
 from supportable.case.output.text import trial_hint

@@ -15,11 +15,12 @@ from pathlib import Path
 
 from supportable.case import casework
 from supportable.case.attachments import read_attachments, warn_of_unredacted
-from supportable.case.casework import CaseFile
 from supportable.case.loading import load_case
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.date_input import local_time
 from supportable.case.output.reports import CaseReport, reporter
 from supportable.case.stores.places import users_store
+from supportable.case.stores.store import CaseStore
 from supportable.cli import identifiers
 from supportable.cli.given_system import is_description, read_system
 from supportable.cli.question import question_arguments
@@ -112,7 +113,7 @@ def store_location(options: argparse.Namespace) -> str:
 
 
 @contextmanager
-def open_store(options: argparse.Namespace) -> Iterator[casework.CaseStore]:
+def open_store(options: argparse.Namespace) -> Iterator[CaseStore]:
     """Open the case store for the duration of the block."""
     require_choice(options.format, options.formats, "format of this command")
     store = casework.store_at(store_location(options))
@@ -129,7 +130,7 @@ def cache() -> Path | None:
     return cache_folder(os.environ)
 
 
-def load(store: casework.CaseStore, options: argparse.Namespace) -> CaseFile:
+def load(store: CaseStore, options: argparse.Namespace) -> CaseFile:
     """Return the case that the command names, for the component that it names."""
     return load_case(store, options.case, cache()).about(getattr(options, "component", ""))
 

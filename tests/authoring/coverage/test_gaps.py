@@ -9,7 +9,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from shipped import shipped_packs
-from supportable.authoring.coverage.gaps import NEEDED, find_gaps, silent_makers, witness_of
+from supportable.authoring.coverage.example_systems import NEEDED, witness_of
+from supportable.authoring.coverage.gaps import find_gaps, silent_makers
 from supportable.authoring.coverage.gaps_report import deployment_file, render, render_json
 from supportable.authoring.packs import not_found_of_makers
 from supportable.case.duties.actions import ACTS

@@ -8,7 +8,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from supportable.authoring.sources.changes import Quotation, baseline_of, items_to_review
+from supportable.authoring.sources.baselines import Quotation, baseline_of
+from supportable.authoring.sources.changes import items_to_review
 from supportable.authoring.sources.downloads import Reply, UnavailableError
 from supportable.authoring.sources.pack_heads import next_revision, with_current_dates
 from supportable.authoring.sources.page_text import read_text

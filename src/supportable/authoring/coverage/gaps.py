@@ -19,7 +19,7 @@ from typing import NamedTuple
 from supportable.authoring.coverage.example_systems import NEEDED, Facts, any_document_applies, values_to_try, witness_of
 from supportable.authoring.coverage.party_duties import DutyTruths, GapKey, PartyDuties, truths_of
 from supportable.authoring.coverage.possible_systems import is_possible
-from supportable.case.rehearsal.rehearsal import Gap
+from supportable.case.rehearsal.gaps import Gap
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.conditions import Is
 from supportable.facts.fact import Absence, Value

@@ -18,7 +18,8 @@ from supportable.authoring.coverage.example_systems import NEEDED, Facts, any_do
 from supportable.authoring.coverage.possible_systems import OF_A_SYSTEM, is_possible
 from supportable.case.duties.actions import ACTS, HELP, duty_for
 from supportable.case.duties.rules import Duty, State
-from supportable.case.rehearsal.rehearsal import Gap, explore, support_gaps
+from supportable.case.rehearsal.exploration import explore
+from supportable.case.rehearsal.gaps import Gap, support_gaps
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value

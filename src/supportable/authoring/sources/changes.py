@@ -25,15 +25,12 @@ from supportable.authoring.sources.baselines import (
     PlacedParagraph,
     Quotation,
     Role,
-    baseline_of,
     mostly_kept,
     place_paragraphs,
     sentence_digest,
 )
 from supportable.authoring.sources.paragraphs import Paragraph
 from supportable.pages.words import counted
-
-__all__ = ["Item", "Kind", "Quotation", "Sentence", "baseline_of", "items_to_review", "missing_from"]
 
 _EXACT_DIFF_MAX = 3000
 """Above this number of sentences, difflib may take its shortcut for lines that are very frequent."""

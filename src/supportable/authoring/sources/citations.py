@@ -10,7 +10,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.authoring.sources.changes import Item, Kind, Quotation
+from supportable.authoring.sources.baselines import Quotation
+from supportable.authoring.sources.changes import Item, Kind
 from supportable.authoring.sources.paragraphs import words_of
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 from supportable.policy.engine.topics import all_topic_clauses

@@ -12,7 +12,8 @@ from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from supportable.authoring.importing.life_cycle_history import FRONT
-from supportable.authoring.sources.changes import Item, Quotation, baseline_of, items_to_review, missing_from
+from supportable.authoring.sources.baselines import Quotation, baseline_of
+from supportable.authoring.sources.changes import Item, items_to_review, missing_from
 from supportable.authoring.sources.citations import AffectedClause, citations_of
 from supportable.authoring.sources.paragraphs import Form, Paragraph, paragraphs, words_of
 from supportable.policy.engine.clauses import Pack

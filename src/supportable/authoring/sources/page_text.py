@@ -14,7 +14,8 @@ from contextlib import suppress
 from importlib.util import find_spec
 from typing import Any, NamedTuple
 
-from supportable.authoring.sources.changes import Quotation, missing_from
+from supportable.authoring.sources.baselines import Quotation
+from supportable.authoring.sources.changes import missing_from
 from supportable.authoring.sources.downloads import Reply, UnavailableError
 from supportable.authoring.sources.paragraphs import Paragraph, paragraphs, words_of
 from supportable.errors import SupportableError

@@ -9,8 +9,8 @@ from __future__ import annotations
 from supportable.case.advice.advice import find_act
 from supportable.case.advice.support_process import make_situation
 from supportable.case.advice.table import DemandTable, list_rows, tabulate
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import act_words
+from supportable.case.log.case_file import CaseFile
 from supportable.case.short_texts import one_line
 
 

@@ -9,9 +9,11 @@ from __future__ import annotations
 from supportable.case.advice.advice import DemandAdvice
 from supportable.case.advice.related import NEW_CASE, state_before
 from supportable.case.advice.table import DemandTable
-from supportable.case.casework import CaseFile, CaseStore, Opening, add, open_case
+from supportable.case.casework import Opening, add, open_case
 from supportable.case.duties.actions import CUSTOMER, PROVIDER
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails, Perform, Record
+from supportable.case.stores.store import CaseStore
 from supportable.errors import UsageError
 
 

@@ -12,10 +12,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import ASSIST, CUSTOMER, PROVIDER, REMOVAL_REQUESTS
 from supportable.case.duties.rules import DutyStatus, State, duty_statuses
 from supportable.case.duties.ruling import ruling_on
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.timeline import DatedEvent
 from supportable.facts.truth import TRUE
 

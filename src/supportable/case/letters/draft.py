@@ -12,11 +12,11 @@ from collections.abc import Iterator
 from datetime import datetime
 from typing import NamedTuple
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import ACTS, KINDS_OF_DEMAND, PROVIDER, REFERRAL, act_words, kind_of
 from supportable.case.letters.letter_due import TITLES, Due, is_about
 from supportable.case.letters.letter_parts import Letter, Part, Person, Source, address_of
 from supportable.case.letters.reply_phrases import CONDITION, what_support_did
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import REMOVED_TEXT
 from supportable.case.log.timeline import DatedEvent, effective_events
 from supportable.case.short_texts import CUT, first_words

@@ -12,7 +12,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from itertools import groupby
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import CUSTOMER, HELP, REFERRAL, REMOVAL, REPRODUCTION
 from supportable.case.duties.objections import AGAINST, NOT_PROVIDED, NOT_SHOWN, is_permission
 from supportable.case.duties.rules import OPPOSITES, STAGES
@@ -22,6 +21,7 @@ from supportable.case.letters.draft import Draft, Limits, Reply, day_of, paragra
 from supportable.case.letters.letter_due import OBJECTION, QUESTIONS, Due, own_duties
 from supportable.case.letters.letter_parts import NOBODY, Letter, Part, Person
 from supportable.case.letters.reply_phrases import CONDITION, COOPERATION, questions_about
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.timeline import DatedEvent
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import CASE_CONDITIONS

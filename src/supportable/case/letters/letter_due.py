@@ -16,13 +16,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties import components
 from supportable.case.duties.actions import ACTS, HELP, KINDS_OF_DEMAND, PROVIDER, REFERRAL, REMOVAL, REPRODUCTION, UPDATE, kind_of
 from supportable.case.duties.objections import AGAINST, NOT_MET, NOT_PROVIDED, NOT_SHOWN, is_permission
 from supportable.case.duties.rules import NOT_REPRODUCED, DutyStatus, State, duty_statuses
 from supportable.case.duties.ruling import Ruling
 from supportable.case.letters.customer_occasions import DECLINE, DUE_WHEN, ENGAGE, RETURN, find_occasions
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.timeline import DatedEvent, effective_events
 from supportable.case.short_texts import one_line
 from supportable.facts.component import CLUSTER_SERVICE, Component

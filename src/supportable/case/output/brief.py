@@ -12,12 +12,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import ACTS, HELP, PROVIDER
 from supportable.case.duties.answers import overall_of, vendor_line
 from supportable.case.duties.components import describe_component
 from supportable.case.duties.outcomes import NOT_SUPPORTED, OPEN
 from supportable.case.evidence import Change, EvidenceComparison
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.cause_steps import allows_own_trials
 from supportable.case.log.compliance import PartyDuties
 from supportable.case.log.next_step import Step

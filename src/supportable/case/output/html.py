@@ -11,7 +11,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import ACTS, act_words
 from supportable.case.duties.answers import overall_of, stack_of, vendor_line
 from supportable.case.duties.components import describe_component
@@ -19,6 +18,7 @@ from supportable.case.duties.objections import AGAINST, NOT_MET, NOT_PROVIDED, N
 from supportable.case.duties.relationships import FOLLOWED, relationships
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.letters.letter_parts import address_of
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.compliance import ComplianceProblem, PartyDuties
 from supportable.case.log.events import REMOVED_TEXT, Event
 from supportable.case.log.ledger import Environment

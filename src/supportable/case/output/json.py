@@ -11,11 +11,12 @@ import json
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
-from supportable.case.casework import CaseFile, Verified
+from supportable.case.casework import Verified
 from supportable.case.duties.case_policy import stored_levels
 from supportable.case.duties.relationships import relationships
 from supportable.case.duties.rules import CONDITION_OF, DutyStatus, is_our_reading
 from supportable.case.evidence import EvidenceComparison
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.compliance import ActionInDoubt, ComplianceProblem, PartyDuties
 from supportable.case.log.events import Event
 from supportable.case.log.ledger import Environment

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Protocol, cast
 
-from supportable.case.casework import CaseFile, Verified
+from supportable.case.casework import Verified
 from supportable.case.evidence import EvidenceComparison
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.compliance import ComplianceProblem, PartyDuties
 from supportable.case.log.ledger import Environment
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport

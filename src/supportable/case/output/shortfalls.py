@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import act_words
 from supportable.case.duties.grounds import GROUNDS
 from supportable.case.duties.objections import NOT_SHOWN, Objection
 from supportable.case.duties.rules import NOT_REPRODUCED
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import Event
 from supportable.evidence.names import issuer_name
 from supportable.pages.words import printable

@@ -13,13 +13,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from supportable.answer.output.stack_text import stack_paragraph
-from supportable.case.casework import CaseFile, Verified
+from supportable.case.casework import Verified
 from supportable.case.duties.actions import KINDS_OF_DEMAND, act_words
 from supportable.case.duties.answers import stack_of
 from supportable.case.duties.rules import DutyStatus
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.letters.customer_occasions import ENGAGE
 from supportable.case.letters.letter_due import OBJECTION, QUESTIONS, letters_due
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.compliance import ComplianceProblem, PartyDuties
 from supportable.case.log.events import REMOVED_TEXT, Event
 from supportable.case.log.ledger import Environment

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from supportable.case.casework import CaseFile
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.commands import closed_by
 from supportable.case.output import brief
 from supportable.case.words import TimeFormatter

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import CUSTOMER, PROVIDER
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.ledger import Environment
 from supportable.case.output import brief
 from supportable.case.output.text_parts import full_heading

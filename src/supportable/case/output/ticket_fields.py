@@ -13,8 +13,8 @@ import json
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from supportable.case.casework import CaseFile
 from supportable.case.evidence import case_headline
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.timeline import retracted_events
 from supportable.case.short_texts import one_line, within
 from supportable.case.words import event_words, in_order, known_so_far, party_name

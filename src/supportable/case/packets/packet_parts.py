@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.rules import DutyStatus
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.timeline import DatedEvent
 from supportable.case.packets.redaction import Redacted, Renamed
 

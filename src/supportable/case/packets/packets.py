@@ -17,12 +17,12 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import ACTS
 from supportable.case.duties.case_policy import Policy, by_policy, duties_of, stored_deployment
 from supportable.case.duties.components import components_in, is_about, list_version_fields
 from supportable.case.duties.rules import Duty, DutyStatus, duty_statuses
 from supportable.case.loading import duties_after_removal, policy_of
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import Event
 from supportable.case.log.state import ledger_of
 from supportable.case.log.timeline import effective_events, entries_of, retracted_events

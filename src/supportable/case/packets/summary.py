@@ -10,11 +10,11 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import HELP, PROVIDER
 from supportable.case.duties.components import describe_component, find_version, is_about
 from supportable.case.duties.grounds import describe_grounds
 from supportable.case.duties.rules import duty_statuses
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import Event
 from supportable.case.packets.packet_parts import Packet
 from supportable.case.short_texts import first_words

@@ -10,12 +10,12 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.answers import vendor_answer
 from supportable.case.duties.case_policy import Policy, duties_of, select_policy
 from supportable.case.duties.components import find_component
 from supportable.case.duties.new_facts import suspect_ids, with_components
 from supportable.case.duties.rules import Duty
+from supportable.case.log.case_file import CaseFile
 from supportable.case.rehearsal.rehearsal import Rehearsal, rehearse
 from supportable.case.rehearsal.stage_edges import stage_of
 from supportable.evidence.names import issuer_name

@@ -6,10 +6,10 @@ from typing import Any
 
 from starlette.responses import Response
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.rules import DutyStatus
 from supportable.case.evidence import case_headline
 from supportable.case.letters import letter_forms
+from supportable.case.log.case_file import CaseFile
 from supportable.case.output.json import case_of, duty_status_of, event_of, objection_of
 from supportable.case.words import duty_sentence, duty_words, provider_name
 from supportable.serve import clock

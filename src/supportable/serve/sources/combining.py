@@ -9,7 +9,7 @@ follows:
 3. A report that is overdue (its node has gone silent) no longer wins. It is merged with the rows as `check` merges files, so
    different values give "sources disagree".
 
-The other public functions each remove some facts from a source, so that another source shows through. None changes its arguments.
+Most other public functions remove some facts from a source, so that another source shows through. None changes its arguments.
 They work on a `Knowledge`, whose facts are in `.reading.deployment`. A *listing* is a list in there, such as "nodes"; an *item* is
 one member.
 """

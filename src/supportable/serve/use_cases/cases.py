@@ -17,11 +17,12 @@ from starlette.responses import Response
 
 from supportable.case import casework, erasure, evidence, summaries
 from supportable.case.attachments import MAX_ATTACHMENT_BYTES, files_of, read_attachments, warn_of_unredacted
-from supportable.case.casework import CaseFile, CaseRow, CaseStore, Opening
+from supportable.case.casework import Opening
 from supportable.case.duties.case_policy import case_vendors
 from supportable.case.duties.new_facts import read_field_values
 from supportable.case.environments import judge_environment
 from supportable.case.loading import load_case, read_log
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import Command, EntryDetails, Erase, Record, Try
 from supportable.case.log.commands import EVERY_TIME
 from supportable.case.log.compliance import ComplianceProblem
@@ -29,6 +30,7 @@ from supportable.case.log.state import ledger_of, reproduction_of
 from supportable.case.output import brief
 from supportable.case.output.trial_words import describe_finding, remark_on_few_trials
 from supportable.case.packets import packets
+from supportable.case.stores.store import CaseRow, CaseStore
 from supportable.case.summaries import is_outdated, with_present_step
 from supportable.evidence.names import issuer_called, issuer_name
 from supportable.evidence.read import Reading

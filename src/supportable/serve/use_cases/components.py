@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.new_facts import listing, suspect_ids
+from supportable.case.log.case_file import CaseFile
 from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
 from supportable.facts.component import Component

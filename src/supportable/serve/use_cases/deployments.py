@@ -296,7 +296,8 @@ def set_owner(call: Call, deployment: str, owner: str) -> None:
 def delete(call: Call, deployment: str = "") -> None:
     """Delete the requested or the given deployment, with its readings and node tokens. Its cases keep their facts and owner."""
     call.database.begin()
-    load(call, deployment)  # It raises if the sender may not see the deployment.
+    # This raises if it does not exist, or if the sender may not see a given `deployment`. The route has checked the one in its path.
+    load(call, deployment)
     # Delete this very deployment, and not the one that it is joined into: a program that removes its own upload must not delete more.
     stored = readings_of(call).load(deployment or call.part("deployment"))
     has_rows = any(map(live_sources.has_row, joined.parts_of(call.database, call.who.tenant, stored.id)))

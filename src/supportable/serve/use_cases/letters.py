@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from starlette.responses import Response
 
-from supportable.case.casework import CaseFile
 from supportable.case.letters.letter import write_letter
 from supportable.case.letters.letter_due import KINDS, Choice, choose_letter
 from supportable.case.letters.letter_forms import FORMS
 from supportable.case.letters.letter_parts import Letter, person_from
+from supportable.case.log.case_file import CaseFile
 from supportable.serve.refusals import Refusal
 from supportable.serve.use_cases.entries import COMPONENT
 from supportable.serve.web.calls import Call, download

@@ -6,11 +6,11 @@ import shlex
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import act_words
 from supportable.case.duties.components import RECORDS_OF_A_COMPONENT
 from supportable.case.duties.grounds import GROUNDS, NO_GROUND, describe_grounds
 from supportable.case.log.act_names import act_named, acts_of
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.timeline import retracted_events
 from supportable.case.words import event_words, party_name
 from supportable.evidence.names import issuer_name

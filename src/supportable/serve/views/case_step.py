@@ -5,9 +5,9 @@ from __future__ import annotations
 import shlex
 from typing import NamedTuple
 
-from supportable.case.casework import CaseFile
 from supportable.case.duties.actions import act_words
 from supportable.case.letters.letter_due import TITLES
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.next_step import StepOption
 from supportable.serve.use_cases.entries import ENTRIES
 from supportable.serve.views.case_form import find_entry

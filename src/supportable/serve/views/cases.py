@@ -7,7 +7,6 @@ from functools import partial
 from starlette.responses import Response
 
 from supportable.case import casework, words
-from supportable.case.casework import CaseFile
 from supportable.case.duties import actions
 from supportable.case.duties.answers import overall_of, stack_of, vendor_line
 from supportable.case.duties.case_policy import case_vendors
@@ -16,6 +15,7 @@ from supportable.case.duties.relationships import is_third_party_cluster
 from supportable.case.evidence import case_headline
 from supportable.case.letters.letter_due import is_about, letters_due
 from supportable.case.letters.letter_forms import FORMS
+from supportable.case.log.case_file import CaseFile
 from supportable.case.log.date_input import local_time
 from supportable.case.log.events import REMOVED_TEXT
 from supportable.case.log.state import reproduction_of
