@@ -15,9 +15,12 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.authoring.importing.life_cycle_ends import choose_columns, is_short_term
-from supportable.authoring.importing.life_cycle_formats import Cycle, ProductFile, cells_of, read_cycles
 from supportable.authoring.importing.life_cycle_formats import (
-    recognise_format as recognise_format,  # The import command takes it from here.
+    Cycle,
+    ProductFile,
+    cells_of,
+    read_cycles,
+    recognise_format,
 )
 from supportable.authoring.importing.life_cycle_products import PRODUCTS, Product
 from supportable.errors import Place
