@@ -1,4 +1,8 @@
-"""The settings of a team server: `--url`, and the configuration file with sign-in, roles and notifications."""
+"""Reads the settings of a team server: `--url`, and the configuration file with sign-in, roles and notifications.
+
+The file is YAML with the sections `sign_in`, `access` and `notifications`. The entry `{group: dba, role: engineer}` under `access`, for
+example, becomes a `Grant`. The readers below add each mistake to `problems` and go on, so that one run reports them all.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,7 @@ from supportable.serve.access.roles import ADMINISTRATOR, ROLES, Grant
 from supportable.serve.notify.settings import Notifications, read_notifications
 
 PROXY_SECRET_MIN = 32
-_HEADERS = {
+_DEFAULT_HEADERS = {
     "secret_header": "X-Supportable-Secret",
     "user_header": "X-Forwarded-User",
     "name_header": "X-Forwarded-Preferred-Username",
@@ -76,7 +80,7 @@ def read_config(file: Path) -> Settings:
     tree, unreadable = read_marked(data, str(file))
     problems, settings = Problems(unreadable), Settings()
     if tree is not None:
-        settings = _settings(values.table(tree, ("sign_in", "access", "notifications"), problems), problems)
+        settings = _read_settings(values.table(tree, ("sign_in", "access", "notifications"), problems), problems)
     elif not problems:
         problems.append(ErrorDetail("the configuration is empty", Place(str(file)), "docs/guide/team.md has an example"))
     if problems:
@@ -88,10 +92,11 @@ def read_config(file: Path) -> Settings:
 
 def with_url(settings: Settings, url: str) -> Settings:
     """Return settings with the public URL. Other machines are served only with a sign-in."""
-    if url and (why := address_problem(url)):
-        raise UsageError(f"`--url` {why}", None, "give the URL that people open, such as https://supportable.example.com")
-    if url and (urlsplit(url).path.strip("/") or "?" in url or "#" in url):
-        raise UsageError("`--url` must not have a path", None, "give the console a host name of its own")
+    if url:
+        if why := address_problem(url):
+            raise UsageError(f"`--url` {why}", None, "give the URL that people open, such as https://supportable.example.com")
+        if urlsplit(url).path.strip("/") or "?" in url or "#" in url:
+            raise UsageError("`--url` must not have a path", None, "give the console a host name of its own")
     if url and settings.sign_in is None:
         raise UsageError(
             "`--url` needs a sign-in", None, "use `--config FILE` with `sign_in: oidc` or `sign_in: proxy`; see docs/guide/team.md"
@@ -101,40 +106,43 @@ def with_url(settings: Settings, url: str) -> Settings:
     return Settings(url and origin_of(url), settings.sign_in, settings.grants, settings.notifications)
 
 
-def _settings(top: Table, problems: Problems) -> Settings:
+def _read_settings(top: Table, problems: Problems) -> Settings:
     sign_in, notifications = top.get("sign_in"), top.get("notifications")
-    grants = tuple(_grant(node, problems) for node in as_list(top.get("access")))
+    grants = tuple(_read_grant(node, problems) for node in as_list(top.get("access")))
     if sign_in is not None and not grants:
         problems.add("`access` is missing, so nobody could sign in", top.place, "add `access: [{group: NAME, role: administrator}]`")
     if sign_in is None and grants:
         problems.add("`access` has no effect without `sign_in`", place_of(top, "access"), "add `sign_in`, or remove `access`")
     return Settings(
-        sign_in=None if sign_in is None else _sign_in(sign_in, problems),
+        sign_in=None if sign_in is None else _read_sign_in(sign_in, problems),
         grants=grants,
         notifications=None if notifications is None else read_notifications(notifications, problems),
     )
 
 
-def _grant(node: Node, problems: Problems) -> Grant:
+def _read_grant(node: Node, problems: Problems) -> Grant:
     entry = values.table(node, ("group", "role", "owners"), problems)
-    role, owners = one_of(values.text(entry, "role", problems), ROLES, entry, "role", problems), values.texts(entry, "owners", problems)
+    role = one_of(values.text(entry, "role", problems), ROLES, entry, "role", problems)
+    owners = values.texts(entry, "owners", problems)
     if role == ADMINISTRATOR and owners is not None:
         problems.add("an administrator cannot be limited to owners", place_of(entry, "owners"), "use `role: engineer`, or remove `owners`")
     return Grant(values.text(entry, "group", problems), role, owners)
 
 
-def _sign_in(node: Node, problems: Problems) -> OpenId | Proxy | None:
+def _read_sign_in(node: Node, problems: Problems) -> OpenId | Proxy | None:
     section = values.table(node, ("oidc", "proxy"), problems)
     oidc, proxy = section.get("oidc"), section.get("proxy")
     if oidc is not None and proxy is None:
-        return _open_id(values.table(oidc, ("issuer", "client_id", "client_secret_file", "scopes", "groups_claim"), problems), problems)
+        return _read_open_id(
+            values.table(oidc, ("issuer", "client_id", "client_secret_file", "scopes", "groups_claim"), problems), problems
+        )
     if proxy is not None and oidc is None:
-        return _proxy(values.table(proxy, ("secret_file", *_HEADERS), problems), problems)
+        return _read_proxy(values.table(proxy, ("secret_file", *_DEFAULT_HEADERS), problems), problems)
     problems.add("`sign_in` needs exactly one of `oidc` and `proxy`", node.place)
     return None
 
 
-def _open_id(section: Table, problems: Problems) -> OpenId:
+def _read_open_id(section: Table, problems: Problems) -> OpenId:
     first_claim, *further_claims = values.texts(section, "groups_claim", problems) or ("groups",)
     return OpenId(
         issuer=values.url(section, "issuer", problems),
@@ -146,9 +154,9 @@ def _open_id(section: Table, problems: Problems) -> OpenId:
     )
 
 
-def _proxy(section: Table, problems: Problems) -> Proxy:
-    headers = {key: values.text(section, key, problems, default) for key, default in _HEADERS.items()}
+def _read_proxy(section: Table, problems: Problems) -> Proxy:
+    headers = {key: values.text(section, key, problems, default) for key, default in _DEFAULT_HEADERS.items()}
     for key, name in headers.items():
         if name and not re.fullmatch(r"[A-Za-z0-9-]+", name):
-            problems.add(f"`{name}` is not the name of a header", place_of(section, key), f"the default is {_HEADERS[key]}")
+            problems.add(f"`{name}` is not the name of a header", place_of(section, key), f"the default is {_DEFAULT_HEADERS[key]}")
     return Proxy(secret=values.secret(section, "secret_file", problems, shortest=PROXY_SECRET_MIN), **headers)

@@ -1,4 +1,8 @@
-"""Checked values of the console's configuration file. A wrong value adds a problem and comes back empty, so that all are reported."""
+"""Reads single values from the YAML of the console's configuration file, and checks them.
+
+No function raises an error. A wrong value is added to `problems` with its place in the file, and reading goes on, so that one run
+reports all mistakes. The caller must not use the values if there are problems.
+"""
 
 from __future__ import annotations
 
@@ -59,7 +63,8 @@ def secret(parent: Table, key: str, problems: Problems, *, shortest: int = 1) ->
         why = reason_of(error) if isinstance(error, OSError) else "its name is not valid"
         problems.add(f"the file of `{key}` cannot be read: {why}", place, "give the path of a file that holds only the secret")
         return ""
-    if len(content) < shortest or re.search(r"[\0-\x1f\ufffd]", content):
+    has_control_or_undecodable = re.search(r"[\0-\x1f\ufffd]", content)
+    if len(content) < shortest or has_control_or_undecodable:
         wanted = f"one line of at least {shortest} characters" if shortest > 1 else "one line of text"
         problems.add(f"the file of `{key}` must hold {wanted}", place, "put only the secret into it")
     return content

@@ -1,7 +1,7 @@
 """The audit log: sign-ins, refusals, tokens, changes, deletions and exports.
 
-An entry is written in the transaction of what it records, and outlives what it is about. It holds no secret, no query of an address and
-no free text of a case, which must stay erasable.
+An entry is written in the same transaction as the action that it records, and stays for two years, even if its subject is deleted. So it
+holds no secret, no query string of a URL, and no free text of a support case, which must stay erasable.
 """
 
 from __future__ import annotations
@@ -48,11 +48,12 @@ def record(database: Database, who: Who, kind: str, detail: str, *, action: str,
     texts = (who.person, who.token_name, client, kind, action, detail)
     values = (who.tenant, _id_at(now) + token_hex(4), clock.now(), *(text[:_TEXT_MAX] for text in texts))
     database.write("INSERT INTO audit_log VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", *values)
-    database.write("DELETE FROM audit_log WHERE tenant = ? AND id > ?", who.tenant, _id_at(now - int(RETAINED.total_seconds()) * 10**9))
+    oldest_id_kept = _id_at(now - int(RETAINED.total_seconds()) * 10**9)
+    database.write("DELETE FROM audit_log WHERE tenant = ? AND id > ?", who.tenant, oldest_id_kept)
 
 
 def entries(database: Database, tenant: str, *, kind: str = "", person: str = "", after: str = "", limit: int) -> list[Entry]:
-    """Return entries, the newest first, after the one with an id."""
+    """Return entries, the newest first. `after` is the id of the last entry of the previous page."""
     where = Where("e.tenant = ? AND e.id > ?", tenant, after).equal(e_kind=kind, e_person=person)
     query = f"SELECT {', '.join(Entry._fields)} FROM audit_log e WHERE {where} ORDER BY e.id LIMIT ?"  # noqa: S608 - values are bound
     return [Entry._make(row) for row in database.rows(query, *where.values, limit)]

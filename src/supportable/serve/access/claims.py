@@ -1,4 +1,10 @@
-"""What the claims of an OpenID provider say about a person, and how to describe them to an operator."""
+"""Turns the claims of an OpenID provider into a person, and describes them to an operator if the sign-in fails.
+
+Claims are the provider's statements about whoever signed in. `groups_claims` names those that list the person's groups:
+
+>>> person_of({"iss": "https://id.example", "sub": "17", "name": "Eva", "roles": ["dba"]}, ["roles"])
+Person(account='https://id.example 17', name='Eva', email='', groups=('dba',), seen_at='')
+"""
 
 from __future__ import annotations
 
@@ -23,19 +29,22 @@ class Arrived(NamedTuple):
 
 def person_of(claims: Claims, groups_claims: Sequence[str]) -> Person:
     """Return the person whom verified claims name. An address that the provider calls unverified counts for nothing."""
-    trusted = {**claims, "email": None} if _is_unverified(claims) else claims
+    trusted = {**claims, "email": None} if _is_email_unverified(claims) else claims
     # AD FS has only `upn` and `unique_name`.
     names = (trusted.get(claim) for claim in ("preferred_username", "email", "name", "upn", "unique_name", "sub"))
     groups = [group for claim in groups_claims for group in _texts(trusted.get(claim))]
-    return person_from(f"{claims['iss']} {claims['sub']}", str(next(filter(None, names))), str(trusted.get("email") or ""), groups)
+    account = f"{claims['iss']} {claims['sub']}"
+    name = str(next(filter(None, names)))
+    return person_from(account, name, str(trusted.get("email") or ""), groups)
 
 
-def _is_unverified(claims: Claims) -> bool:
+def _is_email_unverified(claims: Claims) -> bool:
     return claims.get("email_verified") in (False, "false")
 
 
 def _texts(value: object) -> list[str]:
-    return [item for item in (value if isinstance(value, list) else [value]) if isinstance(item, str)]
+    items = value if isinstance(value, list) else [value]
+    return [item for item in items if isinstance(item, str)]
 
 
 def require_groups(claims: Claims, groups_claims: Sequence[str]) -> None:
@@ -44,7 +53,9 @@ def require_groups(claims: Claims, groups_claims: Sequence[str]) -> None:
     Entra ID does so above 200 groups, with `_claim_names` (OpenID Connect Core 1.0, 5.6.2) or `hasgroups`.
     """
     elsewhere = claims.get("_claim_names")
-    withheld = {*(elsewhere if isinstance(elsewhere, Mapping) else ()), *(["groups"] if claims.get("hasgroups") else ())}
+    withheld = set(elsewhere) if isinstance(elsewhere, Mapping) else set()
+    if claims.get("hasgroups"):
+        withheld.add("groups")
     for claim in groups_claims:
         if claim in withheld and claim not in claims:
             diagnosis = (
@@ -65,7 +76,7 @@ def describe_claims(claims: Claims, groups_claims: Sequence[str]) -> str:
     for claim in groups_claims:
         if claim not in claims:
             faults.append(f"claim `{claim}` is absent")
-        elif claim == "email" and _is_unverified(claims):
+        elif claim == "email" and _is_email_unverified(claims):
             faults.append("claim `email` is not verified")
         elif not _texts(claims[claim]):
             faults.append(f"claim `{claim}` has no text")

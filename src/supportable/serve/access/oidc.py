@@ -1,6 +1,8 @@
 """Sign-in with OpenID Connect: the authorization code flow with PKCE and a nonce. Authlib verifies the ID token.
 
-An attempt is stored only in a cookie of the browser that began it, so any server can finish it, and no other browser can.
+`Provider.begin` returns the URL to send the browser to. The browser comes back with a code, which `Provider.finish` exchanges for claims:
+the provider's statements about the person, such as name and groups. In between, the `Attempt` is stored only in a cookie of that browser,
+so any server can finish it, and no other browser can.
 """
 
 from __future__ import annotations
@@ -52,22 +54,25 @@ class Provider:
 
     def begin(self) -> Attempt:
         """Return a new attempt."""
-        with self._asking():
-            begun = self._client.create_authorization_url(self._redirect_uri)
-        return Attempt(begun["url"], begun["state"], begun["nonce"], begun["code_verifier"])
+        with self._using_provider():
+            authorization = self._client.create_authorization_url(self._redirect_uri)
+        return Attempt(authorization["url"], authorization["state"], authorization["nonce"], authorization["code_verifier"])
 
     def finish(self, code: str, *, nonce: str, verifier: str) -> Arrived:
         """Redeem a code, and return the claims of the verified ID token. Those that it lacks are taken from the UserInfo endpoint."""
-        with self._asking():
+        with self._using_provider():
             token = self._client.fetch_access_token(self._redirect_uri, code=code, code_verifier=verifier)
             verified = self._client.parse_id_token(token, nonce)
             if not verified or not verified["sub"]:
                 raise OAuthError("no ID token")
-            further = self._user_info(token, verified)
-            return Arrived({**(further or {}), **verified}, is_complete=further is not None)
+            user_info = self._user_info(token, verified)
+            return Arrived({**(user_info or {}), **verified}, is_complete=user_info is not None)
 
     def _user_info(self, token: Mapping[str, Any], verified: Claims) -> Claims | None:
-        """Ask for missing claims. A failure only ends the sign-in if it leaves the groups unknown: AD FS often refuses to answer."""
+        """Ask for the claims that the ID token lacks. Return `{}` if there is nothing to ask, and `None` if the request failed.
+
+        A failure only ends the sign-in if it leaves the groups unknown: AD FS often refuses to answer.
+        """
         groups_claims = self._settings.groups_claims
         if {*groups_claims, "email"} <= set(verified) or not self._client.server_metadata.get("userinfo_endpoint"):
             return {}
@@ -75,14 +80,14 @@ class Provider:
             return self._client.userinfo(token={**token, "userinfo": verified})
         except Exception as error:
             if set(groups_claims) <= set(verified):
-                _log.warning("a sign-in goes on without a new mail address, because UserInfo failed: %s", _quoted(error))
+                _log.warning("a sign-in goes on without a new mail address, because UserInfo failed: %s", _describe_error(error))
                 return None
             _log.warning("UserInfo was asked for what the ID token lacks: %s", printable(describe_claims(verified, groups_claims)))
             require_groups(verified, groups_claims)
             raise
 
     @contextmanager
-    def _asking(self) -> Iterator[None]:
+    def _using_provider(self) -> Iterator[None]:
         """Check the provider's metadata, and turn failures into refusals. Details go to the log only: they may quote the provider."""
         try:
             metadata = self._client.load_server_metadata()
@@ -93,13 +98,13 @@ class Provider:
         except Refusal:
             raise
         except OAuthError as error:
-            raise Refusal(401, "the reply of the sign-in provider was not accepted", TRY_AGAIN, diagnosis=_quoted(error)) from None
+            raise Refusal(401, "the reply of the sign-in provider was not accepted", TRY_AGAIN, diagnosis=_describe_error(error)) from None
         except Exception as error:
             # Authlib passes on whatever its HTTP and JOSE libraries raise.
-            _log.warning("the sign-in provider %s cannot be used: %s", self._settings.issuer, _quoted(error))
+            _log.warning("the sign-in provider %s cannot be used: %s", self._settings.issuer, _describe_error(error))
             raise Refusal(503, "the sign-in provider cannot be used", "try again later; the cause is in the server's log") from None
 
 
-def _quoted(error: Exception) -> str:
+def _describe_error(error: Exception) -> str:
     first_line = str(error).partition("\n")[0].strip()
     return f"{type(error).__name__}: {printable(first_line[:QUOTED_MAX])}"

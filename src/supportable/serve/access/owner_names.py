@@ -1,4 +1,8 @@
-"""Warns of owners that match nothing. Names are compared exactly everywhere else, so that no right widens by itself."""
+"""Warns of owners that are probably misspelt. An owner is the team or customer that a system belongs to.
+
+Roles, tokens and recipients of notifications can be limited to owners. Names are compared exactly there, so that no right widens by
+itself. A role for `web` thus sees nothing of `Web`, and only these warnings say why.
+"""
 
 from __future__ import annotations
 
@@ -45,11 +49,19 @@ def all_warnings(database: Database, who: Who, settings: Settings) -> list[str]:
     ]
     if not (in_use and who.can("manage")):
         return warnings
-    recipients = settings.notifications.recipients if settings.notifications else ()
-    named = [(f"Role of the group {grant.group}", owner) for grant in settings.grants for owner in grant.owners or ()]
-    named += [("Recipient of notifications", owner) for recipient in recipients for owner in recipient.owners or ()]
-    named += [(f"Token “{key.name}”", key.scope.owner) for key in keys.tokens_of(database, who.tenant) if not key.scope.deployment]
-    for place, owner in dict.fromkeys(named):
+    for place, owner in dict.fromkeys(_mentions_of_owners(database, who.tenant, settings)):
         if warning := warning_for(owner, in_use):
             warnings.append(f"{place}: {warning}")
     return warnings
+
+
+def _mentions_of_owners(database: Database, tenant: str, settings: Settings) -> list[tuple[str, str]]:
+    """Return each place that names an owner, with that owner: roles, then recipients, then tokens."""
+    mentions: list[tuple[str, str]] = []
+    for grant in settings.grants:
+        mentions += [(f"Role of the group {grant.group}", owner) for owner in grant.owners or ()]
+    recipients = settings.notifications.recipients if settings.notifications else ()
+    for recipient in recipients:
+        mentions += [("Recipient of notifications", owner) for owner in recipient.owners or ()]
+    mentions += [(f"Token “{key.name}”", key.scope.owner) for key in keys.tokens_of(database, tenant) if not key.scope.deployment]
+    return mentions

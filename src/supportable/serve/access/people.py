@@ -1,4 +1,8 @@
-"""The people who have signed in. Their groups are stored, not their roles, so that a changed configuration applies at once."""
+"""Stores and finds the people who have signed in, and describes their roles and groups for the logs.
+
+The sign-in provider says which groups a person is in, and the configuration gives roles to groups (*grants*). Only the groups are stored,
+not the roles, so that a changed configuration applies at once.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +10,6 @@ import json
 import re
 from collections.abc import Iterable
 from datetime import timedelta
-from itertools import chain, count
 from typing import NamedTuple
 
 from supportable.serve import clock
@@ -19,7 +22,7 @@ from supportable.serve.storage.folder import LOCAL
 SESSION_LASTS = timedelta(hours=12)
 """After this the provider is asked again, and so a change of groups takes effect."""
 _NAME_MAX = 100
-_COLUMNS = "SELECT account, name, email, member_of, seen_at FROM people WHERE tenant = ?"
+_SELECT_PEOPLE = "SELECT account, name, email, member_of, seen_at FROM people WHERE tenant = ?"
 
 
 class Person(NamedTuple):
@@ -32,16 +35,22 @@ class Person(NamedTuple):
     seen_at: str = ""
 
     def who(self, settings: Settings) -> Who:
-        """Return the person with the roles of their groups, as a reader."""
+        """Return the person as the sender of a request: with the roles of their groups, and limited to the owners that they may read."""
         grants = tuple(grant for grant in settings.grants if grant.group in self.groups)
         return Who(LOCAL, self.name, UNLIMITED, self.account, grants).acting("read")
 
 
 def person_from(account: str, name: str, email: str, groups: Iterable[str]) -> Person:
-    """Return a person from what a provider or proxy says, with a name of one printable line and only a plain mail address."""
-    shown = " ".join("".join(letter if letter.isprintable() else " " for letter in name).split()) or "unnamed"
+    """Return a person from what a provider or proxy says, with a name of one printable line and only a plain mail address.
+
+    >>> person_from("17", " Eva   Berg ", "Eva <eva@example.com>", ["dba", "", "dba"])
+    Person(account='17', name='Eva Berg', email='', groups=('dba',), seen_at='')
+    """
+    printable_name = "".join(letter if letter.isprintable() else " " for letter in name)
+    one_line_name = " ".join(printable_name.split()) or "unnamed"
     address = email if re.fullmatch(r"[A-Za-z0-9._%+'-]{1,64}@[A-Za-z0-9.-]{1,253}", email) else ""
-    return Person(ascii(account)[1:-1], shown[:_NAME_MAX], address, tuple(sorted(set(filter(None, groups)))))
+    escaped_account = ascii(account)[1:-1]  # without the quotes
+    return Person(escaped_account, one_line_name[:_NAME_MAX], address, tuple(sorted(set(filter(None, groups)))))
 
 
 def describe_sign_in(who: Who) -> str:
@@ -51,7 +60,10 @@ def describe_sign_in(who: Who) -> str:
 
 def describe_roles(who: Who) -> str:
     """Return a person's roles, each with the owners that it is limited to."""
-    roles = (grant.role + (f" for {', '.join(grant.owners)}" if grant.owners else "") for grant in who.grants)
+    roles = []
+    for grant in who.grants:
+        limit = f" for {', '.join(grant.owners)}" if grant.owners else ""
+        roles.append(grant.role + limit)
     return "; ".join(dict.fromkeys(roles)) or "no role"
 
 
@@ -71,6 +83,7 @@ def describe_groups(person: Person, settings: Settings) -> str:
 
 
 def _short_name(group: str) -> str:
+    """Return a group's name in lower case and without its path or domain: `dba` for `/staff/DBA`."""
     return re.split(r"[/\\]", group)[-1].casefold()
 
 
@@ -80,18 +93,21 @@ def _people(rows: Iterable[Iterable[str]]) -> list[Person]:
 
 def everybody(database: Database) -> list[Person]:
     """Return all people, by name."""
-    return sorted(_people(database.rows(_COLUMNS, LOCAL)), key=lambda person: person.name.casefold())
+    return sorted(_people(database.rows(_SELECT_PEOPLE, LOCAL)), key=lambda person: person.name.casefold())
 
 
 def by_account(database: Database, account: str) -> Person | None:
     """Return the person with an account."""
-    return next(iter(_people(database.rows(f"{_COLUMNS} AND account = ?", LOCAL, account))), None)
+    return next(iter(_people(database.rows(f"{_SELECT_PEOPLE} AND account = ?", LOCAL, account))), None)
 
 
 def by_name(database: Database, settings: Settings, name: str) -> tuple[Person, Who] | None:
     """Return the person with a name, in any letter case, and their rights; `None` if there is none, or they have no role."""
     person = next((person for person in everybody(database) if person.name.casefold() == name.casefold()), None)
-    return (person, person.who(settings)) if person and person.who(settings).grants else None
+    if person is None:
+        return None
+    who = person.who(settings)
+    return (person, who) if who.grants else None
 
 
 def record(database: Database, person: Person) -> Person:
@@ -108,8 +124,13 @@ def record(database: Database, person: Person) -> Person:
 
 
 def _free_name(database: Database, wanted: str) -> str:
+    """Return a name that nobody has yet: `Eva`, or else `Eva (2)`, and so on."""
     taken = {person.name.casefold() for person in everybody(database)}
-    return next(name for name in chain([wanted], (f"{wanted} ({number})" for number in count(2))) if name.casefold() not in taken)
+    name, number = wanted, 1
+    while name.casefold() in taken:
+        number += 1
+        name = f"{wanted} ({number})"
+    return name
 
 
 def end_access(database: Database, account: str) -> int:

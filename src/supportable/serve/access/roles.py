@@ -1,4 +1,13 @@
-"""Roles and rights. A request needs its right twice: from the key that it came with, and from a role of the key's person."""
+"""Roles and rights: decides what the sender of a request may do.
+
+A request comes with a *key*: a token, or a browser's session. It needs its right twice: from that key, and from a role of the key's
+person. So an engineer cannot write with a token that may only read, and a viewer cannot write with any token:
+
+>>> Who("local", "eva", may="read", grants=(Grant("dba", ENGINEER),)).can("write")
+False
+>>> Who("local", "max", may="write", grants=(Grant("staff", VIEWER),)).can("write")
+False
+"""
 
 from __future__ import annotations
 
@@ -28,7 +37,7 @@ UNLIMITED = "unlimited"
 
 
 class Grant(NamedTuple):
-    """A role for the members of a group, over the systems of some owners or, with `None`, of all."""
+    """A role for the members of a group, over the systems of some owners (teams or customers) or, with `None`, of all."""
 
     group: str
     role: str
@@ -42,8 +51,9 @@ OPERATOR = (Grant("", ADMINISTRATOR),)
 class Who(NamedTuple):
     """The sender of a request.
 
-    `account` identifies a person who signed in, and is empty for the operator. `token` is the id of the token that was used, and
-    `token_name` its name. `owners` limits this request to their systems, and is `None` for all; `acting` sets it.
+    `may` is the kind of the key: one of `TOKEN_RIGHTS`, or `UNLIMITED`. `account` identifies a person who signed in, and is empty for the
+    operator. `token` is the id of the token that was used, and `token_name` its name. `owners` limits this request to their systems, and
+    is `None` for all; `acting` sets it.
     """
 
     tenant: str
@@ -58,7 +68,8 @@ class Who(NamedTuple):
     @property
     def role(self) -> str:
         """The highest role, or an empty string."""
-        return next((role for role in reversed(ROLES) if any(grant.role == role for grant in self.grants)), "")
+        own_roles = {grant.role for grant in self.grants}
+        return next((role for role in reversed(ROLES) if role in own_roles), "")
 
     def key_allows(self, right: str) -> bool:
         """Whether the token or browser key has a right, whatever the roles are."""
@@ -76,4 +87,9 @@ class Who(NamedTuple):
         (None, ('Contoso',), ())
         """
         limits = [grant.owners for grant in self.grants if right in ROLES[grant.role]]
-        return self._replace(owners=None if None in limits else tuple(sorted({owner for owners in limits for owner in owners or ()})))
+        owners: set[str] = set()
+        for limit in limits:
+            if limit is None:
+                return self._replace(owners=None)
+            owners.update(limit)
+        return self._replace(owners=tuple(sorted(owners)))

@@ -1,4 +1,8 @@
-"""Creating and revoking tokens. A token belongs to the person who made it, and never has a right that they lack."""
+"""Creates, lists and revokes API tokens. A token belongs to the person who made it, and never has a right that they lack.
+
+`may` is the kind of a token, a key of `DESCRIPTIONS`. Its scope can limit it to the systems of one owner (a team or customer) or, for
+a token that may `send`, to one deployment (a saved cluster or machine).
+"""
 
 from __future__ import annotations
 
@@ -38,7 +42,7 @@ def create(database: Database, who: Who, *, may: str, name: str, days: int, depl
     if may == "enrol":
         owner = visibility.owner_to_assign(who.acting(may), owner)
     database.begin()
-    scope = _destination(database, who.acting("send"), deployment, owner) if deployment else Scope(owner)
+    scope = _scope_for_sending(database, who.acting("send"), deployment, owner) if deployment else Scope(owner)
     secret = keys.make_token(database, who._replace(may=may), name=name, days=days, scope=scope)
     about = ""
     if deployment:
@@ -48,7 +52,8 @@ def create(database: Database, who: Who, *, may: str, name: str, days: int, depl
     return secret, f"Created the token “{name}” ({may}{about}, {days} days)"
 
 
-def _destination(database: Database, who: Who, deployment: str, owner: str) -> Scope:
+def _scope_for_sending(database: Database, who: Who, deployment: str, owner: str) -> Scope:
+    """Return the scope for the visible deployment with this name, or else with this id; without one, for a new deployment."""
     query = "SELECT id, owner FROM deployments WHERE tenant = ? AND (name = ? OR id = ?) ORDER BY name != ?"
     for deployment_id, present_owner in database.rows(query, who.tenant, deployment, deployment, deployment):
         if visibility.sees_owner(who, present_owner):
@@ -64,7 +69,11 @@ def listed(database: Database, who: Who) -> list[Key]:
     """Return the tokens that a person may revoke: their own, and for an administrator everybody's."""
     if who.can("manage"):
         return keys.tokens_of(database, who.tenant)
-    return [token for token in keys.tokens_of(database, who.tenant, account=who.account) if who.account or token.may in kinds_for(who)]
+    own_tokens = keys.tokens_of(database, who.tenant, account=who.account)
+    if who.account:
+        return own_tokens
+    # Keys from the command line have no account, and get only the kinds of token that they could create.
+    return [token for token in own_tokens if token.may in kinds_for(who)]
 
 
 def revoke(database: Database, who: Who, token_id: str) -> str:

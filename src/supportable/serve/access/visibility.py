@@ -1,7 +1,11 @@
-"""Which deployments, systems, cases and fleets a sender may see. What they may not see is reported as not existing.
+"""Decides which deployments, systems, cases and fleets the sender of a request may see. The others are reported as not existing.
 
-A fleet's files and reports mix all owners, so they are for unlimited senders only; the others see their rows among the systems. A case
-belongs to the owner of the deployment that it was opened for. One that was imported or opened on the command line has no owner.
+Each system belongs to an owner, such as a team or customer. A sender is limited to the owners in `who.owners`, or unlimited if that is
+`None`. So somebody who is limited to `Web` gets status 404 for a deployment of `Databases`.
+
+A fleet (an uploaded inventory) mixes all owners, so its files and reports are for unlimited senders only; the others see their own rows
+among the systems. A support case belongs to the owner of the deployment that it was opened for. One that was imported or opened on the
+command line has no owner.
 """
 
 from __future__ import annotations
@@ -14,7 +18,7 @@ from supportable.serve.storage.answers import listed_owner
 from supportable.serve.storage.database import Database
 
 _UNOWNED = ("tenant", "pack", "clause", "name", "digest")
-"""The parts of addresses that name nothing of an owner. A digest is looked up within its case."""
+"""The parameters of URL paths that name nothing of an owner. A digest is looked up within its case."""
 
 
 class Hidden(Refusal):
@@ -30,26 +34,31 @@ def sees_owner(who: Who, owner: str) -> bool:
     return who.owners is None or listed_owner(owner) in who.owners
 
 
-def _sees(query: str) -> Callable[[Database, Who, str], bool]:
+def _visibility_test(query: str) -> Callable[[Database, Who, str], bool]:
+    """Return a test of whether a sender may see the thing with an id. `query` selects its owner by tenant and id."""
+
     def sees(database: Database, who: Who, name: str) -> bool:
         return who.owners is None or any(sees_owner(who, owner) for (owner,) in database.rows(query, who.tenant, name))
 
     return sees
 
 
-sees_deployment = _sees("SELECT owner FROM deployments WHERE tenant = ? AND id = ?")
-sees_case = _sees("SELECT owner FROM case_systems WHERE tenant = ? AND case_id = ?")
+sees_deployment = _visibility_test("SELECT owner FROM deployments WHERE tenant = ? AND id = ?")
+sees_case = _visibility_test("SELECT owner FROM case_systems WHERE tenant = ? AND case_id = ?")
 _SEES: Mapping[str, Callable[[Database, Who, str], bool]] = {
     "deployment": sees_deployment,
     "case": sees_case,
-    "system": _sees("SELECT owner FROM systems WHERE tenant = ? AND id = ?"),
-    "risk": _sees("SELECT owner FROM acceptances WHERE tenant = ? AND id = ? AND owner != ''"),
+    "system": _visibility_test("SELECT owner FROM systems WHERE tenant = ? AND id = ?"),
+    "risk": _visibility_test("SELECT owner FROM acceptances WHERE tenant = ? AND id = ? AND owner != ''"),
     "fleet": lambda _database, who, _name: who.owners is None,
 }
 
 
 def check_visible(database: Database, who: Who, what: str, name: str) -> None:
-    """Refuse a part of an address that the sender may not act on. A kind of part that is not listed here is a defect, never allowed."""
+    """Refuse a parameter of a URL path that the sender may not act on. `what` is its kind, such as `deployment`, and `name` its value.
+
+    A kind that is not listed in this module is a defect, and raises `KeyError`: it is never allowed.
+    """
     if what in _UNOWNED or _SEES[what](database, who, name):
         return
     if who.can("read") and _SEES[what](database, who.acting("read"), name):
