@@ -1,4 +1,8 @@
-"""Describes a changed answer as events."""
+"""Describes a changed answer (whether a system is supported) as events, which become notifications.
+
+A `Transition` holds a system's answer before and after. `change_event` words it as a summary of the form "new status (was: old status)",
+with lines for the reason, the fix and the cause. `moved_date_events` tells of each end of support that a policy update has moved.
+"""
 
 from __future__ import annotations
 
@@ -15,12 +19,15 @@ from supportable.serve.notify.events import ANSWER_CHANGED, SUPPORT_MOVED, Event
 from supportable.serve.storage.summaries import Summary, change_of, lost_information
 
 WORSE, UNKNOWN, BETTER, NEW = "worse", "open", "better", "new"
-_SAME_STATUS = {WORSE: "a new problem", BETTER: "a problem was fixed"}
+_REMARKS_FOR_SAME_STATUS = {WORSE: "a new problem", BETTER: "a problem was fixed"}
 _PROBLEMS_SHOWN = 3
 
 
 class Transition(NamedTuple):
-    """A system's answer `before` (`None` if it is new) and `after`, with its owner at both times, and the `run` that changed it last."""
+    """A system's answer `before` (`None` if it is new) and `after`, with its owner at both times.
+
+    `causes` has the latest last. `run` is the id, in the record of changes, of the run that changed the answer last.
+    """
 
     system: str
     name: str
@@ -43,15 +50,21 @@ class Transition(NamedTuple):
         """Whether the answer became worse, or the system arrived with a problem."""
         if self.before is None:
             return bool(self.after.problems)
-        return self.change is not None and self.change[0] not in (BETTER, NEW)
+        if self.change is None:
+            return False
+        kind, _ = self.change
+        return kind not in (BETTER, NEW)
 
 
-# Many systems of a fleet change from one same answer to another.
+# Cached, because many systems of a fleet have the same pair of answers.
 @lru_cache(256)
 def _find_news(before: Summary | None, after: Summary, day: str) -> tuple[str, str] | None:
     # An end that is near, or that has moved, is an event of its own.
     has_own_event = after.row_on(day).group is Group.ENDS_SOON or bool(_moved_dates(before, after))
-    return change_of(before, after, None if has_own_event else (day, day))
+    if has_own_event:
+        return change_of(before, after, None)
+    # With the days, a move to another group of the overview, such as "act now", counts as a change too.
+    return change_of(before, after, (day, day))
 
 
 def change_event(transition: Transition) -> Event | None:
@@ -62,7 +75,7 @@ def change_event(transition: Transition) -> Event | None:
     before, after, change = transition.before, transition.after, transition.change
     if change is None or (before is None and not after.problems):
         return None
-    kind, why = change
+    kind, _ = change
     details = {"status": after.status, "cause": transition.causes[-1].kind, "run": transition.run}
     is_same_owner = transition.earlier_owner == transition.owner
     if before is None:
@@ -71,16 +84,7 @@ def change_event(transition: Transition) -> Event | None:
     elif not is_same_owner:
         summary, lines = after.label, [after.headline]
     else:
-        remark = _SAME_STATUS.get(kind, "changed") if before.status == after.status else f"was: {before.label}"
-        fixes = [f"Fix: {problem.fix}" for problem in after.problems if problem.fix and why.startswith(problem.text)]
-        summary, lines = f"{after.label} ({remark})", [why if before.problems or after.problems else after.headline, *fixes]
-        if change != change_of(before, after):
-            # Only the groups show this change.
-            earlier, later = (answer.row_on(transition.day).group for answer in (before, after))
-            summary, lines = f"{later.label} (was: {earlier.label})", [after.row_on(transition.day).text]
-        if kind == UNKNOWN and lost_information(before, after):
-            # The new status may be better, and must not read as good news.
-            summary, lines = f"Information went missing (was: {before.label})", [why]
+        summary, lines = _describe_change(before, after, change, transition.day)
         details |= {"previous_status": before.status, "change": kind}
     causes = transition.causes if is_same_owner else transition.causes[-1:]
     return Event(
@@ -95,6 +99,23 @@ def change_event(transition: Transition) -> Event | None:
         rank=KINDS.index(WORSE if before is None else kind),
         is_bad_news=transition.is_bad_news,
     )
+
+
+def _describe_change(before: Summary, after: Summary, change: tuple[str, str], day: str) -> tuple[str, list[str]]:
+    """Return the summary and the lines for a system that was known before, and has kept its owner."""
+    kind, why = change
+    if kind == UNKNOWN and lost_information(before, after):
+        # The new status may be better, and must not read as good news.
+        return f"Information went missing (was: {before.label})", [why]
+    is_only_change_of_group = change != change_of(before, after)
+    if is_only_change_of_group:
+        earlier, later = before.row_on(day), after.row_on(day)
+        return f"{later.group.label} (was: {earlier.group.label})", [later.text]
+    remark = _REMARKS_FOR_SAME_STATUS.get(kind, "changed") if before.status == after.status else f"was: {before.label}"
+    reason = why if before.problems or after.problems else after.headline
+    named_problems = [problem for problem in after.problems if why.startswith(problem.text)]
+    fixes = [f"Fix: {problem.fix}" for problem in named_problems if problem.fix]
+    return f"{after.label} ({remark})", [reason, *fixes]
 
 
 def _problem_lines(summary: Summary) -> Iterator[str]:

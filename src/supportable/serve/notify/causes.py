@@ -1,4 +1,8 @@
-"""Says what caused an answer to change."""
+"""Says what caused an answer (whether a system is supported) to change: new facts, a fleet's column mapping, the policies or the date.
+
+`cause_of` compares the inputs of the old and the new answer, and returns one of those four for the record of changes. `described` words
+it for a notification, such as "a policy update" or "a report of the node db1".
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,10 @@ _IMPORTED = "imported"
 
 
 class Cause(NamedTuple):
-    """`kind` is its value in webhooks, `words` its wording in mail. `may_pass` is true if it can be one step of some work."""
+    """`kind` is its value in webhooks, `words` its wording in mail.
+
+    `may_pass` is true if more steps may follow, as when nodes report one after the other. The news then waits (`settling.py`).
+    """
 
     kind: str
     words: str
@@ -48,16 +55,18 @@ _STEPS = {
 def cause_of(before: Basis, after: Basis, was: Summary | None, now: Summary | None, *, same_row: bool) -> str:
     """Return why one system's answer changed. Several inputs may differ at once, as after a night or a restart.
 
+    `before` and `after` are the inputs of the answers `was` and `now`.
     `same_row` is true for a row of a fleet that reads as before, so that neither the export nor the mapping can be the cause.
     """
-    passed = {ending.day for ending in was.endings if before.day <= ending.day < after.day} if was else set()
-    if now and any(problem.last_day in passed for problem in now.problems):
+    earlier_endings = was.endings if was else ()
+    passed_ends = {ending.day for ending in earlier_endings if before.day <= ending.day < after.day}
+    if now and any(problem.last_day in passed_ends for problem in now.problems):
         return DAY
     if before.facts != after.facts and not same_row:
         return FACTS
     if before.mapping != after.mapping and not same_row:
         return MAPPING
-    if before.policy != after.policy and not passed:
+    if before.policy != after.policy and not passed_ends:
         return POLICY
     return DAY if before.day != after.day else FACTS
 

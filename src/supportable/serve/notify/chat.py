@@ -1,5 +1,6 @@
-"""A message in the formats of Slack (Block Kit) and Teams (an Adaptive Card).
+"""Writes a notification in the formats of Slack (Block Kit) and Teams (an Adaptive Card).
 
+The payload of a message (`content.py`) is first turned into `Paragraph`s, one for each heading and item, and those into either format.
 Users' text goes only into elements that are shown as they are: Slack's rich text, and the card's text runs. So no name can mention a
 channel, or pose as a link.
 """
@@ -45,14 +46,15 @@ def _paragraphs(payload: Payload, items_max: int) -> Iterator[Paragraph]:
         yield Paragraph(data["subject"], data["url"], data.get("lines", ()))
         for section in data["sections"]:
             yield Paragraph(section["subject"], section["url"])
-            yield from _items(section, items_max, dated=True)
+            yield from _item_paragraphs(section, items_max, dated=True)
     else:
+        # The subject of a single item would only repeat it.
         if data["count"] > 1 or not items_max:
             yield Paragraph(data["subject"], data["url"])
-        yield from _items(data, items_max, dated=False)
+        yield from _item_paragraphs(data, items_max, dated=False)
 
 
-def _items(section: dict[str, Any], items_max: int, *, dated: bool) -> Iterator[Paragraph]:
+def _item_paragraphs(section: dict[str, Any], items_max: int, *, dated: bool) -> Iterator[Paragraph]:
     shown = section["items"][:items_max]
     for item in shown:
         explanation = item["explanation"][:_DETAILS_MAX]

@@ -1,4 +1,7 @@
-"""The content of messages: the payload that a webhook gets, and the same payload as the text of a mail.
+"""Writes the content of messages: the payload that a webhook gets, and the same payload as the text of a mail.
+
+A payload has the keys `type`, `timestamp` and `data`. The data about events of one kind is a *section*: a subject such as "3 answers
+changed", a count, a link to the list, and an *item* for each of the first events. The weekly digest has a section for each kind.
 
 Names and other users' text are cut to a length, and control characters are escaped, so each stays on one line.
 """
@@ -38,8 +41,9 @@ _TITLES = {
     events.CASE_LATE: ("1 case is late", "{} cases are late"),
     events.TOKEN_EXPIRING: ("1 token expires soon", "{} tokens expire soon"),
 }
+"""The subject for one event of each kind, and for several."""
 _NEW_SYSTEMS = ("1 new system has a problem", "{} new systems have problems")
-_LISTS = {
+_LIST_PATHS = {
     **dict.fromkeys((events.NODE_SILENT, events.NODE_MISSING, events.NODE_REFUSED), "/deployments"),
     **dict.fromkeys((events.IMPORT_FAILED, events.IMPORT_OVERDUE, events.SUPPORT_MOVED, events.SYSTEM_REMOVED), "/systems"),
     events.RISK_RETURNED: "/risks",
@@ -59,6 +63,7 @@ def one_line(text: str, maximum: int = LINE_MAX) -> str:
 
 def _item(stored: StoredEvent, origin: str) -> dict[str, Any]:
     event = stored.event
+    details = {key: one_line(value) if isinstance(value, str) else value for key, value in event.details.items()}
     return {
         "name": one_line(event.name, NAME_MAX),
         "owner": "" if event.owner == NO_OWNER else one_line(event.owner, NAME_MAX),
@@ -66,64 +71,76 @@ def _item(stored: StoredEvent, origin: str) -> dict[str, Any]:
         "summary": one_line(event.summary),
         "explanation": [one_line(line) for line in event.lines],
         "url": origin + event.path,
-        **{key: one_line(value) if isinstance(value, str) else value for key, value in event.details.items()},
+        **details,
     }
 
 
-def _list_path(kind: str, found: Sequence[StoredEvent]) -> str:
-    """Return the narrowest list that has all these events."""
+def _list_path(kind: str, stored_events: Sequence[StoredEvent]) -> str:
+    """Return the path of the narrowest list page that has all these events."""
 
-    def shared(values: set[Any]) -> str:
+    def common_value(values: set[Any]) -> str:
         return str(values.pop()) if len(values) == 1 else ""
 
-    owner = shared({stored.event.owner for stored in found})
-    if kind == events.ANSWER_CHANGED and not all(stored.event.details["run"] for stored in found):
+    owner = common_value({stored.event.owner for stored in stored_events})
+    if kind == events.ANSWER_CHANGED and not all(stored.event.details["run"] for stored in stored_events):
         # The first answers of a fleet or a deployment are not in the record of changes.
         path, query = "/systems", {"owner": owner}
     elif kind == events.ANSWER_CHANGED:
-        path, query = "/changes", {"run": shared({stored.event.details["run"] for stored in found}), "owner": owner}
+        path, query = "/changes", {"run": common_value({stored.event.details["run"] for stored in stored_events}), "owner": owner}
     elif kind == events.SUPPORT_ENDING:
-        day = shared({stored.event.details["date"] for stored in found})
+        day = common_value({stored.event.details["date"] for stored in stored_events})
         path, query = "/systems", {"ends": day or f"{max(REMINDER_DAYS)}d", "owner": owner}
     else:
-        return _LISTS.get(kind, "/cases")
-    return f"{path}?{urlencode({key: value for key, value in query.items() if value})}".rstrip("?")
+        return _LIST_PATHS.get(kind, "/cases")
+    filters = {key: value for key, value in query.items() if value}
+    return f"{path}?{urlencode(filters)}" if filters else path
 
 
-def _section(kind: str, found: Sequence[StoredEvent], origin: str) -> dict[str, Any]:
+def _section(kind: str, stored_events: Sequence[StoredEvent], origin: str) -> dict[str, Any]:
     """Return the count and the first events: the most urgent system first, and the events of one system in the order of time."""
     ranks: dict[tuple[str, str], int] = {}
-    for _, event, _ in found:
+    for _, event, _ in stored_events:
         ranks[event.name, event.system] = min(event.rank, ranks.get((event.name, event.system), event.rank))
-    first = sorted(found, key=lambda stored: (ranks[stored.event.name, stored.event.system], stored.event.name, stored.event.system))
-    are_new = all(stored.event.details.get("change") == NEW for stored in found)
+
+    def urgency(stored: StoredEvent) -> tuple[int, str, str]:
+        name, system = stored.event.name, stored.event.system
+        return ranks[name, system], name, system
+
+    by_urgency = sorted(stored_events, key=urgency)
+    are_new = all(stored.event.details.get("change") == NEW for stored in stored_events)
+    for_one, for_several = _NEW_SYSTEMS if are_new else _TITLES[kind]
+    title = for_several if len(stored_events) > 1 else for_one
     return {
-        "subject": (_NEW_SYSTEMS if are_new else _TITLES[kind])[len(found) > 1].format(f"{len(found):,}"),
-        "count": len(found),
-        "url": origin + _list_path(kind, found),
-        "items": [_item(stored, origin) for stored in first[:ITEMS_MAX]],
+        "subject": title.format(f"{len(stored_events):,}"),
+        "count": len(stored_events),
+        "url": origin + _list_path(kind, stored_events),
+        "items": [_item(stored, origin) for stored in by_urgency[:ITEMS_MAX]],
     }
 
 
-def payload_of(kind: str, found: Sequence[StoredEvent], origin: str) -> Payload:
+def payload_of(kind: str, stored_events: Sequence[StoredEvent], origin: str) -> Payload:
     """Return the message about events of one kind."""
-    data = _section(kind, found, origin)
-    if len(found) == 1:
+    data = _section(kind, stored_events, origin)
+    worse = sum(stored.event.is_bad_news for stored in stored_events)
+    if len(stored_events) == 1:
         data["subject"] = "{name}: {summary}".format_map(data["items"][0])
-    elif 0 < (worse := sum(stored.event.is_bad_news for stored in found)) < len(found):
+    elif 0 < worse < len(stored_events):
         data["subject"] += f", {worse:,} for the worse"
-    return {"type": kind, "timestamp": found[-1].at, "data": data}
+    return {"type": kind, "timestamp": stored_events[-1].at, "data": data}
 
 
-def digest_of(found: Sequence[StoredEvent], origin: str, beginning: Payload) -> Payload:
+def digest_of(stored_events: Sequence[StoredEvent], origin: str, beginning: Payload) -> Payload:
     """Return the weekly digest: the `beginning` of `digest.py`, if there is one, and a section for each kind of event."""
-    by_kind = {kind: [stored for stored in found if stored.event.kind == kind] for kind in events.KINDS}
-    sections = [{"type": kind, **_section(kind, of_kind, origin)} for kind, of_kind in by_kind.items() if of_kind]
+    sections = []
+    for kind in events.KINDS:
+        of_kind = [stored for stored in stored_events if stored.event.kind == kind]
+        if of_kind:
+            sections.append({"type": kind, **_section(kind, of_kind, origin)})
     summary = beginning["headline"].rstrip(".") if beginning else ", ".join(section["subject"] for section in sections)
     return {
         "type": DIGEST,
         "timestamp": clock.now(),
-        "data": {"subject": f"Weekly digest: {summary}", **beginning, "count": len(found), "url": origin, "sections": sections},
+        "data": {"subject": f"Weekly digest: {summary}", **beginning, "count": len(stored_events), "url": origin, "sections": sections},
     }
 
 
@@ -159,7 +176,9 @@ def text_of(payload: Payload) -> str:
         lines = [TEST_TEXT, ""]
     elif payload["type"] == DIGEST:
         lines = [data["headline"], "", *data["lines"], data["url"], ""] if "headline" in data else []
-        lines += [line for part in data["sections"] for line in (f"== {part['subject']} ==", "", *_section_lines(part, dated=True))]
+        for section in data["sections"]:
+            lines += [f"== {section['subject']} ==", "", *_section_lines(section, dated=True)]
     else:
-        lines = [*([f"{data['subject']}.", ""] if data["count"] > 1 else []), *_section_lines(data, dated=False)]
+        lines = [f"{data['subject']}.", ""] if data["count"] > 1 else []
+        lines += _section_lines(data, dated=False)
     return "\n".join([*lines, "-- ", "Sent by supportable. To change what you receive, ask the operator of the server.", ""])

@@ -1,4 +1,8 @@
-"""The beginning of the weekly digest: what the overview says about a recipient's systems, and their next ends of support."""
+"""Writes the beginning of the weekly digest, which comes before the week's events.
+
+It says what the overview page says about the recipient's systems (their *standing*): a headline, how many are in each group, and the
+change since last week. The next three ends of support follow.
+"""
 
 from __future__ import annotations
 
@@ -31,10 +35,12 @@ class Beginning(NamedTuple):
 
 
 def beginning_for(database: Database, settings: Settings, entries: Sequence[Recipient]) -> Beginning | None:
-    """Return the beginning for the entries of one address; `None` if they have no systems, or want no news about their status."""
-    wanting = [entry for entry in entries if {events.ANSWER_CHANGED, events.SUPPORT_ENDING} & set(entry.kinds)]
-    is_limited = all(entry.owners is not None for entry in wanting)
-    owners = tuple(sorted({owner for entry in wanting for owner in entry.owners or ()})) if is_limited else None
+    """Return the beginning for one address, which the configuration may list in several `entries`.
+
+    It is `None` if they have no systems, or want no news about their status.
+    """
+    interested = [entry for entry in entries if {events.ANSWER_CHANGED, events.SUPPORT_ENDING} & set(entry.kinds)]
+    owners = _owners_covered(interested)
     standing = standing_of(database, LOCAL, owners, cutoffs(settings))
     if not standing.total:
         return None
@@ -45,6 +51,16 @@ def beginning_for(database: Database, settings: Settings, entries: Sequence[Reci
         "groups": {group.value: count for group, count in standing.counts.items()},
     }
     return Beginning(data, owners or tuple(tally.text for tally in selection.by_owner(database, chosen)))
+
+
+def _owners_covered(entries: Sequence[Recipient]) -> tuple[str, ...] | None:
+    """Return the owners whose systems any of the entries may hear about; `None` for all."""
+    owners: set[str] = set()
+    for entry in entries:
+        if entry.owners is None:
+            return None
+        owners.update(entry.owners)
+    return tuple(sorted(owners))
 
 
 def _lines(standing: Standing, ends: Sequence[Tally]) -> list[str]:

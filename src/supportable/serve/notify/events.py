@@ -1,4 +1,11 @@
-"""Events that people are notified of, and the marks that keep an event from being found twice."""
+"""Stores the events that people are notified of, such as "node db1 stopped reporting", until they have become messages.
+
+An event goes through stages. Those of a daily pass are `HELD` until it ends, so that the whole pass makes one message. When an event is
+`READY`, `routing.py` writes its messages, and then deletes it or keeps it `FOR_DIGEST` until the weekly digest.
+
+A *mark* is a small note that keeps an event from being found twice. It has a kind, a subject and a value: for example, how far the log
+of each support case has been read.
+"""
 
 from __future__ import annotations
 
@@ -19,37 +26,48 @@ SUPPORT_MOVED, RISK_RETURNED, NODE_MISSING = "support.moved", "risk.returned", "
 IMPORT_FAILED, IMPORT_OVERDUE = "import.failed", "import.overdue"
 SYSTEM_REMOVED, NODE_REFUSED = "system.removed", "node.refused"
 KINDS = (
-    *(ANSWER_CHANGED, RISK_RETURNED, SUPPORT_ENDING, SUPPORT_MOVED, IMPORT_FAILED, IMPORT_OVERDUE, NODE_SILENT, NODE_MISSING),
-    *(NODE_REFUSED, SYSTEM_REMOVED, CASE_ASSIGNED, CASE_LATE, TOKEN_EXPIRING),
+    ANSWER_CHANGED,
+    RISK_RETURNED,
+    SUPPORT_ENDING,
+    SUPPORT_MOVED,
+    IMPORT_FAILED,
+    IMPORT_OVERDUE,
+    NODE_SILENT,
+    NODE_MISSING,
+    NODE_REFUSED,
+    SYSTEM_REMOVED,
+    CASE_ASSIGNED,
+    CASE_LATE,
+    TOKEN_EXPIRING,
 )
 
 HELD, READY, FOR_DIGEST = "held", "ready", "digest"
-"""The stages of an event. Those of a daily pass are held until it ends, so that the whole pass makes one message."""
 
 
 class Event(NamedTuple):
-    """One thing that happened to a system or a case.
-
-    `owner` is the owner at that moment; it is empty for a case that has no system. `rank` sorts the most urgent first. `details` are the
-    values that webhooks get beside the text. `person` is who a case is assigned to. Recipients who cover `already_notified`, an earlier
-    owner, had this event before. An event that is `only_for_limited` recipients is one owner's part of an event that the others get whole.
-    `is_bad_news` marks a worse answer, which a recipient may skip if all problems of the system are accepted risks.
-    """
+    """One thing that happened to a system or a support case. It is stored as a JSON list, so the order of the fields matters."""
 
     kind: str
     name: str
     owner: str
+    """The team or customer that the system belonged to at that moment; empty for a case that has no system."""
     summary: str
     lines: tuple[str, ...]
     path: str
     details: Mapping[str, str | int]
+    """The values that webhooks get beside the text."""
     system: str = ""
     case: str = ""
     rank: int = 0
+    """Lower is more urgent."""
     person: str = ""
+    """Who the case is assigned to."""
     already_notified: str = ""
+    """An earlier owner. Recipients who cover that owner had this event before."""
     only_for_limited: bool = False
+    """Whether this is one owner's part of an event, which recipients of all owners get whole."""
     is_bad_news: bool = False
+    """Whether the answer became worse. A recipient may skip that if all problems of the system are accepted risks."""
 
 
 class StoredEvent(NamedTuple):
@@ -95,7 +113,7 @@ def at_stage(database: Database, stage: str) -> list[StoredEvent]:
 
 
 def advance(database: Database, stage: str, to: str | None) -> None:
-    """Move all events of a stage to another one, or delete them."""
+    """Move all events of a stage to another one, or delete them if `to` is `None`."""
     if to is None:
         database.write("DELETE FROM outbox_events WHERE tenant = ? AND stage = ?", LOCAL, stage)
     else:

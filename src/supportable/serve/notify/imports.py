@@ -1,7 +1,9 @@
-"""Finds the fleets whose answers are no longer kept current: an export is held, cannot be checked, or has not arrived.
+"""Notifies of fleets whose answers are no longer kept current. A fleet is an inventory, whose export is uploaded again and again.
 
-Recipients of all systems get one event with the details. Those of some owners get one for each of their owners in the fleet, without the
-details, which may be about other owners' rows.
+There are three reasons: the latest export was *held* back instead of imported, it cannot be checked, or none has arrived for too long.
+
+Recipients of all systems get one event with the details. Those who are limited to some owners get one for each of their owners in the
+fleet, without the details, which may be about other owners' rows.
 """
 
 from __future__ import annotations
@@ -22,42 +24,49 @@ from supportable.serve.storage.folder import LOCAL
 from supportable.serve.storage.sources import Basis, Source, StoredFleet
 
 _HELD, _UNCHECKED = "held exports", "failed checks"
-"""The kinds of mark."""
-_Found = dict[tuple[str, ...], Event]
+"""The names under which `announce_once` remembers what it has announced."""
+_EventsByKey = dict[tuple[str, ...], Event]
+"""Events by a key that stays the same for as long as their cause lasts."""
 
 
 def scan_exports(database: Database, overdue_after: timedelta) -> None:
     """Record the exports that were held since the last scan, and the fleets that have now waited too long for one."""
     database.begin()
-    holding, failed, overdue = held.by_fleet(database, LOCAL), _Found(), _Found()
-    for export in holding.values():
+    held_exports = held.by_fleet(database, LOCAL)
+    failed, overdue = _EventsByKey(), _EventsByKey()
+    for export in held_exports.values():
         advice = "Confirm it, discard it, or upload another export." if export.can_be_confirmed else "Upload another export."
         lines = (f"{export.name}, from {export.person}: {export.message}.", advice)
         event = Event(IMPORT_FAILED, "", "", "the latest export was not imported", lines, "/files", {"reason": export.reason.value})
-        failed |= _for_everybody(database, export.fleet, export.id, event)
+        failed |= _for_all_recipients(database, export.fleet, export.id, event)
     for fleet, at in database.rows("SELECT id, at FROM fleets WHERE tenant = ? AND at < ? ORDER BY id", LOCAL, clock.now(-overdue_after)):
         summary = f"no export was imported since {date_in_words(at)}"
-        advice = "A newer one is held." if fleet in holding else "Check the job that sends it, or upload a newer one."
-        overdue |= _for_everybody(database, fleet, at, Event(IMPORT_OVERDUE, "", "", summary, (advice,), "/files", {"last_export": at}))
+        advice = "A newer one is held." if fleet in held_exports else "Check the job that sends it, or upload a newer one."
+        event = Event(IMPORT_OVERDUE, "", "", summary, (advice,), "/files", {"last_export": at})
+        overdue |= _for_all_recipients(database, fleet, at, event)
     announce_once(database, _HELD, failed)
     announce_once(database, IMPORT_OVERDUE, overdue)
 
 
 def record_failures(database: Database, stale: Mapping[StoredFleet, Basis], failures: Mapping[Source, tuple[ErrorDetail, ...]]) -> None:
     """Record the fleets that could not be checked, once for each export and mapping, and commit. Call it when no check is running."""
-    events_by_key = _Found()
+    events_by_key = _EventsByKey()
     for fleet, basis in stale.items():
         if fleet.tenant == LOCAL:
             problem = failures[fleet.source][0]
             lines = (f"{sentence(problem.message)}.", "Correct the mapping, or upload another export.")
             event = Event(IMPORT_FAILED, "", "", "the export could not be checked", lines, "/mapping", {"reason": "check-failed"})
-            events_by_key |= _for_everybody(database, fleet.id, basis.facts + basis.mapping, event)
+            events_by_key |= _for_all_recipients(database, fleet.id, basis.facts + basis.mapping, event)
     announce_once(database, _UNCHECKED, events_by_key)
     database.commit()
 
 
-def _for_everybody(database: Database, fleet: str, state: str, event: Event) -> _Found:
-    """Complete an event whose path is a page of the fleet, and add its form for each owner. `state` tells it from an earlier one."""
+def _for_all_recipients(database: Database, fleet: str, state: str, event: Event) -> _EventsByKey:
+    """Complete the draft of an event, and add a version without details for each owner in the fleet.
+
+    The draft has no name and no owner, its path is relative to the fleet's page, and its last line is the advice. `state`, such as the
+    id of the export, tells this event from an earlier one of the same fleet.
+    """
     query = """
         SELECT o.owner, sum(o.systems) FROM answers a CROSS JOIN answer_owners o
         WHERE a.tenant = ? AND a.source = ? AND o.tenant = a.tenant AND o.answer = a.id GROUP BY 1 ORDER BY 1"""
@@ -66,8 +75,9 @@ def _for_everybody(database: Database, fleet: str, state: str, event: Event) -> 
     if not names:
         return {}  # deleted meanwhile
     event = event._replace(name=f"Fleet {names[0]}", details={"fleet": fleet, **event.details})
-    lines = (*event.lines[:-1], *_out_of_date(sum(owners.values())), event.lines[-1])
-    by_key: _Found = {(fleet, state): event._replace(lines=lines, path=f"/fleets/{quote(fleet, safe='')}{event.path}")}
+    *explanation, advice = event.lines
+    lines = (*explanation, *_out_of_date(sum(owners.values())), advice)
+    by_key: _EventsByKey = {(fleet, state): event._replace(lines=lines, path=f"/fleets/{quote(fleet, safe='')}{event.path}")}
     for owner, count in owners.items():
         path = f"/systems?{urlencode({'fleet': fleet, 'owner': owner})}"
         lines = (*_out_of_date(count), "Ask whoever sends this export.")

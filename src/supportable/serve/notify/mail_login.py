@@ -33,13 +33,13 @@ def log_in(client: smtplib.SMTP, server: MailServer, notifications: Notification
     offered = client.esmtp_features.get("auth", "").upper().split()
     try:
         if server.oauth is None:
-            _with_password(client, server, offered)
+            _log_in_with_password(client, server, offered)
         elif "XOAUTH2" in offered:
-            _with_token(client, server.user, _access_token(server.oauth, notifications))
+            _log_in_with_token(client, server.user, _access_token(server.oauth, notifications))
         else:
             raise Undelivered("the mail server does not offer a login with OAuth (XOAUTH2)")
     except smtplib.SMTPAuthenticationError as error:
-        # A new token has the permissions that were granted meanwhile.
+        # The next attempt gets a new token, which has any permissions that were granted meanwhile.
         _tokens.clear()
         if error.smtp_code < 500:
             raise
@@ -51,7 +51,7 @@ def reply_text(code: int, text: bytes | str) -> str:
     return f"{code} {text.decode(errors='replace') if isinstance(text, bytes) else text}"
 
 
-def _with_password(client: smtplib.SMTP, server: MailServer, offered: list[str]) -> None:
+def _log_in_with_password(client: smtplib.SMTP, server: MailServer, offered: list[str]) -> None:
     """Send the password once. `SMTP.login` would repeat a wrong one with every mechanism, and each counts towards a lockout."""
     client.user, client.password = server.user, server.password
     for mechanism in (name for name in _MECHANISMS if name in offered):
@@ -64,7 +64,7 @@ def _with_password(client: smtplib.SMTP, server: MailServer, offered: list[str])
     raise Undelivered("the mail server does not offer a login with a password; remove `user`, or use `oauth`")
 
 
-def _with_token(client: smtplib.SMTP, user: str, token: str) -> None:
+def _log_in_with_token(client: smtplib.SMTP, user: str, token: str) -> None:
     # On a line of its own, because a token is longer than a command may be.
     code, reply = client.docmd("AUTH", "XOAUTH2")
     if code == _CHALLENGE:
@@ -78,26 +78,29 @@ def _with_token(client: smtplib.SMTP, user: str, token: str) -> None:
 
 def _access_token(oauth: OAuthClient, notifications: Notifications) -> str:
     """Return a token, which is used until shortly before it expires."""
-    if (known := _tokens.get(oauth)) and time.time() < known.renew_at:
-        return known.secret
+    cached = _tokens.get(oauth)
+    if cached and time.time() < cached.renew_at:
+        return cached.secret
     form = {"grant_type": "client_credentials", "client_id": oauth.client_id, "client_secret": oauth.client_secret, "scope": oauth.scope}
     headers = {"content-type": "application/x-www-form-urlencoded", "user-agent": "supportable"}
     try:
         reply = post(oauth.token_url, urlencode(form).encode(), headers, notifications.tls_context(), is_public=True, needs_body=True)
     except FAILURES as error:
         raise Undelivered(f"cannot reach `token_url`: {connection_problem(error)}") from None
-    answer = _object(reply.body)
+    answer = _parse_json_object(reply.body)
     if reply.status in (400, 401) and "error" in answer:  # RFC 6749, 5.2
         description = str(answer.get("error_description", "")).partition("\r\n")[0].replace(oauth.client_secret, "…")
         raise LoginRefused(f"`token_url` refused the client: {answer['error']}: {description}")
-    if reply.status != 200 or not isinstance(secret := answer.get("access_token"), str):
+    secret = answer.get("access_token")
+    if reply.status != 200 or not isinstance(secret, str):
         raise Undelivered(f"`token_url` replied with status {reply.status}, and without a token")
-    lasts_s = int(lifetime) if (lifetime := str(answer.get("expires_in"))).isdecimal() else 0
+    lifetime = str(answer.get("expires_in"))
+    lasts_s = int(lifetime) if lifetime.isdecimal() else 0
     _tokens[oauth] = _Token(secret, time.time() + lasts_s - _RENEW_BEFORE_S)
     return secret
 
 
-def _object(body: bytes) -> dict[str, Any]:
+def _parse_json_object(body: bytes) -> dict[str, Any]:
     try:
         parsed = json.loads(body)
     except (ValueError, RecursionError):

@@ -1,7 +1,8 @@
 """The background thread of notifications: it scans for events, writes messages and has them delivered.
 
-The mail server and each webhook have a delivery thread of their own, so one that hangs does not delay the others. A message is marked as
-sent after it was accepted; a crash in between repeats it with the same id. Of several servers, the one with the lock does all of this.
+The mail server and each webhook have a delivery thread of their own, a *lane*, so one that hangs does not delay the others. A message is
+marked as sent after it was accepted; a crash in between repeats it with the same id. Of several servers that share a database, the one
+with the lock does all of this.
 """
 
 from __future__ import annotations
@@ -50,7 +51,7 @@ class Notifier:
         self._lock = BackgroundLock(folder, "sending")
         self._lanes: dict[str, Thread] = {}
         self._next_scan = 0.0
-        self._problems: dict[str, str] = {}
+        self._last_error_by_task: dict[str, str] = {}
 
     def start(self) -> None:
         """Start the thread. Pending messages are tried at once, because a restart often follows a corrected setting."""
@@ -88,18 +89,19 @@ class Notifier:
         assert notifications is not None
         if time.monotonic() >= self._next_scan:
             self._next_scan = time.monotonic() + SCAN_S
-            with self._logged("checking nodes, tokens, exports and accepted risks"), open_database(self._folder.database) as database:
+            task = "checking nodes, tokens, exports and accepted risks"
+            with self._logging_errors(task), open_database(self._folder.database) as database:
                 scans.scan_nodes(database, timedelta(hours=notifications.silent_after_hours))
                 scans.scan_tokens(database)
                 scan_exports(database, timedelta(days=notifications.export_overdue_days))
                 scan_acceptances(database)
                 outbox.remove_old(database)
                 database.commit()
-            with self._logged("checking cases"), open_database(self._folder.database) as database:
+            with self._logging_errors("checking cases"), open_database(self._folder.database) as database:
                 with closing(open_cases(self._folder.cases_of(LOCAL))) as store:
                     scans.scan_cases(database, store)
                 database.commit()
-        with self._logged("writing messages"), open_database(self._folder.database) as database:
+        with self._logging_errors("writing messages"), open_database(self._folder.database) as database:
             routing.route(database, self._settings, self._origin)
             self._start_lanes(database)
 
@@ -107,7 +109,8 @@ class Notifier:
         self._lanes = {lane: thread for lane, thread in self._lanes.items() if thread.is_alive()}
         waiting: dict[str, list[str]] = {}
         for message in outbox.due(database):
-            waiting.setdefault(MAIL if message.channel == MAIL else message.target, []).append(message.id)
+            lane = MAIL if message.channel == MAIL else message.target
+            waiting.setdefault(lane, []).append(message.id)
         for lane in waiting.keys() - self._lanes.keys():
             self._lanes[lane] = Thread(target=self._deliver_all, args=(waiting[lane],), daemon=True)
             self._lanes[lane].start()
@@ -116,10 +119,11 @@ class Notifier:
         for message_id in message_ids:
             if self._stopped.is_set() or not self._lock.acquire():
                 return
-            with self._logged("delivering a message"):
+            with self._logging_errors("delivering a message"):
                 self._attempt(message_id)
 
     def _attempt(self, message_id: str) -> None:
+        """Try to deliver a message if it is still due, and record the result. Of its failures, the first and the final one are logged."""
         notifications, failure = self._settings.notifications, None
         assert notifications is not None
         try:
@@ -132,16 +136,17 @@ class Notifier:
             failure = error
         assert message is not None
         state = self._record(message, failure)
+        is_first_failure = failure is not None and not message.attempts
         if isinstance(failure, LoginRefused):
             _log.warning("mail is paused for an hour, or until a restart: %s", failure)
-        elif state == outbox.FAILED or (failure is not None and not message.attempts):
+        elif state == outbox.FAILED or is_first_failure:
             outcome = "has failed" if state == outbox.FAILED else "will be tried again"
             _log.warning("message %s to %s %s: %s", message.id, message.target, outcome, failure)
 
     def _record(self, message: Message, failure: Undelivered | None) -> str:
         """Store the result of an attempt. While the database cannot take it, wait: going on would send the message again and again."""
         while True:
-            with self._logged("recording a delivery"), open_database(self._folder.database) as database:
+            with self._logging_errors("recording a delivery"), open_database(self._folder.database) as database:
                 state = outbox.record_attempt(database, message, failure)
                 database.commit()
                 return state
@@ -149,14 +154,14 @@ class Notifier:
                 return outbox.PENDING
 
     @contextmanager
-    def _logged(self, task: str) -> Iterator[None]:
+    def _logging_errors(self, task: str) -> Iterator[None]:
         """Log an error unless it repeats the previous one, and continue."""
         try:
             yield
         except Exception as error:
             expected = refusal_of(error).message if isinstance(error, SupportableError | OSError) else ""
-            if self._problems.get(task) != repr(error) and not self._stopped.is_set():
+            if self._last_error_by_task.get(task) != repr(error) and not self._stopped.is_set():
                 _log.warning("notifications: %s failed: %s", task, expected or error, exc_info=not expected)
-            self._problems[task] = repr(error)
+            self._last_error_by_task[task] = repr(error)
         else:
-            self._problems.pop(task, None)
+            self._last_error_by_task.pop(task, None)

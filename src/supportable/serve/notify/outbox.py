@@ -1,4 +1,7 @@
-"""The messages that wait for delivery, were sent or have failed; also for the administrators' page and for metrics.
+"""Stores the mails and webhook messages that wait for delivery, were sent or have failed, and lists them for administrators.
+
+A failed attempt is repeated after 5 seconds, then 15, then 45, and so on up to an hour. If the mail server refuses the login, all mail is
+paused for an hour.
 
 A message never changes once it is written, so a repeat has the same id and content. Its content is erased when it has been sent.
 """
@@ -85,13 +88,13 @@ def add(database: Database, channel: str, target: str, audience: Audience, paylo
     values = (LOCAL, message.id, message.at, channel, target, json.dumps(audience), payload["data"]["subject"], message.payload, PENDING)
     database.begin()
     paused_until = database.setting(_PAUSED_UNTIL) if channel == MAIL else ""
-    waiting = (paused_until, _PAUSED) if paused_until > message.at else (message.at, "")
-    database.write("INSERT INTO outbox VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?)", *values, *waiting)
+    next_at, last_error = (paused_until, _PAUSED) if paused_until > message.at else (message.at, "")
+    database.write("INSERT INTO outbox VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?)", *values, next_at, last_error)
 
 
 def due(database: Database) -> list[Listed]:
     """Return the messages whose next attempt is due, oldest first."""
-    return _listed(database, "AND state = ? AND next_at <= ? ORDER BY id", PENDING, clock.now())
+    return _select_messages(database, "AND state = ? AND next_at <= ? ORDER BY id", PENDING, clock.now())
 
 
 def load_due(database: Database, message_id: str) -> Message | None:
@@ -106,14 +109,18 @@ def load_due(database: Database, message_id: str) -> Message | None:
 
 def record_attempt(database: Database, message: Message, failure: Undelivered | None) -> str:
     """Record that a message was sent, or why it was not; return its new state."""
-    attempts, state, payload, delay = message.attempts + 1, SENT, "", 0
     if isinstance(failure, LoginRefused):
         _pause_mail(database)
     elif failure is None and message.channel == MAIL and database.setting(_PAUSED_UNTIL):
         _resume_mail(database)
-    if failure is not None:
-        state, payload = FAILED if failure.permanent or attempts >= ATTEMPTS_MAX else PENDING, message.payload
-        delay = min(max(FIRST_DELAY_S * 3**message.attempts, failure.retry_after_s), DELAY_MAX_S) if state == PENDING else 0
+    attempts = message.attempts + 1
+    if failure is None:
+        state, payload, delay = SENT, "", 0
+    elif failure.permanent or attempts >= ATTEMPTS_MAX:
+        state, payload, delay = FAILED, message.payload, 0
+    else:
+        state, payload = PENDING, message.payload
+        delay = min(max(FIRST_DELAY_S * 3**message.attempts, failure.retry_after_s), DELAY_MAX_S)
     database.write(
         "UPDATE outbox SET state = ?, payload = ?, attempts = ?, next_at = ?, last_error = ? WHERE tenant = ? AND id = ? AND state = ?",
         *(state, payload, attempts, clock.now(timedelta(seconds=delay)), str(failure or ""), LOCAL, message.id, PENDING),
@@ -144,7 +151,7 @@ def remove_old(database: Database) -> None:
     database.write("DELETE FROM outbox WHERE tenant = ? AND state = ? AND next_at < ?", LOCAL, SENT, clock.now(-SENT_RETENTION))
 
 
-def _listed(database: Database, rest: str, *values: object) -> list[Listed]:
+def _select_messages(database: Database, rest: str, *values: object) -> list[Listed]:
     query = f"SELECT {', '.join(Listed._fields)} FROM outbox WHERE tenant = ? {rest}"  # noqa: S608 - our own pieces
     return [Listed(*row) for row in database.rows(query, LOCAL, *values)]
 
@@ -152,7 +159,8 @@ def _listed(database: Database, rest: str, *values: object) -> list[Listed]:
 def recent(database: Database, *, state: str = "", before: str = "", limit: int = 100) -> list[Listed]:
     """Return the newest messages, of one state or of all, that are older than the id `before`. They are about all owners."""
     filters = {name: value for name, value in (("state = ?", state), ("id < ?", before)) if value}
-    return _listed(database, "".join(f"AND {name} " for name in filters) + "ORDER BY id DESC LIMIT ?", *filters.values(), limit)
+    conditions = "".join(f"AND {name} " for name in filters)
+    return _select_messages(database, conditions + "ORDER BY id DESC LIMIT ?", *filters.values(), limit)
 
 
 def counts(database: Database) -> dict[str, int]:

@@ -31,7 +31,10 @@ class Reply(NamedTuple):
 
 
 def post(url: str, body: bytes, headers: Mapping[str, str], tls: ssl.SSLContext, *, is_public: bool, needs_body: bool = False) -> Reply:
-    """Send a request. A public service is reached through the environment's HTTPS proxy. The body of a refusal is always read."""
+    """Send a request, and return the reply. Its body is read only with `needs_body`, or if the status is 400 or more.
+
+    A service that `is_public`, such as Slack, is reached through the environment's HTTPS proxy.
+    """
     parts = urlsplit(url)
     with closing(_connection(parts, tls, is_public=is_public)) as connection:
         connection.connect()
@@ -40,7 +43,8 @@ def post(url: str, body: bytes, headers: Mapping[str, str], tls: ssl.SSLContext,
         deadline.daemon, started = True, time.monotonic()
         deadline.start()
         try:
-            connection.request("POST", (parts.path or "/") + (f"?{parts.query}" if parts.query else ""), body, dict(headers))
+            query = f"?{parts.query}" if parts.query else ""
+            connection.request("POST", (parts.path or "/") + query, body, dict(headers))
             with connection.getresponse() as reply:
                 content = b""
                 if needs_body or reply.status >= 400:
@@ -59,7 +63,8 @@ def connection_problem(error: Exception) -> str:
     """Return why a connection failed."""
     if isinstance(error, ssl.SSLCertVerificationError):
         return f"its certificate is not trusted ({error.verify_message}); for your own authority, set `ca_file`"
-    return (reason_of(error) if isinstance(error, OSError) and error.strerror else str(error)) or type(error).__name__
+    reason = reason_of(error) if isinstance(error, OSError) and error.strerror else str(error)
+    return reason or type(error).__name__
 
 
 def _connection(parts: SplitResult, tls: ssl.SSLContext, *, is_public: bool) -> HTTPConnection:
@@ -68,14 +73,15 @@ def _connection(parts: SplitResult, tls: ssl.SSLContext, *, is_public: bool) -> 
     address = getproxies().get("https", "") if is_public and not proxy_bypass(parts.netloc) else ""
     if not address:
         return HTTPSConnection(parts.netloc, timeout=TIMEOUT_S, context=tls)
-    proxy = _proxy(address)
+    proxy = _parse_proxy(address)
     connection = HTTPSConnection(proxy.hostname or "", proxy.port or 80, timeout=TIMEOUT_S, context=tls)
     login = b64encode(unquote(f"{proxy.username}:{proxy.password or ''}").encode()).decode()
-    connection.set_tunnel(parts.hostname or "", parts.port or 443, {"proxy-authorization": f"Basic {login}"} if proxy.username else {})
+    proxy_headers = {"proxy-authorization": f"Basic {login}"} if proxy.username else {}
+    connection.set_tunnel(parts.hostname or "", parts.port or 443, proxy_headers)
     return connection
 
 
-def _proxy(address: str) -> SplitResult:
+def _parse_proxy(address: str) -> SplitResult:
     """Parse the address of a proxy. The error does not repeat it, because it may hold a password."""
     with suppress(ValueError):
         proxy = urlsplit(address if "://" in address else f"http://{address}")

@@ -1,7 +1,7 @@
-"""Reminders 180, 90 and 30 days before support ends.
+"""Records reminders 180, 90 and 30 days before a system's support ends, as events for notifications.
 
-Each system and date remembers the last reminder that it had. Only the latest one that is due is recorded, so a system that arrives 100
-days before the date gets one reminder and not two. A new owner gets the current reminder again.
+The table `outbox_reminders` has the last reminder for each system and end date. Only the latest one that is due is recorded, so a system
+that arrives 80 days before the date gets the 90-day reminder, and not the 180-day one too. A new owner gets the current reminder again.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from supportable.serve.storage.summaries import END
 
 REMINDER_DAYS = (180, 90, 30)
 _LAST_DATE = "last pass"
-_DUE = """
+_COMING_ENDS = """
     SELECT a.source, s.id, s.name, s.owner, t.day, coalesce(o.deployment, ''), t.term, r.days, r.owner
     FROM answers a CROSS JOIN answer_terms t CROSS JOIN systems s
     LEFT JOIN sources o ON o.tenant = a.tenant AND o.id = a.source
@@ -27,31 +27,37 @@ _DUE = """
     WHERE a.tenant = ? AND t.tenant = a.tenant AND t.answer = a.id AND t.kind = ? AND t.day BETWEEN ? AND ?
     AND s.tenant = a.tenant AND s.answer = a.id
     AND NOT EXISTS (SELECT 1 FROM joined_systems j WHERE j.tenant = s.tenant AND j.system = s.id)"""
+"""Each end of support between two dates, with its last reminder. A system that is joined into a deployment gets none of its own."""
 
 
 def record_reminders(database: Database, today: str, stage: str, source: str = "") -> None:
-    """Record the reminders that are due, for one source or for all, in the caller's transaction."""
+    """Record the reminders that are due, for one fleet or deployment (`source`) or for all, in the caller's transaction."""
     values = (LOCAL, END, today, clock.add_days(today, max(REMINDER_DAYS)))
-    rows = database.rows(f"{_DUE} AND a.source = ?", *values, source) if source else database.rows(_DUE, *values)
+    rows = database.rows(f"{_COMING_ENDS} AND a.source = ?", *values, source) if source else database.rows(_COMING_ENDS, *values)
     reminders: dict[tuple[str, str, str], tuple[int, Event]] = {}
     for source_id, system, name, owner, day, deployment, text, last_days, last_owner in rows:
-        left = (date.fromisoformat(day) - date.fromisoformat(today)).days
-        days = min(limit for limit in REMINDER_DAYS if left <= limit)
-        repeated = last_days is not None and last_days <= days
-        if repeated and last_owner == owner:
+        days_left = (date.fromisoformat(day) - date.fromisoformat(today)).days
+        days = min(limit for limit in REMINDER_DAYS if days_left <= limit)
+        had_this_reminder = last_days is not None and last_days <= days
+        if had_this_reminder and last_owner == owner:
             continue
-        earlier, when = reminders.get((source_id, system, day)), f"in {counted(left, 'day')}" if left else "today"
+        when = f"in {counted(days_left, 'day')}" if days_left else "today"
+        lines = [f"{text[:1].upper()}{text[1:]}."]
+        if (source_id, system, day) in reminders:
+            # Several ends on one day make one reminder, with a line for each.
+            _, earlier_event = reminders[source_id, system, day]
+            lines += earlier_event.lines
         event = Event(
             kind=SUPPORT_ENDING,
             name=name,
             owner=owner,
             summary=f"{name_deadline(text)} {when}, on {day_in_words(day)}",
-            lines=tuple(sorted((*(earlier[1].lines if earlier else ()), f"{text[:1].upper()}{text[1:]}."))),
+            lines=tuple(sorted(lines)),
             path=events.system_path(system, deployment),
-            details={"date": day, "days_left": left, "reminder": days},
+            details={"date": day, "days_left": days_left, "reminder": days},
             system=system,
-            rank=left,
-            already_notified=last_owner if repeated else "",
+            rank=days_left,
+            already_notified=last_owner if had_this_reminder else "",
         )
         reminders[source_id, system, day] = (days, event)
     if reminders:

@@ -1,4 +1,7 @@
-"""Tells an owner that a system with a problem is no longer listed. The problem may well still exist."""
+"""Tells an owner that a system with a problem is no longer listed, as when its fleet (an uploaded inventory) is deleted.
+
+The problem may well still exist, so its disappearance must not pass for a fix.
+"""
 
 from __future__ import annotations
 
@@ -35,6 +38,8 @@ def record_deletion(database: Database, source: Source, cause: str) -> None:
         SELECT s.name, s.owner, a.summary FROM answers a CROSS JOIN systems s
         WHERE a.tenant = ? AND a.source = ? AND s.tenant = a.tenant AND s.answer = a.id
         AND NOT EXISTS (SELECT 1 FROM joined_systems j WHERE j.tenant = s.tenant AND j.system = s.id)"""
-    parsed = cache(summary_from_json)
+    parse_summary = cache(summary_from_json)
     systems = database.each(query, source.tenant, source.id)
-    events.record(database, [removal_event(name, owner, parsed(text), cause) for name, owner, text in systems if parsed(text).problems])
+    events.record(
+        database, [removal_event(name, owner, parse_summary(text), cause) for name, owner, text in systems if parse_summary(text).problems]
+    )

@@ -1,4 +1,8 @@
-"""Finds the problems that count again because their acceptance has ended or was withdrawn."""
+"""Notifies of problems that count again because their acceptance has ended or was withdrawn.
+
+A person can accept a problem as a risk until a date: for one system, for all systems of an owner, or for all systems. An acceptance's
+`system` and `owner` are empty where it is not limited to one.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,7 @@ def scan_acceptances(database: Database) -> None:
     announced: set[tuple[str, str]] = set()
     for acceptance in acceptances.take_ended(database, LOCAL):
         # A system's own acceptance and one for all systems may end on the same day.
-        new_events = [event for event in _returned(database, acceptance, "") if (event.system, acceptance.problem) not in announced]
+        new_events = [event for event in _events_for(database, acceptance, "") if (event.system, acceptance.problem) not in announced]
         announced |= {(event.system, acceptance.problem) for event in new_events}
         events.record(database, new_events)
 
@@ -27,19 +31,24 @@ def scan_acceptances(database: Database) -> None:
 def record_returned(database: Database, tenant: str, acceptance: Acceptance, *, withdrawn_by: str) -> None:
     """Record the problems of an acceptance that was just deleted, in the caller's transaction."""
     if tenant == LOCAL:
-        events.record(database, _returned(database, acceptance, withdrawn_by))
+        events.record(database, _events_for(database, acceptance, withdrawn_by))
 
 
-def _returned(database: Database, acceptance: Acceptance, withdrawn_by: str) -> list[Event]:
+def _events_for(database: Database, acceptance: Acceptance, withdrawn_by: str) -> list[Event]:
     """Return an event for each system that still has the problem, unless another acceptance covers it."""
     others = acceptances.of_problem(database, LOCAL, acceptance.problem)
-    covered = {(other.system, other.owner) for other in others}
-    owners, ids = ((value,) if value else None for value in (acceptance.owner, acceptance.system))
+    other_scopes = {(other.system, other.owner) for other in others}
+    owners = (acceptance.owner,) if acceptance.owner else None
+    ids = (acceptance.system,) if acceptance.system else None
     ticket = f" ({acceptance.ticket})" if acceptance.ticket else ""
     decision = f"{acceptance.person} had accepted it until {day_in_words(acceptance.until)}{ticket}: {acceptance.reason.rstrip('.')}."
     cause = f"{withdrawn_by} withdrew the acceptance" if withdrawn_by else "that date has passed"
-    return [
-        Event(
+    new_events = []
+    for system in selection.systems(database, Selection(LOCAL, owners=owners, ids=ids, risk=acceptance.problem)):
+        for_all, for_its_owner, for_itself = ("", ""), ("", system.owner), (system.id, system.owner)
+        if other_scopes & {for_all, for_its_owner, for_itself}:
+            continue
+        event = Event(
             kind=RISK_RETURNED,
             name=system.name,
             owner=system.owner,
@@ -50,6 +59,5 @@ def _returned(database: Database, acceptance: Acceptance, withdrawn_by: str) -> 
             system=system.id,
             rank=list(STATUSES).index(system.summary.status),
         )
-        for system in selection.systems(database, Selection(LOCAL, owners=owners, ids=ids, risk=acceptance.problem))
-        if covered.isdisjoint({("", ""), ("", system.owner), (system.id, system.owner)})
-    ]
+        new_events.append(event)
+    return new_events

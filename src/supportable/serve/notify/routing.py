@@ -1,7 +1,11 @@
 """Decides who gets which events, and turns them into messages. Nothing else decides what a recipient may learn.
 
-A recipient who is limited to some owners gets an event only if the system was theirs when it happened, and still is when the message is
-written. Counts and links are made from those events alone.
+An event is a piece of news, such as a changed answer. A *recipient* is an entry of the configuration, and its *target* a mail address or
+webhook. The events that one target gets are its *share*. They become one message for each kind of event, or a part of the weekly digest.
+Events about a support case also go to the person that it is assigned to.
+
+A recipient can be limited to the systems of some owners (teams or customers). It then gets an event only if the system was theirs when it
+happened, and still is when the message is written. Counts and links are made from those events alone.
 """
 
 from __future__ import annotations
@@ -30,50 +34,82 @@ HELD_MAX = timedelta(hours=1)
 _LAST_DIGEST = "last digest"
 _ACCEPTED_UNTIL = "accepted_until"
 
+_Address = tuple[str, str]
+"""A channel, which is mail or webhook, and a target."""
+
+
+class _Share(NamedTuple):
+    """The events that one target gets, and why it may get them."""
+
+    channel: str
+    target: str
+    audience: Audience
+    stored_events: list[StoredEvent]
+
 
 def route(database: Database, settings: Settings, origin: str) -> None:
-    """Replace the events that are ready by messages, write the digests when they are due, and commit."""
+    """Replace the events that are ready by messages, write the digests when they are due, and commit. Links begin with `origin`."""
     notifications = settings.notifications
     assert notifications is not None
-    week = _digest_date(notifications)
-    overdue = "" < events.oldest(database, HELD) < clock.now(-HELD_MAX)
+    digest_date = _digest_date(notifications)
+    oldest_held = events.oldest(database, HELD)
+    is_held_too_long = oldest_held != "" and oldest_held < clock.now(-HELD_MAX)
     settling_time = timedelta(hours=notifications.settle_hours)
-    settled = settling.any_settled(database, settling_time)
-    if not (overdue or settled or events.oldest(database, READY) or events.mark(database, _LAST_DIGEST) < week):
+    has_settled_answers = settling.any_settled(database, settling_time)
+    has_news = is_held_too_long or has_settled_answers or events.oldest(database, READY)
+    if not has_news and events.mark(database, _LAST_DIGEST) >= digest_date:
         return
+
     database.begin()
-    if overdue:
+    if is_held_too_long:
         events.advance(database, HELD, READY)
     settling.release(database, settling_time)
-    ready, weekly = _at_stage(database, READY), [recipient for recipient in notifications.recipients if recipient.weekly]
-    immediate = _shares([recipient for recipient in notifications.recipients if not recipient.weekly], ready)
-    for channel, target, audience, share in (*immediate, *_personal_shares(database, settings, ready, immediate)):
-        for kind in events.KINDS:
-            if of_kind := [stored for stored in share if stored.event.kind == kind]:
-                outbox.add(database, channel, target, audience, content.payload_of(kind, of_kind, origin))
+    immediate = [recipient for recipient in notifications.recipients if not recipient.weekly]
+    weekly = [recipient for recipient in notifications.recipients if recipient.weekly]
+    _write_messages(database, settings, immediate, origin)
     events.advance(database, READY, FOR_DIGEST if weekly else None)
-    if (last := events.mark(database, _LAST_DIGEST)) < week:
-        events.set_mark(database, _LAST_DIGEST, week)
-        if last:
+
+    last_digest_date = events.mark(database, _LAST_DIGEST)
+    if last_digest_date < digest_date:
+        events.set_mark(database, _LAST_DIGEST, digest_date)
+        # A new server only notes the date, and writes its first digest on the next one.
+        if last_digest_date:
             _write_digests(database, settings, weekly, origin)
             events.advance(database, FOR_DIGEST, None)
     database.commit()
 
 
+def _write_messages(database: Database, settings: Settings, immediate: Sequence[Recipient], origin: str) -> None:
+    """Write a message for each target and each kind of event that is ready."""
+    ready = _load_events(database, READY)
+    listed_shares = _shares(immediate, ready)
+    personal_shares = list(_personal_shares(database, settings, ready, listed_shares))
+    for share in listed_shares + personal_shares:
+        for kind in events.KINDS:
+            of_kind = [stored for stored in share.stored_events if stored.event.kind == kind]
+            if of_kind:
+                outbox.add(database, share.channel, share.target, share.audience, content.payload_of(kind, of_kind, origin))
+
+
 def _write_digests(database: Database, settings: Settings, weekly: Sequence[Recipient], origin: str) -> None:
     """Write a digest for each target that has systems or events."""
-    shares = {(channel, target): share for channel, target, _, share in _shares(weekly, _at_stage(database, FOR_DIGEST))}
-    for key in dict.fromkeys((recipient.channel, recipient.target) for recipient in weekly):
-        entries, share = [entry for entry in weekly if (entry.channel, entry.target) == key], shares.get(key, [])
+    shares = _shares(weekly, _load_events(database, FOR_DIGEST))
+    events_by_address = {(share.channel, share.target): share.stored_events for share in shares}
+    for address in dict.fromkeys((recipient.channel, recipient.target) for recipient in weekly):
+        entries = [entry for entry in weekly if (entry.channel, entry.target) == address]
+        stored_events = events_by_address.get(address, [])
         beginning = digest.beginning_for(database, settings, entries)
-        owners = {owner for stored in share for owner in _owners(stored)}.union(beginning.owners if beginning else ())
-        if share or beginning:
-            payload = content.digest_of(share, origin, beginning.data if beginning else {})
-            outbox.add(database, *key, Audience(tuple(sorted(owners))), payload)
+        if not (stored_events or beginning):
+            continue
+        owners = _owners_of_all(stored_events)
+        if beginning:
+            owners.update(beginning.owners)
+        payload = content.digest_of(stored_events, origin, beginning.data if beginning else {})
+        outbox.add(database, *address, Audience(tuple(sorted(owners))), payload)
 
 
-def _at_stage(database: Database, stage: str) -> list[StoredEvent]:
-    """Return the events at a stage. Bad news about a system whose problems are all accepted by now says so."""
+def _load_events(database: Database, stage: str) -> list[StoredEvent]:
+    """Return the events at a stage. Bad news gets a further line if all problems of its system are accepted risks by now."""
     waiting = events.at_stage(database, stage)
     accepted = accepted_until(database, LOCAL, [stored.event.system for stored in waiting if stored.event.is_bad_news])
     for number, stored in enumerate(waiting):
@@ -90,17 +126,17 @@ def _digest_date(notifications: Notifications) -> str:
     return (day - timedelta(days=(day.weekday() - notifications.digest_day) % 7)).isoformat()
 
 
-_Share = tuple[str, str, Audience, list[StoredEvent]]
-"""A channel, a target, and the events that it gets."""
-
-
 def _owners(stored: StoredEvent) -> set[str]:
-    """Return the owners that a recipient must cover."""
+    """Return the owners that a recipient must cover: the one at the time of the event, and the present one."""
     return {stored.event.owner} if stored.current_owner is None else {stored.event.owner, listed_owner(stored.current_owner)}
 
 
-class _Group(NamedTuple):
-    """All that decides who gets an event."""
+def _owners_of_all(stored_events: Iterable[StoredEvent]) -> set[str]:
+    return {owner for stored in stored_events for owner in _owners(stored)}
+
+
+class _Criteria(NamedTuple):
+    """All that decides who gets an event; see `Event`. Events with equal criteria need only one decision for each recipient."""
 
     kind: str
     owners: frozenset[str]
@@ -109,37 +145,40 @@ class _Group(NamedTuple):
     is_accepted: bool
 
 
-def _group_of(stored: StoredEvent) -> _Group:
+def _criteria_of(stored: StoredEvent) -> _Criteria:
     event = stored.event
-    return _Group(event.kind, frozenset(_owners(stored)), event.already_notified, event.only_for_limited, _ACCEPTED_UNTIL in event.details)
+    is_accepted = _ACCEPTED_UNTIL in event.details
+    return _Criteria(event.kind, frozenset(_owners(stored)), event.already_notified, event.only_for_limited, is_accepted)
 
 
-def _gets(recipient: Recipient, group: _Group) -> bool:
-    if group.kind not in recipient.kinds or (group.is_accepted and recipient.omits_accepted):
+def _should_get(recipient: Recipient, criteria: _Criteria) -> bool:
+    if criteria.kind not in recipient.kinds or (criteria.is_accepted and recipient.omits_accepted):
         return False
-    if group.only_for_limited and recipient.owners is None:
+    if criteria.only_for_limited and recipient.owners is None:
         return False
-    had_it = bool(group.already_notified) and recipient.covers(group.already_notified)
-    return all(map(recipient.covers, group.owners)) and not had_it
+    had_it = bool(criteria.already_notified) and recipient.covers(criteria.already_notified)
+    return all(map(recipient.covers, criteria.owners)) and not had_it
 
 
 def _shares(recipients: Iterable[Recipient], waiting: Sequence[StoredEvent]) -> list[_Share]:
     """Return the events of each target that has any. A target that is listed several times gets each event once."""
-    groups: dict[_Group, list[int]] = {}
-    for number, stored in enumerate(waiting):
-        groups.setdefault(_group_of(stored), []).append(number)
-    chosen: dict[tuple[str, str], set[int]] = {}
+    positions_by_criteria: dict[_Criteria, list[int]] = {}
+    for position, stored in enumerate(waiting):
+        positions_by_criteria.setdefault(_criteria_of(stored), []).append(position)
+    positions_by_address: dict[_Address, set[int]] = {}
     for recipient in recipients:
-        for group, numbers in groups.items():
-            if _gets(recipient, group):
-                chosen.setdefault((recipient.channel, recipient.target), set()).update(numbers)
-    shares = {key: [waiting[number] for number in sorted(numbers)] for key, numbers in chosen.items()}
-    return [
-        (*key, Audience(tuple(sorted({owner for stored in share for owner in _owners(stored)}))), share) for key, share in shares.items()
-    ]
+        for criteria, positions in positions_by_criteria.items():
+            if _should_get(recipient, criteria):
+                positions_by_address.setdefault((recipient.channel, recipient.target), set()).update(positions)
+    shares = []
+    for (channel, target), chosen in positions_by_address.items():
+        stored_events = [waiting[position] for position in sorted(chosen)]
+        audience = Audience(tuple(sorted(_owners_of_all(stored_events))))
+        shares.append(_Share(channel, target, audience, stored_events))
+    return shares
 
 
-def _personal_shares(database: Database, settings: Settings, ready: Sequence[StoredEvent], others: Sequence[_Share]) -> Iterator[_Share]:
+def _personal_shares(database: Database, settings: Settings, ready: Sequence[StoredEvent], listed: Sequence[_Share]) -> Iterator[_Share]:
     """Yield the events about each person's own cases, except those that their address gets as a listed recipient."""
     by_person: dict[str, list[StoredEvent]] = {}
     for stored in ready:
@@ -147,12 +186,16 @@ def _personal_shares(database: Database, settings: Settings, ready: Sequence[Sto
             by_person.setdefault(stored.event.person.casefold(), []).append(stored)
     for name, personal in by_person.items():
         account = by_name(database, settings, name)
-        if account is None or settings.notifications is None or not settings.notifications.allows_personal(account[0].email):
+        if account is None:
             continue
         person, who = account
-        listed = {id(stored) for channel, target, _, share in others if target.lower() == person.email.lower() for stored in share}
-        share = [stored for stored in personal if id(stored) not in listed and sees_case(database, who, stored.event.case)]
-        yield MAIL, person.email, Audience(person=person.name), share
+        if settings.notifications is None or not settings.notifications.allows_personal(person.email):
+            continue
+        same_address = [share for share in listed if share.target.lower() == person.email.lower()]
+        already_shared = {id(stored) for share in same_address for stored in share.stored_events}
+        remaining = [stored for stored in personal if id(stored) not in already_shared]
+        visible = [stored for stored in remaining if sees_case(database, who, stored.event.case)]
+        yield _Share(MAIL, person.email, Audience(person=person.name), visible)
 
 
 def recipient_of(database: Database, settings: Settings, message: Message) -> Recipient:
@@ -161,10 +204,13 @@ def recipient_of(database: Database, settings: Settings, message: Message) -> Re
     assert notifications is not None
     if message.audience.person:
         account = by_name(database, settings, message.audience.person)
-        if account is not None and account[0].email == message.target and notifications.allows_personal(message.target):
-            return Recipient(MAIL, message.target)
+        if account is not None:
+            person, _ = account
+            if person.email == message.target and notifications.allows_personal(message.target):
+                return Recipient(MAIL, message.target)
         raise Undelivered("this person no longer has access, or this address is no longer allowed", permanent=True)
     entries = [entry for entry in notifications.recipients if (entry.channel, entry.target) == (message.channel, message.target)]
-    if entries and all(any(entry.covers(owner) for entry in entries) for owner in message.audience.owners):
+    covers_all_owners = all(any(entry.covers(owner) for entry in entries) for owner in message.audience.owners)
+    if entries and covers_all_owners:
         return entries[0]
     raise Undelivered("the configuration no longer lists this recipient for these owners", permanent=True)

@@ -1,6 +1,7 @@
-"""Finds the events that no transaction of this database causes: silent nodes, expiring tokens, and what happens to cases.
+"""Finds the events that no transaction of this database causes: silent nodes, expiring tokens, and what happens to support cases.
 
-Each event is stored in one transaction with a mark that says it was seen, so it is found exactly once.
+The notifier calls the `scan_` functions at intervals. A node that has not reported for three days is found by every scan, but must be
+announced only once. So each event is stored in one transaction with a *mark*: a note in the database that says it was seen.
 """
 
 from __future__ import annotations
@@ -45,7 +46,11 @@ def enable(database: Database) -> None:
 
 
 def announce_once(database: Database, kind: str, current: Mapping[tuple[str, ...], Event]) -> None:
-    """Record the events whose condition is new, and forget the conditions that no longer hold."""
+    """Record the events whose key is new, and forget the keys that are gone.
+
+    `current` has an event for all that is wrong now, by a key that stays the same while it lasts: for a silent node, its deployment, its
+    name and the time of its last report.
+    """
     keyed = {sha256(ascii(key).encode()).hexdigest()[:32]: event for key, event in current.items()}
     seen = events.marks(database, kind)
     events.record(database, (event for key, event in keyed.items() if key not in seen))
@@ -85,8 +90,13 @@ def scan_nodes(database: Database, silent_after: timedelta) -> None:
 
 
 def _missing_nodes(database: Database, silent_after: timedelta) -> dict[tuple[str, ...], Event]:
-    """Return the members of reporting clusters that have not sent a report of their own, however long they were given."""
-    members = {f"{row[1]} {row[4]}": row for row in missing_members(database, LOCAL)}
+    """Return the events for the members of reporting clusters that have had `silent_after` to send a first report, and sent none.
+
+    This also marks since when each member is missing.
+    """
+    members = {}
+    for deployment, system, name, owner, node in missing_members(database, LOCAL):
+        members[f"{system} {node}"] = (deployment, system, name, owner, node)
     noticed = events.marks(database, _MISSING_SINCE)
     since = {key: noticed.get(key, clock.now()) for key in members}
     events.set_marks(database, _MISSING_SINCE, since)
@@ -116,15 +126,19 @@ def scan_tokens(database: Database) -> None:
     expiring: dict[tuple[str, ...], Event] = {}
     for digest, token, may, ends_at, deployment, name, owner in database.rows(query, LOCAL, TOKEN, clock.now(TOKEN_NOTICE)):
         purpose, remedy = _TOKEN_WORDS.get(may, ("the API", _REPLACE_IT))
+        verb = "expires" if ends_at > clock.now() else "expired"
+        path, system = "/access", ""
+        if deployment:
+            path, system = events.system_path("", deployment), system_id(Source(LOCAL, deployment=deployment), "")
         expiring[(digest,)] = Event(
             kind=TOKEN_EXPIRING,
             name=name or token,
             owner=listed_owner(owner),
-            summary=f"a token for {purpose} {'expires' if ends_at > clock.now() else 'expired'} on {date_in_words(ends_at)}",
+            summary=f"a token for {purpose} {verb} on {date_in_words(ends_at)}",
             lines=(f"Token: {token}", remedy),
-            path=events.system_path("", deployment) if deployment else "/access",
+            path=path,
             details={"token": token, "expires": ends_at},
-            system=system_id(Source(LOCAL, deployment=deployment), "") if deployment else "",
+            system=system,
         )
     announce_once(database, TOKEN_EXPIRING, expiring)
 
@@ -134,40 +148,61 @@ def scan_cases(database: Database, store: CaseStore) -> None:
 
     The cases are read before the database is locked. A request that opens a case holds that lock until the case has its owner.
     """
-    rows, cursors, since = casework.listed(store), events.marks(database, CASE_ASSIGNED), events.mark(database, _ENABLED)
-    changed = [row for row in rows if row.number > int(cursors.get(row.case, 0)) and row.last_at >= since]
-    handovers = [handover for row in changed for handover in _handovers(store, row, int(cursors.get(row.case, 0)), since)]
+    rows = casework.listed(store)
+    cursors = events.marks(database, CASE_ASSIGNED)  # How many entries of each case's log have been scanned.
+    enabled_at = events.mark(database, _ENABLED)
+    changed: list[CaseRow] = []
+    handovers: list[Event] = []
+    for row in rows:
+        cursor = int(cursors.get(row.case, 0))
+        if row.number > cursor and row.last_at >= enabled_at:
+            changed.append(row)
+            handovers += _handovers(store, row, cursor, enabled_at)
     database.begin()
     if events.marks(database, CASE_ASSIGNED) != cursors:
-        return
+        return  # Another scan came first.
     owned = database.rows("SELECT case_id, owner FROM case_systems WHERE tenant = ?", LOCAL)
     owners = {case: listed_owner(owner) for case, owner in owned}
     events.record(database, (event._replace(owner=owners.get(event.case, "")) for event in handovers))
     events.set_marks(database, CASE_ASSIGNED, cursors | {row.case: str(row.number) for row in changed})
     late = (row for row in rows if brief.matches_filters(row.summary, clock.today(), owner=None, is_open=True, late=True))
-    announce_once(database, CASE_LATE, {(row.case, row.summary["next"]["until"]): _late(row, owners.get(row.case, "")) for row in late})
+    late_events: dict[tuple[str, ...], Event] = {}
+    for row in late:
+        late_events[row.case, row.summary["next"]["until"]] = _late_event(row, owners.get(row.case, ""))
+    announce_once(database, CASE_LATE, late_events)
 
 
 def _case_event(kind: str, row: CaseRow, summary: str, *lines: str, **details: str) -> Event:
-    issue = f"Issue: {row.summary.get('title', '')}"
     return Event(
-        kind, f"Case {row.case}", "", summary, (issue, *lines), f"/cases/{quote(row.case, safe='')}", {"case": row.case, **details}
+        kind=kind,
+        name=f"Case {row.case}",
+        owner="",
+        summary=summary,
+        lines=(f"Issue: {row.summary.get('title', '')}", *lines),
+        path=f"/cases/{quote(row.case, safe='')}",
+        details={"case": row.case, **details},
+        case=row.case,
     )
 
 
 def _handovers(store: CaseStore, row: CaseRow, cursor: int, since: str) -> Iterator[Event]:
-    """Yield the entries after the cursor that give a case to somebody. Opening a case for oneself is not a handover."""
+    """Yield an event for each entry after the cursor that gives a case to somebody. In a case's log, "owner" means that person."""
     for entry in erasure.restored(store.events(row.case))[cursor : row.number]:
         assignee, by = str(entry.body.get("owner") or ""), str(entry.body.get("person") or "")
         to_self = assignee.casefold() == by.casefold()
-        is_handover = not to_self if entry.kind == "opened" else entry.kind == "recorded" and entry.body.get("what") == "owner"
+        is_opened_for_another = entry.kind == "opened" and not to_self
+        is_reassigned = entry.kind == "recorded" and entry.body.get("what") == "owner"
+        is_handover = is_opened_for_another or is_reassigned
         if is_handover and assignee and entry.at >= since:
-            event = _case_event(CASE_ASSIGNED, row, f"handed over to {assignee}", *([f"By: {by}"] if by else []), assignee=assignee, by=by)
-            yield event._replace(case=row.case, person="" if to_self else assignee)
+            lines = [f"By: {by}"] if by else []
+            event = _case_event(CASE_ASSIGNED, row, f"handed over to {assignee}", *lines, assignee=assignee, by=by)
+            yield event._replace(person="" if to_self else assignee)
 
 
-def _late(row: CaseRow, owner: str) -> Event:
+def _late_event(row: CaseRow, owner: str) -> Event:
     step, assignee = row.summary["next"], str(row.summary.get("owner") or "")
-    lines = [f"Waiting for: {step['words']}", *([f"Assigned to: {assignee}"] if assignee else [])]
+    lines = [f"Waiting for: {step['words']}"]
+    if assignee:
+        lines.append(f"Assigned to: {assignee}")
     event = _case_event(CASE_LATE, row, f"late, was due on {day_in_words(step['until'])}", *lines, assignee=assignee, due=step["until"])
-    return event._replace(case=row.case, owner=owner, person=assignee)
+    return event._replace(owner=owner, person=assignee)

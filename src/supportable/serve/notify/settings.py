@@ -1,4 +1,8 @@
-"""The section `notifications` of the configuration file: the only source of the addresses that the server connects to."""
+"""Reads the section `notifications` of the configuration file: the only source of the addresses that notifications are sent to.
+
+An entry of `recipients` such as `{mail: dba@example.com, owners: [Databases], schedule: weekly}` becomes a `Recipient`. An owner is the
+team or customer that a system belongs to. The readers add each mistake to `problems` and go on, so that one run reports them all.
+"""
 
 from __future__ import annotations
 
@@ -25,8 +29,9 @@ SETTLE_HOURS = 5
 EXPORT_OVERDUE_DAYS = 8
 MICROSOFT_365_SCOPE = "https://outlook.office365.com/.default"
 _KEY_BYTES = range(24, 65)
-"""Standard Webhooks 1.0.0, "Signature scheme"."""
+"""The lengths of a signing key, from Standard Webhooks 1.0.0, "Signature scheme"."""
 _DOMAIN = r"[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)*"
+_IPV6 = r"[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]+"
 _ADDRESS = re.compile(rf"[\w#$&'*+/^`{{}}~-]+(?:\.[\w#$&'*+/^`{{}}~-]+)*@{_DOMAIN}", re.ASCII)
 """Without quotes, `%` and `!`, by which a mail server could pass a message on to another domain."""
 
@@ -83,7 +88,10 @@ class Recipient:
 
 @dataclass(frozen=True)
 class Notifications:
-    """Where messages may go. `digest_day` counts from Monday, which is 0."""
+    """Where messages may go. `digest_day` counts from Monday, which is 0.
+
+    People whose address is in one of the `personal_domains` get mail about the support cases that are assigned to them.
+    """
 
     recipients: tuple[Recipient, ...] = ()
     mail: MailServer | None = None
@@ -120,10 +128,12 @@ def read_notifications(node: Node, problems: Problems) -> Notifications:
     times = ("digest_day", "silent_after_hours", "settle_hours", "export_overdue_days")
     section = values.table(node, ("mail", "recipients", "personal_domains", *times, "ca_file"), problems)
     recipients = tuple(_recipient(entry, problems) for entry in as_list(section.get("recipients")))
-    mail, domains = section.get("mail"), tuple(domain.lower() for domain in values.texts(section, "personal_domains", problems) or ())
+    mail = section.get("mail")
+    domains = tuple(domain.lower() for domain in values.texts(section, "personal_domains", problems) or ())
     if not recipients and not domains:
         problems.add("`notifications` has no recipients", section.place, "add `recipients: [{mail: ADDRESS}]`, or remove the section")
-    if mail is None and (domains or any(recipient.channel == MAIL for recipient in recipients)):
+    needs_mail = domains or any(recipient.channel == MAIL for recipient in recipients)
+    if mail is None and needs_mail:
         problems.add("mail cannot be sent without a mail server", section.place, "add `mail: {host: NAME, from: ADDRESS}`")
     if not all(re.fullmatch(_DOMAIN, domain) for domain in domains):
         problems.add("`personal_domains` has an item that is not a domain", place_of(section, "personal_domains"), "write `[example.com]`")
@@ -177,9 +187,10 @@ def _ca_file(section: Table, problems: Problems) -> str | None:
 def _mail_server(node: Node, problems: Problems) -> MailServer:
     section = values.table(node, ("host", "port", "security", "from", "user", "password_file", "oauth"), problems)
     host, security = values.text(section, "host", problems), _choice(section, "security", tuple(PORTS), problems)
-    if host and not re.fullmatch(rf"{_DOMAIN}|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]+", host):
+    if host and not re.fullmatch(rf"{_DOMAIN}|{_IPV6}", host):
         problems.add("`host` is not a host name", place_of(section, "host"), "write only the name; the port goes into `port`")
-    sender, user, password, oauth = _address(section, "from", problems), "", "", None
+    sender = _address(section, "from", problems)
+    user, password, oauth = "", "", None
     if (client := section.get("oauth")) is not None:
         user, oauth = values.text(section, "user", problems, sender), _oauth_client(client, problems)
         if section.get("password_file"):
@@ -208,7 +219,8 @@ def _recipient(node: Node, problems: Problems) -> Recipient:
     entry = values.table(node, (MAIL, WEBHOOK, "format", "secret_file", "owners", "events", "schedule", "accepted_risks"), problems)
     omits_accepted = _choice(entry, "accepted_risks", ("include", "omit"), problems) == "omit"
     kinds = tuple(one_of(kind, KINDS, entry, "events", problems) for kind in values.texts(entry, "events", problems) or KINDS)
-    owners, weekly = values.texts(entry, "owners", problems), _choice(entry, "schedule", ("immediate", "weekly"), problems) == "weekly"
+    owners = values.texts(entry, "owners", problems)
+    weekly = _choice(entry, "schedule", ("immediate", "weekly"), problems) == "weekly"
     if (entry.get(MAIL) is None) == (entry.get(WEBHOOK) is None):
         problems.add("a recipient needs exactly one of `mail` and `webhook`", entry.place)
         return Recipient(WEBHOOK, "")
@@ -217,10 +229,11 @@ def _recipient(node: Node, problems: Problems) -> Recipient:
             if entry.get(key) is not None:
                 problems.add(f"`{key}` is only for a webhook", place_of(entry, key), "remove it")
         return Recipient(MAIL, _address(entry, MAIL, problems), owners, kinds, weekly, omits_accepted=omits_accepted)
-    before = len(problems)
+    problems_before = len(problems)
     url = values.url(entry, WEBHOOK, problems)
+    is_url_valid = len(problems) == problems_before
     # The path of a webhook is often a secret, so a digest stands for it.
-    target = f"{origin_of(url)} ({sha256(url.encode()).hexdigest()[:8]})" if len(problems) == before else ""
+    target = f"{origin_of(url)} ({sha256(url.encode()).hexdigest()[:8]})" if is_url_valid else ""
     form = Format(_choice(entry, "format", tuple(Format), problems))
     return Recipient(WEBHOOK, target, owners, kinds, weekly, url, _signing_key(entry, form, problems), omits_accepted, form)
 

@@ -1,11 +1,11 @@
-"""Announces changed answers, at once or when they have settled.
+"""Announces changed answers (whether a system is supported) as events: at once, or when they have settled.
 
 The nodes of a cluster report one after the other, and people add evidence step by step, so the answers in between are no news. After such
 a step, the table `unsettled` keeps the answer that was last announced. When the settling time has passed, that is compared with the
 current answer. Each further step starts the time again, unless the news was bad before it and still is: nothing can delay bad news.
 
-A system that is joined into a deployment is never announced itself. It waits in the same table, so that a new deployment can be compared
-with what was last announced about its parts.
+A row of a fleet (an uploaded inventory) can be *joined* into a deployment that describes the same cluster. It is then never announced
+itself. It waits in the same table, so that a new deployment can be compared with what was last announced about its parts.
 """
 
 from __future__ import annotations
@@ -40,10 +40,12 @@ _SETTLED = """
         JOIN systems t ON t.tenant = b.tenant AND t.answer = b.id JOIN unsettled v ON v.tenant = t.tenant AND v.system = t.id
         WHERE whole.tenant = j.tenant AND whole.deployment = j.deployment
     )"""
-"""A joined system stays until its deployment has settled."""
+"""The systems that have waited since a given time; not those about to be joined, or joined into a deployment that is still unsettled."""
 
 
 class _Unsettled(NamedTuple):
+    """A row of `unsettled`: the last announced answer (`None` for a new system), the owner then, and the causes of the steps since."""
+
     since: str
     announced: Summary | None
     owner: str
@@ -54,29 +56,33 @@ def announce(database: Database, source: Source, transitions: Sequence[Transitio
     """Record the events for the transitions of a source at a stage, or leave them to settle; in the caller's transaction."""
     if not transitions:
         return
+    # A deployment is a single system, so only its own rows are read.
     only = "" if source.fleet else transitions[0].system
-    hidden = _systems_in(database, "joined_systems", only) | _systems_in(database, "waiting_joins", only)
+    joined = _systems_in(database, "joined_systems", only) | _systems_in(database, "waiting_joins", only)
     unsettled = _systems_in(database, "unsettled", only)
     new_events: list[Event | None] = []
     for transition in transitions:
         system, cause = transition.system, transition.causes[-1]
-        if cause.kind == POLICY and system not in hidden:
+        if cause.kind == POLICY and system not in joined:
             new_events += moved_date_events(transition)
         is_new_deployment = bool(source.deployment) and transition.before is None
-        if not (cause.may_pass or is_new_deployment or system in hidden or system in unsettled):
+        more_steps_may_follow = cause.may_pass or is_new_deployment
+        must_wait = more_steps_may_follow or system in joined or system in unsettled
+        if not must_wait:
             new_events.append(change_event(transition))
         elif transition.change is not None or cause.kind == POLICY:
-            _wait(database, transition, _unsettled(database, system))
+            _let_settle(database, transition, _load_unsettled(database, system))
     events.record(database, filter(None, new_events), stage)
 
 
 def _systems_in(database: Database, table: Literal["joined_systems", "waiting_joins", "unsettled"], only: str) -> set[str]:
+    """Return the ids of the systems in a table; with `only`, at most that one."""
     query = f"SELECT system FROM {table} WHERE tenant = ?"  # noqa: S608 - one of three names
     rows = database.rows(f"{query} AND system = ?", LOCAL, only) if only else database.rows(query, LOCAL)
     return {system for (system,) in rows}
 
 
-def _unsettled(database: Database, system: str) -> _Unsettled | None:
+def _load_unsettled(database: Database, system: str) -> _Unsettled | None:
     row = database.row("SELECT since, summary, owner, causes FROM unsettled WHERE tenant = ? AND system = ?", LOCAL, system)
     if row is None:
         return None
@@ -84,22 +90,24 @@ def _unsettled(database: Database, system: str) -> _Unsettled | None:
     return _Unsettled(since, summary_from_json(summary) if summary else None, owner, tuple(Cause(*cause) for cause in json.loads(causes)))
 
 
-def _wait(database: Database, step: Transition, waiting: _Unsettled | None) -> None:
+def _let_settle(database: Database, step: Transition, waiting: _Unsettled | None) -> None:
     """Add a step to what a system has gone through since its last announced answer."""
-    whole, since = step, clock.now()
+    overall = step  # From the last announced answer to the present one.
+    since = clock.now()
     if waiting is not None:
         cause, announced = step.causes[-1], waiting.announced
         if announced and cause.kind == POLICY:
             announced = under_later_policy(announced, step.after)
         causes = (*(earlier for earlier in waiting.causes if earlier != cause), cause)
-        whole = step._replace(before=announced, earlier_owner=waiting.owner, causes=causes[-_CAUSES_KEPT:])
-        was_bad = step.before is not None and whole._replace(after=step.before).is_bad_news
-        if not cause.may_pass or (was_bad and whole.is_bad_news):
+        overall = step._replace(before=announced, earlier_owner=waiting.owner, causes=causes[-_CAUSES_KEPT:])
+        was_bad = step.before is not None and overall._replace(after=step.before).is_bad_news
+        keeps_its_time = not cause.may_pass or (was_bad and overall.is_bad_news)
+        if keeps_its_time:
             since = waiting.since
     database.write("DELETE FROM unsettled WHERE tenant = ? AND system = ?", LOCAL, step.system)
-    if whole.change is not None:
-        summary = summary_to_json(whole.before) if whole.before else ""
-        row = (LOCAL, step.system, since, summary, whole.earlier_owner, json.dumps(whole.causes), step.run)
+    if overall.change is not None:
+        summary = summary_to_json(overall.before) if overall.before else ""
+        row = (LOCAL, step.system, since, summary, overall.earlier_owner, json.dumps(overall.causes), step.run)
         database.write("INSERT INTO unsettled VALUES (?, ?, ?, ?, ?, ?, ?)", *row)
 
 
@@ -113,10 +121,10 @@ def release(database: Database, settling_time: timedelta) -> None:
     settled = database.rows(f"{_SETTLED} ORDER BY u.since, u.system", LOCAL, clock.now(-settling_time))
     new_events = []
     for system, name, deployment, summary, owner, run, joined_into in settled:
-        waiting = _unsettled(database, system)
+        waiting = _load_unsettled(database, system)
         assert waiting is not None
         before, current = waiting.announced, summary_from_json(summary)
-        if before is None and (of_part := _announced_of_parts(database, deployment)):
+        if before is None and (of_part := _worst_announced_of_parts(database, deployment)):
             before = with_node_names(of_part, current)
         transition = Transition(system, name, deployment, before, current, waiting.owner, owner, waiting.causes, run, clock.today())
         if joined_into is None and not _completes_arrival(database, transition):
@@ -125,7 +133,7 @@ def release(database: Database, settling_time: timedelta) -> None:
     events.record(database, filter(None, new_events))
 
 
-def _announced_of_parts(database: Database, deployment: str) -> Summary | None:
+def _worst_announced_of_parts(database: Database, deployment: str) -> Summary | None:
     """Return the worst answer that was announced for any system which is now joined into a deployment."""
     query = """
         SELECT coalesce(u.summary, a.summary) FROM joined_systems j
@@ -138,9 +146,16 @@ def _announced_of_parts(database: Database, deployment: str) -> Summary | None:
 
 
 def _completes_arrival(database: Database, transition: Transition) -> bool:
-    """Whether a system that has lacked information ever since it arrived now has enough, and no problem. Neither was news."""
+    """Whether a system that has lacked information (status `OPEN`) ever since it arrived now has enough, and no problem.
+
+    Its arrival was not announced, so this is not either.
+    """
     before, change = transition.before, transition.change
-    if before is None or before.status != OPEN or before.problems or transition.after.problems or not change or change[0] != BETTER:
+    if before is None or change is None:
+        return False
+    kind, _ = change
+    has_problems = before.problems or transition.after.problems
+    if before.status != OPEN or has_problems or kind != BETTER:
         return False
     became_open = "SELECT 1 FROM changes WHERE tenant = ? AND system = ? AND new_status = ? AND old_status != ''"
     return database.row(became_open, LOCAL, transition.system, OPEN) is None

@@ -28,7 +28,8 @@ def signature(key: bytes, message_id: str, timestamp: int, body: bytes) -> str:
 
 def post_webhook(message: Message, recipient: Recipient, notifications: Notifications) -> None:
     """Deliver a message, or raise `Undelivered`. Only the reply 410 is permanent."""
-    is_chat, timestamp = recipient.format != Format.JSON, int(time.time())
+    is_chat = recipient.format != Format.JSON
+    timestamp = int(time.time())
     body = chat_body(json.loads(message.payload), recipient.format) if is_chat else message.payload.encode()
     headers = {
         "content-type": "application/json",
@@ -51,11 +52,14 @@ def post_webhook(message: Message, recipient: Recipient, notifications: Notifica
 
 
 def _reason(reply: Reply, url: str) -> str:
-    """Return the first line of a refusal, without what it repeats of the URL, which is often a secret. A web page says nothing useful."""
+    """Return the end of the error message: the first line of the reply, unless that is a web page.
+
+    What it repeats of the URL is hidden, because the URL is often a secret.
+    """
     if 300 <= reply.status < 400:
         return "; redirects are not followed"
     text = reply.body.decode(errors="replace").strip()
-    # JSON that is laid out in lines begins with a brace alone.
+    # The first line of indented JSON would be a brace alone, so its lines are joined.
     line = " ".join(text.split()) if text.startswith("{") else text.partition("\n")[0].strip()
     parts = urlsplit(url)
     pieces = re.split(r"[/&=]", f"{parts.path}/{parts.query}")
