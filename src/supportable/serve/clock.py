@@ -26,7 +26,7 @@ def days_left(day: str) -> int:
 
 
 def age_in_words(moment: str) -> str:
-    """Return how many dates ago a timestamp was."""
+    """Return "today", "yesterday" or "3 days ago" for a timestamp, by the local calendar."""
     days = -days_left(day_of(moment))
     if days < 1:
         return "today"

@@ -1,4 +1,8 @@
-"""The state that all requests of a server share: data folder, policies, workers and caches."""
+"""The state that all requests of a server share: data folder, policies, worker processes and caches.
+
+It also owns the two background threads: `renewal` keeps the stored answers current, and `notifier` sends mail and webhooks. Slow reports,
+such as plans, are computed in worker processes, and kept in memory for the day.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +43,7 @@ _WAITERS = 10
 
 
 class Console:
-    """One instance per server; thread-safe. `question` holds the additional packs and their cache."""
+    """One instance per server; thread-safe. `question` says which policies to load: the user's further packs of rules, and the cache."""
 
     def __init__(self, folder: Folder, question: PolicyQuery, settings: Settings | None = None) -> None:
         self.folder, self._question, self.settings = folder, question, settings or Settings()
@@ -48,9 +52,11 @@ class Console:
         self.readers, self._reporters = Workers(folder.scratch, READING), Workers(folder.scratch, REPORTING)
         notifications = self.settings.notifications
         overdue_after = timedelta(hours=notifications.silent_after_hours if notifications else SILENT_AFTER_HOURS)
-        notify, record_trend = notifications is not None, partial(record_today, settings=self.settings)
+        notify = notifications is not None
+        record_trend = partial(record_today, settings=self.settings)
         self.renewal = Renewal(folder, self.advisor, self.question, notify=notify, when_current=record_trend, overdue_after=overdue_after)
         self.notifier = Notifier(folder, self.settings)
+        # Caches that `use_cases/` fills: the statuses of deployments, support cases, and the next step of each case.
         self.statuses: LruCache[Any] = LruCache(STATUSES_CACHED)
         self.loaded_cases: LruCache[Any] = LruCache(8)
         self.present_steps: LruCache[Any] = LruCache(10_000)
@@ -58,7 +64,7 @@ class Console:
         self._waiters = BoundedSemaphore(_WAITERS)
 
     def question(self, as_of: str = "") -> PolicyQuery:
-        """Return the question for a date, based on the policies published up to today."""
+        """Return the query for the policies in effect on a date, by default now, as they were published up to today."""
         return self._question._replace(as_of=as_of or clock.today(), known=clock.today(), now="" if as_of else clock.now())
 
     @cached_property
@@ -92,20 +98,21 @@ class Console:
         """Return today's report for a key, or `None` while it is being computed. Reports are cached in memory, never stored."""
         key = (clock.today(), about)
         future, _ = self.begin_report(about, task)
-        waits = self._waiters.acquire(blocking=False)
+        may_wait = self._waiters.acquire(blocking=False)
         try:
-            return future.result(WAIT_S if waits else 0)
+            return future.result(WAIT_S if may_wait else 0)
         except TimeoutError:
             return None
         except Exception:
             self._reports.forget(key)
             raise
         finally:
-            if waits:
+            if may_wait:
                 self._waiters.release()
 
     def end_reports(self, fits: Callable[[Any], bool]) -> None:
         """Discard the reports whose key matches, and cancel their tasks."""
+        # A key of the cache is the date and the report's own key.
         for _, progress in self._reports.take(lambda key: fits(key[1])):
             progress.cancelled = True
 

@@ -1,7 +1,8 @@
 """How servers that share a PostgreSQL database divide the background work. With SQLite there is one server, and it does everything.
 
-Locks make sure that one server at a time judges, and one sends. Servers can also differ in their policies or their date. If each judged
-by its own, answers would flip back and forth, so the database holds the policies and the date that count:
+Locks make sure that one server at a time judges (computes whether systems are supported), and one sends notifications. Servers can also
+differ in their policies or their date. If each judged by its own, answers would flip back and forth, so the database holds the *agreed*
+policies and date:
 
 - The policies are those of the server that started last. The date only moves forward.
 - A server with other policies, or whose date is more than a day behind, stores no answers of its own.
@@ -26,6 +27,7 @@ from supportable.serve.storage.sources import Basis, Source
 
 HEARTBEAT_S, TAKE_OVER_S = 60.0, 600.0
 _AGREED, _FAILURES = "judging basis", "judging failures"
+"""The names of two settings in the database."""
 
 
 class BackgroundLock:
@@ -63,14 +65,18 @@ class Agreed(NamedTuple):
     day: str
 
 
-def _stored(database: Database) -> tuple[Agreed, str]:
+def _read_agreement(database: Database) -> tuple[Agreed, str]:
+    """Return what is agreed, and the heartbeat: a random text that each write changes."""
     policy, day, heartbeat = json.loads(database.setting(_AGREED) or '["", "", ""]')
     return Agreed(policy, day), heartbeat
 
 
 def is_agreed(database: Database, own: Agreed) -> bool:
     """Whether an answer by these policies and for this date may replace a stored one."""
-    return not database.is_shared or _stored(database)[0] == own
+    if not database.is_shared:
+        return True
+    agreed, _ = _read_agreement(database)
+    return agreed == own
 
 
 class Agreement:
@@ -83,22 +89,32 @@ class Agreement:
         """Make this server's policies the agreed ones, and commit."""
         if database.is_shared:
             database.begin()
-            self._write(database, Agreed(self._policy, max(today, _stored(database)[0].day)))
+            agreed, _ = _read_agreement(database)
+            self._write(database, Agreed(self._policy, max(today, agreed.day)))
 
     def current(self, database: Database, today: str) -> tuple[Agreed, bool]:
-        """Return the agreed policies and date, and whether this server may judge by them. It may commit."""
+        """Return the agreed policies and date, and whether this server may judge by them.
+
+        When it is time, this also moves the date forward, renews the heartbeat or takes over, and commits.
+        """
         if not database.is_shared:
             return Agreed(self._policy, today), True
-        agreed, heartbeat = stored = _stored(database)
+        agreed, heartbeat = _read_agreement(database)
         if heartbeat != self._heartbeat:
             self._heartbeat, self._heard_at = heartbeat, time.monotonic()
         quiet_s = time.monotonic() - self._heard_at
-        fits = agreed.policy == self._policy and agreed.day <= clock.add_days(today, 1)
-        wanted = Agreed(self._policy, max(today, agreed.day) if fits else today)
-        if not (wanted != agreed or quiet_s >= HEARTBEAT_S if fits else quiet_s >= TAKE_OVER_S):
-            return agreed, fits
+        may_judge = agreed.policy == self._policy and agreed.day <= clock.add_days(today, 1)
+        if may_judge:
+            wanted = Agreed(self._policy, max(today, agreed.day))
+            must_write = wanted != agreed or quiet_s >= HEARTBEAT_S
+        else:
+            wanted = Agreed(self._policy, today)
+            must_write = quiet_s >= TAKE_OVER_S
+        if not must_write:
+            return agreed, may_judge
         database.begin()
-        if _stored(database) != stored:
+        if _read_agreement(database) != (agreed, heartbeat):
+            # Another server wrote first, so decide again.
             database.roll_back()
             return self.current(database, today)
         self._write(database, wanted)
@@ -114,20 +130,31 @@ Failures = Mapping[Source, tuple[ErrorDetail, ...]]
 
 
 def share_failures(database: Database, failures: Failures, bases: Mapping[Source, Basis]) -> None:
-    """Store why sources could not be judged, for the pages of other servers, and commit."""
-    rows = [
-        [source, bases.get(source), [(problem.message, problem.hint) for problem in problems]]
-        for source, problems in sorted(failures.items(), key=lambda pair: pair[0])
-    ]
-    if database.is_shared and database.setting(_FAILURES) != (text := json.dumps(rows)):
+    """Store why fleets or deployments could not be judged, for the pages of other servers, and commit.
+
+    `bases` has the inputs with which each fleet failed.
+    """
+    if not database.is_shared:
+        return
+    rows = []
+    for source in sorted(failures):
+        problems = [(problem.message, problem.hint) for problem in failures[source]]
+        rows.append([source, bases.get(source), problems])
+    text = json.dumps(rows)
+    if database.setting(_FAILURES) != text:
         database.set_setting(_FAILURES, text)
         database.commit()
 
 
 def shared_failures(database: Database, due: Mapping[Source, Basis | None]) -> dict[Source, tuple[ErrorDetail, ...]]:
-    """Return the stored failures of the sources that are due; that of a fleet only if it has not changed since."""
-    return {
-        Source(*source): tuple(ErrorDetail(message, None, hint) for message, hint in problems)
-        for source, basis, problems in json.loads(database.setting(_FAILURES) or "[]")
-        if Source(*source) in due and due[Source(*source)] == (basis and Basis(*basis))
-    }
+    """Return the stored failures of the sources that are due; that of a fleet only if its inputs have not changed since.
+
+    `due` has the present inputs of each fleet, and `None` for each deployment.
+    """
+    failures = {}
+    for source_fields, basis_fields, problems in json.loads(database.setting(_FAILURES) or "[]"):
+        source = Source(*source_fields)
+        basis = Basis(*basis_fields) if basis_fields else None
+        if source in due and due[source] == basis:
+            failures[source] = tuple(ErrorDetail(message, None, hint) for message, hint in problems)
+    return failures

@@ -14,7 +14,7 @@ class LruCache(Generic[_Value]):
     """A cache that evicts the least recently used value."""
 
     def __init__(self, maximum: int) -> None:
-        self._most, self._lock = maximum, Lock()
+        self._maximum, self._lock = maximum, Lock()
         self._values: OrderedDict[Hashable, _Value] = OrderedDict()
 
     def get(self, key: Hashable, make: Callable[[], _Value]) -> _Value:
@@ -22,7 +22,7 @@ class LruCache(Generic[_Value]):
         with self._lock:
             if key not in self._values:
                 self._values[key] = make()
-                if len(self._values) > self._most:
+                if len(self._values) > self._maximum:
                     self._values.popitem(last=False)
             self._values.move_to_end(key)
             return self._values[key]

@@ -1,4 +1,8 @@
-"""Where a selection of systems stands: the four groups, the trend and the sentence that the overview and the weekly digest begin with."""
+"""Sums up how a selection of systems is doing, for the overview page and the weekly digest. That summary is their *standing*.
+
+Each system is in one of four groups: act now, ends soon, unknown or fine. A standing has today's counts of these groups, the counts of
+past weeks, and two sentences made from them: the headline and the trend.
+"""
 
 from __future__ import annotations
 
@@ -69,16 +73,16 @@ class Standing(NamedTuple):
         if not self.compared_with:
             return ""
         since = f"since {day_in_words(self.compared_with)}"
-        moved = [
-            f"{number(abs(change))} {'more' if change > 0 else 'fewer'} in “{group.label}”"
-            for group, change in self.changes.items()
-            if change
-        ]
-        return f"Change {since}: {joined(moved)}." if moved else f"The counts have not changed {since}."
+        movements = []
+        for group, change in self.changes.items():
+            if change:
+                direction = "more" if change > 0 else "fewer"
+                movements.append(f"{number(abs(change))} {direction} in “{group.label}”")
+        return f"Change {since}: {joined(movements)}." if movements else f"The counts have not changed {since}."
 
 
 def cutoffs(settings: Settings) -> Cutoffs:
-    """Return what is soon and what is overdue now. A server without notifications uses their default limits."""
+    """Return until when an end of support is soon, and before when a report or export is overdue; by default limits, if none are set."""
     limits = settings.notifications or Notifications()
     return Cutoffs(
         soon=clock.add_days(clock.today(), SOON_DAYS),
@@ -98,22 +102,31 @@ def standing_of(database: Database, tenant: str, owners: tuple[str, ...] | None,
     """Return where the systems of some owners, or of all, stand today and stood before."""
     today = groups_of(database, Selection(tenant, owners=owners, cutoffs=limits))
     accepted = acceptances.accepted_counts(database, tenant, owners)
-    urgent = sum(count for (_, answer), count in accepted.items() if needs_action(answer))
+    accepted_urgent = sum(count for (_, answer), count in accepted.items() if needs_action(answer))
     recorded = trend.counts_by_day(database, tenant, owners)
-    return today._replace(accepted=urgent, earlier={day: recorded[day] for day in weekly(list(recorded), clock.today())})
+    earlier = {day: recorded[day] for day in weekly(list(recorded), clock.today())}
+    return today._replace(accepted=accepted_urgent, earlier=earlier)
 
 
 def weekly(days: Sequence[str], today: str) -> list[str]:
-    """Return the last of some sorted days up to each of the past weeks; in the first week, the first day.
+    """Choose from sorted days the last one that is at least one week old, the last that is at least two weeks old, and so on.
+
+    If none is a week old, choose the first day, unless that is today.
 
     >>> weekly(["2027-01-01", "2027-01-02", "2027-01-09", "2027-01-15"], "2027-01-16")
     ['2027-01-02', '2027-01-09']
     >>> weekly(["2027-01-13", "2027-01-14"], "2027-01-16"), weekly(["2027-01-16"], "2027-01-16")
     (['2027-01-13'], [])
     """
-    limits = (clock.add_days(today, -7 * weeks) for weeks in range(1, WEEKS + 1))
-    last_days = {max((day for day in days if day <= limit), default="") for limit in limits}
-    return sorted(last_days - {""}) or [day for day in days[:1] if day < today]
+    chosen = set()
+    for weeks in range(1, WEEKS + 1):
+        limit = clock.add_days(today, -7 * weeks)
+        old_enough = [day for day in days if day <= limit]
+        if old_enough:
+            chosen.add(max(old_enough))
+    if chosen:
+        return sorted(chosen)
+    return [day for day in days[:1] if day < today]
 
 
 def record_today(database: Database, settings: Settings) -> None:

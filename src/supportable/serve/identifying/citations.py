@@ -1,4 +1,13 @@
-"""What the facts of reports and exports cite, so that each fact of a reading can be traced to its source."""
+"""Writes and reads the file names that facts cite, so that each fact of a system can be traced to where it came from.
+
+Two kinds of source are *live*, which means that they are sent again and again: a node's report, and a row in the export of a fleet
+(an inventory). Their facts cite a file in a made-up folder:
+
+>>> report_folder("db1")
+'(report)/db1'
+>>> origin_of(row_source("cmdb.csv", "db1", fleet="f7"))
+Origin(folder='(fleet)/f7', place='key db1')
+"""
 
 from __future__ import annotations
 
@@ -33,7 +42,8 @@ def origin_of(source: Source) -> Origin:
     if not is_live(source):
         return Origin()
     kind, name, *_ = (*source.file.split("/"), "")
-    return Origin(f"{kind}/{name}", (source.place or "") if kind == EXPORT else "")
+    row = (source.place or "") if kind == EXPORT else ""
+    return Origin(f"{kind}/{name}", row)
 
 
 def is_exported(source: Source) -> bool:

@@ -1,4 +1,8 @@
-"""Identifies clusters: proposes a name for a new deployment, and decides whether two sources describe the same cluster."""
+"""Identifies clusters: proposes a name for a new deployment, and decides whether two sources describe the same cluster.
+
+A deployment is all facts about one cluster or machine. They can come from several sources, such as a node's own report and a row of a
+fleet (an uploaded inventory). Each source is reduced to its names, an `Identity`, and `likeness` compares two of those.
+"""
 
 from __future__ import annotations
 
@@ -24,9 +28,9 @@ class Identity(NamedTuple):
     cluster: str = ""
     nodes: Mapping[str, str] = {}
     complete: bool = False
-    """Whether it has no other nodes."""
+    """Whether the source says that the cluster has no other nodes."""
     configured: bool = True
-    """Whether the cluster's name is its own. An inventory may call it something else."""
+    """Whether `cluster` is the name in the cluster's own configuration. An inventory may call it something else."""
 
 
 class Likeness(NamedTuple):
@@ -37,6 +41,7 @@ class Likeness(NamedTuple):
 
 
 def _identity(cluster: object, nodes: Iterable[tuple[str, object]], *, complete: bool, configured: bool) -> Identity:
+    """Build an identity from each node's name and stated domain. The domain in a name such as `app1.corp.example` comes first."""
     domains = {}
     for name, stated_domain in nodes:
         if is_host_name(name):
@@ -44,7 +49,8 @@ def _identity(cluster: object, nodes: Iterable[tuple[str, object]], *, complete:
             domain = name.casefold()[len(host) + 1 :] or stated_domain
             # A domain without a dot is a NetBIOS name, which cannot be compared with a DNS name.
             domains[host] = domain.casefold() if isinstance(domain, str) and "." in domain else ""
-    return Identity(cluster if isinstance(cluster, str) else "", dict(sorted(domains.items())), complete, configured)
+    cluster_name = cluster if isinstance(cluster, str) else ""
+    return Identity(cluster_name, dict(sorted(domains.items())), complete, configured)
 
 
 def identity_of(deployment: Deployment) -> Identity:
@@ -57,7 +63,8 @@ def identity_of(deployment: Deployment) -> Identity:
 
 def identity_of_row(row: Mapping[str, Any]) -> Identity:
     """Return the names in a row of a fleet."""
-    nodes = [(str(node.get("name") or ""), node.get(_DOMAIN)) for node in row.get("nodes") or ()]
+    row_nodes = row.get("nodes") or ()
+    nodes = [(str(node.get("name") or ""), node.get(_DOMAIN)) for node in row_nodes]
     return _identity(row.get(_CLUSTER), nodes, complete=row.get(complete_column("nodes")) is True, configured=False)
 
 
@@ -77,17 +84,26 @@ def node_names(deployment: Deployment) -> list[str]:
 
 
 def name_for(deployment: Deployment) -> str:
-    """Return a name for uploaded facts: the cluster's name, or else the product and its nodes."""
-    nodes, names = deployment.nodes, node_names(deployment)
-    values = {**(nodes[0].values if nodes else {}), **deployment.values}
-    runs = [name_of(field, values[field]) for field in ("workload.release", "nodes.os.release") if isinstance(values.get(field), str)]
-    hosts = ", ".join(names[:_NODES_NAMED]) + and_more(names, _NODES_NAMED)
-    return identity_of(deployment).cluster or " on ".join([*runs[:1], hosts] if hosts else runs) or "my cluster"
+    """Return a name for uploaded facts: the cluster's name, or else the product and its nodes, or else the product and its OS."""
+    identity = identity_of(deployment)
+    if identity.cluster:
+        return identity.cluster
+    first_node_values = deployment.nodes[0].values if deployment.nodes else {}
+    values = {**first_node_values, **deployment.values}
+    releases = [name_of(field, values[field]) for field in ("workload.release", "nodes.os.release") if isinstance(values.get(field), str)]
+    host_names = list(identity.nodes)
+    hosts = ", ".join(host_names[:_NODES_NAMED]) + and_more(host_names, _NODES_NAMED)
+    parts = [*releases[:1], hosts] if hosts else releases
+    return " on ".join(parts) or "my cluster"
 
 
 def has_other_domains(one: Identity, other: Identity) -> bool:
     """Whether two sources put a host name into different domains."""
-    return any(len({domain, other.nodes.get(node, "")} - {""}) > 1 for node, domain in one.nodes.items())
+    for node, domain in one.nodes.items():
+        other_domain = other.nodes.get(node, "")
+        if domain and other_domain and domain != other_domain:
+            return True
+    return False
 
 
 def likeness(one: Identity, other: Identity, *, same_name: bool = False) -> Likeness | None:
@@ -100,22 +116,23 @@ def likeness(one: Identity, other: Identity, *, same_name: bool = False) -> Like
     >>> likeness(Identity("", {"app1": "test.example"}), Identity("", {"app1": "corp.example"}))
     Likeness(why='both have the node app1, but in different domains', certain=False)
     """
-    clusters = {side.cluster.casefold() for side in (one, other)}
-    named_apart = len(clusters - {""}) > 1
-    if named_apart and one.configured and other.configured:
+    are_both_named = bool(one.cluster and other.cluster)
+    cluster_names_agree = are_both_named and one.cluster.casefold() == other.cluster.casefold()
+    cluster_names_differ = are_both_named and not cluster_names_agree
+    if cluster_names_differ and one.configured and other.configured:
         return None
-    same_cluster = "" not in clusters and not named_apart
     if shared := sorted(one.nodes.keys() & other.nodes.keys()):
         why = f"both have {'the node' if len(shared) == 1 else 'the nodes'} {', '.join(shared)}"
         if has_other_domains(one, other):
             return Likeness(f"{why}, but in different domains", certain=False)
-        if named_apart and not (one.configured or other.configured):
+        if cluster_names_differ and not (one.configured or other.configured):
             return Likeness(f"{why}, but in clusters with different names", certain=False)
         one_has_all = len(shared) in (len(one.nodes), len(other.nodes))
-        return Likeness(why, certain=one_has_all or same_cluster)
+        return Likeness(why, certain=one_has_all or cluster_names_agree)
     # Many clusters keep the name that their installer proposes, so a complete list of other nodes outweighs it.
-    if one.nodes and other.nodes and (one.complete or other.complete):
+    is_either_complete = one.complete or other.complete
+    if one.nodes and other.nodes and is_either_complete:
         return None
-    if same_cluster:
+    if cluster_names_agree:
         return Likeness(f"both clusters are called {one.cluster}", certain=False)
     return Likeness("both have the same name", certain=False) if same_name else None

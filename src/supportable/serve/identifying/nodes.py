@@ -1,17 +1,19 @@
-"""Matches new evidence to nodes: a known node, a placeholder from a question, or one that the user must name.
+"""Matches the nodes in newly uploaded files to those of a saved deployment (the facts about one cluster).
 
+A new node is a known one, or takes the place of a placeholder such as `node 2`, or has no name, which the user must then give.
 A node is never dropped without confirmation, because its problems would disappear with it.
 """
 
 from __future__ import annotations
 
 import re
+from functools import partial
 
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.item_names import UNNAMED_MACHINE, item_key
 from supportable.serve.refusals import Refusal
 
-_PLACEHOLDER = re.compile(r"node \d+|\((node )?\d+\)")
+_PLACEHOLDER = re.compile(r"node \d+|\((node )?\d+\)")  # "node 2", "(node 2)" or "(2)"
 
 
 def is_placeholder(node: Item) -> bool:
@@ -31,7 +33,9 @@ def _key(node: Item) -> str:
 def named(new: Deployment, old: Deployment, *, machine: str) -> Deployment:
     """Give the unnamed machine in new evidence a name. The name is required if the deployment already has nodes."""
     nodes = new.nodes
-    if not any(node.name == UNNAMED_MACHINE for node in nodes) or not (machine or old.nodes):
+    has_unnamed_machine = any(node.name == UNNAMED_MACHINE for node in nodes)
+    may_stay_unnamed = not machine and not old.nodes
+    if not has_unnamed_machine or may_stay_unnamed:
         return new
     if not machine:
         raise Refusal(422, "the evidence does not identify its machine", "specify the name of the machine (`machine`)")
@@ -39,19 +43,32 @@ def named(new: Deployment, old: Deployment, *, machine: str) -> Deployment:
 
 
 def matched(old: Deployment, new: Deployment, *, fewer: bool) -> Deployment:
-    """Return the old deployment with each new node replacing the most similar placeholder."""
-    nodes, real = list(old.nodes), new.node_list
-    known, seen = set(map(_key, nodes)), set(map(_key, real.items))
-    for node in (item for item in real.items if _key(item) not in known):
-        # An unnamed machine must be in a complete list, but it may differ from a single new node.
-        free = [
-            node for node in nodes if _key(node) not in seen and (is_placeholder(node) or (node.name == UNNAMED_MACHINE and real.complete))
-        ]
-        if free:
-            best = min(free, key=lambda candidate: sum(node.values.get(name, value) != value for name, value in candidate.values.items()))
-            nodes[nodes.index(best)] = best._replace(name=node.name)
-    gone = [node.name for node in nodes if _key(node) not in seen]
-    if real.complete and gone and not fewer:
+    """Return the old deployment, with the name of each new node given to the most similar placeholder.
+
+    If the new list is complete and lacks old nodes, it is refused, unless `fewer` confirms their removal.
+    """
+    nodes, new_list = list(old.nodes), new.node_list
+    old_keys, new_keys = set(map(_key, nodes)), set(map(_key, new_list.items))
+    for new_node in new_list.items:
+        if _key(new_node) in old_keys:
+            continue
+        unmatched = [node for node in nodes if _key(node) not in new_keys]
+        candidates = [node for node in unmatched if _can_be_renamed(node, is_list_complete=new_list.complete)]
+        if candidates:
+            best = min(candidates, key=partial(_count_differences, new_node))
+            nodes[nodes.index(best)] = best._replace(name=new_node.name)
+    gone = [node.name for node in nodes if _key(node) not in new_keys]
+    if new_list.complete and gone and not fewer:
         hint = "confirm their removal (`fewer_nodes`); to describe only some nodes, write `nodes: {partial: true, items: [...]}`"
         raise Refusal(409, f"the new list of nodes is complete, but does not include: {', '.join(gone)}", hint)
     return old.with_nodes(nodes) if nodes else old
+
+
+def _can_be_renamed(node: Item, *, is_list_complete: bool) -> bool:
+    # An unnamed machine must be one of a complete list of new nodes, but it need not be a single new node.
+    return is_placeholder(node) or (node.name == UNNAMED_MACHINE and is_list_complete)
+
+
+def _count_differences(new_node: Item, old_node: Item) -> int:
+    """Count the fields that both nodes have, with different values."""
+    return sum(new_node.values.get(name, value) != value for name, value in old_node.values.items())

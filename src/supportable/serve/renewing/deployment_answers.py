@@ -1,11 +1,14 @@
-"""Judges stored deployments and stores their answers: one for a request, or many in a pass."""
+"""Judges saved deployments and stores their answers: one for a request, or many in a background pass.
+
+A deployment is all facts about one cluster or machine, and its answer says whether it is supported. What is stored is a summary of the
+answer, the date on which it is due to be judged again, and its `Basis`: the date, and digests of the facts and policies.
+"""
 
 from __future__ import annotations
 
 import logging
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from functools import partial
 from typing import NamedTuple
 
 from supportable.advisor import Advice, Advisor
@@ -39,7 +42,7 @@ _log = logging.getLogger("supportable.serve")
 
 
 class Result(NamedTuple):
-    """An answer for a `day`, the first date on which it can change, and the names in its facts."""
+    """An answer for a `day`, the first date on which it can change (`due`), and the names of its cluster and nodes."""
 
     summary: Summary
     day: str
@@ -62,11 +65,11 @@ def endings_of(judgement: Judgement) -> tuple[Ending, ...]:
 
 
 class DeploymentAnswers:
-    """Judges by the packs of an advisor, whose digest is `policy`."""
+    """Judges by the policies of an advisor, whose digest is `policy`. With `notify`, changed answers are recorded as events."""
 
     def __init__(self, advisor: Advisor, policy: str, *, notify: bool) -> None:
         self._advisor, self._policy, self._notify = advisor, policy, notify
-        self._logged: set[Source] = set()
+        self._logged_sources: set[Source] = set()
         self.due_dates = DueDates(self._packs())
 
     def _packs(self) -> Sequence[Pack]:
@@ -80,21 +83,25 @@ class DeploymentAnswers:
 
     def _result(self, answer: Answer, endings: Sequence[Ending], deployment: Deployment, statuses: Sequence[WaiverStatus]) -> Result:
         day = answer.as_of
-        waivers, judged = tuple(status.waiver for status in statuses), filter(None, (deployment, _known_nodes_only(deployment)))
-        due = min(self.due_dates.for_reading(Reading(variant, (), (), waivers), day) for variant in judged)
+        waivers = tuple(status.waiver for status in statuses)
+        # The end of a node's release counts even if the other nodes have not reported.
+        variants = filter(None, (deployment, _known_nodes_only(deployment)))
+        due = min(self.due_dates.for_reading(Reading(variant, (), (), waivers), day) for variant in variants)
         return Result(summary_of(answer, deployment, endings), day, min(due, find_due_of_routes([answer], day)), identity_of(deployment))
 
     def store(self, database: Database, source: Source, result: Result, *, digest: str = "", run: str = "") -> None:
-        """Store an answer in the caller's transaction; with a `digest`, only if the last reading still has it."""
+        """Store an answer in the caller's transaction. With the `digest` of the judged facts, skip it if they have changed since."""
         stored = sources.deployment(database, source.tenant, source.deployment)
         if digest in ("", stored.digest):
-            basis, system = self._basis(stored.digest, result), JudgedSystem("", stored.name, stored.owner, 0, identity=result.identity)
+            basis = self._basis(stored.digest, result)
+            system = JudgedSystem("", stored.name, stored.owner, 0, identity=result.identity)
             store_answers(database, source, basis, [result.summary], [system], sources.Notes(), StoreOptions(result.due, self._notify, run))
             joined.record_seen(database, source.tenant, source.deployment)
 
     def postpone(self, database: Database, source: Source, basis: Basis) -> None:
         """Keep a deployment's stored answer under its current name and owner, and make it due; in the caller's transaction."""
-        stored, summary = sources.deployment(database, source.tenant, source.deployment), stored_summary(database, source)
+        stored = sources.deployment(database, source.tenant, source.deployment)
+        summary = stored_summary(database, source)
         identity = identity_of(knowledge_from_json(stored.known).reading.deployment)
         system = JudgedSystem("", stored.name, stored.owner, 0, identity=identity)
         store_answers(database, source, basis, [summary], [system], sources.Notes(), StoreOptions("", self._notify))
@@ -103,21 +110,25 @@ class DeploymentAnswers:
         """Judge deployments for a date, `BATCH` of them per step and commit; yield why any of a batch could not be judged."""
         run, memory = new_run(), SharedCache()
         for start in range(0, len(due), BATCH):
-            results, failures, memory = {}, {}, SharedCache() if memory.full else memory
+            results, failures = {}, {}
+            if memory.full:
+                memory = SharedCache()
             # Today is not passed by name, so that a waiver ends at its exact moment, as on the deployment's page.
-            judge = partial(self._judge, question=self._advisor.question(None if day == clock.today() else day), memory=memory)
+            as_of = None if day == clock.today() else day
+            question = self._advisor.question(as_of)
             for source in due[start : start + BATCH]:
                 try:
                     stored = sources.deployment(database, source.tenant, source.deployment)
                 except Refusal:
                     continue  # deleted meanwhile
                 try:
-                    results[source] = (stored, judge(stored.known))
+                    results[source] = (stored, self._judge(stored.known, question=question, memory=memory))
                 except Exception as error:
-                    failures[source] = self._problem(source, error)
+                    failures[source] = self._report_failure(source, error)
             for source, (stored, result) in results.items():
                 basis = self._basis(stored.digest, result)
-                if not confirm_answer(database, source, basis, result.summary, owner=stored.owner, due=result.due):
+                is_unchanged = confirm_answer(database, source, basis, result.summary, owner=stored.owner, due=result.due)
+                if not is_unchanged:
                     with suppress(Refusal):
                         self.store(database, source, result, digest=stored.digest, run=run)
             database.commit()
@@ -126,16 +137,17 @@ class DeploymentAnswers:
     def _basis(self, digest: str, result: Result) -> Basis:
         return Basis(digest, "", result.day, self._policy)
 
-    def _judge(self, known: str, *, question: PolicyQuery, memory: SharedCache) -> Result:
+    def _judge(self, facts_json: str, *, question: PolicyQuery, memory: SharedCache) -> Result:
         """Return the result for a deployment's stored facts."""
-        reading = knowledge_from_json(known).reading
+        reading = knowledge_from_json(facts_json).reading
         answer, assessment, waivers = check_quickly(reading, self._advisor.packs(question), question, memory)
         return self._result(answer, coming_ends(assessment), reading.deployment, waivers)
 
-    def _problem(self, source: Source, error: Exception) -> ErrorDetail:
+    def _report_failure(self, source: Source, error: Exception) -> ErrorDetail:
+        """Return what pages show of an error. An unexpected one is also logged, once for each deployment."""
         if isinstance(error, SupportableError):
             return ErrorDetail(f"`{source.deployment}`: {error.message}", None, error.hint)
-        if source not in self._logged:
-            self._logged.add(source)
+        if source not in self._logged_sources:
+            self._logged_sources.add(source)
             _log.error("the deployment %r could not be checked", source.deployment, exc_info=error)
         return ErrorDetail(f"`{source.deployment}`: internal error", None, "the console's log has the cause; please report it")

@@ -1,15 +1,20 @@
-"""The first date on which an answer can change while facts and policies stay the same. It may be too early, but is never too late.
+"""Finds the first date on which an answer can change while facts and policies stay the same, so that it need not be computed daily.
 
-An answer depends on the date through the documents, rules and table rows of packs, the age of the policy data, waivers and contracts.
-A row counts only for deployments that it concerns, and that a rule with its table can apply to. The other dates of packs are rare,
-and count for all.
+An answer says whether a deployment (one cluster or machine) is supported. If its operating system is near its end, the answer changes
+when the headline begins to name that end, and again when support is over. The due date may be too early, but is never too late.
+
+It is the earliest of three kinds of date. A *pack* holds one vendor's rules (*clauses*) and tables (*matrices*).
+
+1. The dates of the packs' documents and rules, and those on which policy data gets old. They are rare, and count for all deployments.
+2. The deployment's own dates: those of its contracts and waivers (a vendor's written exceptions to a rule).
+3. The dates of table rows. A row counts only for deployments that it concerns, and that a rule with its table can apply to.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Hashable, Iterable, Iterator, Sequence
-from functools import cache, lru_cache, partial
+from functools import cache, lru_cache
 from typing import NamedTuple
 
 from supportable.answer.age import stale_from
@@ -39,20 +44,27 @@ _Cells = tuple[Value | Absence | None, ...]
 
 
 class _DatedTable(NamedTuple):
-    """A table and its dates; `in_requirement` is whether a requirement uses it.
-
-    For each rule that uses it, `rules` has the numbers of the undated conditions without which the rule does not apply.
-    """
+    """A table whose contents depend on the date, and how the rules of its pack use it."""
 
     matrix: Matrix
     dates: Sequence[str]
     rules: frozenset[tuple[int, ...]]
+    """For each rule that uses the table, its preconditions, as numbers from `DueDates._number_of`."""
     has_topics: bool
+    """Whether the pack has rules for topics: things that a system uses, such as BitLocker."""
     in_requirement: bool
     is_life_cycle: bool
 
 
-def _dates(pack: Pack) -> list[str]:
+class _TableView(NamedTuple):
+    """All that an answer can take from a table on one date. While this stays equal, the table cannot change the answer."""
+
+    matching: list[tuple[bool, Row]]
+    """The rows that no known value contradicts, each after whether it has lapsed."""
+    of_other_rows: set[Hashable]
+
+
+def _dates_in(pack: Pack) -> list[str]:
     calendar = calendar_of(pack)
     return sorted({*calendar.as_of, *calendar.known})
 
@@ -72,6 +84,7 @@ def _soon_from(rows: Iterable[Row]) -> Iterator[str]:
 
 
 def _own_dates(reading: Reading) -> Iterator[str]:
+    """Yield the dates on which a deployment's waivers begin or end, and its contracts expire."""
     for waiver in reading.waivers:
         yield from (waiver.granted, add_days(waiver.ending.last_day, 1))
         yield from (add_days(waiver.ending.over_at[:10], days) for days in _AROUND_A_MOMENT)
@@ -79,36 +92,65 @@ def _own_dates(reading: Reading) -> Iterator[str]:
 
 
 def _tables_used(clause: Clause, pack: Pack) -> set[str]:
-    """Return the tables that an answer can read for a clause. It reads the dates of minor releases directly, whichever clause applies."""
-    if any(minors.document == first.id for minors in table("minor_releases") for first in pack.documents[:1]):
+    """Return the ids of the tables that an answer can read for a clause."""
+    if _has_minor_releases(pack):
+        # An answer reads the dates of minor releases directly, whichever clause applies.
         return {matrix.id for matrix in pack.matrices}
-    prevailing = [other.applies for rule in clause.yields_to for other in pack.clauses if other.id == rule.clause]
-    conditions = (clause.applies, clause.requires, clause.offer and clause.offer.bought, *prevailing)
-    return {part.matrix for whole in conditions if whole is not None for part in walk(whole) if isinstance(part, InMatrix)}
+    conditions: list[Condition | None] = [clause.applies, clause.requires]
+    if clause.offer:
+        conditions.append(clause.offer.bought)
+    for precedence in clause.yields_to:
+        conditions += [other.applies for other in pack.clauses if other.id == precedence.clause]
+    tables: set[str] = set()
+    for condition in conditions:
+        if condition is not None:
+            tables.update(part.matrix for part in walk(condition) if isinstance(part, InMatrix))
+    return tables
 
 
-def _cells(matrix: Matrix, deployment: Deployment) -> set[_Cells]:
+def _has_minor_releases(pack: Pack) -> bool:
+    return any(minors.document == first.id for minors in table("minor_releases") for first in pack.documents[:1])
+
+
+def _preconditions(clause: Clause) -> Iterator[Condition]:
+    """Yield the conditions without which a clause does not apply. Those that read a table are left out: they may depend on the date."""
+    for part in conjuncts(clause.applies):
+        if not any(isinstance(inner, InMatrix) for inner in walk(part)):
+            yield part
+
+
+def _distinct_cells(matrix: Matrix, deployment: Deployment) -> set[_Cells]:
+    """Return the values that are looked up in a table, once for all nodes that agree in its columns."""
     nodes = [node.values for node in deployment.nodes] or [{}]
-    return {tuple((node if FIELDS[name].listing == "nodes" else deployment.values).get(name) for name in matrix.columns) for node in nodes}
+    distinct: set[_Cells] = set()
+    for node in nodes:
+        cells = []
+        for name in matrix.columns:
+            values = node if FIELDS[name].listing == "nodes" else deployment.values
+            cells.append(values.get(name))
+        distinct.add(tuple(cells))
+    return distinct
 
 
-def _as_seen(matrix: Matrix, values: _Cells, *, can_fail: bool) -> tuple[list[tuple[int, Row]], set[Hashable]]:
-    """Return all that an answer can take from a table.
-
-    Of a row that does not match, this is its cells for unknown facts, which may be assumed later. If a rule `can_fail` by the table, it is
-    also the columns that differ, which the text of a problem mentions.
-    """
-    matching, reasons = [], set[Hashable]()
-    for lapsed, rows in enumerate((matrix.rows, matrix.ended)):
+def _view_table(matrix: Matrix, values: _Cells, *, can_fail: bool) -> _TableView:
+    """Return what a table says about some values. `can_fail` is whether a rule can fail by the table."""
+    matching, of_other_rows = [], set[Hashable]()
+    for has_lapsed, rows in ((False, matrix.rows), (True, matrix.ended)):
         for row in rows:
             cells = [(cell, value) for cell, value in zip(row.cells, values, strict=True) if cell is not None]
-            differing = [cell.field for cell, value in cells if value is not None and holds(cell, value) is Truth.FALSE]
+            differing = []
+            for cell, value in cells:
+                if value is not None and holds(cell, value) is Truth.FALSE:
+                    differing.append(cell.field)
             if not differing:
-                matching.append((lapsed, row))
-            elif not lapsed:
-                reasons.update((row.listed, cell) for cell, value in cells if value is None)
-                reasons.update((row.listed, field) for field in differing if can_fail)
-    return matching, reasons
+                matching.append((has_lapsed, row))
+            elif not has_lapsed:
+                # A value that is unknown now may be assumed later.
+                of_other_rows.update((row.listed, cell) for cell, value in cells if value is None)
+                if can_fail:
+                    # The text of a problem mentions the columns that differ.
+                    of_other_rows.update((row.listed, field) for field in differing)
+    return _TableView(matching, of_other_rows)
 
 
 def _warning_days(pack: Pack) -> set[str]:
@@ -118,72 +160,86 @@ def _warning_days(pack: Pack) -> set[str]:
 
 
 class DueDates:
-    """Made from packs with all their dates."""
+    """Finds due dates. It needs whole packs, with past and future rows, and not the packs as they are on one date."""
 
     def __init__(self, packs: Iterable[Pack]) -> None:
-        numbers: dict[Condition, int] = {}
-        common = {stale_from(day) for day in source_dates().values()}
+        self._numbers: dict[Condition, int] = {}
         self._tables: list[_DatedTable] = []
+        common = {stale_from(day) for day in source_dates().values()}
         for pack in packs:
-            common.update(_dates(pack._replace(matrices=())))
+            common.update(_dates_in(pack._replace(matrices=())))
             common.update(_warning_days(pack))
-            dated = [matrix for matrix in pack.matrices if matrix.dated]
-            rules: dict[str, set[tuple[int, ...]]] = {matrix.id: set() for matrix in dated}
-            required: set[str] = set()
-            life_cycles: set[str] = set()
-            for clause in pack.clauses if dated else ():
-                for name in _tables_used(clause, pack) & rules.keys():
-                    parts = (part for part in conjuncts(clause.applies) if not any(isinstance(inner, InMatrix) for inner in walk(part)))
-                    rules[name].add(tuple(numbers.setdefault(part, len(numbers)) for part in parts))
-                    required |= {name} if clause.kind == "requirement" else set()
-                    life_cycles |= {name} if clause.life_cycle else set()
-            for matrix in dated:
-                dates = _dates(pack._replace(documents=(), clauses=(), matrices=(matrix,)))
-                has_ends = pack.life_cycle or matrix.id in life_cycles
-                if has_ends:
-                    dates = sorted({*dates, *_soon_from(matrix.rows)})
+            for dated in self._dated_tables(pack):
+                self._tables.append(dated)
                 # Notes and fixes change after a planned end, before the row expires.
-                common.update(add_days(row.planned_end, 1) for row in matrix.rows if row.planned_end)
-                table_rules = frozenset(rules[matrix.id])
-                self._tables.append(_DatedTable(matrix, dates, table_rules, bool(pack.topic_rules), matrix.id in required, has_ends))
-        self._common, self._conditions = sorted(common), list(numbers)
+                common.update(add_days(row.planned_end, 1) for row in dated.matrix.rows if row.planned_end)
+        self._common_dates = sorted(common)
+        self._conditions = list(self._numbers)
         self._next_change = lru_cache(maxsize=4096)(self._find_change)
 
+    def _dated_tables(self, pack: Pack) -> Iterator[_DatedTable]:
+        matrices = [matrix for matrix in pack.matrices if matrix.dated]
+        if not matrices:
+            return
+        clauses_by_table: dict[str, list[Clause]] = {matrix.id: [] for matrix in matrices}
+        for clause in pack.clauses:
+            for table_id in _tables_used(clause, pack) & clauses_by_table.keys():
+                clauses_by_table[table_id].append(clause)
+        for matrix in matrices:
+            clauses = clauses_by_table[matrix.id]
+            is_life_cycle = pack.life_cycle or any(clause.life_cycle for clause in clauses)
+            dates = _dates_in(pack._replace(documents=(), clauses=(), matrices=(matrix,)))
+            if is_life_cycle:
+                dates = sorted({*dates, *_soon_from(matrix.rows)})
+            rules = frozenset(tuple(map(self._number_of, _preconditions(clause))) for clause in clauses)
+            in_requirement = any(clause.kind == "requirement" for clause in clauses)
+            yield _DatedTable(matrix, dates, rules, bool(pack.topic_rules), in_requirement, is_life_cycle)
+
+    def _number_of(self, condition: Condition) -> int:
+        """Number a condition. Equal ones share a number, so that `for_reading` evaluates them once."""
+        return self._numbers.setdefault(condition, len(self._numbers))
+
     def for_anything(self, day: str) -> str:
-        """Return the next date on which the answer for a system without waivers and contracts can change."""
-        return min(_first_after(dates, day) for dates in (self._common, *(dated.dates for dated in self._tables)))
+        """Return the next date on which the answer for any system without waivers and contracts can change."""
+        calendars = (self._common_dates, *(dated.dates for dated in self._tables))
+        return min(_first_after(dates, day) for dates in calendars)
 
     def for_reading(self, reading: Reading, day: str) -> str:
-        """Return the next date on which the answer for a deployment can change."""
-        due = min([_first_after(self._common, day), *(date for date in _own_dates(reading) if date > day)])
-        deployment = reading.deployment
-        # Contracts end, so they rule nothing out.
-        deployment = deployment.without_listing("contracts")
+        """Return the next date on which the answer for a deployment can change. `reading` has its facts and waivers."""
+        due = min([_first_after(self._common_dates, day), *(date for date in _own_dates(reading) if date > day)])
+        # Contracts end, so they cannot show that a rule will never apply.
+        deployment = reading.deployment.without_listing("contracts")
         has_topics = bool(topics_of(deployment))
 
         @cache
-        def is_possible(number: int) -> bool:
-            return evaluate(self._conditions[number], deployment, {}).truth is not Truth.FALSE
+        def can_hold(condition_number: int) -> bool:
+            return evaluate(self._conditions[condition_number], deployment, {}).truth is not Truth.FALSE
 
-        for number, dated in enumerate(self._tables):
+        for table_number, dated in enumerate(self._tables):
             if _first_after(dated.dates, day) >= due:
                 continue
-            by_topic = has_topics and dated.has_topics
-            date = min(
-                self._next_change(number, values, day, can_fail=by_topic or dated.in_requirement)
-                for values in _cells(dated.matrix, deployment)
-            )
-            if date < due and (by_topic or any(all(map(is_possible, rule)) for rule in dated.rules)):
-                due = date
+            # The rules for topics are not in `dated.rules`, so any of them is taken to use the table.
+            topic_may_use_it = has_topics and dated.has_topics
+            can_fail = topic_may_use_it or dated.in_requirement
+            lookups = _distinct_cells(dated.matrix, deployment)
+            change = min(self._next_change(table_number, values, day, can_fail=can_fail) for values in lookups)
+            if change >= due:
+                continue
+            if topic_may_use_it or any(all(map(can_hold, preconditions)) for preconditions in dated.rules):
+                due = change
         return due
 
-    def _find_change(self, number: int, values: _Cells, day: str, *, can_fail: bool) -> str:
+    def _find_change(self, table_number: int, values: _Cells, day: str, *, can_fail: bool) -> str:
         """Return the first date after a day on which a table says something else about these values."""
-        matrix, dates, *_ = self._tables[number]
-        seen = partial(_as_seen, values=values, can_fail=can_fail)
-        now = seen(matrix.on(day, day))
-        change = next((date for date in dates if date > day and seen(matrix.on(date, date)) != now), NO_DATE)
-        # Only the end of a stated release is named.
-        is_stated = self._tables[number].is_life_cycle and any(value is not None for value in values)
-        soon = list(_soon_from(row for _, row in now[0])) if is_stated else []
-        return min([change, *(date for date in soon if date > day)])
+        dated = self._tables[table_number]
+        view = _view_table(dated.matrix.on(day, day), values, can_fail=can_fail)
+        change = NO_DATE
+        for date in dated.dates:
+            if date > day and _view_table(dated.matrix.on(date, date), values, can_fail=can_fail) != view:
+                change = date
+                break
+        # A headline names a coming end only if the release is known.
+        if dated.is_life_cycle and any(value is not None for value in values):
+            soon_dates = _soon_from(row for _, row in view.matching)
+            return min([change, *(date for date in soon_dates if date > day)])
+        return change

@@ -1,4 +1,8 @@
-"""Checks a stored deployment in the daily pass, which needs only the summary of its answer."""
+"""Checks a saved deployment in the daily pass, which needs only the summary of its answer.
+
+The facts about one cluster or machine go in, with the packs (the vendors' rules). The answer that comes out has the status and problems
+of a full check, but lacks the passed checks and the notes, which no summary shows.
+"""
 
 from __future__ import annotations
 
@@ -33,12 +37,16 @@ class QuickCheck(NamedTuple):
 
 
 def check_quickly(reading: Reading, packs: Sequence[Compiled], query: PolicyQuery, cache: SharedCache) -> QuickCheck:
-    """Run the steps of `check_reading`, with strict verdicts only for the user's own packs. Similar deployments share work in `cache`."""
+    """Run the steps of `check_reading`. Similar deployments share work in `cache`.
+
+    Strict verdicts, one vendor's result without assumptions, are computed only for packs that the user added.
+    """
     deployment = with_active_contracts(reading.deployment, query.as_of)
     packs = for_topics(packs, deployment)
     waivers = status_of(reading.waivers, [compiled.pack for compiled in packs], deployment.name, query)
     # Verdicts group the packs by vendor, and the answer follows that order.
-    places = {issuer: place for place, issuer in enumerate(dict.fromkeys(compiled.pack.issuer for compiled in packs))}
+    issuers = dict.fromkeys(compiled.pack.issuer for compiled in packs)
+    places = {issuer: place for place, issuer in enumerate(issuers)}
     packs = sorted(packs, key=lambda compiled: places[compiled.pack.issuer])
 
     applying = own_issuers_applying(deployment, packs, waivers)

@@ -1,8 +1,15 @@
 """Keeps the stored answers current when facts, the date or the policies change.
 
-There is no queue. The work is found by comparing the inputs of each stored answer with today's inputs, so a crash loses nothing. One
-thread checks for work when it is woken and at intervals. It judges deployments itself, and has fleets judged by workers. On a new date,
-only the answers that are due are judged again (`due_dates.py`). For several servers, see `cooperation.py`.
+An answer says whether a system is supported; to *judge* is to compute it. Answers belong to a *source*: a saved deployment (one cluster or
+machine), or a fleet (an uploaded inventory with many systems). They are stored with their *basis*: the date, and digests of the facts,
+the column mapping and the policies. After an upload of a new export, say, the fleet's basis is out of date, so the fleet is *stale*.
+
+There is no queue. Work is found by such comparisons, so a crash loses nothing. One thread checks when it is woken, and at intervals:
+
+1. Deployments take over what has changed in the fleet rows and node reports that they are made from (`sources/following.py`).
+2. The stale fleets and the due deployments are listed. On a new date, only answers that can have changed are due (`due_dates.py`).
+3. Worker processes judge the fleets, and the thread judges the deployments. If that is another server's turn (`cooperation.py`), the
+   work is only noted, so that pages can show it as pending.
 """
 
 from __future__ import annotations
@@ -50,7 +57,10 @@ _log = logging.getLogger("supportable.serve")
 
 
 class Pending(NamedTuple):
-    """A fleet, or the deployments (`fleet` is empty), whose answers are not current: the progress, or why judging failed."""
+    """A fleet, or the deployments (`fleet` is empty), whose answers are not current: the progress, or why judging failed.
+
+    `is_held` marks a fleet whose latest export was held back instead of imported.
+    """
 
     fleet: str
     progress: str
@@ -59,6 +69,8 @@ class Pending(NamedTuple):
 
 
 class _Job(NamedTuple):
+    """The judging of one fleet in a worker process."""
+
     basis: Basis
     progress: Progress
     future: Future[None]
@@ -66,7 +78,7 @@ class _Job(NamedTuple):
 
     @property
     def has_failed(self) -> bool:
-        """Whether it ended with an error. One that succeeded stays until the deployments have followed its rows."""
+        """Whether it ended with an error. A job that succeeded counts as pending until deployments have taken over its rows."""
         return self.future.done() and self.future.exception() is not None
 
 
@@ -74,7 +86,8 @@ def policy_digest(packs: Iterable[Path | str]) -> str:
     """Return a digest of what answers depend on besides facts and the date: the program, its packs and dates, and further packs."""
     digest = sha256(dates_stamp().encode())
     for folder in (PACKAGE, *map(Path, packs)):
-        for file in sorted(path for path in folder.rglob("*") if path.suffix in (".yaml", ".py", ".txt") and path.is_file()):
+        candidates = (path for path in folder.rglob("*") if path.suffix in (".yaml", ".py", ".txt"))
+        for file in sorted(filter(Path.is_file, candidates)):
             digest.update(sha256(file.read_bytes()).digest())
     return digest.hexdigest()[:16]
 
@@ -95,16 +108,22 @@ class Renewal:
         when_current: Callable[[Database], None] = lambda _: None,
         overdue_after: timedelta = _OVERDUE_AFTER,
     ) -> None:
-        self._when_current, self._current_at = when_current, 0.0
-        self._advisor, self._overdue_after, self._following = advisor, overdue_after, 0
-        self._folder, self._question, self._notify = folder, question, notify
+        self._folder, self._advisor, self._question = folder, advisor, question
+        self._notify, self._when_current, self._overdue_after = notify, when_current, overdue_after
         self.policy = policy_digest(question().packs)
         self._answers = DeploymentAnswers(advisor, self.policy, notify=notify)
         self._agreement, self._lock = Agreement(self.policy), BackgroundLock(folder, "judging")
         self._workers, self._thread = Workers(folder.scratch, JUDGING), Thread(target=self._run, daemon=True)
+        self._stopped, self._last_error, self._found_current_at = False, "", 0.0
+
+        # The thread and the requests share the rest. It is written only while `_changed` is held.
         self._changed = Condition()
-        self._woken, self._checking, self._stopped, self._woken_at = True, False, False, time.monotonic()
-        self._checked_day, self._agreed, self._elsewhere, self._last_error = "", Agreed("", ""), False, ""
+        self._woken, self._woken_at = True, time.monotonic()  # A check is wanted, and has not begun.
+        self._checking, self._checked_day = False, ""
+        # What the latest check has found:
+        self._agreed = Agreed("", "")  # The policies and the date that all servers judge by.
+        self._is_work_elsewhere = False  # Another server has to do the waiting work.
+        self._tasks_left = 0  # Of step 1 in the module's docstring.
         self._stale: dict[StoredFleet, Basis] = {}
         self._jobs: dict[Source, _Job] = {}
         self._waiting_fleets: list[Source] = []
@@ -136,32 +155,55 @@ class Renewal:
 
         With the request's `database`, a fleet that was just changed through another server is noticed at once.
         """
-        if database and database.is_shared and self._checked_day and self._stale_fleets(database, self._agreed) != self._stale:
+        if database and self._has_other_server_changed_fleets(database):
             self.wake()
         with self._changed:
-            if self._checked_day != self._question().as_of and not (self._woken or self._checking):
+            is_new_day = self._checked_day != self._question().as_of
+            if is_new_day and not self._is_check_under_way():
                 self.wake()
             self._changed.wait_for(self._is_idle, max(0, self._woken_at + wait_s - time.monotonic()))
             # Without this, an upload that no check has seen yet would seem to have no systems.
-            self._changed.wait_for(lambda: not (self._woken or self._checking) or bool(self._waiting_deployments or self._following), 1)
-            waiting = "on another server" if self._elsewhere else "waiting for other fleets"
-            work = [
-                *((source, job.progress.text or "starting", ()) for source, job in self._jobs.items() if not job.has_failed),
-                *((source, waiting, ()) for source in self._waiting_fleets),
-                *((source, "", problems) for source, problems in self._failed.items()),
-            ]
-            left = self._following + sum(source.tenant == tenant for source in self._waiting_deployments)
-        fleets = [Pending(source.fleet, progress, problems) for source, progress, problems in work if source.tenant == tenant]
-        return [*fleets, Pending("", f"{left} left")] if left else fleets
+            self._changed.wait_for(self._is_work_known, 1)
+            return self._list_pending(tenant)
+
+    def _has_other_server_changed_fleets(self, database: Database) -> bool:
+        if not (database.is_shared and self._checked_day):
+            return False
+        return self._stale_fleets(database, self._agreed) != self._stale
+
+    def _is_check_under_way(self) -> bool:
+        return self._woken or self._checking
+
+    def _is_work_known(self) -> bool:
+        """Whether the check has ended, or has at least found deployments that `pending` can count."""
+        return not self._is_check_under_way() or bool(self._waiting_deployments or self._tasks_left)
+
+    def _is_idle(self) -> bool:
+        is_busy = self._is_check_under_way() or self._waiting_fleets or self._waiting_deployments
+        return not is_busy and self._have_all_jobs_ended()
+
+    def _list_pending(self, tenant: str) -> list[Pending]:
+        """Return a tenant's running, waiting and failed work. The caller holds `_changed`."""
+        work = []
+        for source, job in self._jobs.items():
+            if source.tenant == tenant and not job.has_failed:
+                work.append(Pending(source.fleet, job.progress.text or "starting"))
+        why_waiting = "on another server" if self._is_work_elsewhere else "waiting for other fleets"
+        work += [Pending(source.fleet, why_waiting) for source in self._waiting_fleets if source.tenant == tenant]
+        work += [Pending(source.fleet, "", problems) for source, problems in self._failed.items() if source.tenant == tenant]
+        deployments_left = self._tasks_left + sum(source.tenant == tenant for source in self._waiting_deployments)
+        if deployments_left:
+            work.append(Pending("", f"{deployments_left} left"))
+        return work
 
     def readings(self, database: Database, tenant: str) -> Readings:
         """Return the deployments of a tenant, to write in the server's own name."""
         return Readings(database, tenant, self._advisor, self.store_deployment, notify=self._notify)
 
     def store_deployment(self, database: Database, tenant: str, deployment: str, advice: Advice) -> None:
-        """Store the answer for the last reading of a deployment, in the caller's transaction.
+        """Store the answer for a deployment's latest facts, in the caller's transaction.
 
-        If this server's policies or date are not the agreed ones, the stored answer stays until a server judges it that may.
+        If this server's policies or date are not the agreed ones, the stored answer stays until a server that has those judges it.
         """
         source, day = Source(tenant, deployment=deployment), advice.judgement.as_of
         database.begin()
@@ -178,26 +220,30 @@ class Renewal:
             agreed, may_judge = self._agreement.current(database, self._question().as_of)
             finished = self._finished_jobs()
             if woken:
-                database.begin()
+                database.begin()  # Waits for the commit of a request that called `wake`.
             self._follow_sources(database, agreed, may_judge=may_judge)
             if may_judge:
                 due.advance_unchanged(database, agreed.day, agreed.policy)
-            stale, deployments = self._stale_fleets(database, agreed), due.deployments_due(database, agreed.day, agreed.policy)
+            stale = self._stale_fleets(database, agreed)
+            deployments = due.deployments_due(database, agreed.day, agreed.policy)
             database.commit()
-            if may_judge and (not (stale or deployments) or self._lock.acquire()):
-                self._judge(database, agreed, stale, deployments, finished)
-                is_current = all(fleet.source in self._failed for fleet in self._stale)
-                if is_current and (woken or time.monotonic() - self._current_at >= CHECK_S):
-                    self._current_at = time.monotonic()
-                    self._when_current(database)
-            else:
+
+            needs_lock = bool(stale or deployments)
+            is_our_turn = may_judge and (not needs_lock or self._lock.acquire())
+            if not is_our_turn:
                 self._leave_to_others(database, agreed, stale, deployments)
+                return
+            self._judge(database, agreed, stale, deployments, finished)
+            is_nothing_left = all(fleet.source in self._failed for fleet in self._stale)
+            if is_nothing_left and (woken or time.monotonic() - self._found_current_at >= CHECK_S):
+                self._found_current_at = time.monotonic()
+                self._when_current(database)
 
     def _follow_sources(self, database: Database, agreed: Agreed, *, may_judge: bool) -> None:
-        """Bring one batch of deployments in step with their rows and the age of their reports."""
+        """Update one batch of deployments whose fleet rows have changed, or whose nodes' reports have become overdue."""
         tasks = following.tasks(database, clock.now(-self._overdue_after))
         with self._changed:
-            self._following = len(tasks)
+            self._tasks_left = len(tasks)
             self._changed.notify_all()
         if not may_judge:
             return
@@ -212,18 +258,9 @@ class Renewal:
             with self._changed:
                 self._woken = True
 
-    def _is_idle(self) -> bool:
-        busy = self._woken or self._checking or self._waiting_fleets or self._waiting_deployments
-        return not busy and all(job.future.done() for job in self._jobs.values())
-
     def _run(self) -> None:
         while not self._stopped:
-            if self._elsewhere:
-                interval = WAITING_CHECK_S
-            elif self._folder.url:
-                interval = SHARED_CHECK_S
-            else:
-                interval = CHECK_S
+            interval = self._seconds_between_checks()
             with self._changed:
                 woken = self._changed.wait_for(lambda: self._woken, interval)
                 self._woken, self._checking, self._checked_day = False, True, self._question().as_of
@@ -233,11 +270,18 @@ class Renewal:
                 self._last_error = ""
             except Exception as error:
                 self._log_once(error)
-            if all(job.future.done() for job in self._jobs.values()):
+            if self._have_all_jobs_ended():
                 self._lock.release()
             with self._changed:
-                self._checking, self._waiting_deployments = False, self._waiting_deployments if self._elsewhere else ()
+                self._checking = False
+                if not self._is_work_elsewhere:
+                    self._waiting_deployments = ()
                 self._changed.notify_all()
+
+    def _seconds_between_checks(self) -> float:
+        if self._is_work_elsewhere:
+            return WAITING_CHECK_S
+        return SHARED_CHECK_S if self._folder.url else CHECK_S
 
     def _log_once(self, error: Exception) -> None:
         expected = refusal_of(error).message if isinstance(error, SupportableError | OSError) else ""
@@ -246,31 +290,35 @@ class Renewal:
         self._last_error = repr(error)
 
     def _stale_fleets(self, database: Database, agreed: Agreed) -> dict[StoredFleet, Basis]:
+        """Return the fleets whose stored answers are out of date, each with the basis that its answers should have."""
         wanted = {fleet: fleet.basis(agreed.day, agreed.policy) for fleet in sources.fleets(database, self._folder.database)}
         return {fleet: basis for fleet, basis in wanted.items() if sources.basis_of(database, fleet.source) != basis}
 
     def _leave_to_others(self, database: Database, agreed: Agreed, stale: dict[StoredFleet, Basis], deployments: Sequence[Source]) -> None:
         """Note for the pages what another server has to do, or could not do."""
-        failed = shared_failures(database, {**dict.fromkeys(deployments), **{fleet.source: basis for fleet, basis in stale.items()}})
+        failed = shared_failures(database, {**dict.fromkeys(deployments), **_by_source(stale)})
         with self._changed:
             for job in self._jobs.values():
                 job.progress.cancelled = True
-            self._agreed, self._stale, self._jobs, self._failed = agreed, stale, {}, failed
+            self._agreed, self._stale = agreed, stale
+            self._jobs, self._failed = {}, failed
             self._waiting_fleets = [fleet.source for fleet in stale if fleet.source not in failed]
             self._waiting_deployments = [source for source in deployments if source not in failed]
-            self._elsewhere = bool(self._waiting_fleets or self._waiting_deployments)
+            self._is_work_elsewhere = bool(self._waiting_fleets or self._waiting_deployments)
 
     def _judge(
         self, database: Database, agreed: Agreed, stale: dict[StoredFleet, Basis], deployments: Sequence[Source], finished: set[Source]
     ) -> None:
+        """Start the jobs for the stale fleets, and judge the deployments batch by batch while it is this server's turn."""
         if database.is_shared and (stale or deployments):
             # The server that had the lock may have finished some of it since it was listed.
             stale, deployments = self._stale_fleets(database, agreed), due.deployments_due(database, agreed.day, agreed.policy)
         with self._changed:
-            self._agreed, self._elsewhere, self._waiting_deployments, self._failed = agreed, False, deployments, {}
+            self._agreed, self._is_work_elsewhere = agreed, False
+            self._waiting_deployments, self._failed = deployments, {}
             self._start_fleets(stale, finished)
         for failures in self._answers.renew(database, deployments, agreed.day):
-            if self._stopped or not self._lock.acquire() or self._agreement.current(database, self._question().as_of) != (agreed, True):
+            if not self._may_go_on(database, agreed):
                 self.wake()
                 return
             # A fleet that is uploaded during a long pass does not wait for its end.
@@ -280,46 +328,69 @@ class Renewal:
                 self._failed |= {source: (problem,) for source, problem in failures.items()}
                 self._waiting_deployments = self._waiting_deployments[BATCH:]
                 self._start_fleets(stale, finished)
-        share_failures(database, self._failed, {fleet.source: basis for fleet, basis in stale.items()})
+        share_failures(database, self._failed, _by_source(stale))
         if self._notify and all(fleet.source in self._failed for fleet in stale):
             record_failures(database, stale, self._failed)
             finish_pass(database, agreed.day)
 
+    def _may_go_on(self, database: Database, agreed: Agreed) -> bool:
+        """Whether this server still runs, has the lock, and may judge by the same policies and date."""
+        if self._stopped or not self._lock.acquire():
+            return False
+        now_agreed, may_judge = self._agreement.current(database, self._question().as_of)
+        return may_judge and now_agreed == agreed
+
     def _start_fleets(self, stale: dict[StoredFleet, Basis], finished: set[Source]) -> None:
-        """Cancel work that is out of date, start what there is room for, and note the fleets that have to wait.
+        """Start the jobs that there is room for, and note the fleets that have to wait. The caller holds `_changed`.
 
         `finished` are the jobs that had ended before `stale` was read.
         """
-        wanted = {fleet.source: basis for fleet, basis in stale.items()}
         question = self._question()._replace(as_of=self._agreed.day)
+        self._review_jobs(_by_source(stale), finished)
+        without_job = [fleet for fleet in stale if fleet.source not in self._jobs]
+        running = sum(not job.future.done() for job in self._jobs.values())
+        room = max(0, AT_ONCE - running)
+        for fleet in without_job[:room]:
+            progress = Progress()
+            options = StoreOptions(self._answers.due_dates.for_anything(question.as_of), self._notify)
+            future = self._workers.start(partial(renew_fleet, fleet, question, self.policy, options), progress)
+            self._jobs[fleet.source] = _Job(stale[fleet], progress, future, time.monotonic())
+            future.add_done_callback(lambda _: self._on_job_end())
+        self._stale = stale
+        self._waiting_fleets = [fleet.source for fleet in without_job[room:]]
+        self._changed.notify_all()
+
+    def _review_jobs(self, wanted: dict[Source, Basis], finished: set[Source]) -> None:
+        """Drop the jobs that succeeded, are out of date or are to be tried again. A failed job stays, so that it is not started again."""
         self._failed = {source: problems for source, problems in self._failed.items() if not source.fleet}
         for source, job in list(self._jobs.items()):
             error = job.future.exception() if source in finished else None
             refusal = refusal_of(error) if isinstance(error, SupportableError | OSError) else None
-            if wanted.get(source) != job.basis or (source in finished and error is None):
+            has_succeeded = source in finished and error is None
+            # A full disk or a busy database may pass, so the fleet is tried again. A wrong mapping will not.
+            is_temporary_failure = refusal is not None and refusal.status == 503
+            if wanted.get(source) != job.basis or has_succeeded:
                 job.progress.cancelled = True
                 del self._jobs[source]
-                # It may have stored rows that no deployment has followed yet. Its end causes another check.
-                self._following += source not in finished
-            elif refusal is not None and refusal.status == 503 and time.monotonic() - job.started > RETRY_S:
-                # A full disk or a busy database may pass, so this is tried again. A wrong mapping is not.
+                if source not in finished:
+                    # It may have stored rows that no deployment has taken over yet. Its end causes another check.
+                    self._tasks_left += 1
+            elif is_temporary_failure and time.monotonic() - job.started > RETRY_S:
                 del self._jobs[source]
             elif error is not None:
                 self._failed[source] = refusal.problems if refusal else (ErrorDetail("the task ended without a result"),)
-        new = [fleet for fleet in stale if fleet.source not in self._jobs]
-        room = max(0, AT_ONCE - sum(not job.future.done() for job in self._jobs.values()))
-        for fleet in new[:room]:
-            progress, how = Progress(), StoreOptions(self._answers.due_dates.for_anything(question.as_of), self._notify)
-            future = self._workers.start(partial(renew_fleet, fleet, question, self.policy, how), progress)
-            self._jobs[fleet.source] = _Job(stale[fleet], progress, future, time.monotonic())
-            future.add_done_callback(lambda _: self._job_finished())
-        self._stale, self._waiting_fleets = stale, [fleet.source for fleet in new[room:]]
-        self._changed.notify_all()
+
+    def _have_all_jobs_ended(self) -> bool:
+        return all(job.future.done() for job in self._jobs.values())
 
     def _finished_jobs(self) -> set[Source]:
         return {source for source, job in self._jobs.items() if job.future.done()}
 
-    def _job_finished(self) -> None:
+    def _on_job_end(self) -> None:
         with self._changed:
             self._woken = True
             self._changed.notify_all()
+
+
+def _by_source(stale: dict[StoredFleet, Basis]) -> dict[Source, Basis]:
+    return {fleet.source: basis for fleet, basis in stale.items()}
