@@ -12,8 +12,8 @@ from hashlib import sha256
 from urllib.parse import quote
 
 from supportable.case import casework, erasure
-from supportable.case.casework import CaseRow, CaseStore
 from supportable.case.output import brief
+from supportable.case.stores.store import CaseRow, CaseStore
 from supportable.pages.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.notify import events
