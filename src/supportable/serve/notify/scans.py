@@ -148,7 +148,7 @@ def scan_cases(database: Database, store: CaseStore) -> None:
 
     The cases are read before the database is locked. A request that opens a case holds that lock until the case has its owner.
     """
-    rows = casework.listed(store)
+    rows = summaries.listed(store)
     cursors = events.marks(database, CASE_ASSIGNED)  # How many entries of each case's log have been scanned.
     enabled_at = events.mark(database, _ENABLED)
     changed: list[CaseRow] = []
