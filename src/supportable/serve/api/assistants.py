@@ -1,4 +1,8 @@
-"""`/mcp`: the tools for assistants, plus two for the stored systems that the token may see."""
+"""`POST /mcp`: the tools that AI assistants call through the Model Context Protocol.
+
+The general tools come from `supportable.mcp`. This module adds two for the stored systems that the token may see, `find_systems` and
+`get_system`, which `system_tools.yaml` describes to the assistant. Replies are cut to a size limit, unless the caller asks for more.
+"""
 
 from __future__ import annotations
 
@@ -28,33 +32,41 @@ SYSTEMS_SHOWN = 8
 _MESSAGE = Input("message", "Message", "file", required=True)
 
 
-def _brief(call: Call, system: System) -> Reply:
-    page, ending = own_origin(call.request, call.console.settings) + systems.path_of(system), next(iter(system.summary.endings), None)
-    basics = {"id": system.id, "name": system.name, "owner": system.owner, "status": system.summary.status}
-    return {**basics, "headline": system.summary.headline, "next_end": ending and f"{ending.day}: {ending.text}", "page": page}
+def _summarise(call: Call, system: System) -> Reply:
+    page = own_origin(call.request, call.console.settings) + systems.path_of(system)
+    ending = next(iter(system.summary.endings), None)
+    return {
+        "id": system.id,
+        "name": system.name,
+        "owner": system.owner,
+        "status": system.summary.status,
+        "headline": system.summary.headline,
+        "next_end": f"{ending.day}: {ending.text}" if ending else None,
+        "page": page,
+    }
 
 
 def find_systems(call: Call, limit: int = 0, **filters: str) -> Reply:
     """Return the count by status of the systems that match, and the worst of them."""
-    inputs = check_inputs({**filters, "name": filters.get("name") and f"*{filters['name']}"}, systems.FILTER, strict=False)
+    # The filter matches the beginning of a name; with `*`, any part of it.
+    name_pattern = f"*{filters['name']}" if filters.get("name") else None
+    inputs = check_inputs({**filters, "name": name_pattern}, systems.FILTER, strict=False)
     chosen = systems.selected(call, inputs)
     statuses = selection.statuses(call.database, chosen)
-    briefs = [_brief(call, system) for system in selection.systems(call.database, chosen, limit=limit or SYSTEMS_SHOWN)]
+    briefs = [_summarise(call, system) for system in selection.systems(call.database, chosen, limit=limit or SYSTEMS_SHOWN)]
     note = "Answers are being updated; these may be out of date." if systems.pending(call, wait=False) else ""
     reply = {"count": sum(statuses.values()), "statuses": statuses, "note": note, "systems": briefs}
     return truncated_to_fit(reply, room=None if limit else REPLY_BYTES_MAX, how="pass limit")
 
 
 def get_system(call: Call, system: str, full: bool = False) -> Reply:
-    """Return today's answer for a system."""
-    chosen = systems.selected(call, {})._replace(ids=(system,), every_row=True)
-    row = next(iter(list(selection.systems(call.database, chosen, limit=1))), None)
-    if row is None:
-        row = _system_named(call, system)
+    """Return today's answer for a system, which is given by its id or its name."""
+    by_id = systems.selected(call, {})._replace(ids=(system,), every_row=True)
+    rows = list(selection.systems(call.database, by_id, limit=1))
+    row = rows[0] if rows else _system_named(call, system)
     advice = deployments.advice_for(call, systems.knowledge_of(call, row))
-    return truncated_to_fit(
-        {**_brief(call, row), **answer_reply(advice, full=full)}, first=("findings",), room=None if full else REPLY_BYTES_MAX
-    )
+    reply = {**_summarise(call, row), **answer_reply(advice, full=full)}
+    return truncated_to_fit(reply, first=("findings",), room=None if full else REPLY_BYTES_MAX)
 
 
 def _system_named(call: Call, name: str) -> System:
@@ -74,20 +86,27 @@ def _descriptions() -> Mapping[str, Any]:
     return descriptions
 
 
-def _run(call: Call, tool: Callable[..., Reply], /, **arguments: Any) -> Reply:
+def _run_tool(call: Call, tool: Callable[..., Reply], /, **arguments: Any) -> Reply:
     """Tools run after the handler has returned, so they open the database themselves."""
     with open_database(call.console.folder.database) as database:
         return tool(replace(call, database=database, who=call.who.acting("read")), **arguments)
 
 
 class _McpResponse(Response):
-    """Passes an admitted request on to the SDK."""
+    """A response that lets the MCP library answer the request.
+
+    The dispatcher has read the body already, so it is replayed to the library. It also sets its protective headers on this object, so
+    they are added to what the library sends.
+    """
 
     def __init__(self, call: Call) -> None:
         super().__init__()
         del self.headers["content-length"]
-        self._server, self._message = call.console.assistant_tools, call[_MESSAGE.name].path.read_bytes()
-        self._tools = {name: (_descriptions()[name], partial(_run, call, tool)) for name, tool in _TOOLS.items() if call.who.can("read")}
+        self._server = call.console.assistant_tools
+        self._message = call[_MESSAGE.name].path.read_bytes()
+        self._tools = {
+            name: (_descriptions()[name], partial(_run_tool, call, tool)) for name, tool in _TOOLS.items() if call.who.can("read")
+        }
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         unread = [{"type": "http.request", "body": self._message}]
@@ -96,7 +115,9 @@ class _McpResponse(Response):
             return unread.pop() if unread else await receive()
 
         async def send_with_headers(message: Any) -> None:
-            await send({**message, "headers": [*message["headers"], *self.raw_headers]} if "headers" in message else message)
+            if "headers" in message:
+                message = {**message, "headers": [*message["headers"], *self.raw_headers]}
+            await send(message)
 
         await self._server.answer_request(scope, replay, send_with_headers, more_tools=self._tools)
 

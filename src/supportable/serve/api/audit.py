@@ -1,4 +1,4 @@
-"""The audit log."""
+"""The API for the audit log, which records who signed in, was refused, or changed something."""
 
 from __future__ import annotations
 
@@ -16,7 +16,8 @@ def list_audit_entries(call: Call) -> Response:
     """List sign-ins, refusals, tokens, changes, deletions and exports, newest first."""
     limit = call["limit"]
     entries = audit.entries(call.database, call.who.tenant, **{**call.given, "limit": limit + 1})
-    return page_reply(call, (entry._asdict() for entry in entries[:limit]), entries[limit - 1].id if entries[limit:] else "")
+    cursor = entries[limit - 1].id if len(entries) > limit else ""
+    return page_reply(call, (entry._asdict() for entry in entries[:limit]), cursor)
 
 
 ROUTES = (Route(f"GET {AT}/audit-log", list_audit_entries, (*FILTER, *PAGING), needs="audit", response="AuditEntry[]"),)

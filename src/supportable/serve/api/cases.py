@@ -1,7 +1,15 @@
-"""The API for cases. Responses to writes contain no names or free text: they are stored for a day, and would survive an erasure."""
+"""The API for support cases. A case is a log of entries about one issue, from which the vendor's policy derives each party's duties.
+
+`POST .../cases` opens one, `POST .../cases/ID/events` adds an entry, and `GET .../cases/ID/next` says who must do what now. A case's
+*receipt*, the number and hash of its last entry, is its ETag. An *objection* says that an entry goes against the policy.
+
+Responses to writes contain no names or free text: they are stored for a day, in case the request is repeated, and would survive the
+erasure of a person's data. The handlers' names and docstrings are published in the OpenAPI document.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
 
 from starlette.responses import Response
@@ -28,15 +36,20 @@ _FILTERS = (
 )
 
 
-def _tag(case: CaseFile) -> dict[str, str]:
+def _etag_header(case: CaseFile) -> dict[str, str]:
     return {"etag": f'"{cases.receipt_of(case)}"'}
 
 
-def _recorded(call: Call, case: CaseFile) -> Response:
-    held = [objection_of(objection) for objection in cases.objections(case)]
-    body = {"id": case.id, "number": case.log[-1].number, "receipt": cases.receipt_of(case), "objections": held}
-    body["warnings"] = cases.warn_of_attachments(call, case)
-    return reply(body, 201, headers={**_tag(case), **location(call, "cases", case.id)})
+def _reply_to_write(call: Call, case: CaseFile) -> Response:
+    objections = [objection_of(objection) for objection in cases.objections(case)]
+    body = {
+        "id": case.id,
+        "number": case.log[-1].number,
+        "receipt": cases.receipt_of(case),
+        "objections": objections,
+        "warnings": cases.warn_of_attachments(call, case),
+    }
+    return reply(body, 201, headers={**_etag_header(case), **location(call, "cases", case.id)})
 
 
 def list_cases(call: Call) -> Response:
@@ -48,47 +61,59 @@ def list_cases(call: Call) -> Response:
 
 def open_case(call: Call) -> Response:
     """Open a case about a saved deployment."""
-    return _recorded(call, cases.open_case(call))
+    return _reply_to_write(call, cases.open_case(call))
 
 
 def get_case(call: Call) -> Response:
     """Get a case with all its entries and the policy's objections to them."""
     case = cases.load(call)
-    body = {
-        "case": case_of(case),
-        "events": [event_of(event) for event in case.log],
-        "objections": [objection_of(objected) for objected in case.conduct(clock.today())],
-        "handed_out": [dict(row) for row in cases.download_log(call)],
-    }
-    return reply(body, headers=_tag(case))
+    summary = case_of(case)
+    events = [event_of(event) for event in case.log]
+    objections = [objection_of(objection) for objection in case.conduct(clock.today())]
+    downloads = [dict(row) for row in cases.download_log(call)]
+    body = {"case": summary, "events": events, "objections": objections, "handed_out": downloads}
+    return reply(body, headers=_etag_header(case))
 
 
-def _duty(duty: DutyStatus, issuer: str) -> dict[str, Any]:
-    return {
-        **duty_status_of(duty),
-        "text": duty_words(duty.clause, duty.component),
-        "sentence": duty_sentence(duty.clause, issuer, duty.component),
-    }
+def _duties_json(duties: Iterable[DutyStatus], issuer: str) -> list[dict[str, Any]]:
+    return [
+        {
+            **duty_status_of(duty),
+            "text": duty_words(duty.clause, duty.component),
+            "sentence": duty_sentence(duty.clause, issuer, duty.component),
+        }
+        for duty in duties
+    ]
 
 
 def get_next(call: Call) -> Response:
     """Get what each party must, may and must not do now, for display in a ticket system."""
     case = cases.load(call)
-    step, is_open, issuer = case.next_step(), case.ledger.state.is_open, case.opening["issuer"]
+    step = case.next_step()
+    is_open = case.ledger.state.is_open
+    issuer = case.opening["issuer"]  # The vendor whose policy governs the case.
     parties = [
         {
-            "party": act.party,
-            "name": provider_name(act.party, issuer, case.component),
-            "now": [_duty(duty, issuer) for duty in act.now],
-            "not_yet": [_duty(duty, issuer) for duty in (*act.unclear, *act.not_yet)],
-            "always": [_duty(duty, issuer) for duty in act.always],
+            "party": duties.party,
+            "name": provider_name(duties.party, issuer, case.component),
+            "now": _duties_json(duties.now, issuer),
+            "not_yet": _duties_json((*duties.unclear, *duties.not_yet), issuer),
+            "always": _duties_json(duties.always, issuer),
         }
-        for act in case.next_acts()
+        for duties in case.next_acts()
         if is_open
     ]
-    body = {"id": case.id, "open": is_open, "headline": case_headline(case), "next_step": step and step.plain(), "parties": parties}
-    about = {"component": case.component.plain(), "components": [component.plain() for component in case.components]}
-    return reply({**body, **about, "page": address("cases", case.id)}, headers=_tag(case))
+    body = {
+        "id": case.id,
+        "open": is_open,
+        "headline": case_headline(case),
+        "next_step": step.plain() if step else None,
+        "parties": parties,
+        "component": case.component.plain(),
+        "components": [component.plain() for component in case.components],
+        "page": address("cases", case.id),
+    }
+    return reply(body, headers=_etag_header(case))
 
 
 def get_letter(call: Call) -> Response:
@@ -97,17 +122,18 @@ def get_letter(call: Call) -> Response:
     choice, letter = letters.letter_of(call, case)
     if call["format"]:
         return letters.as_file(case, choice, letter, call["format"])
-    return reply(letter_forms.plain(choice, letter), headers=_tag(case))
+    return reply(letter_forms.plain(choice, letter), headers=_etag_header(case))
 
 
 def add_event(call: Call) -> Response:
     """Add an entry. An action that the policy does not allow is still recorded, with the objections."""
     if "if-match" not in call.request.headers:
         raise Refusal(428, "an entry needs `If-Match`", "send the ETag of the case as you last saw it")
-    return _recorded(call, cases.add_entry(call, _matching(call.request.headers.getlist("if-match"))))
+    receipts = _receipts_in(call.request.headers.getlist("if-match"))
+    return _reply_to_write(call, cases.add_entry(call, receipts))
 
 
-def _matching(fields: list[str]) -> list[str] | None:
+def _receipts_in(fields: list[str]) -> list[str] | None:
     """Return the receipts in `If-Match`, or `None` for `*`. A weak tag keeps its `W/`, so it never matches (RFC 9110, 13.1.1)."""
     tags = [tag.strip() for tag in ",".join(fields).split(",")]
     return None if tags == ["*"] else [tag.strip('"') for tag in tags]

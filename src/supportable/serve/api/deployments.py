@@ -1,4 +1,10 @@
-"""The API for questions and saved deployments."""
+"""The API for questions and saved deployments. A deployment is all that is known about one cluster or machine.
+
+`POST .../judgements` with `{"words": "RHEL 9 cluster on VMware"}` returns an answer, and saves nothing. `POST .../deployments` saves a
+deployment. Each later change to its facts adds a numbered *reading* (the use cases say *step*), which can be listed and undone.
+
+The handlers' names and docstrings are published in the OpenAPI document.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +38,7 @@ QUESTION_MAX = 32_000
 _FULL = Input("full", "Include the strict verdicts, rule by rule", "flag")
 
 
-def _advice(call: Call, advice: Advice) -> dict[str, Any]:
+def _advice_json(call: Call, advice: Advice) -> dict[str, Any]:
     questions = [question.plain() for question in advice.questions]
     verdicts = {"verdicts": json.loads(advice.render("json"))["verdicts"]} if call.given.get("full") else {}
     remaining = {"question": next(iter(questions), None), "questions": questions}
@@ -47,13 +53,14 @@ def judge(call: Call) -> Response:
         )
     advisor, answers, as_of = call.console.advisor, answers_of(call), call["as_of"] or None
     if call["words"]:
-        return reply(_advice(call, advisor.ask(call["words"], answers=answers, as_of=as_of, rule=call["rule"] or None)))
+        advice = advisor.ask(call["words"], answers=answers, as_of=as_of, rule=call["rule"] or None)
+        return reply(_advice_json(call, advice))
     if call["rule"]:
         raise Refusal(422, "`rule` requires `words`", "send the question as `words`, and facts as `answers`")
     with intake.within_facts():
         deployment = deployment_from(call["facts"])
     check_size(len(listing.items) for listing in deployment.listings.values())
-    return reply(_advice(call, advisor.check(deployment, answers=answers, as_of=as_of)))
+    return reply(_advice_json(call, advisor.check(deployment, answers=answers, as_of=as_of)))
 
 
 def _status_json(current: DeploymentStatus) -> dict[str, Any]:
@@ -62,22 +69,26 @@ def _status_json(current: DeploymentStatus) -> dict[str, Any]:
 
 
 def _deployment_json(call: Call, stored: SavedDeployment) -> dict[str, Any]:
-    reading, advice = stored.known.reading, deployments.advice_for(call, stored.known, as_of=call.given.get("as_of", ""))
+    reading = stored.known.reading
+    advice = deployments.advice_for(call, stored.known, as_of=call.given.get("as_of", ""))
+    files_read = [{"file": file, "reader": reader} for file, reader in reading.read]
+    files_unread = [unread._asdict() for unread in reading.unread]
+    waiver_states = [
+        {"clause": state.waiver.clause, "until": state.waiver.until, "counts": state.counts, "why": state.why}
+        for state in advice.judgement.waivers
+    ]
     return {
         "id": stored.id,
         "name": stored.name,
         "system": system_of(call.who.tenant, stored.id),
         "owner": deployments.owner_of(call, stored.id),
         "reading": stored.number,
-        **_advice(call, advice),
+        **_advice_json(call, advice),
         "facts": export_facts(reading.deployment),
-        "read": [{"file": file, "reader": reader} for file, reader in reading.read],
-        "unread": [unread._asdict() for unread in reading.unread],
+        "read": files_read,
+        "unread": files_unread,
         "more_unread": stored.known.more_unread,
-        "waivers": [
-            {"clause": waiver.waiver.clause, "until": waiver.waiver.until, "counts": waiver.counts, "why": waiver.why}
-            for waiver in advice.judgement.waivers
-        ],
+        "waivers": waiver_states,
     }
 
 
@@ -85,7 +96,7 @@ def list_deployments(call: Call) -> Response:
     """List the deployments with their status, its start date, and their end-of-support dates."""
     listed: Iterable[str] = deployments.names(call)
     if call["status"]:
-        systems.pending(call)
+        systems.pending(call)  # Called only to wait briefly for answers that are being renewed.
         listed = [system.deployment for system in selection.systems(call.database, systems.selected_deployments(call))]
     return page(call, listed, items=lambda ids: map(_status_json, deployments.current_statuses(call, ids)))
 
@@ -117,37 +128,41 @@ def delete_deployment(call: Call) -> Response:
     return Response(status_code=204)
 
 
-def _after(call: Call, write: Callable[[Call], SavedDeployment]) -> Response:
-    before = deployments.load(call).number
+def _write_and_reply(call: Call, write: Callable[[Call], SavedDeployment]) -> Response:
+    """Run `write`, and return the deployment with the changes of the reading that it added, if it added one."""
+    number_before = deployments.load(call).number
     stored = write(call)
-    new_steps = steps.with_changes(call, stored, deployments.history(call, stored.id)[:1]) if stored.number > before else []
-    changes = [change._asdict() for step in new_steps for change in step.changes]
+    changes = []
+    if stored.number > number_before:
+        newest = deployments.history(call, stored.id)[:1]
+        changes = [change._asdict() for step in steps.with_changes(call, stored, newest) for change in step.changes]
     return reply({**_deployment_json(call, stored), "changes": changes}, 201, headers=location(call, "deployments", stored.id))
 
 
 def add_reading(call: Call) -> Response:
     """Add evidence, answers, a correction or a new name. New facts replace old ones. If nothing changes, no reading is added."""
-    return _after(call, deployments.update)
+    return _write_and_reply(call, deployments.update)
 
 
 def undo_reading(call: Call) -> Response:
     """Revert the changes of a reading, as a new reading. Values that later readings changed again are left alone."""
-    return _after(call, steps.undo)
+    return _write_and_reply(call, steps.undo)
 
 
 def add_waiver(call: Call) -> Response:
     """Record a vendor's written exception to a rule."""
-    return _after(call, steps.add_waiver)
+    return _write_and_reply(call, steps.add_waiver)
 
 
 def merge_deployment(call: Call) -> Response:
     """Merge a new upload into the deployment that it `looks_like`, and delete the upload."""
-    return _after(call, steps.merge)
+    return _write_and_reply(call, steps.merge)
 
 
 def list_readings(call: Call) -> Response:
     """List the history of a deployment: each reading with its changes and the answer at the time."""
     stored = deployments.load(call)
+    # Paging sorts its keys as text, so the numbers are padded.
     rows = {f"{row['number']:09}": row for row in deployments.history(call, stored.id)}
 
     def items(keys: list[str]) -> Iterator[dict[str, Any]]:
@@ -163,16 +178,14 @@ def list_facts(call: Call) -> Response:
     stored = deployments.load(call, number=call["reading"])
     groups = fact_groups(stored.known.reading.deployment, is_saved=True)
     origins = {} if call["reading"] else system_sources.sources_of_facts(call, stored, groups)
-    facts = [
-        {
-            **{name: getattr(row, name) for name in ("field", "label", "value", "items", "origin", "note")},
-            "sources": [{"file": source.file, "line": source.line} for source in row.sources],
-            "from": list(map(source_json, origins.get((row.field, row.items), ()))),
-            "choices": [choice.text for choice in row.form.question.choices] if row.form else [],
-        }
-        for rows in groups.values()
-        for row in rows
-    ]
+    facts = []
+    for rows in groups.values():
+        for row in rows:
+            fact = {name: getattr(row, name) for name in ("field", "label", "value", "items", "origin", "note")}
+            fact["sources"] = [{"file": source.file, "line": source.line} for source in row.sources]
+            fact["from"] = list(map(source_json, origins.get((row.field, row.items), ())))
+            fact["choices"] = [choice.text for choice in row.form.question.choices] if row.form else []
+            facts.append(fact)
     return reply({"facts": facts})
 
 
@@ -191,7 +204,8 @@ def get_calendar(call: Call) -> Response:
     return Response(support_calendar.calendar(call), media_type=MEDIA["ics"])
 
 
-_DEPLOYMENT_PATH, _FACT_INPUTS = AT + "/deployments/{deployment}", (NAME, FILES, PASTED, FACTS, ANSWERS)
+_DEPLOYMENT_PATH = AT + "/deployments/{deployment}"
+_FACT_INPUTS = (NAME, FILES, PASTED, FACTS, ANSWERS)
 _EARLIER = Input("reading", "The number of an earlier reading", "number", default=None)
 _CALENDAR = (Input("token", "A token with the right `calendar`"), systems.OWNER, systems.FLEET)
 ROUTES = (

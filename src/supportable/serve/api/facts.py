@@ -1,4 +1,4 @@
-"""The `facts` of a reply. Sent to `/judgements`, they give the same answer."""
+"""Writes what is known about a system as the `facts` of a reply: plain values which, sent to `/judgements`, give the same answer."""
 
 from __future__ import annotations
 
@@ -17,6 +17,6 @@ def export_facts(deployment: Deployment) -> dict[str, object]:
         # Plain values have no other place for the facts of files that name no machine.
         deployment = fill_missing_nodes(deployment).deployment
     if SERVICE not in deployment.facts and any(field.startswith(("cluster.", TOPOLOGY)) for field in deployment.values):
-        # The answer asks for it, but it would be inferred from plain values.
+        # The cluster software is unknown, and the answer asks for it. From plain values it would be inferred, so mark it as open.
         deployment = deployment._replace(unsettled=(*deployment.unsettled, _NO_SOFTWARE))
     return values_from(deployment)

@@ -1,4 +1,8 @@
-"""The API for fleets."""
+"""The API for fleets. A fleet is an inventory export with many systems, plus a *mapping* that says what its columns mean.
+
+A newer export that looks wrong is *held*: stored, but not used until somebody confirms it. Reports answer 202 until they are computed.
+The handlers' names and docstrings are published in the OpenAPI document.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,9 @@ from supportable.serve.web.calls import MEDIA, Call, Route
 def _fleet_json(call: Call, fleet: Fleet) -> dict[str, Any]:
     files = {role: {"name": name, "sha256": digest} for role, (name, digest) in fleet.files.items()}
     export = fleets.held_export(call, fleet.id)
-    held = export and {"name": export.name, "at": export.at, "person": export.person, "reason": export.reason, "detail": export.message}
+    held = None
+    if export:
+        held = {"name": export.name, "at": export.at, "person": export.person, "reason": export.reason, "detail": export.message}
     return {"id": fleet.id, "name": fleet.name, "at": fleet.at, "mapping": fleet.mapping, "files": files, "held": held}
 
 

@@ -1,4 +1,8 @@
-"""Reports from nodes."""
+"""The API through which the nodes of a cluster report. A *bundle* is the evidence that `supportable collect` gathers on one node.
+
+A node either has a token for one deployment, or enrols with a shared token and gets its own.
+The handlers' names and docstrings are published in the OpenAPI document.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,11 @@
 """Generates the OpenAPI 3.1 document from the routes of the API.
 
-Requests are described by the inputs that validate them. Responses are described in `schemas.yaml` and in the library's JSON schemas.
+Each route becomes an operation, whose id and summary are its handler's name and docstring. Requests are described by the inputs that
+validate them, and responses by `schemas.yaml` and the library's JSON schemas. `operations.yaml` has *notes* for some handlers:
+
+- `example`: a JSON body;
+- `refuses`: further errors, by status;
+- `any_of`: inputs of which at least one must be sent. With `only_one`, exactly one; with `may_be_empty`, an empty value counts.
 """
 
 from __future__ import annotations
@@ -39,19 +44,30 @@ _SUBJECTS = {
     "nodes": nodes.ROUTES,
     "audit": audit.ROUTES,
 }
-_SHIPPED = {
+_LIBRARY_SCHEMAS = {
     "Verdict": "report/schema.json",
     "Plan": "plan/output/schema.json",
     "Timeline": "timeline/schema.json",
     "FleetPlan": "fleet/reports/plan_schema.json",
 }
 _FILE = {"type": "string", "format": "binary"}
-_SCHEMAS = "#/components/schemas/"
+_REF_PREFIX = "#/components/schemas/"
 _NOT_BLANK = {"minLength": 1, "pattern": r"\S"}
-_BY_NAME: dict[str, dict[str, Any]] = {
-    FACTS.name: {"$ref": f"{_SCHEMAS}Facts"},
-    ANSWERS.name: {"$ref": f"{_SCHEMAS}Answers"},
-    MAPPING.name: {"contentMediaType": "application/yaml", "contentSchema": {"$ref": f"{_SCHEMAS}Mapping"}},
+_SCHEMAS_BY_KIND: dict[str, dict[str, Any]] = {
+    "line": {"type": "string", "maxLength": LINE_MAX},
+    "text": {"type": "string", "maxLength": TEXT_MAX},
+    "day": {"type": "string", "format": "date"},
+    "moment": {"type": "string", "anyOf": [{"format": "date-time"}, {"pattern": "^(([01]?[0-9]|2[0-3]):[0-5][0-9]|today|yesterday)$"}]},
+    "number": {"type": "integer", "minimum": 1},
+    "flag": {"type": "boolean"},
+    "object": {"type": "object"},
+    "file": _FILE,
+    "files": {"type": "array", "items": _FILE},
+}
+_SCHEMAS_BY_NAME: dict[str, dict[str, Any]] = {
+    FACTS.name: {"$ref": f"{_REF_PREFIX}Facts"},
+    ANSWERS.name: {"$ref": f"{_REF_PREFIX}Answers"},
+    MAPPING.name: {"contentMediaType": "application/yaml", "contentSchema": {"$ref": f"{_REF_PREFIX}Mapping"}},
 }
 _HEALTH = {
     "tags": ["console"],
@@ -85,10 +101,14 @@ def description() -> dict[str, Any]:
 
 
 def _schemas() -> dict[str, Any]:
+    """Return all named schemas, with their references rewritten to point into the document."""
     here = Path(__file__).parent
-    schemas: dict[str, Any] = yaml.safe_load((here / "schemas.yaml").read_text(encoding="utf-8").replace('"#', f'"{_SCHEMAS}'))
-    for name, file in _SHIPPED.items():
-        schema = json.loads((here.parents[1] / file).read_text(encoding="utf-8").replace('"#/$defs/', f'"{_SCHEMAS}{name}.'))
+    own_text = (here / "schemas.yaml").read_text(encoding="utf-8")
+    schemas: dict[str, Any] = yaml.safe_load(own_text.replace('"#', f'"{_REF_PREFIX}'))
+    for name, file in _LIBRARY_SCHEMAS.items():
+        # A definition inside a library schema becomes a schema of its own, named `NAME.PART`.
+        text = (here.parents[1] / file).read_text(encoding="utf-8")
+        schema = json.loads(text.replace('"#/$defs/', f'"{_REF_PREFIX}{name}.'))
         schemas |= {f"{name}.{part}": definition for part, definition in schema.get("$defs", {}).items()}
         schemas[name] = {key: value for key, value in schema.items() if key not in ("$id", "$schema", "$defs")}
     schemas["Answers"]["propertyNames"] = {"anyOf": [{"enum": [*FIELDS, *LISTINGS]}, {"pattern": f"^{re.escape(USES)}"}]}
@@ -103,45 +123,68 @@ def _notes() -> dict[str, dict[str, Any]]:
 
 
 def _operation(route: Route) -> dict[str, Any]:
-    text, notes = {"type": "string"}, _notes().get(route.handler.__name__, {})
-    parameters: list[dict[str, Any]] = [
-        {"name": name, "in": "path", "required": True, "schema": text, **({"example": LOCAL} if name == "tenant" else {})}
-        for name in re.findall(r"{(\w+)}", route.path)
-    ]
+    notes = _notes().get(route.handler.__name__, {})
+    operation: dict[str, Any] = {
+        "operationId": route.handler.__name__,
+        "summary": route.handler.__doc__,
+        "description": _describe_needs(route, notes),
+        "parameters": _parameters(route),
+    }
+    if route.method != "GET" and route.inputs:
+        operation["requestBody"] = {"required": True, "content": _bodies(route, notes)}
+    operation["responses"] = _responses(route, notes)
+    return operation
+
+
+def _describe_needs(route: Route, notes: Mapping[str, Any]) -> str:
+    scope = ", for all owners" if route.all_owners else ""
+    text = f"Needs a token with the right `{route.right}`{scope}."
+    alternatives = [f"`{name}`" for name in notes.get("any_of", ())]
+    if len(alternatives) > 1:
+        how_many = "exactly" if notes.get("only_one") else "at least"
+        text += f" Send {how_many} one of {', '.join(alternatives)}."
+    return text
+
+
+def _parameters(route: Route) -> list[dict[str, Any]]:
+    text = {"type": "string"}
+    parameters: list[dict[str, Any]] = []
+    for name in re.findall(r"{(\w+)}", route.path):
+        example = {"example": LOCAL} if name == "tenant" else {}
+        parameters.append({"name": name, "in": "path", "required": True, "schema": text, **example})
     if route.method == "GET":
-        parameters += [{"name": field.name, "in": "query", "required": field.required, "schema": _input(field)} for field in route.inputs]
+        for field in route.inputs:
+            parameters.append({"name": field.name, "in": "query", "required": field.required, "schema": _input_schema(field)})
     if route.is_write:
         about = "For 24 hours, repeating a request with the same key returns the first response."
         parameters.append({"name": "Idempotency-Key", "in": "header", "schema": text, "description": about})
     if route.handler is cases.add_event:
         about = "The ETag of the case, a list that contains it, or `*` to skip the check."
         parameters.append({"name": "If-Match", "in": "header", "required": True, "schema": text, "description": about})
-    refused = _content("Problem", "application/problem+json")
-    responses: dict[str, dict[str, Any]] = {
-        str(route.status): {"description": HTTPStatus(route.status).phrase, **_content(route.response)},
-        **({"202": {"description": "Still being computed; repeat the request", **_content("Working")}} if route.may_wait else {}),
-        **{str(status): {"description": why, **refused} for status, why in refusals_of(route, notes.get("refuses", {})).items()},
-        "default": {"description": "The request failed; nothing was saved", **refused},
-    }
+    return parameters
+
+
+def _responses(route: Route, notes: Mapping[str, Any]) -> dict[str, Any]:
+    success: dict[str, Any] = {"description": HTTPStatus(route.status).phrase, **_content(route.response)}
     for media in route.files:
-        responses[str(route.status)]["content"][media] = {}
-    one_of = ", ".join(f"`{name}`" for name in notes.get("any_of", ()))
-    how_many = "exactly" if notes.get("only_one") else "at least"
-    needs = f" Send {how_many} one of {one_of}." if "," in one_of else ""
-    return {
-        "operationId": route.handler.__name__,
-        "summary": route.handler.__doc__,
-        "description": f"Needs a token with the right `{route.right}`{', for all owners' * route.all_owners}.{needs}",
-        "parameters": parameters,
-        **({"requestBody": {"required": True, "content": _bodies(route, notes)}} if route.method != "GET" and route.inputs else {}),
-        "responses": responses,
-    }
+        success["content"][media] = {}
+    responses = {str(route.status): success}
+    if route.may_wait:
+        responses["202"] = {"description": "Still being computed; repeat the request", **_content("Working")}
+    problem = _content("Problem", "application/problem+json")
+    for status, reason in refusals_of(route, notes.get("refuses", {})).items():
+        responses[str(status)] = {"description": reason, **problem}
+    responses["default"] = {"description": "The request failed; nothing was saved", **problem}
+    return responses
 
 
 def _content(response: str, media: str = MEDIA["json"]) -> dict[str, Any]:
-    if not response or "/" in response:
-        return {"content": {response: {}}} if response else {}
-    schema: dict[str, Any] = {"$ref": _SCHEMAS + response.removesuffix("[]")}
+    """Describe a response: none (empty), a media type (`text/csv`), a schema (`Fleet`), or a page of items (`FleetRow[]`)."""
+    if not response:
+        return {}
+    if "/" in response:
+        return {"content": {response: {}}}
+    schema: dict[str, Any] = {"$ref": _REF_PREFIX + response.removesuffix("[]")}
     if response.endswith("[]"):
         following = {"type": ["string", "null"], "description": "The address of the next page."}
         schema = {
@@ -153,75 +196,80 @@ def _content(response: str, media: str = MEDIA["json"]) -> dict[str, Any]:
 
 
 def _bodies(route: Route, notes: Mapping[str, Any]) -> dict[str, Any]:
+    """Describe the request's body for each media type: JSON unless a file is required, and a multipart form if one is possible."""
     if route.raw_body:
         return {"application/octet-stream": {"schema": _FILE}}
-    forms = [
-        [*(field._replace(choices={kind: ""}) if field.name == "kind" else field for field in route.inputs), *more]
-        for kind, more in route.kinds.items()
-    ] or [list(route.inputs)]
-    files = [field for form in forms for field in form if field.kind in ("file", "files")]
-    by_media = (
-        {}
-        if any(file.required for file in files)
-        else {MEDIA["json"]: [_object([field for field in form if field not in files], notes) for form in forms]}
-    )
-    by_media |= {"multipart/form-data": [_object(form, notes) for form in forms]} if files else {}
-    bodies = {media: {"schema": {"oneOf": schemas} if route.kinds else schemas[0]} for media, schemas in by_media.items()}
-    if MEDIA["json"] in bodies and "example" in notes:
-        bodies[MEDIA["json"]]["example"] = notes["example"]
+    # A form is one set of inputs that the route accepts. A route with `kinds` has one for each kind.
+    forms = [_inputs_of_kind(route, kind) for kind in route.kinds] or [list(route.inputs)]
+    every_input = [field for form in forms for field in form]
+    files = [field for field in every_input if field.kind in ("file", "files")]
+
+    def body_for(accepted: Sequence[Sequence[Input]]) -> dict[str, Any]:
+        schemas = [_object_schema(form, notes) for form in accepted]
+        return {"schema": {"oneOf": schemas}} if route.kinds else {"schema": schemas[0]}
+
+    bodies = {}
+    if not any(file.required for file in files):
+        without_files = []
+        for form in forms:
+            without_files.append([field for field in form if field not in files])
+        bodies[MEDIA["json"]] = body_for(without_files)
+        if "example" in notes:
+            bodies[MEDIA["json"]]["example"] = notes["example"]
+    if files:
+        bodies["multipart/form-data"] = body_for(forms)
     return bodies
 
 
-def _object(inputs: Sequence[Input], notes: Mapping[str, Any]) -> dict[str, Any]:
+def _inputs_of_kind(route: Route, kind: str) -> list[Input]:
+    """Return the route's inputs with `kind` as the only choice of that name, followed by the inputs of that kind."""
+    common = [field._replace(choices={kind: ""}) if field.name == "kind" else field for field in route.inputs]
+    return [*common, *route.kinds[kind]]
+
+
+def _object_schema(inputs: Sequence[Input], notes: Mapping[str, Any]) -> dict[str, Any]:
+    properties = {field.name: _input_schema(field) for field in inputs}
     required = [field.name for field in inputs if field.required]
-    schema = {
-        "type": "object",
-        "properties": {field.name: _input(field) for field in inputs},
-        "required": required,
-        "additionalProperties": False,
-    }
-    needed = [
-        {"required": [field.name], **({} if notes.get("may_be_empty") else {"properties": {field.name: _filled(field)}})}
-        for field in inputs
-        if field.name in notes.get("any_of", ())
-    ]
-    pairs = {"dependentRequired": {FIELD.name: [VALUE.name], VALUE.name: [FIELD.name]}} if FIELD in inputs else {}
-    keyword = "oneOf" if notes.get("only_one") else "anyOf"
-    choice = {keyword: needed} if needed else {}
-    return {**schema, **pairs, **choice}
+    schema: dict[str, Any] = {"type": "object", "properties": properties, "required": required, "additionalProperties": False}
+    if FIELD in inputs:
+        schema["dependentRequired"] = {FIELD.name: [VALUE.name], VALUE.name: [FIELD.name]}
+    alternatives = []
+    for field in inputs:
+        if field.name in notes.get("any_of", ()):
+            alternative: dict[str, Any] = {"required": [field.name]}
+            if not notes.get("may_be_empty"):
+                alternative["properties"] = {field.name: _not_empty(field)}
+            alternatives.append(alternative)
+    if alternatives:
+        keyword = "oneOf" if notes.get("only_one") else "anyOf"
+        schema[keyword] = alternatives
+    return schema
 
 
-def _filled(field: Input) -> dict[str, Any]:
+def _not_empty(field: Input) -> dict[str, Any]:
     """Return the schema keywords that forbid an empty value, which the server treats as missing."""
     filled: dict[str, dict[str, Any]] = {"line": _NOT_BLANK, "text": _NOT_BLANK, "object": {"minProperties": 1}, "files": {"minItems": 1}}
     return filled.get(field.kind, {})
 
 
-def _input(field: Input) -> dict[str, Any]:
-    kinds: dict[str, dict[str, Any]] = {
-        "line": {"type": "string", "maxLength": field.maximum or LINE_MAX},
-        "text": {"type": "string", "maxLength": field.maximum or TEXT_MAX},
-        "day": {"type": "string", "format": "date"},
-        "moment": {"type": "string", "anyOf": [{"format": "date-time"}, {"pattern": "^(([01]?[0-9]|2[0-3]):[0-5][0-9]|today|yesterday)$"}]},
-        "number": {"type": "integer", "minimum": 1, **({"maximum": field.maximum} if field.maximum else {})},
-        "flag": {"type": "boolean"},
-        "object": {"type": "object"},
-        "file": _FILE,
-        "files": {"type": "array", "items": _FILE},
-    }
-    more = {"description": field.help, "enum": list(field.choices), "default": field.default}
-    filled = _filled(field) if field.required else {}
-    return {
-        "title": field.label,
-        **kinds[field.kind],
-        **_BY_NAME.get(field.name, {}),
-        **filled,
-        **{name: value for name, value in more.items() if value},
-    }
+def _input_schema(field: Input) -> dict[str, Any]:
+    schema: dict[str, Any] = {"title": field.label, **_SCHEMAS_BY_KIND[field.kind]}
+    if field.maximum and field.kind in ("line", "text"):
+        schema["maxLength"] = field.maximum
+    if field.maximum and field.kind == "number":
+        schema["maximum"] = field.maximum
+    schema |= _SCHEMAS_BY_NAME.get(field.name, {})
+    if field.required:
+        schema |= _not_empty(field)
+    optional = {"description": field.help, "enum": list(field.choices), "default": field.default}
+    return schema | {keyword: value for keyword, value in optional.items() if value}
 
 
-def _describe(_call: Call) -> Response:
+def _serve_description(_call: Call) -> Response:
     return reply(description())
 
 
-ROUTES = (Route(f"GET {API}/openapi.json", _describe, needs="nothing"), *(route for routes in _SUBJECTS.values() for route in routes))
+ROUTES = (
+    Route(f"GET {API}/openapi.json", _serve_description, needs="nothing"),
+    *(route for routes in _SUBJECTS.values() for route in routes),
+)

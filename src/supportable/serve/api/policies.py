@@ -1,10 +1,17 @@
-"""The read-only API for policies."""
+"""The read-only API for the vendors' policies: their rules (*clauses*), tables and life cycles. A *pack* is one loaded policy.
+
+The handlers' names and docstrings are published in the OpenAPI document.
+"""
 
 from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 from starlette.responses import Response
 
 from supportable.answer.output.json import plain_rule
+from supportable.reference.life_cycles import Release
 from supportable.serve import clock
 from supportable.serve.api.replies import AT, PAGING, page, reply
 from supportable.serve.policies import releases_found, rows_found
@@ -17,9 +24,11 @@ from supportable.serve.web.inputs import Input
 def list_policies(call: Call) -> Response:
     """List the loaded policies."""
     packs = call.console.policies.packs
-    return page(
-        call, packs, items=lambda ids: ({name: packs[pack][name] for name in ("id", "issuer", "subject", "revision")} for pack in ids)
-    )
+
+    def row_of(pack: str) -> dict[str, Any]:
+        return {name: packs[pack][name] for name in ("id", "issuer", "subject", "revision")}
+
+    return page(call, packs, items=lambda ids: map(row_of, ids))
 
 
 def get_policy(call: Call) -> Response:
@@ -45,12 +54,17 @@ def search_rules(call: Call) -> Response:
 
 def search_tables(call: Call) -> Response:
     """Find the rows of the vendors' tables that mention some products and releases."""
-    shown = ("id", "pack", "issuer", "document", "title", "says", "columns")
-    tables = [
-        {**{name: table[name] for name in shown}, "rows": [{name: row[name] for name in row if name != "phrases"} for row in table["rows"]]}
-        for table in rows_found(call.console.policies, call["words"])
-    ]
-    return reply({"tables": tables})
+    tables = rows_found(call.console.policies, call["words"])
+    return reply({"tables": [_table_json(table) for table in tables]})
+
+
+def _table_json(table: Mapping[str, Any]) -> dict[str, Any]:
+    about = {name: table[name] for name in ("id", "pack", "issuer", "document", "title", "says", "columns")}
+    rows = []
+    for row in table["rows"]:
+        # A row's `phrases` serve only the search.
+        rows.append({name: row[name] for name in row if name != "phrases"})
+    return {**about, "rows": rows}
 
 
 def list_life_cycles(call: Call) -> Response:
@@ -62,20 +76,20 @@ def list_life_cycles(call: Call) -> Response:
             "issuer": cycle.issuer,
             "pack": cycle.pack,
             "documents": cycle.documents,
-            "releases": [
-                {
-                    "name": release.name,
-                    "out_since": release.released_on,
-                    "until": release.until,
-                    "state": release.state(day)[0],
-                    "periods": [period._asdict() for period in release.periods],
-                }
-                for release in releases
-            ],
+            "releases": _releases_json(releases, day),
         }
         for cycle, releases in releases_found(call.console.policies, call["words"])
     ]
     return reply({"as_of": day, "life_cycles": cycles})
+
+
+def _releases_json(releases: Iterable[Release], day: str) -> list[dict[str, Any]]:
+    rows = []
+    for release in releases:
+        state = release.state(day)[0]
+        periods = [period._asdict() for period in release.periods]
+        rows.append({"name": release.name, "out_since": release.released_on, "until": release.until, "state": state, "periods": periods})
+    return rows
 
 
 _NAMES = SEARCH._replace(help="Products and releases, such as `SQL Server 2019`.")

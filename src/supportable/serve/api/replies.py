@@ -1,4 +1,7 @@
-"""Response formats shared by the whole API: JSON, problem details (RFC 9457), cursor paging, and slow reports."""
+"""Response formats shared by the whole API: JSON, problem details (RFC 9457), cursor paging, and slow reports.
+
+A list comes in pages of the form `{"items": [...], "next": ADDRESS}`, where `next` is null on the last page.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +21,7 @@ from supportable.serve.web.inputs import Input
 from supportable.serve.work.tasks import Report
 
 AT = API + "/{tenant}"
+"""The beginning of most paths. The tenant of a local console is `local`."""
 PAGING = (Input("limit", "Items per page", "number", default=50, maximum=200), Input("after", "The cursor from `next`", maximum=2_000))
 
 
@@ -43,25 +47,36 @@ def _error(problem: ErrorDetail) -> dict[str, Any]:
     place = problem.place
     where: dict[str, Any] = {}
     if place is not None:
+        # For an invalid input, `file` holds its JSON pointer, such as `/limit`.
         where = {"pointer": place.file} if place.file.startswith("/") else {"file": place.file, "line": place.line}
     return {"detail": problem.message, "hint": problem.hint, **where}
 
 
 def page(call: Call, keys: Iterable[str], *, items: Callable[[list[str]], Iterable[object]]) -> Response:
-    """Return the items after the cursor. The cursor is the last key, so concurrent inserts and deletes shift no other item."""
+    """Return the page of `keys` after the request's cursor; `items` makes the items for the keys of that page.
+
+    The cursor is the last key of the previous page, so concurrent inserts and deletes shift no other item.
+    """
     try:
         after = b64decode(call["after"], b"-_", validate=True).decode()
     except ValueError:
         raise Refusal(422, "`after` is not a valid cursor", "use `next` from the previous page") from None
-    left = sorted(key for key in keys if key > after)
-    shown = left[: call["limit"]]
-    return page_reply(call, items(shown), urlsafe_b64encode(shown[-1].encode()).decode() if len(left) > len(shown) else "")
+    remaining = sorted(key for key in keys if key > after)
+    on_page = remaining[: call["limit"]]
+    cursor = urlsafe_b64encode(on_page[-1].encode()).decode() if len(remaining) > len(on_page) else ""
+    return page_reply(call, items(on_page), cursor)
 
 
 def page_reply(call: Call, items: Iterable[object], cursor: str, **more: object) -> Response:
     """Return a page of items. With a `cursor`, the body and the `Link` header have the address of the next page."""
-    following = f"{call.request.scope['raw_path'].decode('latin-1')}?{urlencode({**call.sent, 'after': cursor})}" if cursor else None
-    return reply({"items": list(items), "next": following, **more}, headers={"link": f'<{following}>; rel="next"'} if following else {})
+    next_page = None
+    headers = {}
+    if cursor:
+        path = call.request.scope["raw_path"].decode("latin-1")
+        query = urlencode({**call.sent, "after": cursor})
+        next_page = f"{path}?{query}"
+        headers["link"] = f'<{next_page}>; rel="next"'
+    return reply({"items": list(items), "next": next_page, **more}, headers=headers)
 
 
 def when_ready(report: Report | None, form: str = "json") -> Response:

@@ -1,4 +1,7 @@
-"""The API for accepted risks."""
+"""The API for accepted risks: problems that somebody has decided to live with until a date.
+
+The handlers' names and docstrings are published in the OpenAPI document.
+"""
 
 from __future__ import annotations
 

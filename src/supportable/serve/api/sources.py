@@ -1,4 +1,8 @@
-"""The API for the sources of a system."""
+"""The API for the sources of a system: where its facts come from, such as a row of an inventory export or the reports of its nodes.
+
+One cluster can arrive from two sources, and then appears as two systems, which can be joined and split again.
+The handlers' names and docstrings are published in the OpenAPI document.
+"""
 
 from __future__ import annotations
 
@@ -27,14 +31,15 @@ def source_json(source: SystemSource) -> dict[str, Any]:
 
 
 def matches_json(call: Call, system: str) -> list[dict[str, Any]]:
-    """Return the systems that one probably is."""
+    """Return the other systems that are probably the same cluster as `system`, each with the reason."""
     return [
         {"id": other.id, "name": other.name, "owner": None if other.owner == NO_OWNER else other.owner, "why": why}
         for other, why in system_sources.offers_for(call, system)
     ]
 
 
-def _sources(call: Call, requested: str) -> Response:
+def _reply_with_sources(call: Call, requested: str) -> Response:
+    """Return the sources of a system, the reports of its nodes that were refused, and its probable duplicates."""
     system = system_sources.named(call, requested)
     if system.deployment:
         sources = system_sources.sources_of(call, deployments.load(call, system.deployment))
@@ -51,17 +56,17 @@ def _sources(call: Call, requested: str) -> Response:
 
 def list_sources(call: Call) -> Response:
     """List where the facts of a system come from, and the other systems that are probably the same cluster."""
-    return _sources(call, call.part("system"))
+    return _reply_with_sources(call, call.part("system"))
 
 
 def join_systems(call: Call) -> Response:
     """Make two systems one deployment with the sources of both. The ids of both keep working."""
-    return _sources(call, system_of(call.who.tenant, system_sources.join(call).id))
+    return _reply_with_sources(call, system_of(call.who.tenant, system_sources.join(call).id))
 
 
 def split_system(call: Call) -> Response:
     """Make a source a system of its own again, or decline a match. The two are not joined or offered again."""
-    return _sources(call, system_sources.split(call).id)
+    return _reply_with_sources(call, system_sources.split(call).id)
 
 
 _SYSTEM_PATH = AT + "/systems/{system}"

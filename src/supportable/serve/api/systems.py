@@ -1,4 +1,8 @@
-"""The API for systems (saved deployments and fleet rows) and their change log."""
+"""The API for systems and the log of their changed answers. A system is a saved deployment, or a row of a fleet (an inventory export).
+
+Lists show stored answers, which are renewed in the background; `pending` in a reply names the fleets whose answers are not current.
+The handlers' names and docstrings are published in the OpenAPI document.
+"""
 
 from __future__ import annotations
 
@@ -21,36 +25,55 @@ from supportable.serve.use_cases.systems import AFTER, CHANGE, FILTER, FLEET, OW
 from supportable.serve.web.calls import MEDIA, Call, Route
 from supportable.serve.web.encoded_texts import encode_texts
 
+# The fields of a stored summary, and of each of its problems, that the API leaves out.
 _ONLY_FOR_COMPARING = ("known", "blind_spots", "may_lack_fixes", "asked_fields")
 _INTERNAL = ("cause", "node_count", "fields", "last_day", "without_nodes")
 
 
-def _plain(system: System, accepted: Mapping[str, str]) -> dict[str, Any]:
+def _system_json(system: System, accepted_days: Mapping[str, str]) -> dict[str, Any]:
+    """Return a system with its stored answer. `accepted_days` says, by system, until when its risks are accepted."""
     summary = system.summary
+    public_summary = {name: value for name, value in summary._asdict().items() if name not in _ONLY_FOR_COMPARING}
+    problems = []
+    for problem in summary.problems:
+        problems.append({key: value for key, value in problem._asdict().items() if key not in _INTERNAL})
+    endings = [end._asdict() for end in summary.endings]
+    owner = None if system.owner == NO_OWNER else system.owner
+    last_seen = clock.day_of(system.seen_at) if system.seen_at else None
     return {
         "id": system.id,
         "name": system.name,
-        "owner": None if system.owner == NO_OWNER else system.owner,
+        "owner": owner,
         "fleet": system.fleet or None,
         "deployment": system.deployment or None,
-        **{name: value for name, value in summary._asdict().items() if name not in _ONLY_FOR_COMPARING},
+        **public_summary,
         "status": summary.plain_status,
         "shown_status": summary.status,
-        "problems": [{key: value for key, value in problem._asdict().items() if key not in _INTERNAL} for problem in summary.problems],
-        "endings": [end._asdict() for end in summary.endings],
+        "problems": problems,
+        "endings": endings,
         "as_of": system.day,
         "policy": system.policy,
-        "last_seen": clock.day_of(system.seen_at) if system.seen_at else None,
-        "accepted_until": accepted.get(system.id),
+        "last_seen": last_seen,
+        "accepted_until": accepted_days.get(system.id),
         "page": systems.path_of(system),
     }
 
 
 def _pending(call: Call) -> list[dict[str, Any]]:
-    return [
-        {"fleet": work.fleet or None, "progress": work.progress, "errors": [problem.message for problem in work.problems]}
-        for work in systems.pending(call, call["fleet"])
-    ]
+    """Wait briefly for answers that are being renewed, and return the work that is left."""
+    pending = []
+    for work in systems.pending(call, call["fleet"]):
+        errors = [problem.message for problem in work.problems]
+        pending.append({"fleet": work.fleet or None, "progress": work.progress, "errors": errors})
+    return pending
+
+
+def _tallies_json(tallies: Iterable[Tally]) -> list[dict[str, Any]]:
+    rows = []
+    for tally in tallies:
+        day = {"day": tally.day} if tally.day else {}  # Only an end of support has one.
+        rows.append({**day, "text": tally.text, "count": tally.total, "statuses": tally.statuses})
+    return rows
 
 
 def list_systems(call: Call) -> Response:
@@ -58,30 +81,25 @@ def list_systems(call: Call) -> Response:
     chosen, pending = systems.selected(call), _pending(call)
     rows, cursor = systems.page_of(call, selection.with_name_resolved(call.database, chosen), call["limit"])
     accepted = accepted_until(call.database, call.who.tenant, [system.id for system in rows])
-    return page_reply(call, (_plain(system, accepted) for system in rows), cursor, pending=pending)
+    return page_reply(call, (_system_json(system, accepted) for system in rows), cursor, pending=pending)
 
 
 def count_systems(call: Call) -> Response:
     """Count the systems by status, problem, question, product, end of support and owner. Each text can be used as a filter."""
-
-    def plain(tallies: Iterable[Tally]) -> list[dict[str, Any]]:
-        return [
-            {**({"day": tally.day} if tally.day else {}), "text": tally.text, "count": tally.total, "statuses": tally.statuses}
-            for tally in tallies
-        ]
-
-    chosen, pending, database = systems.selected(call), _pending(call), call.database
-    statuses = selection.statuses(database, chosen)
+    chosen, pending = systems.selected(call), _pending(call)
+    statuses = selection.statuses(call.database, chosen)
     kinds = {"problems": RISK, "questions": QUESTION, "products": PRODUCT, "endings": END}
-    counted = {name: plain(selection.by_term(database, chosen, kind)) for name, kind in kinds.items()}
-    owners = plain(selection.by_owner(database, chosen))
-    return reply({"count": sum(statuses.values()), "statuses": statuses, **counted, "owners": owners, "pending": pending})
+    tallies = {name: _tallies_json(selection.by_term(call.database, chosen, kind)) for name, kind in kinds.items()}
+    owners = _tallies_json(selection.by_owner(call.database, chosen))
+    return reply({"count": sum(statuses.values()), "statuses": statuses, **tallies, "owners": owners, "pending": pending})
 
 
 def systems_csv(call: Call) -> Response:
     """Get the systems as CSV. The status is 202 while some are still being checked."""
     chosen = systems.selected(call)
-    if any(not work.problems for work in systems.pending(call, call["fleet"])):
+    # Work with problems has failed, so there is no point in waiting for it.
+    is_checking = any(not work.problems for work in systems.pending(call, call["fleet"]))
+    if is_checking:
         return when_ready(None)
     return system_files.csv_file(call, chosen, "systems")
 
@@ -92,15 +110,15 @@ def get_system(call: Call) -> Response:
     known = systems.knowledge_of(call, system)
     more = {"answer": deployments.advice_for(call, known).plain(), "facts": export_facts(known.reading.deployment)}
     accepted = accepted_until(call.database, call.who.tenant, [system.id])
-    return reply({**_plain(system, accepted), **more, "kept_as": systems.saved_as(call, system) or None})
+    return reply({**_system_json(system, accepted), **more, "kept_as": systems.saved_as(call, system) or None})
 
 
 def plan_system(call: Call) -> Response:
     """Get the changes that make a system supported and keep it supported."""
     system = systems.load(call)
-    return when_ready(
-        deployments.plan(call, deployments.load(call, system.deployment)) if system.deployment else systems.plan(call, system)
-    )
+    if system.deployment:
+        return when_ready(deployments.plan(call, deployments.load(call, system.deployment)))
+    return when_ready(systems.plan(call, system))
 
 
 def keep_system(call: Call) -> Response:
@@ -112,16 +130,23 @@ def keep_system(call: Call) -> Response:
 def list_changes(call: Call) -> Response:
     """List the answers that changed, newest first, with the cause: new facts, a new mapping, newer policies, or the date."""
     pending, limit = _pending(call), call["limit"]
-    rows = changes.changes(call.database, systems.selected(call), after="".join(systems.from_cursor(call["after"], 1)), limit=limit + 1)
-    items = (
-        {name: value or None for name, value in row._asdict().items() if name not in ("id", "is_there")}
-        | ({"owner": None} if row.owner == NO_OWNER else {})
-        for row in rows[:limit]
-    )
-    return page_reply(call, items, encode_texts(rows[limit - 1].id) if rows[limit:] else "", pending=pending)
+    chosen = systems.selected(call)
+    last_id = "".join(systems.from_cursor(call["after"], 1))
+    rows = changes.changes(call.database, chosen, after=last_id, limit=limit + 1)
+    items = []
+    for row in rows[:limit]:
+        item = {name: value or None for name, value in row._asdict().items()}
+        del item["id"], item["is_there"]
+        if row.owner == NO_OWNER:
+            item["owner"] = None
+        items.append(item)
+    cursor = encode_texts(rows[limit - 1].id) if len(rows) > limit else ""
+    return page_reply(call, items, cursor, pending=pending)
 
 
-_SYSTEM_PATH, _PAGING = AT + "/systems/{system}", (PAGING[0], AFTER)
+_SYSTEM_PATH = AT + "/systems/{system}"
+_LIMIT = PAGING[0]
+_PAGING = (_LIMIT, AFTER)
 ROUTES = (
     Route(f"GET {AT}/systems", list_systems, (*FILTER, *_PAGING), response="Systems"),
     Route(f"GET {AT}/system-counts", count_systems, FILTER, response="SystemCounts"),

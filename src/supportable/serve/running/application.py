@@ -1,4 +1,4 @@
-"""Assembles the ASGI application from all routes."""
+"""Assembles the ASGI application from the routes of all pages and of the API. A new module with `ROUTES` is added here."""
 
 from __future__ import annotations
 

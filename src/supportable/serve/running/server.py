@@ -1,4 +1,8 @@
-"""Starts the console's HTTP server, and runs it until it is stopped."""
+"""Starts the HTTP server of `supportable serve` (the console), and runs it until it is stopped.
+
+When the vendors' policies change, `policy_watch` starts the same command twice more: as a trial, which only loads them, and then in
+place of this process, from which it inherits the listening socket.
+"""
 
 from __future__ import annotations
 
@@ -40,12 +44,13 @@ def run_server(
     with (
         PolicyWatch(question.packs) as watch,
         locked_folder(folder),
-        watch.inherited or _listening(host, port) as listener,
+        watch.inherited or _listen(host, port) as listener,
         serving(folder, print_note),
     ):
+        actual_port = listener.getsockname()[1]  # `--port 0` picks a free one.
+        loopback = "[::1]" if host == "::1" else "127.0.0.1"
         with open_database(folder.database) as database:
-            local = f"http://{'[::1]' if host == '::1' else '127.0.0.1'}:{listener.getsockname()[1]}"
-            database.set_setting("origin", settings.url or local)
+            database.set_setting("origin", settings.url or f"http://{loopback}:{actual_port}")
             database.set_setting("url", settings.url)
             database.commit()
         # Uploads are spooled to the disk of the data, not to a folder that may be memory.
@@ -56,19 +61,19 @@ def run_server(
         # Everything loaded so far is permanent. The command's thresholds suit short runs, and would cause rare but long pauses.
         gc.freeze()
         gc.set_threshold(10_000, 10, 10)
-        server = uvicorn.Server(_configured(console))
+        server = uvicorn.Server(_uvicorn_config(console))
         watch.start(listener, server)
         console.renewal.start()
         console.notifier.start()
         if watch.inherited is None:
-            ready(listener.getsockname()[1])
+            ready(actual_port)
         try:
             server.run([listener])
         finally:
             console.stop()
 
 
-def _configured(console: Console) -> uvicorn.Config:
+def _uvicorn_config(console: Console) -> uvicorn.Config:
     return uvicorn.Config(
         application(console),
         http="h11",
@@ -83,14 +88,15 @@ def _configured(console: Console) -> uvicorn.Config:
     )
 
 
-def _listening(host: str, port: int) -> socket.socket:
+def _listen(host: str, port: int) -> socket.socket:
     try:
         listener = socket.create_server((host, port), family=socket.AF_INET6 if ":" in host else socket.AF_INET)
     except OSError as error:
         why = (error.strerror or "").partition(" (")[0].lower()
         raise SupportableError(
-            f"port {port} of {host} cannot be used: {why}", None, "specify another with `--port`; 0 picks a free one"
+            f"port {port} of {host} cannot be used: {why}", hint="specify another with `--port`; 0 picks a free one"
         ) from None
-    # Connections inherit it; asyncio sets it only on sockets that it made, and without it each reply waits 40 ms for an acknowledgement.
+    # Without this option, each reply waits 40 ms for an acknowledgement. asyncio sets it only on sockets that it made itself.
+    # Connections inherit it from the listener.
     listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     return listener

@@ -32,5 +32,5 @@ WantedBy=default.target
 
 
 def unit_for(command: Sequence[str]) -> str:
-    """Return the unit."""
+    """Return the text of a unit file that starts a command."""
     return _UNIT.format(command=command_line(command))

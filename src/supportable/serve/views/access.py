@@ -1,4 +1,7 @@
-"""The Account page: who is signed in, and tokens for programs and nodes."""
+"""The Account page: who is signed in, and their tokens, with which programs and nodes call the API.
+
+A token's secret is shown once, on the page that answers the form, because only its digest is stored.
+"""
 
 from __future__ import annotations
 
@@ -21,19 +24,28 @@ _DEPLOYMENT = Input(
 _OWNER = Input("owner", "Owner", maximum=200, help="Optional. Limits the token to this owner's systems; a new deployment gets this owner.")
 
 
-def _access(call: Call, secret: str = "", warning: str = "") -> Response:
-    settings, may = call.console.settings, _MAY._replace(choices={kind: _MAY.choices[kind] for kind in tokens.kinds_for(call.who)})
+def _account_page(call: Call, secret: str = "", warning: str = "") -> Response:
+    """Show the page, with the `secret` of a token that was just created."""
+    settings = call.console.settings
+    permissions = {kind: _MAY.choices[kind] for kind in tokens.kinds_for(call.who)}
+    fields = [_NAME, _MAY._replace(choices=permissions), _DAYS]
+    if call.who.can("send"):
+        fields.append(_DEPLOYMENT)
+    fields.append(_OWNER)
+    existing = tokens.listed(call.database, call.who)
+    created = keys.find_key(call.database, secret, kind=keys.TOKEN) if secret else None
+    roles = people.describe_roles(call.who) if settings.url else ""
     return show(
         call,
         "access",
-        tokens=tokens.listed(call.database, call.who),
-        fields=(_NAME, may, _DAYS, *([_DEPLOYMENT] if call.who.can("send") else []), _OWNER),
+        tokens=existing,
+        fields=fields,
         may=tokens.DESCRIPTIONS,
         secret=secret,
-        created=keys.find_key(call.database, secret, kind=keys.TOKEN) if secret else None,
+        created=created,
         warning=warning,
         origin=own_origin(call.request, settings),
-        roles=people.describe_roles(call.who) if settings.url else "",
+        roles=roles,
         can_sign_out=not isinstance(settings.sign_in, Proxy),
     )
 
@@ -42,7 +54,7 @@ def _create_token(call: Call) -> Response:
     secret, detail = tokens.create(call.database, call.who, **call.given)
     call.audit(audit.TOKEN, detail)
     in_use = owner_names.owners_in_use(call.database, call.who)
-    return _access(call, secret, owner_names.warning_for(call["owner"], in_use))
+    return _account_page(call, secret, owner_names.warning_for(call["owner"], in_use))
 
 
 def _revoke(call: Call) -> Response:
@@ -51,7 +63,7 @@ def _revoke(call: Call) -> Response:
 
 
 ROUTES = (
-    Route("GET /access", _access),
-    Route("POST /access", _create_token, (_NAME, _MAY, _DAYS, _DEPLOYMENT, _OWNER), needs="read", back=_access),
-    Route("POST /access/revoke", _revoke, (Input("token", "Token", required=True),), needs="read", back=_access),
+    Route("GET /access", _account_page),
+    Route("POST /access", _create_token, (_NAME, _MAY, _DAYS, _DEPLOYMENT, _OWNER), needs="read", back=_account_page),
+    Route("POST /access/revoke", _revoke, (Input("token", "Token", required=True),), needs="read", back=_account_page),
 )

@@ -1,4 +1,7 @@
-"""The administrators' pages: people, the audit log, and notifications."""
+"""The administrators' pages: the people who have signed in, the audit log, and the outbox of notifications.
+
+The two long lists fetch one row more than a page shows, to know whether a further page follows.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ from supportable.serve.web.calls import Call, Route, address
 from supportable.serve.web.inputs import Input, labelled
 
 
-def _people(call: Call) -> Response:
+def _people_page(call: Call) -> Response:
     listed = [(person, people.describe_roles(person.who(call.console.settings))) for person in people.everybody(call.database)]
     return show(call, "people", people=listed)
 
@@ -28,32 +31,40 @@ def _end_access(call: Call) -> Response:
     return go_to("access", "people")
 
 
-def _audit(call: Call) -> Response:
+def _audit_page(call: Call) -> Response:
     entries = audit.entries(call.database, call.who.tenant, **call.given, limit=ROWS + 1)
-    following = address("access", "audit", **{**call.given, "after": entries[ROWS - 1].id}) if entries[ROWS:] else ""
+    following = ""
+    if len(entries) > ROWS:
+        following = address("access", "audit", **{**call.given, "after": entries[ROWS - 1].id})
     return show(call, "audit", entries=entries[:ROWS], following=following, fields=FILTER)
 
 
-def _messages(call: Call) -> Response:
+def _messages_page(call: Call) -> Response:
     messages = outbox.recent(call.database, **call.given, limit=ROWS + 1)
-    following = address("access", "messages", state=call["state"], before=messages[ROWS - 1].id) if messages[ROWS:] else ""
+    following = ""
+    if len(messages) > ROWS:
+        following = address("access", "messages", state=call["state"], before=messages[ROWS - 1].id)
     values = {"counts": outbox.counts(call.database), "is_configured": call.console.settings.notifications is not None}
     return show(call, "messages", messages=messages[:ROWS], following=following, **values)
 
 
-def _settle(call: Call) -> Response:
-    is_retry = call["action"] == "retry"
-    count = counted((outbox.retry if is_retry else outbox.discard)(call.database), "message")
-    call.audit(audit.CHANGE if is_retry else audit.DELETION, f"Queued {count} again" if is_retry else f"Discarded {count} that had failed")
+def _retry_or_discard(call: Call) -> Response:
+    """Send the messages that have failed again, or discard them."""
+    if call["action"] == "retry":
+        count = counted(outbox.retry(call.database), "message")
+        call.audit(audit.CHANGE, f"Queued {count} again")
+    else:
+        count = counted(outbox.discard(call.database), "message")
+        call.audit(audit.DELETION, f"Discarded {count} that had failed")
     return go_to("access", "messages")
 
 
 _STATE = Input("state", "State", choices=labelled((outbox.PENDING, outbox.SENT, outbox.FAILED)))
 _ACTION = Input("action", "Action", required=True, choices=labelled(("retry", "discard")))
 ROUTES = (
-    Route("GET /access/messages", _messages, (_STATE, Input("before", "Message", maximum=80)), needs="manage"),
-    Route("POST /access/messages", _settle, (_ACTION,), needs="manage"),
-    Route("GET /access/people", _people, needs="manage"),
+    Route("GET /access/messages", _messages_page, (_STATE, Input("before", "Message", maximum=80)), needs="manage"),
+    Route("POST /access/messages", _retry_or_discard, (_ACTION,), needs="manage"),
+    Route("GET /access/people", _people_page, needs="manage"),
     Route("POST /access/people", _end_access, (Input("name", "Person", required=True),), needs="manage"),
-    Route("GET /access/audit", _audit, (*FILTER, Input("after", "Entry", maximum=40)), needs="audit"),
+    Route("GET /access/audit", _audit_page, (*FILTER, Input("after", "Entry", maximum=40)), needs="audit"),
 )

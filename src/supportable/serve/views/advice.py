@@ -1,4 +1,10 @@
-"""The page that says whether support may make a demand. Until the user chooses one, also after a mail, it shows all rulings."""
+"""The page that says whether a vendor's support may make a *demand*, such as "remove Veritas before we help with Exchange".
+
+The user describes a system, chooses a saved deployment, or uploads the mail from support. Without a chosen demand, the page shows a
+table of all that support may and may not ask. With one, it shows advice on that demand, from which a support case can be opened.
+
+The *issuer* is the vendor whose support is speaking, and the *component* is the third-party product that it means.
+"""
 
 from __future__ import annotations
 
@@ -44,17 +50,20 @@ _ISSUER = Input("issuer", "Vendor of the support", help="Only if several vendors
 _TICKET = Input("ticket", "Ticket number", maximum=40)
 _SENT = Input("sent", "When support said it", "moment")
 _ISSUE = Input("issue", "Issue summary", help="In one sentence.", is_redacted=True)
-_FROM_MAIL = (
+_MAIL_FLAGS = (
     Input("ask_product", "The mail leaves the product open", "flag"),
     Input("ask_vendor", "The mail leaves the vendor open", "flag"),
     Input("only_disabling", "The mail asks only to disable the product", "flag"),
     Input("only_suggested", "The mail only suggests a removal", "flag"),
 )
-_ASKS = (_DEMAND, _WORDS, _DEPLOYMENT, _COMPONENT, _KIND, _ISSUER, _TICKET, _SENT, _ISSUE, *_FROM_MAIL)
-_MAIL = (Input("mail", "A saved mail", "file", help="`.eml`, `.msg` or text. It is not stored."), Input("pasted", "Or its text", "text"))
+_FORM_INPUTS = (_DEMAND, _WORDS, _DEPLOYMENT, _COMPONENT, _KIND, _ISSUER, _TICKET, _SENT, _ISSUE, *_MAIL_FLAGS)
+_MAIL_INPUTS = (
+    Input("mail", "A saved mail", "file", help="`.eml`, `.msg` or text. It is not stored."),
+    Input("pasted", "Or its text", "text"),
+)
 
 
-def _page(
+def _show_page(
     call: Call,
     found: Mapping[str, Any] | None = None,
     *,
@@ -62,29 +71,34 @@ def _page(
     table: DemandTable | None = None,
     mail: MailFacts | None = None,
 ) -> Response:
-    """Show the form with what was given, or with what was `found` in a mail or a description."""
-    values = {field.name: call.given.get(field.name, "") for field in _ASKS} | dict(found or {})
-    values |= {field.name: "true" if values.get(field.name) else "" for field in _FROM_MAIL}
+    """Show the form and any result. Values that were `found` in a mail or a description replace those that the user gave."""
+    values = {field.name: call.given.get(field.name, "") for field in _FORM_INPUTS}
+    values.update(found or {})
+    for flag in _MAIL_FLAGS:
+        values[flag.name] = "true" if values.get(flag.name) else ""
     choices = {_DEPLOYMENT.name: deployments.names(call), _KIND.name: components.kinds()}
     fields = {
-        field.name: field._replace(default=values.get(field.name, ""), choices=choices.get(field.name, field.choices)) for field in _ASKS
+        field.name: field._replace(default=values.get(field.name, ""), choices=choices.get(field.name, field.choices))
+        for field in _FORM_INPUTS
     }
+    # Somebody who may write only for some owners (customers or teams) says for which one a new deployment is.
     owner = [deployments.owner_field(call)] if call.who.acting("write").owners else []
     results = {"advice": advice, "forms": advice_forms, "table": table, "table_forms": table_forms, "mail": mail}
-    # The table has a row of its own for a suggestion.
+    # The rows of the table link to their advice. A mere suggestion has a row of its own, so the links do not pass that flag on.
     link = partial(address, "advice", **{**values, "only_suggested": ""})
-    return show(call, "advice", values=values, fields=fields, mail_fields=_MAIL, owner=owner, link=link, **results)
+    return show(call, "advice", values=values, fields=fields, mail_fields=_MAIL_INPUTS, owner=owner, link=link, **results)
 
 
-def _proposed(call: Call, mail: MailFacts) -> dict[str, Any]:
+def _values_from_mail(call: Call, mail: MailFacts) -> dict[str, Any]:
     """Return the values that a mail suggests for the form, and what it leaves open."""
     question = call.console.question()
     try:
         reading = reading_of_words(mail.system, question)
         meant, _ = meant_in_mail(mail, reading, question, call.console.advisor.packs(question), mail.issuer)
     except SupportableError:
-        # The user has yet to name the system.
-        meant = mail.demanded[0].name if len(mail.demanded) == 1 and not mail.unknown else ""
+        # The mail does not describe the system well enough. Take the product only if the mail leaves no doubt.
+        names_one_product = len(mail.demanded) == 1 and not mail.unknown
+        meant = mail.demanded[0].name if names_one_product else ""
     component = meant if isinstance(meant, str) else meant.name
     flags = {
         "ask_product": not component,
@@ -96,26 +110,28 @@ def _proposed(call: Call, mail: MailFacts) -> dict[str, Any]:
     return {**values, **flags, "ticket": mail.ticket, "sent": min(mail.sent, clock.now()), "issue": mail.issue}
 
 
-def _advise(call: Call) -> Response:
+def _advice_page(call: Call) -> Response:
+    """Show the advice on a chosen demand; else the table for a given system; else the empty form."""
     if call["demand"]:
-        return _page(call, advice=_advice(call, _reading(call)))
+        return _show_page(call, advice=_make_advice(call, _read_system(call)))
     if not call["words"] and not call["deployment"]:
-        return _page(call)
+        return _show_page(call)
     question = call.console.question()
     packs, issuer = call.console.advisor.packs(question), issuer_called(call["issuer"])
     if call["deployment"]:
-        return _page(call, table=make_table(_reading(call), question, packs, component=_component(call), issuer=issuer))
+        return _show_page(call, table=make_table(_read_system(call), question, packs, component=_chosen_component(call), issuer=issuer))
     report = read_report(call["words"], question, packs, issuer, for_table=True)
-    table = make_table(report.reading, question, packs, component=_component(call) or report.component, issuer=report.issuer)
+    table = make_table(report.reading, question, packs, component=_chosen_component(call) or report.component, issuer=report.issuer)
     found = {"words": report.description, "component": call["component"] or report.component, "issuer": report.issuer}
-    return _page(call, found, table=table)
+    return _show_page(call, found, table=table)
 
 
-def _component(call: Call) -> Component | str:
+def _chosen_component(call: Call) -> Component | str:
     return component_given(call["component"], call["component_kind"], "") if call["component_kind"] else str(call["component"])
 
 
-def _reading(call: Call) -> Reading:
+def _read_system(call: Call) -> Reading:
+    """Return the facts about the system, from the chosen deployment or the description."""
     if call["deployment"]:
         return deployments.load(call, call["deployment"]).known.reading
     if not call["words"]:
@@ -123,7 +139,7 @@ def _reading(call: Call) -> Reading:
     return reading_of_words(call["words"], call.console.question())
 
 
-def _advice(call: Call, reading: Reading) -> DemandAdvice:
+def _make_advice(call: Call, reading: Reading) -> DemandAdvice:
     if not call["demand"]:
         raise Refusal(422, "what did support tell you?", "choose the kind of demand")
     question = call.console.advisor.question(clock.today(), clock.today())
@@ -132,7 +148,7 @@ def _advice(call: Call, reading: Reading) -> DemandAdvice:
         call["demand"],
         question,
         call.console.advisor.packs(question),
-        component=_component(call),
+        component=_chosen_component(call),
         issuer=issuer_called(call["issuer"]),
         ticket=call["ticket"],
         doubts=Doubts(product=call["ask_product"], vendor=call["ask_vendor"]),
@@ -143,31 +159,35 @@ def _advice(call: Call, reading: Reading) -> DemandAdvice:
 
 def _read_mail(call: Call) -> Response:
     upload = call["mail"]
-    if (upload is None) == (not call["pasted"]):
+    has_file, has_text = upload is not None, bool(call["pasted"])
+    if has_file == has_text:
         raise Refusal(422, "a mail is either a file or a text", "send one of the two")
     name, mail = (upload.name, upload.path) if upload else ("pasted text", call["pasted"].encode())
     facts = call.console.readers.start(partial(tasks.read_mail, name, mail)).result()
-    found, question, table = _proposed(call, facts), call.console.question(), None
-    # Otherwise the user has yet to name the system.
+    found = _values_from_mail(call, facts)
+    question = call.console.question()
+    table = None
+    # If the mail does not describe the system well enough, there is no table until the user does.
     with suppress(SupportableError):
         reading = reading_of_words(facts.system, question)
         table = make_table(reading, question, call.console.advisor.packs(question), component=found["component"], issuer=facts.issuer)
-    return _page(call, found, table=table, mail=facts)
+    return _show_page(call, found, table=table, mail=facts)
 
 
-def _open(call: Call) -> Response:
-    reading = _reading(call)
-    advice = _advice(call, reading)
+def _open_case(call: Call) -> Response:
+    """Open a support case from the advice. A system that was only described is saved as a deployment first."""
+    reading = _read_system(call)
+    advice = _make_advice(call, reading)
     deployment = call["deployment"] or deployments.create(call).id
     opening = Opening(intake.for_case(reading), call["issue"], call.console.question(), when=call["sent"], ticket=call["ticket"])
-    beside = EntryDetails(call.who.person)
+    details = EntryDetails(call.who.person)
     opening = opening._replace(owner=call.who.person)
-    case = cases.store_new(call, deployment, lambda store: open_case_from(store, advice, opening, clock.now(), beside))
+    case = cases.store_new(call, deployment, lambda store: open_case_from(store, advice, opening, clock.now(), details))
     return go_to("cases", case.id)
 
 
 ROUTES = (
-    Route("GET /advice", _advise, _ASKS, back=_page),
-    Route("POST /advice/mail", _read_mail, _MAIL, needs="read", body_max=BYTES_MAX + MB, back=_page),
-    Route("POST /advice", _open, (*_ASKS, deployments.NAME, deployments.OWNER), back=_page),
+    Route("GET /advice", _advice_page, _FORM_INPUTS, back=_show_page),
+    Route("POST /advice/mail", _read_mail, _MAIL_INPUTS, needs="read", body_max=BYTES_MAX + MB, back=_show_page),
+    Route("POST /advice", _open_case, (*_FORM_INPUTS, deployments.NAME, deployments.OWNER), back=_show_page),
 )

@@ -1,4 +1,8 @@
-"""Prepares the values of `answer.html.jinja`, for both a question and a saved deployment."""
+"""Prepares the values of `answer.html.jinja`, the page that says whether a system is supported.
+
+It serves both a typed question and a saved deployment. Besides the answer, the page has forms to improve it: follow-up questions, the
+assumptions that stood in for missing facts, and the facts themselves. `advice.answers` holds the user's replies so far, by field.
+"""
 
 from __future__ import annotations
 
@@ -35,59 +39,77 @@ class Target(NamedTuple):
 
 
 def with_forms(assumed: Sequence[Assumption], deployment: Deployment) -> list[tuple[Assumption, list[Form]]]:
-    """Return each assumption once, with the forms that replace it with a fact."""
-    fields: dict[str, dict[str, None]] = {}
-    for entry in assumed:
-        fields.setdefault(entry.text, {}).update(dict.fromkeys(entry.fields))
-    first = {entry.text: entry for entry in reversed(assumed)}
-    return [(first[text], forms_for(deployment, list(names))) for text, names in fields.items()]
+    """Return each assumption once, with the forms that replace it with a fact. Assumptions with the same text count as one."""
+    first_by_text: dict[str, Assumption] = {}
+    fields_by_text: dict[str, list[str]] = {}
+    for assumption in assumed:
+        first_by_text.setdefault(assumption.text, assumption)
+        fields_by_text.setdefault(assumption.text, []).extend(assumption.fields)
+    return [(first_by_text[text], forms_for(deployment, list(dict.fromkeys(fields)))) for text, fields in fields_by_text.items()]
 
 
-def _in_console(pack: str) -> str:
+def _policy_address(pack: str) -> str:
     return f"/policies/{quote(pack, safe='')}"
 
 
 def answer_values(
-    advisor: Advisor, advice: Advice, target: Target | None = None, link: Callable[[str], str] = _in_console
+    advisor: Advisor, advice: Advice, target: Target | None = None, link: Callable[[str], str] = _policy_address
 ) -> dict[str, Any]:
-    """Return the template's values, read-only without a `target`. Each choice carries the full set of resulting answers.
-
-    `link` returns the address of a pack's page.
-    """
-    questions = advice.questions
-    question, *later = [single for single in questions if not single.takes_several] or (None,)
-    options = [(choice.text, choice.text) for choice in question.choices] if question else []
-    others = {waiting.text: Form(waiting) for waiting in reversed(later) if waiting and question and waiting.text != question.text}
+    """Return the template's values, read-only without a `target`. `link` returns the address of the page of a pack (a policy)."""
+    deployment = advice.judgement.deployment
+    question_values = _question_values(advice)
+    is_saved = bool(target and target.is_saved)
+    facts = fact_groups(deployment, is_saved=is_saved) if advice.answer.kind == VERDICT else {}
+    unread_texts = [entry for entry in advice.judgement.unread if entry.file in (TEXT, PASTED)]
     return {
         "advice": advice,
         "target": target,
-        "servers": servers_of(advice.judgement.deployment),
-        "question": question,
-        "traps": next((several for several in questions if several.takes_several), None),
-        "later": list(reversed(others.values())),
-        "choices": [(text, {**advice.answers, **question.read(reply)}) for text, reply in (*options, ("Don't know", None))]
-        if question
-        else [],
+        "servers": servers_of(deployment),
+        **question_values,
         "accepting": _add_acceptance(advice),
+        "disagrees": any(words.disputed for words in deployment.words),
+        "unused": unread_texts,
+        "assumptions": with_forms(advice.answer.assumed, deployment),
+        "facts": facts,
+        "sources": list(_cited_documents(advisor, advice, link)),
+    }
+
+
+def _question_values(advice: Advice) -> dict[str, Any]:
+    """Return the follow-up questions: the first with its buttons, the `later` ones as forms, and the faults to tick (`traps`)."""
+    questions = advice.questions
+    traps = next((question for question in questions if question.takes_several), None)
+    with_one_reply = [question for question in questions if not question.takes_several]
+    first = with_one_reply[0] if with_one_reply else None
+    buttons = []
+    later: dict[str, Form] = {}
+    if first:
+        # A button sends all replies so far, plus its own.
+        for choice in first.choices:
+            buttons.append((choice.text, {**advice.answers, **first.read(choice.text)}))
+        buttons.append(("Don't know", {**advice.answers, **first.read(None)}))
+        # Of questions with the same text, the earliest is shown, in the place of the last.
+        for question in reversed(with_one_reply[1:]):
+            if question.text != first.text:
+                later[question.text] = Form(question)
+    text_label = "Or type an answer" if first and first.choices else FREE_TEXT_ANSWER.label
+    return {
+        "question": first,
+        "choices": buttons,
         "choices_first": CHOICES_FIRST,
-        "disagrees": any(words.disputed for words in advice.judgement.deployment.words),
-        "unused": [entry for entry in advice.judgement.unread if entry.file in (TEXT, PASTED)],
-        "said": FREE_TEXT_ANSWER._replace(label="Or type an answer" if options else FREE_TEXT_ANSWER.label),
-        "assumptions": with_forms(advice.answer.assumed, advice.judgement.deployment),
-        "facts": fact_groups(advice.judgement.deployment, is_saved=bool(target and target.is_saved))
-        if advice.answer.kind == VERDICT
-        else {},
-        "sources": list(_sources(advisor, advice, link)),
+        "said": FREE_TEXT_ANSWER._replace(label=text_label),
+        "later": list(reversed(later.values())),
+        "traps": traps,
     }
 
 
 def _add_acceptance(advice: Advice) -> Answers:
-    """Return the answers with which all that can be accepted is."""
+    """Return the replies so far, plus the acceptance of everything unchecked that the answer offers to accept."""
     names = [str(advice.answers.get(ACCEPT_UNCHECKED) or ""), *advice.answer.acceptable]
     return {**advice.answers, ACCEPT_UNCHECKED: ", ".join(filter(None, names))}
 
 
-def _sources(advisor: Advisor, advice: Advice, link: Callable[[str], str]) -> Iterator[tuple[Cited, str]]:
+def _cited_documents(advisor: Advisor, advice: Advice, link: Callable[[str], str]) -> Iterator[tuple[Cited, str]]:
     """Yield each document behind an answer once, with a link to the first of its rules."""
     judgement = advice.judgement
     packs = for_topics(advisor.packs(advisor.question(judgement.as_of, judgement.known)), judgement.deployment)

@@ -1,4 +1,11 @@
-"""The API reference pages: one for all operations, and one per schema."""
+"""The API reference pages, made from the OpenAPI document: one for all operations, and one per schema.
+
+A JSON schema is shown as a flat table, with a row for each nested property:
+
+>>> node = {"properties": {"name": {"type": "string"}}}
+>>> [(row.path, row.types) for row in properties_of({"properties": {"nodes": {"type": "array", "items": node}}})]
+[('nodes', 'array'), ('nodes[].name', 'string')]
+"""
 
 from __future__ import annotations
 
@@ -29,42 +36,57 @@ class Property(NamedTuple):
     about: str
 
 
-def _forms(schema: Schema) -> Iterator[Schema]:
+def _subschemas(schema: Schema) -> Iterator[Schema]:
     """Yield a schema and all its alternatives and parts."""
     yield schema
     for part in (*schema.get("anyOf", ()), *schema.get("oneOf", ()), *schema.get("allOf", ())):
-        yield from _forms(part)
+        yield from _subschemas(part)
     if "contentSchema" in schema:
         yield schema["contentSchema"]
 
 
 def _types(schema: Schema) -> Iterator[str]:
-    for form in _forms(schema):
-        values = [json.dumps(value) for value in form.get("enum", [form["const"]] if "const" in form else ())]
-        kinds = form.get("format") or form.get("type", ())
-        yield from values[:_VALUES_SHOWN] or ([kinds] if isinstance(kinds, str) else kinds)
-        if values[_VALUES_SHOWN:]:
-            yield f"{len(values) - _VALUES_SHOWN} more"
+    """Yield the values that a schema allows if it lists them, and else its formats or types."""
+    for subschema in _subschemas(schema):
+        constant = [subschema["const"]] if "const" in subschema else []
+        values = [json.dumps(value) for value in subschema.get("enum", constant)]
+        kinds = subschema.get("format") or subschema.get("type", ())
+        if values:
+            yield from values[:_VALUES_SHOWN]
+            if len(values) > _VALUES_SHOWN:
+                yield f"{len(values) - _VALUES_SHOWN} more"
+        elif isinstance(kinds, str):
+            yield kinds
+        else:
+            yield from kinds
 
 
 def property_of(path: str, schema: Schema, required: bool = False) -> Property:
     """Return the row of one value."""
-    inner = (form.get(key) for form in _forms(schema) for key in ("items", "additionalProperties"))
-    forms = [*_forms(schema), *(form for form in inner if isinstance(form, dict))]
-    refers = tuple(dict.fromkeys(form["$ref"].rpartition("/")[2] for form in forms if "$ref" in form))
-    title, text = schema.get("title", ""), schema.get("description", "").partition("\n")[0]
-    about = ". ".join(part.rstrip(".") for part in (title if " " in title or not text else "", text) if part)
-    return Property(path, required, ", ".join(dict.fromkeys(_types(schema))), refers, about)
+    subschemas = list(_subschemas(schema))
+    members = [subschema.get(key) for subschema in subschemas for key in ("items", "additionalProperties")]
+    subschemas += [member for member in members if isinstance(member, dict)]
+    schema_names = [subschema["$ref"].rpartition("/")[2] for subschema in subschemas if "$ref" in subschema]
+    title = schema.get("title", "")
+    first_line = schema.get("description", "").partition("\n")[0]
+    if first_line and " " not in title:
+        title = ""  # A title of one word is shown only for lack of a description.
+    about = ". ".join(part.rstrip(".") for part in (title, first_line) if part)
+    types = ", ".join(dict.fromkeys(_types(schema)))
+    return Property(path, required, types, tuple(dict.fromkeys(schema_names)), about)
 
 
 def properties_of(schema: Schema, prefix: str = "") -> list[Property]:
     """Return a row for each property, and for those below it up to the next named schema."""
     rows: dict[str, Property] = {}
-    for form in _forms(schema):
-        below = properties_of(form["items"], f"{prefix.rstrip('.')}[].") if isinstance(form.get("items"), dict) else []
-        for name, part in form.get("properties", {}).items():
+    for subschema in _subschemas(schema):
+        below = []
+        if isinstance(subschema.get("items"), dict):
+            below += properties_of(subschema["items"], f"{prefix.rstrip('.')}[].")
+        for name, part in subschema.get("properties", {}).items():
             if isinstance(part, dict):
-                below += [property_of(prefix + name, part, name in form.get("required", ())), *properties_of(part, f"{prefix}{name}.")]
+                below.append(property_of(prefix + name, part, required=name in subschema.get("required", ())))
+                below += properties_of(part, f"{prefix}{name}.")
         for row in below:
             rows.setdefault(row.path, row)
     return list(rows.values())
@@ -74,7 +96,10 @@ def _curl(method: str, path: str, operation: Schema) -> str:
     """Return a command that calls an operation with its example."""
     bodies = operation.get("requestBody", {}).get("content", {})
     address = path.replace(f"{API}/{{tenant}}", "$API") if path.startswith(API) else f"$CONSOLE{path}"
-    parts = ['curl -H "Authorization: Bearer $TOKEN"', *([f"-X {method.upper()}"] if method != "get" else []), f'"{address}"']
+    parts = ['curl -H "Authorization: Bearer $TOKEN"']
+    if method != "get":
+        parts.append(f"-X {method.upper()}")
+    parts.append(f'"{address}"')
     parts += ["-H 'If-Match: *'" for parameter in operation["parameters"] if parameter["name"] == "If-Match"]
     if "application/octet-stream" in bodies:
         parts.append("--data-binary @FILE")
@@ -85,7 +110,7 @@ def _curl(method: str, path: str, operation: Schema) -> str:
     return " ".join(parts)
 
 
-def _reference(call: Call) -> Response:
+def _reference_page(call: Call) -> Response:
     document, name = description(), call["schema"]
     schemas = document["components"]["schemas"]
     if name and name not in schemas:
@@ -98,4 +123,4 @@ def _reference(call: Call) -> Response:
     return show(call, "api_reference", **values, curl=_curl, property_of=property_of, properties_of=properties_of)
 
 
-ROUTES = (Route("GET /api-reference", _reference, (Input("schema", "Schema"),)),)
+ROUTES = (Route("GET /api-reference", _reference_page, (Input("schema", "Schema"),)),)

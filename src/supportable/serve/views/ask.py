@@ -1,4 +1,9 @@
-"""The home page: a question and its answer. All input is in the URL, so it can be bookmarked, shared and revisited."""
+"""The home page: a question such as "RHEL 9.6 Pacemaker cluster, 2 nodes, fencing off", and its answer.
+
+Nothing is stored until the user saves the system as a deployment. All input is in the URL, so it can be bookmarked, shared and revisited:
+`words` is the question, and `answers` has the user's replies to follow-up questions, as JSON. Without `words`, the page shows an
+overview of the saved systems.
+"""
 
 from __future__ import annotations
 
@@ -16,6 +21,7 @@ from supportable.ask.system_description import reading_of_words
 from supportable.case.advice import advice_forms
 from supportable.case.advice.advice import advise
 from supportable.errors import SupportableError
+from supportable.evidence.plain_values import Answers
 from supportable.serve import clock
 from supportable.serve.use_cases import deployments
 from supportable.serve.use_cases.intake import has_facts, read_sent_output
@@ -47,14 +53,16 @@ EXAMPLES = (
     "Which SQL Server runs on Windows Server 2025?",
     "Microsoft says we must remove Veritas before they help with Exchange. Can they?",
 )
-_ASKS = (WORDS, ANSWERS, AS_OF, RULE)
+_QUESTION_INPUTS = (WORDS, ANSWERS, AS_OF, RULE)
 
 
-def _ask(call: Call) -> Response:
-    if call.given.get("words") and any(call.given.get(reply.name) for reply in (FIELD, *TICKED)):
-        answers = _advice(call).answers
-        return go_to(words=call["words"], answers=json.dumps(answers), as_of=call["as_of"], rule=call["rule"])
-    values = _answered(call) if call.given.get("words") else {"advice": None, "overview": overview(call)}
+def _home_page(call: Call) -> Response:
+    has_question = bool(call.given.get("words"))
+    has_new_reply = any(call.given.get(reply.name) for reply in (FIELD, *TICKED))
+    if has_question and has_new_reply:
+        # Move the reply into `answers`, so that the URL has one form for all of them.
+        return _go_to_question(call, _make_advice(call).answers)
+    values = _values_of_answer(call) if has_question else {"advice": None, "overview": overview(call)}
     return show(
         call,
         "ask",
@@ -66,18 +74,27 @@ def _ask(call: Call) -> Response:
     )
 
 
-def _advice(call: Call) -> Advice:
+def _go_to_question(call: Call, answers: Answers) -> Response:
+    return go_to(words=call["words"], answers=json.dumps(answers), as_of=call["as_of"], rule=call["rule"])
+
+
+def _make_advice(call: Call) -> Advice:
+    """Answer the question. A typed reply can be read only once the follow-up question is known, so it takes a second round."""
     ask = partial(call.console.advisor.ask, call["words"], as_of=call["as_of"] or None, rule=call["rule"] or None)
     advice = ask(answers=answers_of(call))
     typed = typed_answer(call, advice)
     return ask(answers=with_later(advice.answers, typed)) if typed else advice
 
 
-def _answered(call: Call) -> dict[str, Any]:
-    advice, query = _advice(call), {name: call[name] for name in ("words", "as_of", "rule")}
-    undo_links = [(text, address(**query, answers=json.dumps(rest) if rest else "")) for text, rest in answers_to_undo(advice.answers)]
+def _values_of_answer(call: Call) -> dict[str, Any]:
+    advice = _make_advice(call)
+    query = {name: call[name] for name in ("words", "as_of", "rule")}
+    undo_links = []
+    for text, other_answers in answers_to_undo(advice.answers):
+        encoded = json.dumps(other_answers) if other_answers else ""
+        undo_links.append((text, address(**query, answers=encoded)))
     target = Target("/", {**query, "answers": json.dumps(advice.answers)}, is_saved=False, output_action="/output")
-    # The facts of a text that got no verdict may have been misread, unless the reply shows its rows.
+    # A text that got no verdict may have been misread. It can be saved only if the answer lists the products it found (the `stack`).
     is_system = advice.answer.kind == VERDICT or bool(advice.answer.stack)
     can_save = is_system and not call["rule"] and has_facts(advice.judgement.deployment)
     return {
@@ -90,34 +107,40 @@ def _answered(call: Call) -> dict[str, Any]:
 
 
 def _advise_on_demand(call: Call, advice: Advice) -> dict[str, Any]:
-    """Return the values that show the whole advice on a demand, if it has a reply to send."""
+    """If the question is about a demand of a vendor's support ("remove Veritas"), return the values that show the full advice on it.
+
+    Return none unless that advice has a reply to send to support.
+    """
     asked = advice.answer.demand
     if not asked or not asked.words or call["rule"]:
         return {}
     question = call.console.advisor.question(advice.answer.as_of, clock.today())
     packs = call.console.advisor.packs(question)
     try:
-        whole = advise(
+        demand_advice = advise(
             reading_of_words(asked.words, question), asked.demand, question, packs, component=asked.component, issuer=asked.issuer
         )
     except SupportableError:
         return {}
+    if not demand_advice.reply:
+        return {}
     # The answer's headline also names what was assumed.
-    return {"demand": whole._replace(headline=advice.answer.headline), "forms": advice_forms} if whole.reply else {}
+    return {"demand": demand_advice._replace(headline=advice.answer.headline), "forms": advice_forms}
 
 
-def _again(call: Call) -> Response:
+def _show_again(call: Call) -> Response:
     """After an invalid input, show the previous answer, if there was one."""
     try:
-        return _ask(replace(call, given=check_inputs(call.sent, _ASKS, strict=False)))
+        return _home_page(replace(call, given=check_inputs(call.sent, _QUESTION_INPUTS, strict=False)))
     except SupportableError:
-        return _ask(call)
+        return _home_page(call)
 
 
 def _read_output(call: Call) -> Response:
+    """Read pasted command output as the reply to a follow-up question."""
     advice = call.console.advisor.ask(call["words"], answers=answers_of(call), as_of=call["as_of"] or None, rule=call["rule"] or None)
     answers = with_later(advice.answers, read_sent_output(call, advice).require_answers())
-    return go_to(words=call["words"], answers=json.dumps(answers), as_of=call["as_of"], rule=call["rule"])
+    return _go_to_question(call, answers)
 
 
 def _save(call: Call) -> Response:
@@ -125,7 +148,7 @@ def _save(call: Call) -> Response:
 
 
 ROUTES = (
-    Route("GET /", _ask, (*_ASKS, *TICKED, FREE_TEXT_ANSWER, FIELD, VALUE), back=_again),
-    Route("POST /output", _read_output, (*_ASKS, FIELD, OUTPUT), needs="read", back=_again),
-    Route("POST /", _save, (WORDS, ANSWERS, deployments.NAME, deployments.OWNER), back=_again),
+    Route("GET /", _home_page, (*_QUESTION_INPUTS, *TICKED, FREE_TEXT_ANSWER, FIELD, VALUE), back=_show_again),
+    Route("POST /output", _read_output, (*_QUESTION_INPUTS, FIELD, OUTPUT), needs="read", back=_show_again),
+    Route("POST /", _save, (WORDS, ANSWERS, deployments.NAME, deployments.OWNER), back=_show_again),
 )

@@ -1,4 +1,11 @@
-"""Builds the form for the next entry of a case: the selected or expected kind of entry, with the choices that apply to the case."""
+"""Builds the form with which the page of a support case records its next entry.
+
+A case is a log of entries of many kinds (`ENTRIES`), such as a note, or an `act`: something that a party did. The parties include the
+customer, the vendor whose policy applies (`PROVIDER`), and the maker of the *component*, the third-party product under suspicion.
+
+The form shows one kind at a time: the one in the URL (`?kind=note`), or else the one that the case's next step expects. Its general
+fields get the names and choices of this case, and links lead to the other kinds.
+"""
 
 from __future__ import annotations
 
@@ -21,9 +28,11 @@ from supportable.serve.use_cases.entries import COMMON_INPUTS, ENTRIES, PROVIDER
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
 
-_AFTER_THE_END = ("note", "reopen", "correct", "forget")
-_FREQUENT, _MANAGE = ("effort", "act", "note", "arrived", "evidence"), "Manage the case"
+_KINDS_WHEN_CLOSED = ("note", "reopen", "correct", "forget")
+_MANAGE = "Manage the case"
+"""The heading of the kinds that `_GROUPS` does not list."""
 _GROUPS = {
+    "": ("effort", "act", "note", "arrived", "evidence"),  # The frequent ones come first, without a heading.
     "Find the cause": ("attribution", "grounds", "reproduction", "trial", "known-issue", "related", "fact", "change"),
     "Other vendors": ("component", "reply", "vendor"),
     "Requests and deadlines": ("ask", "deadline"),
@@ -39,23 +48,28 @@ class Variant(NamedTuple):
 
 def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
     """Return the kind of the form, its fields, links to its variants, and the other kinds that can be entered now, in groups."""
-    events = {kind: _events(case, kind) for kind in ("arrived", "correct")}
-    chosen = call.sent if str(call.sent.get("kind")) in ENTRIES else _awaited(case)
+    # Two kinds refer to an earlier entry, which the user chooses.
+    events = {"arrived": _open_requests(case), "correct": _correctable_entries(case)}
+    chosen = call.sent if str(call.sent.get("kind")) in ENTRIES else _expected_entry(case)
     kind = chosen["kind"]
     fields = _fill_fields(call, case, chosen, events.get(kind, {}))
     variants = []
     if "act" in fields:
+        # The possible acts depend on the party, so the form is for one party, with links to the others.
         names = fields["party"].choices
-        party = str(chosen.get("party")) if str(chosen.get("party")) in names else PROVIDER
+        party = str(chosen.get("party"))
+        if party not in names:
+            party = PROVIDER
         fields["party"] = fields["party"]._replace(choices={party: names[party]}, default=party)
         fields["act"] = _with_acts(fields["act"], case, party)
         variants = _link_other_parties(case, party, names)
-    elif kind == "grounds":
+    elif kind == "grounds":  # Why the component is suspected.
         grounds = {ground: describe_grounds([ground], case.component) for ground in GROUNDS}
         fields["grounds"] = fields["grounds"]._replace(choices={**grounds, NO_GROUND: "none of these"}, help="")
     elif kind == "related":
         fields["related"] = fields["related"]._replace(label=f"Does the issue involve {case.covered}?")
     elif kind == "owner" and not call.sent.get("unlisted") and not call.refused:
+        # Offer the known people. After "Someone else" or an error, the name is typed.
         fields["owner"] = fields["owner"]._replace(choices={name: name for name in cases.people(call)})
         variants = [Variant("Someone else", {"unlisted": "true"})]
     return {
@@ -87,21 +101,25 @@ def _fill_fields(call: Call, case: CaseFile, chosen: Mapping[str, Any], events: 
 def _link_other_parties(case: CaseFile, party: str, names: Mapping[str, str]) -> list[Variant]:
     """Return a link to the form for each other party that can act in a case."""
     parties = dict.fromkeys((PROVIDER, "customer", case.component.party, *(duty.clause.party for duty in case.duties)))
-    return [Variant(f"By {names[other]} instead", {"party": other}) for other in parties if other != party and other in names]
+    parties.pop(party, None)
+    return [Variant(f"By {names[other]} instead", {"party": other}) for other in parties if other in names]
 
 
 def _list_common_fields(case: CaseFile, kind: str) -> list[Input]:
     """Return the fields that this kind of entry shares with the others."""
     if kind == "forget":
         return []
-    names_its_party = kind in ("act", "reply")
-    return [with_names(field, case) for field in COMMON_INPUTS if not (field.name == "by" and names_its_party)]
+    fields = list(COMMON_INPUTS)
+    if kind in ("act", "reply"):  # These have a field of their own for the party.
+        fields = [field for field in fields if field.name != "by"]
+    return [with_names(field, case) for field in fields]
 
 
 def _group_other_kinds(case: CaseFile, shown: str, events: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
     """Return the titles of the other kinds of entry that are possible now, by heading and kind."""
-    kinds = [kind for kind in ENTRIES if kind != "reopen"] if case.ledger.state.is_open else list(_AFTER_THE_END)
-    groups: dict[str, dict[str, str]] = {heading: {} for heading in ("", *_GROUPS, _MANAGE)}
+    kinds_when_open = [kind for kind in ENTRIES if kind != "reopen"]
+    kinds = kinds_when_open if case.ledger.state.is_open else list(_KINDS_WHEN_CLOSED)
+    groups: dict[str, dict[str, str]] = {heading: {} for heading in (*_GROUPS, _MANAGE)}
     for kind in kinds:
         lacks_event = kind in events and not events[kind]
         if kind != shown and not lacks_event:
@@ -110,15 +128,18 @@ def _group_other_kinds(case: CaseFile, shown: str, events: Mapping[str, Mapping[
 
 
 def _heading(kind: str) -> str:
-    return "" if kind in _FREQUENT else next((heading for heading, kinds in _GROUPS.items() if kind in kinds), _MANAGE)
+    return next((heading for heading, kinds in _GROUPS.items() if kind in kinds), _MANAGE)
 
 
 def _with_acts(field: Input, case: CaseFile, party: str) -> Input:
-    """Return the field with one party's actions, starting with those that the policy names for this or a later stage."""
-    every = acts_of(party, case.duties, case.component)
-    named = [duty.clause.act for side in case.next_acts() if side.party == party for duty in (*side.now, *side.unclear, *side.not_yet)]
-    usual = dict.fromkeys(act for act in (field.default, *named) if act in every)
-    return field._replace(choices={act: act_words(act, case.component) for act in (*usual, *every)}, usual=len(usual))
+    """Return the field with one party's acts. First come the preselected one and those of the party's present or later duties."""
+    all_acts = acts_of(party, case.duties, case.component)
+    likely_acts = [field.default]
+    for duties in case.next_acts():
+        if duties.party == party:
+            likely_acts += [duty.clause.act for duty in (*duties.now, *duties.unclear, *duties.not_yet)]
+    usual = dict.fromkeys(act for act in likely_acts if act in all_acts)
+    return field._replace(choices={act: act_words(act, case.component) for act in (*usual, *all_acts)}, usual=len(usual))
 
 
 def with_names(field: Input, case: CaseFile) -> Input:
@@ -132,27 +153,36 @@ def with_names(field: Input, case: CaseFile) -> Input:
     return field._replace(label=component.fill(field.label), choices=choices)
 
 
-def _events(case: CaseFile, kind: str) -> dict[str, str]:
-    if kind == "arrived":
-        return {str(request.number): request.text[:80] for request in case.ledger.requests if not request.met}
-    gone = retracted_events(case.log)
-    return {
-        str(event.number): f"{event.number}: {event_words(event)[:80]}"
-        for event in case.log[1:]
-        if event.number not in gone and event.kind != "removed"
-    }
+def _open_requests(case: CaseFile) -> dict[str, str]:
+    """Return the text of each request that is not met yet, by the number of its entry."""
+    return {str(request.number): request.text[:80] for request in case.ledger.requests if not request.met}
 
 
-def _awaited(case: CaseFile) -> Mapping[str, str]:
-    """Return the entry that the next step names as a command. Outcomes are left for the person to choose."""
+def _correctable_entries(case: CaseFile) -> dict[str, str]:
+    """Return a label for each entry after the opening that still counts, by its number."""
+    retracted = retracted_events(case.log)
+    labels = {}
+    for event in case.log[1:]:
+        if event.number not in retracted and event.kind != "removed":
+            labels[str(event.number)] = f"{event.number}: {event_words(event)[:80]}"
+    return labels
+
+
+def _expected_entry(case: CaseFile) -> Mapping[str, str]:
+    """Return the kind and the preselected values of the entry that the case's next step asks for; by default a note."""
     step = case.next_step()
-    # The grounds have a button each.
-    return find_entry(step.command, case) if step and not step.asks_for_grounds else {"kind": "note"}
+    # A step that asks for grounds needs no form, because each ground has a button.
+    if not step or step.asks_for_grounds:
+        return {"kind": "note"}
+    return find_entry(step.command, case)
 
 
 def find_entry(command: str, case: CaseFile) -> dict[str, str]:
-    """Return the kind of entry that a printed command records, with the values to preselect."""
-    _, _, verb, _, *rest = shlex.split(command)
+    """Return the kind of entry that a command records, with the values to preselect. Outcomes are left for the person to choose.
+
+    A case states its next step as a command line: `supportable case arrived c1 4` gives `{"kind": "arrived", "event": "4"}`.
+    """
+    _program, _group, verb, _case_id, *rest = shlex.split(command)
     match [verb, *rest]:
         case ["evidence", fact, *_] if "=" in fact:
             return {"kind": "fact", "field": fact.partition("=")[0]}

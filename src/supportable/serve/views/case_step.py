@@ -1,4 +1,8 @@
-"""Turns the commands of a case's next step into buttons."""
+"""Turns the next step of a support case into buttons.
+
+A case states the ways to go on as command lines, of the form `supportable case VERB CASE ...`. Each becomes a button: one with the verb
+`packet` leads to the hand-over page, and most others to the form for the entry that the command would record.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,7 @@ from supportable.serve.web.calls import address
 
 
 class Button(NamedTuple):
-    """A link to `address`, or a button that records `grounds` at once."""
+    """A link to `address`, or a button that records `grounds` (why a product is suspected) at once."""
 
     label: str
     address: str = ""
@@ -36,6 +40,7 @@ def list_step_buttons(case: CaseFile) -> list[ButtonRow]:
         return []
     rows: list[ButtonRow] = []
     for option in step.options:
+        # An option without words of its own joins the row before it.
         if option.words or not rows:
             rows.append(ButtonRow(option.words, []))
         rows[-1].buttons.append(_make_button(option, case))
@@ -43,7 +48,8 @@ def list_step_buttons(case: CaseFile) -> list[ButtonRow]:
 
 
 def _make_button(option: StepOption, case: CaseFile) -> Button:
-    _, _, verb, _, *rest = shlex.split(option.command)
+    _program, _group, verb, _case_id, *rest = shlex.split(option.command)
+    # A case can be about several third-party products (components). The command then says which one it means.
     component = ""
     if "--component" in rest:
         place = rest.index("--component")

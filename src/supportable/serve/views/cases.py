@@ -1,4 +1,10 @@
-"""The case pages: the list, one case with its current duties and options, its letter, and its hand-over."""
+"""The pages of support cases: the list, a new case, one case with its duties and options, its letter, and its hand-over.
+
+A case is a log of entries about one issue of a saved deployment. The policy of one vendor (the *issuer*) says what each party must do
+next. A *component* is a third-party product that may be the cause; a case with several is shown for one of them at a time.
+
+A route's `back` shows a page again after an error. `call.given` is then empty, so such pages read it with `get`.
+"""
 
 from __future__ import annotations
 
@@ -45,9 +51,13 @@ _WORDS = Input(
     help="Such as `RHEL 9 Pacemaker with DRBD`.",
     is_redacted=True,
 )
-_SYSTEM = Input("system", "Ticket system", required=True, choices={key: system.name for key, system in ticket_fields.SYSTEMS.items()})
-_OWN = tuple(Input(name, f"For {system.name}: {what}") for system in ticket_fields.SYSTEMS.values() for name, what in system.needs.items())
-
+_TICKET_SYSTEM = Input(
+    "system", "Ticket system", required=True, choices={key: system.name for key, system in ticket_fields.SYSTEMS.items()}
+)
+_TICKET_DETAILS = tuple(
+    Input(name, f"For {system.name}: {what}") for system in ticket_fields.SYSTEMS.values() for name, what in system.needs.items()
+)
+_DEPLOYMENT = cases.OPENING[0]
 _CAUSE = {
     "unknown": "not known whether it is the cause",
     "suspected": "may be the cause",
@@ -63,19 +73,21 @@ _REMOVAL = {
 _WITHOUT = {"requested": "a reproduction was requested", "appears": "the issue appears without it", "gone": "the issue is gone without it"}
 
 
-def _list(call: Call) -> Response:
-    today, sought = clock.today(), call.given.get("find", "")
-    every = [
-        row
-        for row in brief.by_urgency(cases.listed(call), today)
-        if any(sought.casefold() in str(text).casefold() for text in (row.case, *map(row.summary.get, ("title", "ticket", "deployment"))))
-    ]
-    still = [row for row in every if row.summary["status"] == "open"]
+def _list_page(call: Call) -> Response:
+    today = clock.today()
+    search = call.given.get("find", "").casefold()
+    matching = []
+    for row in brief.by_urgency(cases.listed(call), today):
+        texts = (row.case, row.summary.get("title"), row.summary.get("ticket"), row.summary.get("deployment"))
+        if any(search in str(text).casefold() for text in texts):
+            matching.append(row)
+    still_open = [row for row in matching if row.summary["status"] == "open"]
     # Cases without an owner are in everybody's list.
-    mine = [row for row in still if str(row.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
-    lists = {"mine": mine, "open": still, "late": [row for row in still if brief.is_late(row.summary, today)], "all": every}
+    mine = [row for row in still_open if str(row.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
+    late = [row for row in still_open if brief.is_late(row.summary, today)]
+    lists = {"mine": mine, "open": still_open, "late": late, "all": matching}
     given = {"show": "mine", "page": 1, "find": "", **call.given}
-    stored = cases.OPENING[0]._replace(label="Affected deployment", choices=deployments.names(call))
+    chooser = _DEPLOYMENT._replace(label="Affected deployment", choices=deployments.names(call))
     owner = [deployments.owner_field(call)] if call.who.acting("write").owners else []
     return show(
         call,
@@ -85,45 +97,55 @@ def _list(call: Call) -> Response:
         names=_SHOW.choices,
         given=given,
         today=today,
-        chooser=stored,
+        chooser=chooser,
         described=_WORDS,
         exported=cases.EXPORTED,
     )
 
 
-def _choose(call: Call) -> Response:
+def _start_with_saved(call: Call) -> Response:
     return go_to("deployments", call["deployment"], "new-case")
 
 
-def _describe(call: Call) -> Response:
+def _start_with_description(call: Call) -> Response:
     return go_to("deployments", deployments.create(call).id, "new-case")
 
 
-def _new(call: Call) -> Response:
+def _new_case_page(call: Call) -> Response:
+    """Show the form that opens a case. It asks for the vendor at the top only if there are several to choose from."""
     stored = deployments.load(call)
+    deployment = stored.known.reading.deployment
     answer = deployments.advice_for(call, stored.known).answer
     fields = {field.name: field for field in cases.OPENING}
-    issuer = fields["issuer"]._replace(choices={vendor: issuer_name(vendor) for vendor in answer.involved}, required=True, help="")
-    other_issuer = issuer._replace(required=False, help="Leave it empty for the vendor of the application or the cluster.")
-    deployment = stored.known.reading.deployment
+    issuer = fields["issuer"]._replace(choices={vendor: issuer_name(vendor) for vendor in answer.involved})
     vendors = case_vendors(deployment, answer.involved)
-    there = {component.id: describe_component(component) for vendor in vendors or [""] for component in components_of(deployment, vendor)}
-    first = [fields["issue"], fields["related"], *([issuer] if len(vendors) > 1 else [])]
-    first += [*([fields["component"]._replace(choices=there, help="")] if there else []), fields["ticket"], fields["priority"]]
+    known_components = {}
+    for vendor in vendors or [""]:
+        for component in components_of(deployment, vendor):
+            known_components[component.id] = describe_component(component)
+
+    main = [fields["issue"], fields["related"]]
+    more = [fields["owner"], fields["as_of"], fields["document"]]
+    if len(vendors) > 1:
+        main.append(issuer._replace(required=True, help=""))
+    else:
+        more.append(issuer._replace(required=False, help="Leave it empty for the vendor of the application or the cluster."))
+    if known_components:
+        main.append(fields["component"]._replace(choices=known_components, help=""))
+    main += [fields["ticket"], fields["priority"]]
     other = [field._replace(choices=components.kinds()) if field.name == "component_kind" else field for field in entries.NEW_COMPONENT]
-    more = [fields["owner"], fields["as_of"], fields["document"], *([] if issuer in first else [other_issuer])]
-    return show(call, "case_new", fields=first, other=other, more=more, **in_frame(call, stored))
+    return show(call, "case_new", fields=main, other=other, more=more, **in_frame(call, stored))
 
 
-def _open(call: Call) -> Response:
+def _open_case(call: Call) -> Response:
     return go_to("cases", cases.open_case(call).id)
 
 
-def _import(call: Call) -> Response:
+def _import_case(call: Call) -> Response:
     return go_to("cases", cases.import_case(call))
 
 
-def _shown(case: CaseFile) -> str:
+def _component_in_links(case: CaseFile) -> str:
     """Return the component id to pass on in links and forms, or an empty string if the case has only one."""
     return case.component.id if len(case.components) > 1 else ""
 
@@ -132,7 +154,8 @@ def _component_summary(view: CaseFile) -> str:
     """Return a one-line summary of what is recorded about a component."""
     state = view.ledger.state
     parts = [_CAUSE[state.attribution], _REMOVAL.get(state.removal), _WITHOUT.get(state.without)]
-    parts += [f"referred to {view.component.vendor}"] if (actions.PROVIDER, view.component.referral) in state.done else []
+    if (actions.PROVIDER, view.component.referral) in state.done:
+        parts.append(f"referred to {view.component.vendor}")
     return "; ".join(filter(None, parts))
 
 
@@ -142,12 +165,8 @@ def _case_page(call: Call) -> Response:
         call,
         "case",
         case=case,
-        shown=_shown(case),
-        views=[
-            case.about(component)
-            for component in case.components
-            if component != CLUSTER_SERVICE or is_third_party_cluster(case.deployment)
-        ],
+        shown=_component_in_links(case),
+        views=_component_views(case),
         described=describe_component,
         course=_component_summary,
         letters=letters_due(case),
@@ -165,62 +184,84 @@ def _case_page(call: Call) -> Response:
         in_doubt=case.in_doubt(),
         struck=retracted_events(case.log),
         packs=case.sources,
-        missing={
-            finding.clause.id: tuple(dict.fromkeys(label(read.field) for read in finding.missing))
-            for finding in case.verdict.findings
-            if finding.clause.kind == "duty"
-        },
+        missing=_missing_facts(case),
         words=words,
         removed=REMOVED_TEXT,
     )
 
 
-def _add(call: Call) -> Response:
+def _component_views(case: CaseFile) -> list[CaseFile]:
+    """Return the case as seen for each component. The cluster software counts only if it comes from a third party."""
+    views = []
+    for component in case.components:
+        if component != CLUSTER_SERVICE or is_third_party_cluster(case.deployment):
+            views.append(case.about(component))
+    return views
+
+
+def _missing_facts(case: CaseFile) -> dict[str, tuple[str, ...]]:
+    """Return, by the id of each rule that states a duty, the labels of the facts that it lacks."""
+    missing = {}
+    for finding in case.verdict.findings:
+        if finding.clause.kind == "duty":
+            labels = [label(read.field) for read in finding.missing]
+            missing[finding.clause.id] = tuple(dict.fromkeys(labels))
+    return missing
+
+
+def _add_entry(call: Call) -> Response:
+    """Add an entry. The `receipt` names the last entry that the user saw, so that a stale form is refused."""
     case = cases.add_entry(call, [call["receipt"]])
-    return go_to("cases", case.id, component=_shown(case), recorded=case.log[-1].number)
+    return go_to("cases", case.id, component=_component_in_links(case), recorded=case.log[-1].number)
 
 
-def _hand_over(call: Call) -> Response:
+def _hand_over_page(call: Call) -> Response:
+    """Show the ways to pass a case on, such as a packet for another vendor, or the fields for a ticket system."""
     case = cases.load(call)
     with call.cases() as store:
         verified = casework.verify_case(store, case.id, "", call.console.question().cache)
-    replies = [
-        words.event_words(case.log[event.number - 1])
-        for event in effective_events(case.log)
-        if event.kind == "answered" and is_about(event, case)
-    ]
+    replies = []
+    for event in effective_events(case.log):
+        if event.kind == "answered" and is_about(event, case):
+            replies.append(words.event_words(case.log[event.number - 1]))
+    recipient, keep_names, *_ = cases.PACKET
     return show(
         call,
         "case_hand_over",
         case=case,
         overall_of=overall_of,
-        shown=_shown(case),
+        shown=_component_in_links(case),
         replies=replies,
-        packet=(with_names(cases.PACKET[0], case)._replace(default=case.component.party, help=""), cases.PACKET[1]),
-        ticket=(_SYSTEM, *_OWN),
+        packet=(with_names(recipient, case)._replace(default=case.component.party, help=""), keep_names),
+        ticket=(_TICKET_SYSTEM, *_TICKET_DETAILS),
         log=cases.download_log(call),
         verified=verified,
     )
 
 
-def _letter(call: Call) -> Response:
+def _letter_page(call: Call) -> Response:
     case = cases.load(call)
     choice, letter = letters.letter_of(call, case)
     if call.given.get("format"):
         return letters.as_file(case, choice, letter, call["format"])
-    shown = letter.due.component.id if letter and _shown(case) else _shown(case)
+    shown = _component_in_links(case)
+    if letter and shown:
+        shown = letter.due.component.id
     return show(
         call, "case_letter", case=case, shown=shown, overall_of=overall_of, choice=choice, letter=letter, people=letters.PEOPLE, forms=FORMS
     )
 
 
-def _ticket(call: Call) -> Response:
+def _download_ticket(call: Call) -> Response:
     case = cases.load(call)
     return download(ticket_fields.document(case, call["system"], call.given), f"{case.id}-{call['system']}.json")
 
 
-def _report(call: Call, *, kind: str) -> Response:
-    case, reports, today = cases.load(call), html.Report(0, local_time), clock.today()
+def _report_page(call: Call, *, kind: str) -> Response:
+    """Show a report: the `courses` that the policy allows, the parties' `conduct`, or the `trials` to reproduce the issue."""
+    case = cases.load(call)
+    reports = html.Report(0, local_time)
+    today = clock.today()
     if kind == "courses":
         store, cache = call.console.folder.cases_of(call.who.tenant), call.console.question().cache
         task = partial(tasks.rehearsal, store, case.id, component=case.component.id, cache=cache)
@@ -229,31 +270,32 @@ def _report(call: Call, *, kind: str) -> Response:
         report = {"html": reports.conduct(case, case.conduct(today), today)}
     else:
         report = {"html": reports.reproduction(case, reproduction_of(case.ledger))}
-    return show_report(call, report, template="case_frame", name=f"{case.id}-{kind}", case=case, shown=_shown(case))
+    return show_report(call, report, template="case_frame", name=f"{case.id}-{kind}", case=case, shown=_component_in_links(case))
 
 
-_CASE_PATH, _RECEIPT = "/cases/{case}", Input("receipt", "Receipt", required=True)
+_CASE_PATH = "/cases/{case}"
+_RECEIPT = Input("receipt", "Receipt", required=True)
 ROUTES = (
-    Route("GET /cases", _list, (_SHOW, PAGE, Input("find", "Find"))),
-    Route("POST /cases", _import, (cases.EXPORTED,), body_max=cases.EXPORTED_MAX, back=_list, all_owners=True),
-    Route("GET /new-case", _choose, cases.OPENING[:1], back=_list),
-    Route("POST /new-case", _describe, (_WORDS, deployments.NAME, deployments.OWNER), back=_list),
-    Route("GET /deployments/{deployment}/new-case", _new),
-    Route("POST /deployments/{deployment}/new-case", _open, cases.OPENING, back=_new),
+    Route("GET /cases", _list_page, (_SHOW, PAGE, Input("find", "Find"))),
+    Route("POST /cases", _import_case, (cases.EXPORTED,), body_max=cases.EXPORTED_MAX, back=_list_page, all_owners=True),
+    Route("GET /new-case", _start_with_saved, (_DEPLOYMENT,), back=_list_page),
+    Route("POST /new-case", _start_with_description, (_WORDS, deployments.NAME, deployments.OWNER), back=_list_page),
+    Route("GET /deployments/{deployment}/new-case", _new_case_page),
+    Route("POST /deployments/{deployment}/new-case", _open_case, cases.OPENING, back=_new_case_page),
     Route(f"GET {_CASE_PATH}", _case_page, (Input("recorded", "Entry", "number"),)),
     Route(
         f"POST {_CASE_PATH}",
-        _add,
+        _add_entry,
         (entries.KIND, *entries.COMMON_INPUTS, _RECEIPT),
         kinds=entries.KINDS,
         body_max=EVIDENCE_MAX,
         back=_case_page,
     ),
-    Route(f"GET {_CASE_PATH}/letter", _letter, letters.TAKES, back=_letter),
-    Route(f"GET {_CASE_PATH}/hand-over", _hand_over),
-    Route(f"POST {_CASE_PATH}/hand-over", cases.packet, cases.PACKET, needs="read", back=_hand_over),
+    Route(f"GET {_CASE_PATH}/letter", _letter_page, letters.TAKES, back=_letter_page),
+    Route(f"GET {_CASE_PATH}/hand-over", _hand_over_page),
+    Route(f"POST {_CASE_PATH}/hand-over", cases.packet, cases.PACKET, needs="read", back=_hand_over_page),
     Route(f"POST {_CASE_PATH}/export", cases.export, needs="read"),
-    Route(f"GET {_CASE_PATH}/ticket", _ticket, (_SYSTEM, *_OWN), back=_hand_over),
+    Route(f"GET {_CASE_PATH}/ticket", _download_ticket, (_TICKET_SYSTEM, *_TICKET_DETAILS), back=_hand_over_page),
     Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.attached),
-    *(Route(f"GET {_CASE_PATH}/{kind}", partial(_report, kind=kind), (SAVE,)) for kind in ("conduct", "trials", "courses")),
+    *(Route(f"GET {_CASE_PATH}/{kind}", partial(_report_page, kind=kind), (SAVE,)) for kind in ("conduct", "trials", "courses")),
 )

@@ -1,9 +1,16 @@
-"""The pages for uploading evidence and for one deployment."""
+"""The page for uploading evidence, and the tabs of one deployment: a saved cluster or machine, with all that is known about it.
+
+`POST /evidence` saves a deployment, and leads to its answer at `/deployments/ID`. Each later change to its facts adds a numbered *step*
+(in URLs, a `reading`). Such a form redirects to its tab with `?saved=NUMBER`, or `?saved=nothing`, so that the tab can say what changed.
+
+`stored.known` is what is known after a step, and its `reading` has the facts and the files that they came from.
+A route's `back` shows a page again after an error. `call.given` is then empty, so such pages read it with `get`.
+"""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -12,11 +19,13 @@ from starlette.responses import Response
 
 from supportable.answer.groups import Group
 from supportable.answer.parts import Assumption, OpenQuestion
+from supportable.case.casework import CaseRow
 from supportable.serve import clock
 from supportable.serve.refusals import not_found
 from supportable.serve.sources.disputes import list_disputes
 from supportable.serve.sources.readings import system_of
 from supportable.serve.storage import joined
+from supportable.serve.storage.database import Row
 from supportable.serve.use_cases import cases, deployments, intake, merging, report_refusals, risks, steps, system_sources, waivers
 from supportable.serve.use_cases.deployments import ADDING, FEWER, MACHINE, NAME, OWNER, SavedDeployment
 from supportable.serve.use_cases.fact_rows import common_folder, fact_groups, question_forms
@@ -37,7 +46,8 @@ _DESCRIPTION = PASTED._replace(
     label="Describe the system, or paste command output",
     help="The whole system, or what the lists lack. For example: availability group, Enterprise edition, file share witness.",
 )
-_NOTHING, _MERGING = "nothing", (MACHINE, FEWER)
+_NOTHING = "nothing"
+_MERGING = (MACHINE, FEWER)
 _WRITTEN = Input(
     "written",
     "Deployment file",
@@ -47,7 +57,7 @@ _WRITTEN = Input(
 )
 
 
-def _new(call: Call) -> Response:
+def _upload_page(call: Call) -> Response:
     return show(
         call,
         "evidence",
@@ -60,12 +70,16 @@ def _create(call: Call) -> Response:
     stored = deployments.create(call)
     has_choices = any(call[listed.name] for listed in (*LISTS, NODE_COUNT))
     is_description = not (has_choices or stored.known.reading.read or stored.known.reading.unread)
+    # Only a text beside files or chosen products can be a question about them.
     asked_for = None if is_description else _page_asked_for(call, stored)
     return asked_for or go_to("deployments", stored.id)
 
 
 def _page_asked_for(call: Call, stored: SavedDeployment) -> Response | None:
-    """Return the way to the page that answers a question in the form's text, if that is not the deployment's answer."""
+    """If the form's text asks for something other than the deployment's answer, return the redirect to the page that has it.
+
+    The text may ask about a planned change, a demand of a vendor's support, the status on some day, or a look-up in the policies.
+    """
     asked = intake.asked_beside(call, stored.known)
     if asked.changes:
         return go_to("deployments", stored.id, "change", planned="\n".join(asked.changes))
@@ -85,9 +99,11 @@ def in_frame(call: Call, stored: SavedDeployment) -> dict[str, Any]:
         raise not_found("deployment")
     lost_at = joined.lost_at(call.database, call.who.tenant, stored.id)
     if lost_at:
+        # The export row or the reports that fed it are gone. Good news may be out of date, but bad news is still shown.
         group = Group.UNKNOWN if current.group is Group.FINE else current.group
         bad_news = "" if group is Group.UNKNOWN else f". By its last facts: {current.headline}"
         current = current._replace(headline=f"Current state unknown{bad_news}", group=group)
+    # The template tells three cases apart: `None` after no form, `False` if a form changed nothing, and else the new step.
     saved: object = False if call.sent.get("saved") == _NOTHING else None
     if call.sent.get("saved") == str(stored.number) and not call.refused:
         (saved,) = steps.with_changes(call, stored, deployments.history(call, stored.id)[:1])
@@ -95,113 +111,140 @@ def in_frame(call: Call, stored: SavedDeployment) -> dict[str, Any]:
     return {"stored": stored, "current": current, "lost_at": lost_at, "saved": saved, "tab": tab if tab in _TABS else ""}
 
 
-def _target(stored: SavedDeployment, tab: str = "") -> Target:
+def _form_target(stored: SavedDeployment, tab: str = "") -> Target:
     return Target(address("deployments", stored.id), {"back": tab})
 
 
-def _folder(stored: SavedDeployment) -> str | None:
+def _evidence_folder(stored: SavedDeployment) -> str | None:
     files = [file for file, _ in (*stored.known.reading.read, *stored.known.reading.unread)]
     return common_folder(files) if files else None
 
 
 def _deployment_page(call: Call, deployment: str = "") -> Response:
+    """Show the answer for the requested deployment, or for the given one."""
     stored = deployments.load(call, deployment)
     history = deployments.history(call, stored.id)
-    steps_of_all = list(history)
-    for part in joined.parts_of(call.database, call.who.tenant, stored.id):
-        steps_of_all += deployments.history(call, part.name) if not part.fleet else ()
-    called, since = {row["name"] for row in steps_of_all}, min(row["at"] for row in steps_of_all)
-    # A case refers to its deployment by name. One opened before this deployment was saved is about another with that name.
-    related = [case_row for case_row in cases.listed(call) if case_row.summary.get("deployment") in called and case_row.first_at >= since]
-    values = answer_values(call.console.advisor, deployments.advice_for(call, stored.known), _target(stored))
-    values |= {"answers": list(steps.active_answers(call, stored, history)), "matches": steps.matches(call, stored), "merging": _MERGING}
+    related_cases = _cases_about(call, stored, history)
+    advice = deployments.advice_for(call, stored.known)
+    values = answer_values(call.console.advisor, advice, _form_target(stored))
+    answers = list(steps.active_answers(call, stored, history))
+    # Two kinds of probable duplicates: deployments to merge with (`matches`), and other systems to join (`offers`).
+    matches = steps.matches(call, stored)
     system = system_of(call.who.tenant, stored.id)
-    values["risks"] = risks.of_answer(call, system, values["advice"].answer)
-    mergeable = {other.id for other in values["matches"]}
+    accepted_risks = risks.of_answer(call, system, advice.answer)
+    mergeable = {other.id for other in matches}
     offers = [offer for offer in system_sources.offers_for(call, system) if offer.system.deployment not in mergeable]
-    values |= {"system": system, "offers": offers, "apart": system_sources.kept_apart(call, system)}
-    values["refusals"] = report_refusals.of_deployment(call, stored.id)
-    values["disputes"] = list_disputes(stored.known)
-    values["own_sources"] = system_sources.sources_of(call, stored)
     return show(
         call,
         "deployment",
-        cases=related,
+        cases=related_cases,
+        answers=answers,
+        matches=matches,
+        merging=_MERGING,
+        risks=accepted_risks,
+        system=system,
+        offers=offers,
+        apart=system_sources.kept_apart(call, system),
+        refusals=report_refusals.of_deployment(call, stored.id),
+        disputes=list_disputes(stored.known),
+        own_sources=system_sources.sources_of(call, stored),
         owner=deployments.owner_of(call, stored.id),
-        folder=_folder(stored),
+        folder=_evidence_folder(stored),
         **values,
         **in_frame(call, stored),
     )
 
 
-def _saving(write: Callable[[Call], SavedDeployment], tab: str = "") -> Handler:
+def _cases_about(call: Call, stored: SavedDeployment, history: Iterable[Row]) -> list[CaseRow]:
+    """Return the support cases about a deployment, under any name that it or a deployment joined into it has had."""
+    all_steps = list(history)
+    for part in joined.parts_of(call.database, call.who.tenant, stored.id):
+        if not part.fleet:
+            all_steps += deployments.history(call, part.name)
+    names = {step["name"] for step in all_steps}
+    first_saved = min(step["at"] for step in all_steps)
+    # A case refers to its deployment by name. One opened before this deployment was saved is about another with that name.
+    with_name = [row for row in cases.listed(call) if row.summary.get("deployment") in names]
+    return [row for row in with_name if row.first_at >= first_saved]
+
+
+def _step_handler(write: Callable[[Call], SavedDeployment], tab: str = "") -> Handler:
     """Return a handler for a form that may add a step. It redirects to the form's tab, which shows what changed."""
 
     def handle(call: Call) -> Response:
-        before = deployments.load(call).number
-        stored, back = write(call), call.given.get("back") or tab
+        number_before = deployments.load(call).number
+        stored = write(call)
         if asked_for := _page_asked_for(call, stored):
             return asked_for
-        return go_to("deployments", stored.id, *filter(None, [back]), saved=stored.number if stored.number > before else _NOTHING)
+        saved = stored.number if stored.number > number_before else _NOTHING
+        if next_tab := call.given.get("back") or tab:
+            return go_to("deployments", stored.id, next_tab, saved=saved)
+        return go_to("deployments", stored.id, saved=saved)
 
     return handle
 
 
-def _again(call: Call) -> Response:
+def _show_tab_again(call: Call) -> Response:
     """Show the tab of a form again after an error."""
     back = call.sent.get("back")
     return _TABS[back](call) if isinstance(back, str) and back in _TABS else _deployment_page(call)
 
 
-def _merge_refused(call: Call) -> Response:
+def _show_other_deployment(call: Call) -> Response:
     return _deployment_page(call, str(call.sent.get("other", "")))
 
 
-def _evidence(call: Call) -> Response:
-    stored, earlier = deployments.load(call, number=call.given.get("reading")), call.given.get("reading")
+def _evidence_tab(call: Call) -> Response:
+    """Show the facts with their sources. Those of an earlier step cannot be changed."""
+    earlier = call.given.get("reading")
+    stored = deployments.load(call, number=earlier)
     facts = fact_groups(stored.known.reading.deployment, is_saved=True)
-    values = {"facts": facts, "earlier": earlier, "target": None if earlier else _target(stored, "evidence"), "folder": _folder(stored)}
-    values["fact_sources"] = {} if earlier else system_sources.sources_of_facts(call, stored, facts)
+    target = None if earlier else _form_target(stored, "evidence")
+    fact_sources = {} if earlier else system_sources.sources_of_facts(call, stored, facts)
+    values = {"facts": facts, "earlier": earlier, "target": target, "folder": _evidence_folder(stored), "fact_sources": fact_sources}
     return show(call, "deployment_evidence", fields=(FILES, _TEXT, *ADDING), **values, **in_frame(call, stored))
 
 
-def _history(call: Call) -> Response:
+def _history_tab(call: Call) -> Response:
     stored, page = deployments.load(call), call.given.get("page", 1)
     rows = deployments.history(call, stored.id)[(page - 1) * ROWS : page * ROWS]
     return show(call, "deployment_history", steps=steps.with_changes(call, stored, rows), page=page, **in_frame(call, stored))
 
 
-def _waivers(call: Call) -> Response:
+def _waivers_tab(call: Call) -> Response:
+    """Show the waivers (a vendor's written exceptions to a rule, or *clause*), and the broken rules for which one could be asked."""
     stored = deployments.load(call)
-    advice, policies = deployments.advice_for(call, stored.known), call.console.policies
-    findings = list({finding.clause: finding for finding in advice.answer.findings if finding.clause in policies.pack_of}.values())
+    advice = deployments.advice_for(call, stored.known)
+    policies = call.console.policies
+    by_clause = {finding.clause: finding for finding in advice.answer.findings if finding.clause in policies.pack_of}
+    findings = list(by_clause.values())
     # Several rules can report the same problem, and each needs its own waiver.
     chosen_texts = {finding.text for finding in findings if finding.clause == call.sent.get("clause")}
-    shown = [finding for finding in findings if finding.text in chosen_texts] or findings
-    named = (*(finding.clause for finding in findings), *(waiver.clause for waiver in stored.known.reading.waivers))
+    chosen = [finding for finding in findings if finding.text in chosen_texts]
+    shown = chosen or findings
+    clauses = [*by_clause, *(waiver.clause for waiver in stored.known.reading.waivers)]
     values = {
         "waivers": advice.judgement.waivers,
         "findings": shown,
         "only": len(shown) < len(findings),
-        "says": {name: policies.clause(name)["says"] for name in named if name in policies.pack_of},
+        "says": {name: policies.clause(name)["says"] for name in clauses if name in policies.pack_of},
         "fields": (FILES._replace(label="Waiver file", help=""), PASTED._replace(label="Or paste it")),
     }
     return show(call, "deployment_waivers", form=waivers.FORM, **values, **in_frame(call, stored))
 
 
-def _letter(call: Call) -> Response:
+def _download_waiver_request(call: Call) -> Response:
     stored = deployments.load(call)
     task = partial(tasks.waiver_letter, stored.known.reading, call.console.question(), clause=call["clause"])
     return download(call.console.readers.start(task).result(), f"{stored.id}-waiver-request.md")
 
 
-def _edit(call: Call) -> Response:
+def _edit_tab(call: Call) -> Response:
     stored = deployments.load(call)
-    written = _WRITTEN._replace(default=merging.prepare_edit(stored.known, deployments.advice_for(call, stored.known).deployment_file()))
-    name, owner = (
-        NAME._replace(default=stored.name, required=True),
-        deployments.owner_field(call)._replace(default=deployments.owner_of(call, stored.id)),
-    )
+    deployment_file = deployments.advice_for(call, stored.known).deployment_file()
+    written = _WRITTEN._replace(default=merging.prepare_edit(stored.known, deployment_file))
+    name = NAME._replace(default=stored.name, required=True)
+    owner = deployments.owner_field(call)._replace(default=deployments.owner_of(call, stored.id))
     return show(call, "deployment_edit", written=written, name=name, owner=owner, sure=SURE, **in_frame(call, stored))
 
 
@@ -213,10 +256,10 @@ def _set_owner(call: Call) -> Response:
 def _save_edit(call: Call) -> SavedDeployment:
     stored = deployments.load(call, number=call["reading"])
     written = intake.read_files(call, [("edited.yaml", call["written"].encode())])
-    named = written.reading.deployment.name[: NAME.maximum]
-    changed = stored._replace(
-        name=stored.name if named == tasks.UNNAMED else named, known=merging.apply_edit(stored.known, written, text=call["written"])
-    )
+    name = written.reading.deployment.name[: NAME.maximum]
+    if name == tasks.UNNAMED:
+        name = stored.name
+    changed = stored._replace(name=name, known=merging.apply_edit(stored.known, written, text=call["written"]))
     return deployments.save_changed(call, stored, changed, how="edited")
 
 
@@ -225,28 +268,30 @@ def _delete(call: Call) -> Response:
     return go_to("deployments")
 
 
-def _plan(call: Call) -> Response:
+def _plan_tab(call: Call) -> Response:
     stored = deployments.load(call)
     if call.refused and call.request.method == "POST":
-        # An answer was refused, not the plan.
+        # The reply to one of the plan's questions was refused, so the plan itself can be shown, with the default options.
         call = replace(call, given={"until": "", "in_place": False, "order": False})
     report = dict(deployments.plan(call, stored) or {}) if call.given else {}
-    left, deployment = json.loads(report.pop(tasks.OPEN_QUESTIONS, "[[], []]")), stored.known.reading.deployment
+    # Besides its formats, a finished plan has its open questions and its assumptions, as JSON.
+    questions, assumptions = json.loads(report.pop(tasks.OPEN_QUESTIONS, "[[], []]"))
+    deployment = stored.known.reading.deployment
     values = {
-        "questions": question_forms([OpenQuestion(*fields) for fields in left[0]], deployment, stored.known.marked_unknown),
-        "assumptions": with_forms([Assumption(*entry) for entry in left[1]], deployment),
-        "target": _target(stored, "plan"),
+        "questions": question_forms([OpenQuestion(*fields) for fields in questions], deployment, stored.known.marked_unknown),
+        "assumptions": with_forms([Assumption(*entry) for entry in assumptions], deployment),
+        "target": _form_target(stored, "plan"),
         "options": list_plan_options(deployment, call.console.question().as_of),
     }
     return show_report(call, report or None, template="deployment_plan", name=f"{stored.id}-plan", **values, **in_frame(call, stored))
 
 
-def _change(call: Call) -> Response:
+def _change_tab(call: Call) -> Response:
     stored = deployments.load(call)
     return show(call, "planned_change", **change_values(call, stored.known.reading), **in_frame(call, stored))
 
 
-def _timeline(call: Call) -> Response:
+def _timeline_tab(call: Call) -> Response:
     stored = deployments.load(call)
     return show_report(
         call,
@@ -258,7 +303,7 @@ def _timeline(call: Call) -> Response:
     )
 
 
-def _report(call: Call) -> Response:
+def _report_tab(call: Call) -> Response:
     stored = deployments.load(call)
     reading, full = stored.known.reading, bool(call.given.get("full"))
     key = ("verdicts", stored.digest, reading.deployment.collected, full)
@@ -266,35 +311,44 @@ def _report(call: Call) -> Response:
     return show_report(call, report, template="deployment_frame", name=stored.id, options=(_FULL,), **in_frame(call, stored))
 
 
-_TABS: dict[str, Handler] = {"evidence": _evidence, "plan": _plan, "history": _history, "waivers": _waivers}
+_TABS: dict[str, Handler] = {"evidence": _evidence_tab, "plan": _plan_tab, "history": _history_tab, "waivers": _waivers_tab}
 _FULL = Input("full", "Include the outcome of every rule", "flag")
 _BACK = Input("back", "Tab", choices=labelled(list(_TABS)))
-_update = _saving(deployments.update)
-_DEPLOYMENT_PATH, _MORE = "/deployments/{deployment}", (FILES, PASTED, *ADDING)
+_update = _step_handler(deployments.update)
+_DEPLOYMENT_PATH = "/deployments/{deployment}"
+_MORE_EVIDENCE = (FILES, PASTED, *ADDING)
 ROUTES = (
-    Route("GET /evidence", _new),
-    Route("POST /evidence", _create, (*LISTS, NODE_COUNT, FILES, PASTED, NAME, OWNER), body_max=EVIDENCE_MAX, back=_new),
+    Route("GET /evidence", _upload_page),
+    Route("POST /evidence", _create, (*LISTS, NODE_COUNT, FILES, PASTED, NAME, OWNER), body_max=EVIDENCE_MAX, back=_upload_page),
     Route(f"GET {_DEPLOYMENT_PATH}", _deployment_page),
     Route(
-        f"POST {_DEPLOYMENT_PATH}", _update, (ANSWERS, *TICKED, FREE_TEXT_ANSWER, FIELD, VALUE, OUTPUT, ITEM, _READING, _BACK), back=_again
+        f"POST {_DEPLOYMENT_PATH}",
+        _update,
+        (ANSWERS, *TICKED, FREE_TEXT_ANSWER, FIELD, VALUE, OUTPUT, ITEM, _READING, _BACK),
+        back=_show_tab_again,
     ),
-    Route(f"POST {_DEPLOYMENT_PATH}/undo", _saving(steps.undo), (steps.STEP, _BACK), back=_again),
-    Route(f"POST {_DEPLOYMENT_PATH}/settle", _saving(deployments.settle), (deployments.HOLDS, _READING), back=_again),
-    Route(f"POST {_DEPLOYMENT_PATH}/merge", _saving(steps.merge), (steps.OTHER, *_MERGING), back=_merge_refused),
-    Route(f"GET {_DEPLOYMENT_PATH}/evidence", _evidence, (_READING,)),
-    Route(f"POST {_DEPLOYMENT_PATH}/evidence", _update, _MORE, body_max=EVIDENCE_MAX, back=_evidence),
-    Route(f"GET {_DEPLOYMENT_PATH}/history", _history, (PAGE,)),
-    Route(f"GET {_DEPLOYMENT_PATH}/waivers", _waivers),
-    Route(f"POST {_DEPLOYMENT_PATH}/waivers", _update, _MORE, back=_waivers),
-    Route(f"POST {_DEPLOYMENT_PATH}/waivers/new", _saving(steps.add_waiver, "waivers"), (waivers.CLAUSE, *waivers.FORM), back=_waivers),
-    Route(f"GET {_DEPLOYMENT_PATH}/waiver-request", _letter, (Input("clause", "Rule", required=True),), back=_waivers),
-    Route(f"GET {_DEPLOYMENT_PATH}/edit", _edit),
-    Route(f"POST {_DEPLOYMENT_PATH}/edit", _saving(_save_edit), (_WRITTEN, _READING), back=_edit),
-    Route(f"POST {_DEPLOYMENT_PATH}/name", _update, (NAME,), back=_edit),
-    Route(f"POST {_DEPLOYMENT_PATH}/owner", _set_owner, (OWNER,), back=_edit),
-    Route(f"POST {_DEPLOYMENT_PATH}/delete", _delete, (SURE,), back=_edit),
-    Route(f"GET {_DEPLOYMENT_PATH}/plan", _plan, (*PLAN_OPTIONS, SAVE), back=_plan),
-    Route(f"GET {_DEPLOYMENT_PATH}/change", _change, (PLANNED,), back=_change),
-    Route(f"GET {_DEPLOYMENT_PATH}/timeline", _timeline, (SAVE,), back=_timeline),
-    Route(f"GET {_DEPLOYMENT_PATH}/report", _report, (SAVE, _FULL)),
+    Route(f"POST {_DEPLOYMENT_PATH}/undo", _step_handler(steps.undo), (steps.STEP, _BACK), back=_show_tab_again),
+    Route(f"POST {_DEPLOYMENT_PATH}/settle", _step_handler(deployments.settle), (deployments.HOLDS, _READING), back=_show_tab_again),
+    Route(f"POST {_DEPLOYMENT_PATH}/merge", _step_handler(steps.merge), (steps.OTHER, *_MERGING), back=_show_other_deployment),
+    Route(f"GET {_DEPLOYMENT_PATH}/evidence", _evidence_tab, (_READING,)),
+    Route(f"POST {_DEPLOYMENT_PATH}/evidence", _update, _MORE_EVIDENCE, body_max=EVIDENCE_MAX, back=_evidence_tab),
+    Route(f"GET {_DEPLOYMENT_PATH}/history", _history_tab, (PAGE,)),
+    Route(f"GET {_DEPLOYMENT_PATH}/waivers", _waivers_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/waivers", _update, _MORE_EVIDENCE, back=_waivers_tab),
+    Route(
+        f"POST {_DEPLOYMENT_PATH}/waivers/new",
+        _step_handler(steps.add_waiver, "waivers"),
+        (waivers.CLAUSE, *waivers.FORM),
+        back=_waivers_tab,
+    ),
+    Route(f"GET {_DEPLOYMENT_PATH}/waiver-request", _download_waiver_request, (Input("clause", "Rule", required=True),), back=_waivers_tab),
+    Route(f"GET {_DEPLOYMENT_PATH}/edit", _edit_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/edit", _step_handler(_save_edit), (_WRITTEN, _READING), back=_edit_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/name", _update, (NAME,), back=_edit_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/owner", _set_owner, (OWNER,), back=_edit_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/delete", _delete, (SURE,), back=_edit_tab),
+    Route(f"GET {_DEPLOYMENT_PATH}/plan", _plan_tab, (*PLAN_OPTIONS, SAVE), back=_plan_tab),
+    Route(f"GET {_DEPLOYMENT_PATH}/change", _change_tab, (PLANNED,), back=_change_tab),
+    Route(f"GET {_DEPLOYMENT_PATH}/timeline", _timeline_tab, (SAVE,), back=_timeline_tab),
+    Route(f"GET {_DEPLOYMENT_PATH}/report", _report_tab, (SAVE, _FULL)),
 )

@@ -1,4 +1,10 @@
-"""The fleet pages: upload an export, correct its mapping, and view the answer, the forecast and the plan."""
+"""The pages of a fleet, which is an inventory export with many systems: its upload, its answer, its forecast and its plan.
+
+After `POST /fleets`, the user checks the *mapping*, which says what the export's columns mean. The systems are then checked in the
+background. A newer export that looks wrong, for example because it is much smaller, is *held* until somebody confirms or discards it.
+
+With `?save=FORMAT`, a tab returns the full report as a download. A form's hidden `state` says which version the user saw.
+"""
 
 from __future__ import annotations
 
@@ -25,8 +31,8 @@ from supportable.serve.views.plans import plan_page
 from supportable.serve.web.calls import Call, Handler, Route
 from supportable.serve.web.inputs import Input, check_inputs
 
-_NEW = (EXPORT._replace(required=True), NAME._replace(help="Leave it empty to use the file name."), SHEET)
-_WORKING = {
+_UPLOAD_INPUTS = (EXPORT._replace(required=True), NAME._replace(help="Leave it empty to use the file name."), SHEET)
+_WAITING_TITLES = {
     "check": "Writing the full report",
     "forecast": "Writing the forecast",
     "plan": "Computing the plan",
@@ -34,59 +40,70 @@ _WORKING = {
 }
 
 
-def _list(call: Call) -> Response:
-    values, counts = overview.progress(call, wait=False), group_counts.by_fleet(call.database, systems.selected(call, {}))
-    return show(call, "fleets", rows=fleets.listed(call), counts=counts, fields=_NEW, **values)
+def _list_page(call: Call) -> Response:
+    values = overview.progress(call, wait=False)
+    counts = group_counts.by_fleet(call.database, systems.selected(call, {}))
+    return show(call, "fleets", rows=fleets.listed(call), counts=counts, fields=_UPLOAD_INPUTS, **values)
 
 
 def _create(call: Call) -> Response:
     return go_to("fleets", fleets.create(call).id, "mapping")
 
 
-def _state(fleet: Fleet) -> str:
+def _fingerprint(fleet: Fleet) -> str:
     return sha256(ascii(fleet).encode()).hexdigest()[:16]
 
 
-def _mapping(call: Call) -> Response:
+def _mapping_page(call: Call) -> Response:
     fleet = fleets.load(call)
-    if call.sent.get("form") == "mapping" and call.sent.get("state") != _state(fleet):
+    if call.sent.get("form") == "mapping" and call.sent.get("state") != _fingerprint(fleet):
         # The fields are numbered, so values entered for another mapping would end up in the wrong ones.
         call.sent = {}
     text = MAPPING._replace(default=fleet.mapping)
-    return show(call, "fleet_mapping", fleet=fleet, settings=settings_of(fleet), preview=preview_of(fleet), state=_state(fleet), text=text)
+    return show(
+        call, "fleet_mapping", fleet=fleet, settings=settings_of(fleet), preview=preview_of(fleet), state=_fingerprint(fleet), text=text
+    )
 
 
 def _save_mapping(call: Call) -> Response:
     call.database.begin()
     fleet = fleets.load(call)
-    if call["state"] != _state(fleet):
+    if call["state"] != _fingerprint(fleet):
         raise changed_meanwhile("fleet")
     # A cleared text field must stay empty, and not fall back to its previous value.
     inputs = [setting.input if setting.input.choices else setting.input._replace(default="") for setting in settings_of(fleet)]
-    mapping = call["mapping"] if "mapping" in call.sent else updated_mapping(fleet, check_inputs(call.sent, inputs, strict=False))
+    if "mapping" in call.sent:  # The page has a second form, with the mapping as YAML.
+        mapping = call["mapping"]
+    else:
+        entered = check_inputs(call.sent, inputs, strict=False)
+        mapping = updated_mapping(fleet, entered)
     return go_to("fleets", fleets.update(call, mapping).id)
 
 
-def _files(call: Call) -> Response:
-    fleet, fields = fleets.load(call), (EXPORT._replace(label="A newer export"), CLUSTERS)
+def _files_page(call: Call) -> Response:
+    fleet = fleets.load(call)
+    fields = (EXPORT._replace(label="A newer export"), CLUSTERS)
     return show(call, "fleet_files", fleet=fleet, held=fleets.held_export(call, fleet.id), fields=fields, sure=SURE)
 
 
-def _replace(call: Call) -> Response:
+def _replace_files(call: Call) -> Response:
     try:
         fleet = fleets.update(call, "")
-    except Suspect:
+    except Suspect:  # The export is held.
         return go_to("fleets", call.part("fleet"), "files")
-    return go_to("fleets", fleet.id, *(["mapping"] if call["clusters"] else []))
+    if call["clusters"]:  # The mapping must name the columns of a list of clusters.
+        return go_to("fleets", fleet.id, "mapping")
+    return go_to("fleets", fleet.id)
 
 
-def _decide(call: Call) -> Response:
+def _decide_on_held_export(call: Call) -> Response:
     call.database.begin()
     export = fleets.held_export(call, fleets.load(call).id)
     if export is None or export.id != call["state"]:
         raise changed_meanwhile("held export")
     needs_mapping = call["held"] == CONFIRM and export.reason == Reason.UNREADABLE
-    return go_to("fleets", fleets.update(call, "").id, *(["mapping"] if needs_mapping else []))
+    fleet = fleets.update(call, "")
+    return go_to("fleets", fleet.id, "mapping") if needs_mapping else go_to("fleets", fleet.id)
 
 
 def _delete(call: Call) -> Response:
@@ -94,16 +111,18 @@ def _delete(call: Call) -> Response:
     return go_to("fleets")
 
 
-def _refreshing(reply: Response, pending: Sequence[Pending]) -> Response:
+def _reload_while_checking(reply: Response, pending: Sequence[Pending]) -> Response:
     """Make a page reload while its fleet is being checked, without JavaScript."""
-    if any(not work.problems for work in pending):
-        reply.status_code, reply.headers["refresh"] = 202, "2"
+    is_checking = any(not work.problems for work in pending)  # Work with problems has failed.
+    if is_checking:
+        reply.status_code = 202
+        reply.headers["refresh"] = "2"
     return reply
 
 
-def _answer(call: Call) -> Response:
+def _answer_tab(call: Call) -> Response:
     if call.sent.get("save"):
-        return _report(call, kind="check")
+        return _full_report(call, kind="check")
     fleet = fleets.load(call)
     values = overview.progress(call, fleet.id) | overview.status_summary(call, {"fleet": fleet.id}, ends=5)
     chosen, database = systems.selected(call, values["filters"]), call.database
@@ -112,55 +131,66 @@ def _answer(call: Call) -> Response:
     values["problems"] = overview.problems(call, chosen)
     values["owners"] = group_counts.by_owner(database, chosen)
     values["standing"] = standing.groups_of(database, chosen)
-    if values["counts"] and not values["pending"] and clock.day_of(fleet.at) == clock.today():
+    has_current_answers = values["counts"] and not values["pending"]
+    if has_current_answers and clock.day_of(fleet.at) == clock.today():
         # The plan is the slowest tab, so start it right after an upload. If the workers are busy, it starts when it is opened.
         with suppress(Refusal):
             plans.begin_plan(call, chosen)
     reply = show(call, "fleet", fleet=fleet, questions=selection.by_term(database, chosen, QUESTION), **values)
-    return _refreshing(reply, values["pending"])
+    return _reload_while_checking(reply, values["pending"])
 
 
-def _forecast(call: Call) -> Response:
+def _forecast_tab(call: Call) -> Response:
     if call.sent.get("save"):
-        return _report(call, kind="forecast")
+        return _full_report(call, kind="forecast")
     fleet = fleets.load(call)
-    values, filters, until = overview.progress(call, fleet.id), {"fleet": fleet.id}, call.given.get("until")
-    chart = overview.chart(call, systems.selected(call, filters)._replace(days=("", until) if until else None))
+    values = overview.progress(call, fleet.id)
+    filters = {"fleet": fleet.id}
+    until = call.given.get("until")
+    days = ("", until) if until else None
+    chart = overview.chart(call, systems.selected(call, filters)._replace(days=days))
     values["standing"] = standing.groups_of(call.database, systems.selected(call, filters))
     field = UNTIL._replace(help="If it is empty, this page shows all dates, and a saved report covers three years.")
-    return _refreshing(show(call, "fleet_forecast", fleet=fleet, chart=chart, filters=filters, until=field, **values), values["pending"])
+    reply = show(call, "fleet_forecast", fleet=fleet, chart=chart, filters=filters, until=field, **values)
+    return _reload_while_checking(reply, values["pending"])
 
 
-def _plan(call: Call) -> Response:
+def _plan_tab(call: Call) -> Response:
     if call.sent.get("save"):
-        return _report(call, kind="plan")
+        return _full_report(call, kind="plan")
     fleet = fleets.load(call)
     reading = sources.notes_of(call.database, sources.Source(call.who.tenant, fleet=fleet.id))
     return plan_page(call, {"fleet": fleet.id}, fleet=fleet, notes=reading.notes)
 
 
-def _report(call: Call, *, kind: str) -> Response:
+def _full_report(call: Call, *, kind: str) -> Response:
     fleet = fleets.load(call)
-    report, options = None if call.refused else fleets.report(call, fleet, kind=kind), (UNTIL,) if kind == "forecast" else ()
-    values = {"working": _WORKING[kind], "progress": "" if report or call.refused else fleets.begin_report(call, fleet, kind=kind).text}
+    report = None
+    progress = ""
+    if not call.refused:
+        report = fleets.report(call, fleet, kind=kind)
+        if not report:
+            progress = fleets.begin_report(call, fleet, kind=kind).text
+    options = (UNTIL,) if kind == "forecast" else ()
+    values = {"working": _WAITING_TITLES[kind], "progress": progress}
     return show_report(call, report, template="fleet_frame", name=f"{fleet.id}-{kind}", fleet=fleet, options=options, **values)
 
 
 _FLEET_PATH = "/fleets/{fleet}"
 _REPORTS: dict[str, Handler] = {
-    "": _answer,
-    "/forecast": _forecast,
-    "/plan": _plan,
-    "/answers.csv": partial(_report, kind="answers"),
+    "": _answer_tab,
+    "/forecast": _forecast_tab,
+    "/plan": _plan_tab,
+    "/answers.csv": partial(_full_report, kind="answers"),
 }
 ROUTES = (
-    Route("GET /fleets", _list, all_owners=True),
-    Route("POST /fleets", _create, _NEW, body_max=EXPORT_MAX, back=_list, all_owners=True),
-    Route(f"GET {_FLEET_PATH}/mapping", _mapping),
-    Route(f"POST {_FLEET_PATH}/mapping", _save_mapping, (MAPPING, Input("state", "State")), back=_mapping),
-    Route(f"GET {_FLEET_PATH}/files", _files),
-    Route(f"POST {_FLEET_PATH}/files", _replace, (EXPORT, CLUSTERS), body_max=EXPORT_MAX, back=_files),
-    Route(f"POST {_FLEET_PATH}/held", _decide, (HELD._replace(required=True), Input("state", "State")), back=_files),
-    Route(f"POST {_FLEET_PATH}/delete", _delete, (SURE,), back=_files),
+    Route("GET /fleets", _list_page, all_owners=True),
+    Route("POST /fleets", _create, _UPLOAD_INPUTS, body_max=EXPORT_MAX, back=_list_page, all_owners=True),
+    Route(f"GET {_FLEET_PATH}/mapping", _mapping_page),
+    Route(f"POST {_FLEET_PATH}/mapping", _save_mapping, (MAPPING, Input("state", "State")), back=_mapping_page),
+    Route(f"GET {_FLEET_PATH}/files", _files_page),
+    Route(f"POST {_FLEET_PATH}/files", _replace_files, (EXPORT, CLUSTERS), body_max=EXPORT_MAX, back=_files_page),
+    Route(f"POST {_FLEET_PATH}/held", _decide_on_held_export, (HELD._replace(required=True), Input("state", "State")), back=_files_page),
+    Route(f"POST {_FLEET_PATH}/delete", _delete, (SURE,), back=_files_page),
     *(Route(f"GET {_FLEET_PATH}{path}", page, (SAVE, UNTIL), back=page) for path, page in _REPORTS.items()),
 )

@@ -1,4 +1,8 @@
-"""Code shared by all pages: templates, static files, and the display of library reports and errors."""
+"""What all pages of the console share: rendering a template, embedding a report, redirects, static files and the health check.
+
+A handler ends with `show(call, "people", people=...)`, which renders `people.html.jinja`, or after a form with `go_to("access", "people")`,
+which redirects to `/access/people`. A *report* is a standalone document, such as a plan, as a mapping from each format to its text.
+"""
 
 from __future__ import annotations
 
@@ -43,13 +47,19 @@ _STATIC = {"console.css": "text/css", "htmx.min.js": "text/javascript", "search.
 def _templates() -> Environment:
     jinja = environment()
     jinja.filters |= {"local": local_time, "day_of": day_of, "party": provider_name, "act": act_words}
-    jinja.filters["moment"] = lambda moment: "{}, {}".format(day_in_words(day_of(moment)), local_time(moment).partition(" ")[2])
+    jinja.filters["moment"] = _moment_in_words
     jinja.globals |= {"address": address, "once": token_hex, "stamp": _stamp, "modals": MODAL, "rows_a_page": ROWS}
     jinja.filters |= {"csp_hash": csp_hash, "days_left": days_left, "system_path": path_of}
     jinja.globals |= {"system_statuses": STATUSES, "system_tones": STATUS_TONES, "no_owner": NO_OWNER, "soon_days": SOON_DAYS}
     jinja.globals |= {"system_groups": tuple(Group), "age_warnings": age_warnings}
     jinja.globals |= {"change_tones": {"worse": "unsupported", "open": "open", "better": "full", "new": "silent", "gone": "silent"}}
     return jinja
+
+
+def _moment_in_words(moment: str) -> str:
+    day = day_in_words(day_of(moment))
+    _, _, time = local_time(moment).partition(" ")
+    return f"{day}, {time}"
 
 
 def render(template: str, /, **values: Any) -> str:
@@ -72,18 +82,25 @@ def show(call: Call, template: str, /, **values: Any) -> Response:
 
 
 def show_report(call: Call, report: Report | None, *, template: str, name: str, **values: Any) -> Response:
-    """Return a library report inside a page or as a download; while it is being computed, return a page that reloads."""
-    values |= {"formats": [form for form in report or () if form in MEDIA], "parts": None}
+    """Return a report inside a page, or as a download with the base name `name`.
+
+    `report` is `None` after an error, or while it is being computed; in the second case the page reloads itself.
+    """
     if report is None:
-        reply = show(call, template, **values)
+        reply = show(call, template, **values, formats=[], parts=None)
         if call.refused is None:
-            reply.status_code, reply.headers["refresh"] = 202, "1"
+            reply.status_code = 202
+            reply.headers["refresh"] = "1"
         return reply
-    form = call.given.get("save") or ("" if "html" in report else next(iter(report)))
-    if form in report:
-        return download(report[form], f"{name}.{form}")
+    file_format = call.given.get("save")
+    if not file_format and "html" not in report:
+        file_format = next(iter(report))  # A report without HTML can only be downloaded.
+    if file_format and file_format in report:
+        return download(report[file_format], f"{name}.{file_format}")
+    formats = [offered for offered in report if offered in MEDIA]
     style, parts = report_parts(report["html"])
-    reply = show(call, template, **{**values, "style": style, "parts": parts})
+    reply = show(call, template, **values, formats=formats, style=style, parts=parts)
+    # The policy forbids inline styles, except those whose hash it lists.
     reply.headers["content-security-policy"] = f"{POLICY} '{csp_hash(style)}'"
     return reply
 
@@ -96,10 +113,11 @@ def go_to(*parts: object, **query: object) -> Response:
 @cache
 def static_file(name: str) -> bytes:
     """Return a static file. The console's style sheet extends that of the reports."""
-    templates = ("pages/style.css.jinja", "pages/checklist.css.jinja") if name == "console.css" else ()
-    shared = "".join(_templates().get_template(template).render() for template in templates)
-    files = (name, "facts.css", "systems.css") if name == "console.css" else (name,)
-    return shared.encode() + b"".join((Path(__file__).parent / "static" / file).read_bytes() for file in files)
+    folder = Path(__file__).parent / "static"
+    if name != "console.css":
+        return (folder / name).read_bytes()
+    shared = "".join(_templates().get_template(template).render() for template in ("pages/style.css.jinja", "pages/checklist.css.jinja"))
+    return shared.encode() + b"".join((folder / file).read_bytes() for file in (name, "facts.css", "systems.css"))
 
 
 @cache

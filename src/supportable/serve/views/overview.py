@@ -1,4 +1,9 @@
-"""Summarises a selection of systems for the home page, a fleet's page and the calendar (`system_parts.html.jinja`)."""
+"""Summarises a selection of systems for the home page, a fleet's page and the calendar (`system_parts.html.jinja`).
+
+There are two diagrams: `chart` puts the coming ends of support on a time axis, and `weeks` has a stacked column for each week of the
+trend. A *group* says how urgent a system is, from "act now" to "fine". A *tally* counts the systems that share something, such as an
+end of support or an *owner* (a customer or team). A *standing* has today's counts by group, and those of earlier weeks.
+"""
 
 from __future__ import annotations
 
@@ -25,8 +30,13 @@ from supportable.serve.web.calls import Call, Route
 
 SHOWN = 5
 OWNERS_SHOWN = 8
-_NAMED, _WITH_OWNERS = 4, 8
-_YEARS_MAX, _LABELS_MAX = 12, 6
+_NAMED_MAX = 4
+"""An end of support that affects more systems than this lists their owners instead."""
+_ENDS_WITH_OWNERS = 8
+"""Only the first so many ends of support list owners."""
+_YEARS_MAX = 12
+_LABELS_MAX = 6
+"""On an axis with more years than this, only every second one is labelled."""
 
 
 class End(NamedTuple):
@@ -55,15 +65,16 @@ class Week(NamedTuple):
     parts: list[tuple[Group, float, float]]
 
 
-def weeks(found: Standing) -> list[Week]:
+def weeks(current: Standing) -> list[Week]:
     """Return the columns of the trend, with today's as the last. The most urgent group is at the bottom, where heights can be compared."""
-    days = {**found.earlier, clock.today(): found.counts}
-    most = max(1, *(sum(counts.values()) for counts in days.values()))
+    counts_by_day = {**current.earlier, clock.today(): current.counts}
+    largest_total = max(1, *(sum(counts.values()) for counts in counts_by_day.values()))
     columns = []
-    for day, counts in days.items():
-        top, parts = 100.0, []
+    for day, counts in counts_by_day.items():
+        top = 100.0
+        parts = []
         for group, count in counts.items():
-            height = 100 * count / most
+            height = 100 * count / largest_total
             top -= height
             parts.append((group, round(top, 2), round(height, 2)))
         columns.append(Week(day, counts, parts))
@@ -78,36 +89,57 @@ def urgent_owners(call: Call, chosen: Selection) -> tuple[dict[str, Counts], boo
     ranked = trend.ranked_owners(call.database, chosen.tenant) if chosen.owners is None else []
     if len(ranked) > OWNERS_SHOWN:
         chosen = chosen._replace(owners=tuple(ranked[:OWNERS_SHOWN]))
-    counted = group_counts.by_owner(call.database, chosen)
-    return {owner: counted[owner] for owner in list(counted)[:OWNERS_SHOWN]}, max(len(ranked), len(counted)) > OWNERS_SHOWN
+    counts = group_counts.by_owner(call.database, chosen)
+    has_others = max(len(ranked), len(counts)) > OWNERS_SHOWN
+    return {owner: counts[owner] for owner in list(counts)[:OWNERS_SHOWN]}, has_others
 
 
 def chart(call: Call, chosen: Selection, *, maximum: int = 0, detailed: int = 0) -> Chart:
-    """Return the next `maximum` dates, or all. The first `detailed`, or all, list the affected systems or owners."""
-    every = selection.by_term(call.database, chosen, END)
-    shown, today = every[: maximum or None], date.fromisoformat(clock.today())
-    last = min(int(shown[-1].day[:4]) if shown else 0, today.year + _YEARS_MAX)
-    span = (date(max(last, today.year + 1) + 1, 1, 1) - today).days
+    """Return the next `maximum` ends of support, of which the first `detailed` list who is affected. For both, 0 means all."""
+    tallies = selection.by_term(call.database, chosen, END)
+    shown = tallies[: maximum or None]
+    today = date.fromisoformat(clock.today())
+    # The axis runs to the end of the last date's year: at least through next year, and at most `_YEARS_MAX` years ahead.
+    last_year = today.year + 1
+    if shown:
+        last_year = max(last_year, min(int(shown[-1].day[:4]), today.year + _YEARS_MAX))
+    axis_days = (date(last_year + 1, 1, 1) - today).days
+
     ends = []
     for place, tally in enumerate(shown):
-        days, these, few = (date.fromisoformat(tally.day) - today).days, affected_by(chosen, tally), tally.total <= _NAMED
-        wanted = not detailed or place < detailed
-        named = list(selection.systems(call.database, these, limit=_NAMED)) if wanted and few else []
-        owners = selection.by_owner(call.database, these) if wanted and not few and place < _WITH_OWNERS else []
-        ends.append(End(tally, days, round(min(100, max(1, 100 * days / span)), 1), named, owners))
-    years = [
-        (year, round(100 * (date(year, 1, 1) - today).days / span, 1)) for year in range(today.year + 1, max(last, today.year + 1) + 1)
-    ]
-    return Chart(ends, years[:: 1 + (len(years) > _LABELS_MAX)], len(every) - len(shown))
+        affected = affected_by(chosen, tally)
+        named_systems: Sequence[System] = []
+        owners: Sequence[Tally] = []
+        if not detailed or place < detailed:
+            if tally.total <= _NAMED_MAX:
+                named_systems = list(selection.systems(call.database, affected, limit=_NAMED_MAX))
+            elif place < _ENDS_WITH_OWNERS:
+                owners = selection.by_owner(call.database, affected)
+        days = (date.fromisoformat(tally.day) - today).days
+        share = min(100, max(1, 100 * days / axis_days))
+        ends.append(End(tally, days, round(share, 1), named_systems, owners))
+
+    years = []
+    for year in range(today.year + 1, last_year + 1):
+        days = (date(year, 1, 1) - today).days
+        years.append((year, round(100 * days / axis_days, 1)))
+    if len(years) > _LABELS_MAX:
+        years = years[::2]
+    return Chart(ends, years, more=len(tallies) - len(shown))
 
 
 def problems(call: Call, chosen: Selection) -> list[Tally]:
     """Return the problems: first those that occur only in systems with the worst status, then the most frequent."""
-    return sorted(selection.by_term(call.database, chosen, RISK), key=lambda tally: max(map(list(STATUSES).index, tally.statuses)))
+    worst_first = list(STATUSES)
+
+    def best_status(tally: Tally) -> int:
+        return max(map(worst_first.index, tally.statuses))
+
+    return sorted(selection.by_term(call.database, chosen, RISK), key=best_status)
 
 
 def progress(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any]:
-    """Return what the macro `progress` shows."""
+    """Return the checks that are running or have failed, and the names of the fleets that the user may see, for the macro `progress`."""
     pending = systems.pending(call, fleet, wait=wait)
     names = {row["id"]: row["name"] for row in fleets.listed(call)}
     if call.who.owners is not None:
@@ -132,22 +164,22 @@ def overview(call: Call) -> dict[str, Any]:
     """Return the values below the question box of the home page, without waiting for running checks."""
     values = {**progress(call, wait=False), **status_summary(call, {}, ends=6)}
     chosen = systems.selected(call, {})
-    today = standing.standing_of(call.database, chosen.tenant, chosen.owners, chosen.cutoffs)
+    current = standing.standing_of(call.database, chosen.tenant, chosen.owners, chosen.cutoffs)
     owners, more_owners = urgent_owners(call, chosen)
     values["warnings"] = owner_names.all_warnings(call.database, call.who, call.console.settings)
-    values |= {"standing": today, "weeks": weeks(today), "owners": owners, "more_owners": more_owners}
-    wrong = selection.by_term(call.database, systems.selected(call, {"group": Group.ACT_NOW}), RISK)
-    every = brief.by_urgency(cases.listed(call, is_open=True), clock.today())
+    values |= {"standing": current, "weeks": weeks(current), "owners": owners, "more_owners": more_owners}
+    urgent_problems = selection.by_term(call.database, systems.selected(call, {"group": Group.ACT_NOW}), RISK)
+    open_cases = brief.by_urgency(cases.listed(call, is_open=True), clock.today())
     # Cases without an owner are in everybody's list.
-    mine = [row for row in every if str(row.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
-    return {**values, "problems": wrong, "cases": mine, "today": clock.today()}
+    mine = [row for row in open_cases if str(row.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
+    return {**values, "problems": urgent_problems, "cases": mine, "today": clock.today()}
 
 
-def _owners(call: Call) -> Response:
+def _owners_page(call: Call) -> Response:
     values, filters = progress(call, call["fleet"]), systems.filter_of(call)
     owners = group_counts.by_owner(call.database, systems.selected(call))
     values["warnings"] = owner_names.all_warnings(call.database, call.who, call.console.settings)
     return show(call, "owners", owners=owners, filters=filters, filter_labels=in_words(filters, values["fleet_names"]), **values)
 
 
-ROUTES = (Route("GET /owners", _owners, (systems.FLEET,)),)
+ROUTES = (Route("GET /owners", _owners_page, (systems.FLEET,)),)

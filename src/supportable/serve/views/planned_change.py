@@ -1,4 +1,8 @@
-"""The values of the tab that checks a deployment or a fleet row before and after a change."""
+"""The values of the tab that answers "what if?" for one system.
+
+The user types planned changes, such as `RHEL 9.8`. The tab shows the system's answer before and after them, and the way from one state
+to the other. Nothing is saved. A `Reading` holds the facts about the system.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +36,8 @@ _TONES = {Effect.BETTER: "full", Effect.SAME: "open", Effect.WORSE: "unsupported
 
 def change_values(call: Call, reading: Reading) -> dict[str, Any]:
     """Return the form's field and, if changes were sent, the comparison."""
-    return comparison_values(call.console.advisor, call.console.question(), reading, "" if call.refused else call["planned"])
+    planned = "" if call.refused else call["planned"]
+    return comparison_values(call.console.advisor, call.console.question(), reading, planned)
 
 
 def changes_in(planned: str) -> list[str]:

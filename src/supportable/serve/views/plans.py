@@ -1,4 +1,7 @@
-"""The page with the plan for any filter of the systems."""
+"""The page with one plan of changes for many systems: a fleet, or any filter of the list, as in `/plan?owner=Contoso`.
+
+The systems are first checked and then planned for, both in the background. Until then the page reloads itself.
+"""
 
 from __future__ import annotations
 
@@ -17,12 +20,15 @@ from supportable.serve.web.calls import Call, Route
 
 def plan_page(call: Call, filters: Mapping[str, Any], **about: Any) -> Response:
     """Return the plan for a filter, or a page that reloads while its systems are checked and planned for."""
-    chosen, values = systems.selected(call, filters), overview.progress(call, filters.get("fleet", ""))
-    is_checking = any(not work.problems for work in values["pending"])
+    chosen = systems.selected(call, filters)
+    values = overview.progress(call, filters.get("fleet", ""))
+    is_checking = any(not work.problems for work in values["pending"])  # Work with problems has failed.
     has_systems = bool(selection.statuses(call.database, chosen))
-    lines = plans.plan_of(call, chosen) if has_systems and not is_checking else None
-    is_planning = has_systems and not is_checking and lines is None
-    values |= {"working": is_checking or is_planning, "progress": plans.begin_plan(call, chosen) if is_planning else ""}
+    can_plan = has_systems and not is_checking
+    lines = plans.plan_of(call, chosen) if can_plan else None
+    is_planning = can_plan and lines is None
+    values["working"] = is_checking or is_planning
+    values["progress"] = plans.begin_plan(call, chosen) if is_planning else ""
     reply = show(call, "plan", lines=lines, filters=filters, filter_labels=in_words(filters, values["fleet_names"]), **values, **about)
     if values["working"]:
         reply.status_code, reply.headers["refresh"] = 202, "1"

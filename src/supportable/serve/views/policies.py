@@ -1,4 +1,7 @@
-"""The policy pages, in the console and as a static site."""
+"""The pages that show the vendors' policies: an index with a search, and one page for each *pack* (one loaded policy).
+
+The console serves them at `/policies`. `site_files` renders the same templates as a static site, which searches in the browser.
+"""
 
 from __future__ import annotations
 
@@ -18,28 +21,32 @@ from supportable.serve.views.frame import render, show, static_file
 from supportable.serve.web.calls import Call, Route, address
 
 
-def _in_console(pack: str) -> str:
+def _console_link(pack: str) -> str:
     return address("policies", pack)
 
 
-def _in_site(pack: str) -> str:
-    return address(f"policy-{pack}.html")[1:]
+def _site_link(pack: str) -> str:
+    return address(f"policy-{pack}.html").removeprefix("/")
 
 
 def _anchor(cycle: LifeCycle) -> str:
     return "life-cycle-" + re.sub(r"\W+", "-", cycle.product.lower())
 
 
-def _all(call: Call) -> Response:
+def _index_page(call: Call) -> Response:
     policies, words = call.console.policies, call["words"]
+    # A question such as "Which SQL Server runs on Windows Server 2025?" also gets its answer, if that is positive.
     answer = call.console.advisor.ask(words).answer if WHICH in parse(words).cues else None
-    values: dict[str, object] = {
-        "tables": rows_found(policies, words) if words else [],
-        "rules": call.console.advisor.search(words) if words else (),
-    }
-    values |= {"cycles": releases_found(policies, words) if words else [], "today": clock.today(), "anchor": _anchor}
-    listed = answer if answer is not None and answer.status == SUPPORTED else None
-    return show(call, "policies", policies=policies, words=words, answer=listed, link=_in_console, **values)
+    if answer is not None and answer.status != SUPPORTED:
+        answer = None
+    results: dict[str, object] = {"tables": [], "rules": (), "cycles": []}
+    if words:
+        results["tables"] = rows_found(policies, words)
+        results["rules"] = call.console.advisor.search(words)
+        results["cycles"] = releases_found(policies, words)
+    return show(
+        call, "policies", policies=policies, words=words, answer=answer, link=_console_link, today=clock.today(), anchor=_anchor, **results
+    )
 
 
 def _policy_page(call: Call) -> Response:
@@ -47,18 +54,17 @@ def _policy_page(call: Call) -> Response:
     if call.part("pack") not in policies.packs:
         raise not_found("policy")
     pack = policies.packs[call.part("pack")]
-    return show(call, "policy", policies=policies, pack=pack, link=_in_console, today=clock.today(), anchor=_anchor)
+    return show(call, "policy", policies=policies, pack=pack, link=_console_link, today=clock.today(), anchor=_anchor)
 
 
 def site_files(policies: Policies, today: str = "") -> dict[str, bytes]:
     """Return the site's files by name. All links are relative, and the same policies and date give identical bytes."""
-    shared = {"site": True, "policies": policies, "link": _in_site, "today": today or clock.today(), "anchor": _anchor}
-    pages = {_in_site(name): render("policy", pack=pack, **shared) for name, pack in policies.packs.items()}
+    shared = {"site": True, "policies": policies, "link": _site_link, "today": today or clock.today(), "anchor": _anchor}
+    pages = {_site_link(name): render("policy", pack=pack, **shared) for name, pack in policies.packs.items()}
     every = {"tables": rows_found(policies, ""), "cycles": releases_found(policies, ""), "phrases_of": phrases_of}
     pages["index.html"] = render("policies", words="", **every, fillers=sorted(FILLERS), **shared)
-    return {name: text.encode() for name, text in pages.items()} | {
-        file: static_file(file) for file in ("console.css", "search.js", "icon.svg")
-    }
+    static_files = {file: static_file(file) for file in ("console.css", "search.js", "icon.svg")}
+    return {name: text.encode() for name, text in pages.items()} | static_files
 
 
-ROUTES = (Route("GET /policies", _all, (SEARCH,)), Route("GET /policies/{pack}", _policy_page))
+ROUTES = (Route("GET /policies", _index_page, (SEARCH,)), Route("GET /policies/{pack}", _policy_page))

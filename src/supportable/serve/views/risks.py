@@ -1,4 +1,8 @@
-"""The pages of accepted risks: the list, and the form that accepts one."""
+"""The pages of accepted risks: the list, and the form that accepts one.
+
+To accept a risk is to decide to live with a problem until a date. Its *scope* is one system, all systems of one owner (a customer or
+team), or all systems.
+"""
 
 from __future__ import annotations
 
@@ -20,12 +24,12 @@ _THIS_SYSTEM, _ALL, _OF_OWNER = "system", "all", "owner "
 """The values of `scope`; the last is followed by the owner's name."""
 
 
-def _list(call: Call) -> Response:
+def _list_page(call: Call) -> Response:
     active_first = sorted(risks.listed(call), key=lambda risk: risk.has_ended)
     return show(call, "risks", risks=active_first, page=call.given.get("page", 1))
 
 
-def _form(call: Call) -> Response:
+def _form_page(call: Call) -> Response:
     problem, system_id, owner = (term(str(call.sent.get(name, ""))) for name in ("problem", "system", "owner"))
     system = risks.find_system(call, system_id) if system_id else None
     finding = risks.find_problem(call, problem, system=system)
@@ -38,7 +42,7 @@ def _form(call: Call) -> Response:
     else:
         wanted = _ALL
     chosen = wanted if wanted in scopes else next(iter(scopes), "")
-    # "Change" and "Accept again" begin with the earlier reason and ticket.
+    # The links "Change" and "Accept again" pass the earlier reason and ticket.
     filled = (field._replace(default=str(call.sent.get(field.name, ""))) for field in DECISION)
     fields = (_SCOPE._replace(choices=scopes, default=chosen), *filled)
     return show(call, "risk_new", problem=problem, system=system, fields=fields if scopes else ())
@@ -47,22 +51,26 @@ def _form(call: Call) -> Response:
 def _scopes(call: Call, problem: str, system: System | None) -> dict[str, str]:
     """Return the choices of `scope` with their labels, the narrowest first."""
     writer = call.who.acting("write")
-    having = selection.by_owner(call.database, systems.selected(call, {"risk": problem}))
+    affected_by_owner = selection.by_owner(call.database, systems.selected(call, {"risk": problem}))
     scopes = {_THIS_SYSTEM: f"Only the system “{system.name}”"} if system else {}
-    for tally in having:
-        if (system is None or tally.text == system.owner) and (writer.owners is None or tally.text in writer.owners):
-            whose = "without an owner" if tally.text == NO_OWNER else f"of {tally.text}"
-            scopes[_OF_OWNER + tally.text] = f"All systems {whose} ({number(tally.total)} now)"
-    if having and writer.owners is None:
-        scopes[_ALL] = f"All systems of all owners ({number(sum(tally.total for tally in having))} now)"
+    for tally in affected_by_owner:
+        owner = tally.text
+        is_relevant = system is None or owner == system.owner
+        may_write = writer.owners is None or owner in writer.owners
+        if is_relevant and may_write:
+            whose = "without an owner" if owner == NO_OWNER else f"of {owner}"
+            scopes[_OF_OWNER + owner] = f"All systems {whose} ({number(tally.total)} now)"
+    if affected_by_owner and writer.owners is None:
+        scopes[_ALL] = f"All systems of all owners ({number(sum(tally.total for tally in affected_by_owner))} now)"
     return scopes
 
 
 def _accept(call: Call) -> Response:
     scope = call["scope"]
     system = risks.find_system(call, call["system"]) if call["system"] or scope == _THIS_SYSTEM else None
-    one = system.id if system and scope == _THIS_SYSTEM else ""
-    risks.accept(call, problem=call["problem"], system=one, owner="" if scope in (_THIS_SYSTEM, _ALL) else scope.removeprefix(_OF_OWNER))
+    only_system = system.id if system and scope == _THIS_SYSTEM else ""
+    only_owner = "" if scope in (_THIS_SYSTEM, _ALL) else scope.removeprefix(_OF_OWNER)
+    risks.accept(call, problem=call["problem"], system=only_system, owner=only_owner)
     return go_to("systems", system.id) if system else go_to("risks")
 
 
@@ -72,8 +80,8 @@ def _withdraw(call: Call) -> Response:
 
 
 ROUTES = (
-    Route("GET /risks", _list, (PAGE,)),
-    Route("GET /risks/new", _form, (PROBLEM._replace(required=False), SYSTEM, OWNER)),
-    Route("POST /risks/new", _accept, (PROBLEM, SYSTEM, _SCOPE, *DECISION), back=_form),
+    Route("GET /risks", _list_page, (PAGE,)),
+    Route("GET /risks/new", _form_page, (PROBLEM._replace(required=False), SYSTEM, OWNER)),
+    Route("POST /risks/new", _accept, (PROBLEM, SYSTEM, _SCOPE, *DECISION), back=_form_page),
     Route("POST /risks/{risk}/withdraw", _withdraw),
 )

@@ -1,4 +1,9 @@
-"""Signing in, by a link or through the OpenID provider, and signing out."""
+"""Signs a browser in to the console and out again; a session is a key in a cookie.
+
+A local console signs in by a link, `/sign-in?key=...`, that works once. A team server with an
+OpenID provider takes two steps: `/sign-in?next=/cases` sends the browser to the provider, which
+sends it back to `/sign-in/callback`. That starts the session and leads on to `/cases`.
+"""
 
 from __future__ import annotations
 
@@ -6,6 +11,7 @@ import json
 import re
 from collections.abc import Sequence
 from datetime import timedelta
+from typing import NamedTuple
 
 from starlette.requests import Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response
@@ -23,10 +29,13 @@ from supportable.serve.web.inputs import Input
 from supportable.serve.web.origins import cookie_name, set_cookie
 
 ATTEMPT_LASTS = timedelta(minutes=15)
-_NEXT_MAX = 2_000
-"""Browsers drop a cookie above 4,096 bytes."""
-_NEXT = Input("next", "Page", maximum=100_000)
-_CALLBACK = (
+"""How long a person may stay at the provider."""
+_TARGET_MAX = 2_000
+"""The page to return to travels in a cookie, and browsers drop a cookie above 4,096 bytes."""
+_PRINTABLE_PATH = re.compile(r"/[!-~]*")  # Such as `/cases?show=late`.
+
+_SIGN_IN_INPUTS = (Input("key", "Key"), Input("next", "Page", maximum=100_000))
+_CALLBACK_INPUTS = (
     Input("state", "State", maximum=200),
     Input("code", "Code", maximum=20_000),
     Input("error", "Error"),
@@ -34,99 +43,168 @@ _CALLBACK = (
 )
 
 
+class _Pending(NamedTuple):
+    """What a cookie keeps while the browser is at the provider: two secrets and the next page."""
+
+    nonce: str
+    verifier: str
+    target: str
+
+    def encode(self) -> str:
+        # With Base64's padding, the cookie's value would be put in quotes.
+        return encode_texts(*self).rstrip("=")
+
+    @classmethod
+    def decode(cls, cookie: str) -> _Pending | None:
+        padding = "=" * (-len(cookie) % 4)
+        texts = decode_texts(cookie + padding, len(cls._fields))
+        return cls(*texts) if texts else None
+
+
 def refused(settings: Settings, request: Request, refusal: Refusal) -> Response:
-    """Return the page of a refusal. Somebody who is not signed in yet is sent on to the provider, and afterwards back here."""
-    link, headers = "", {}
+    """Return the page of a refusal.
+
+    Somebody who is not signed in yet is sent on to the provider, and afterwards back here.
+    """
+    link = ""
+    headers = {}
     if refusal.status == 401 and isinstance(settings.sign_in, OpenId):
         link = "/sign-in"
         if isinstance(refusal, NotSignedIn) and request.method == "GET":
-            target = b"?".join(filter(None, (request.scope["raw_path"], request.scope["query_string"])))
+            path, query = request.scope["raw_path"], request.scope["query_string"]
+            target = b"?".join(part for part in (path, query) if part)
             link = address("sign-in", next=target.decode("latin-1"))
-            # Not a redirect: after a form, the content security policy would block one that leads to another site.
+            # Not a redirect: after a form, the content security policy would block one that leads
+            # to another site.
             headers["refresh"] = f"0; url={link}"
     return HTMLResponse(render("refused", refusal=refusal, sign_in=link), refusal.status, headers)
 
 
 def _sign_in(call: Call) -> Response:
+    """Begin the kind of sign-in that this console is set up for."""
+    method = call.console.settings.sign_in
+    if method is None:
+        return _sign_in_by_link(call)
+    if isinstance(method, OpenId):
+        return _send_to_provider(call)
+    # A proxy in front of the server signs people in, so only the first page is left to show.
+    return go_to()
+
+
+def _sign_in_by_link(call: Call) -> Response:
     settings = call.console.settings
-    if settings.sign_in is None:
-        return _by_link(call)
-    if not isinstance(settings.sign_in, OpenId):
-        return go_to()
-    attempt = call.console.provider.begin()
-    target = call["next"] if re.fullmatch(r"/[!-~]*", call["next"]) and len(json.dumps(call["next"])) <= _NEXT_MAX else "/"
-    reply, stored = RedirectResponse(attempt.url, 303), encode_texts(attempt.nonce, attempt.verifier, target).rstrip("=")
-    set_cookie(reply, settings, cookie_name(call.request, settings, f"-{attempt.state}"), stored, ATTEMPT_LASTS)
-    return reply
-
-
-def _by_link(call: Call) -> Response:
-    reply, name = go_to(), cookie_name(call.request, call.console.settings)
-    # Programs that check whether a link exists must not use it up.
+    session_cookie = cookie_name(call.request, settings)
+    reply = go_to()
+    # Programs that check whether a link exists (with HEAD) must not use it up.
     who = keys.use_link(call.database, call["key"]) if call.request.method == "GET" else None
     if who is not None:
-        set_cookie(reply, call.console.settings, name, keys.make_session(call.database, who, keys.BROWSER_LASTS), keys.BROWSER_LASTS)
+        session = keys.make_session(call.database, who, keys.BROWSER_LASTS)
+        set_cookie(reply, settings, session_cookie, session, keys.BROWSER_LASTS)
         call.request.state.who = who
         call.audit(audit.SIGN_IN, "Signed in with a link")
-    elif keys.find_key(call.database, call.request.cookies.get(name, ""), kind=keys.BROWSER) is None:
-        raise Refusal(401, "this link was already used, or is older than an hour", "`supportable serve link` prints a new one")
+        return reply
+
+    # A browser that is signed in already needs no valid link.
+    session = call.request.cookies.get(session_cookie, "")
+    if keys.find_key(call.database, session, kind=keys.BROWSER) is not None:
+        return reply
+    raise Refusal(401, "this link was already used, or is older than an hour", "`supportable serve link` prints a new one")
+
+
+def _send_to_provider(call: Call) -> Response:
+    settings = call.console.settings
+    attempt = call.console.provider.begin()
+    target = call["next"]
+    is_usable = _PRINTABLE_PATH.fullmatch(target) and len(json.dumps(target)) <= _TARGET_MAX
+    if not is_usable:
+        target = "/"
+    pending = _Pending(attempt.nonce, attempt.verifier, target)
+    # Each attempt has its own cookie, so that two tabs can sign in at the same time.
+    attempt_cookie = cookie_name(call.request, settings, f"-{attempt.state}")
+    reply = RedirectResponse(attempt.url, 303)
+    set_cookie(reply, settings, attempt_cookie, pending.encode(), ATTEMPT_LASTS)
     return reply
 
 
 def _callback(call: Call) -> Response:
+    """Finish a sign-in when the provider sends the browser back."""
     settings = call.console.settings
     if not isinstance(settings.sign_in, OpenId):
         raise not_found("address")
-    name = cookie_name(call.request, settings, f"-{call['state']}")
-    if call["error"]:
-        said = ": ".join(filter(None, (call["error"], call["error_description"])))
-        diagnosis = f"the provider answered {said[: claims.QUOTED_MAX]}"
-        raise Refusal(401, "the sign-in was cancelled, or the provider refused it", claims.TRY_AGAIN, diagnosis=diagnosis)
-    cookie = call.request.cookies.get(name, "")
-    if not (call["state"] and call["code"] and (stored := decode_texts(cookie + "=" * (-len(cookie) % 4), 3))):
-        diagnosis = f"the browser came back without `code`, `state` or the cookie of a sign-in that began at {settings.url}"
-        raise Refusal(401, "this sign-in has expired, or began in another browser", "sign in again", diagnosis=diagnosis)
-    nonce, verifier, target = stored
-    who = _admit(call, call.console.provider.finish(call["code"], nonce=nonce, verifier=verifier), settings.sign_in.groups_claims)
+    attempt_cookie = cookie_name(call.request, settings, f"-{call['state']}")
+    pending = _require_pending(call, attempt_cookie)
+    provider = call.console.provider
+    arrived = provider.finish(call["code"], nonce=pending.nonce, verifier=pending.verifier)
+    who = _admit(call, arrived, settings.sign_in.groups_claims)
     call.audit(audit.SIGN_IN, people.describe_sign_in(who))
-    reply = RedirectResponse(f"{settings.url}/{target.lstrip('/')}", 303)
-    set_cookie(reply, settings, name)
+
+    # Under our own address, even `next=//other.example` stays on this site.
+    reply = RedirectResponse(f"{settings.url}/{pending.target.lstrip('/')}", 303)
+    set_cookie(reply, settings, attempt_cookie)  # Without a value, this deletes it.
     session = keys.make_session(call.database, who, people.SESSION_LASTS)
     set_cookie(reply, settings, cookie_name(call.request, settings), session, people.SESSION_LASTS)
     return reply
 
 
+def _require_pending(call: Call, attempt_cookie: str) -> _Pending:
+    """Return the sign-in that a callback continues; refuse one that failed or is not known."""
+    if call["error"]:
+        error = call["error"]
+        if call["error_description"]:
+            error += f": {call['error_description']}"
+        diagnosis = f"the provider answered {error[: claims.QUOTED_MAX]}"
+        raise Refusal(401, "the sign-in was cancelled, or the provider refused it", claims.TRY_AGAIN, diagnosis=diagnosis)
+    cookie = call.request.cookies.get(attempt_cookie, "")
+    pending = _Pending.decode(cookie) if call["state"] and call["code"] else None
+    if pending is None:
+        diagnosis = f"the browser came back without `code`, `state` or the cookie of a sign-in that began at {call.console.settings.url}"
+        raise Refusal(401, "this sign-in has expired, or began in another browser", "sign in again", diagnosis=diagnosis)
+    return pending
+
+
 def _admit(call: Call, arrived: claims.Arrived, groups_claims: Sequence[str]) -> Who:
-    """Store what the provider says about a person, and refuse them if they have no role."""
-    settings, person = call.console.settings, claims.person_of(arrived.claims, groups_claims)
-    known = people.by_account(call.database, person.account)
-    call.request.state.who = (known or person).who(settings)
+    """Store what the provider says about a person (its claims); refuse them if they have no role.
+
+    `groups_claims` names the claims that list the person's groups, from which the roles follow.
+    """
+    settings = call.console.settings
+    person = claims.person_of(arrived.claims, groups_claims)
+    stored = people.by_account(call.database, person.account)
+    # Set before the first refusal, so that the log says who was refused.
+    call.request.state.who = (stored or person).who(settings)
     claims.require_groups(arrived.claims, groups_claims)
-    if known and not arrived.is_complete:
-        person = person._replace(email=known.email)
-    if person.who(settings).grants or known:
+
+    if stored and not arrived.is_complete:
+        # The provider's UserInfo failed: the mail address is unknown, not gone.
+        person = person._replace(email=stored.email)
+    if person.who(settings).grants or stored:
         # Also for somebody who has lost every role, so that their tokens stop working.
         person = people.record(call.database, person)
-    who = call.request.state.who = person.who(settings)
+    who = person.who(settings)
+    call.request.state.who = who
     if not who.grants:
-        call.database.commit()
-        raise people.no_role(f"{people.describe_groups(person, settings)}; {claims.describe_claims(arrived.claims, groups_claims)}")
+        call.database.commit()  # The loss of the roles must outlast the refusal.
+        groups = people.describe_groups(person, settings)
+        sent = claims.describe_claims(arrived.claims, groups_claims)
+        raise people.no_role(f"{groups}; {sent}")
     return who
 
 
 def _sign_out(call: Call) -> Response:
     settings = call.console.settings
-    name = cookie_name(call.request, settings)
+    session_cookie = cookie_name(call.request, settings)
     # A team server's first page would sign the person in again at once.
-    reply = HTMLResponse(render("signed_out")) if settings.url else go_to()
-    if keys.end_key(call.database, call.request.cookies.get(name, "")):
+    is_team_server = bool(settings.url)
+    reply = HTMLResponse(render("signed_out")) if is_team_server else go_to()
+    session = call.request.cookies.get(session_cookie, "")
+    if keys.end_key(call.database, session):
         call.audit(audit.SIGN_IN, "Signed out")
-    set_cookie(reply, settings, name)
+    set_cookie(reply, settings, session_cookie)  # Without a value, this deletes it.
     return reply
 
 
 ROUTES = (
-    Route("GET /sign-in", _sign_in, (Input("key", "Key"), _NEXT), needs="nothing"),
-    Route("GET /sign-in/callback", _callback, _CALLBACK, needs="nothing"),
+    Route("GET /sign-in", _sign_in, _SIGN_IN_INPUTS, needs="nothing"),
+    Route("GET /sign-in/callback", _callback, _CALLBACK_INPUTS, needs="nothing"),
     Route("POST /sign-out", _sign_out, needs="read"),
 )

@@ -1,4 +1,8 @@
-"""The forms that join and split systems, and the page of possible duplicates."""
+"""The forms that join and split systems, and the page of possible duplicates.
+
+One cluster can arrive from two sources, such as an inventory export and its nodes' reports. Joining makes one deployment of both.
+`saved` in a redirect is the number of the step that this added to the deployment's history.
+"""
 
 from __future__ import annotations
 
@@ -28,12 +32,14 @@ def _join(call: Call) -> Response:
 
 def _split(call: Call) -> Response:
     before = system_sources.named(call, call.part("system"))
-    steps = deployments.load(call, before.deployment).number if before.deployment else 0
+    step_before = deployments.load(call, before.deployment).number if before.deployment else 0
     system = system_sources.split(call)
-    if call["back"] or not system.deployment:
-        return go_to("duplicates") if call["back"] else go_to("systems", system.id)
-    number = deployments.load(call, system.deployment).number
-    return go_to("deployments", system.deployment, saved=number if number > steps else "")
+    if call["back"]:
+        return go_to("duplicates")
+    if not system.deployment:
+        return go_to("systems", system.id)
+    step = deployments.load(call, system.deployment).number
+    return go_to("deployments", system.deployment, saved=step if step > step_before else "")
 
 
 ROUTES = (

@@ -1,4 +1,9 @@
-"""The table of all systems with its downloads, the page of a fleet row, the change log, and the calendar."""
+"""The table of all systems with its downloads, the page of a fleet row, the log of changed answers, and the calendar.
+
+A system is either a saved deployment, or a row of a fleet (an inventory export). Deployments have their own pages, so
+`/systems/ID` redirects there for them. The query of a list is its filter, as in `/systems?owner=Contoso&ends=90d`.
+A *group* says how urgent a system is, from "act now" to "fine".
+"""
 
 from __future__ import annotations
 
@@ -34,26 +39,36 @@ _WITH_TICKED = Input("then", "Then", choices={"plan": "plan", **_SAVE.choices})
 _THEN = Input("then", "Then", choices={"case": "open a case"})
 
 
-def _table(call: Call) -> Response:
-    chosen, filters = systems.selected(call)._replace(sort=call["sort"]), systems.filter_of(call)
+def _table_page(call: Call) -> Response:
+    chosen = systems.selected(call)._replace(sort=call["sort"])
+    filters = systems.filter_of(call)
     values = overview.progress(call, call["fleet"])
     values |= {"filters": filters, "chosen": chosen, "filter_labels": in_words(filters, values["fleet_names"])}
     if call["save"]:
-        return _saved(call, chosen, values)
+        return _download_table(call, chosen, values)
     chosen = selection.with_name_resolved(call.database, chosen)
-    # The groups are tabs, so each shows its number whichever is chosen.
-    groups = group_counts.by_status(call.database, chosen._replace(group=""), maximum=COUNTED_MAX + 1)
-    counts = {group: sum(statuses.values()) for group, statuses in groups.items()}
-    is_cut = chosen.common_name and sum(counts.values()) > COUNTED_MAX
-    if is_cut and chosen.group:
-        total = sum(selection.statuses(call.database, chosen, maximum=COUNTED_MAX + 1).values())
-    else:
-        total = counts[Group(chosen.group)] if chosen.group else sum(counts.values())
-    rows, following = systems.page_of(call, chosen._replace(is_long=total > COUNTED_MAX), ROWS)
-    values |= {"total": total, "more_than": COUNTED_MAX if is_cut and total > COUNTED_MAX else 0, "counts": {} if is_cut else counts}
+    values |= _count_matches(call, chosen)
+    rows, following = systems.page_of(call, chosen._replace(is_long=values["total"] > COUNTED_MAX), ROWS)
     values |= {"rows": rows, "following": following, "later": bool(call["after"]), "sort": call["sort"]}
     values["accepted"] = acceptances.accepted_until(call.database, chosen.tenant, [system.id for system in rows])
     return show(call, "systems", choices=choices(call, filters, values["fleet_names"]), **values)
+
+
+def _count_matches(call: Call, chosen: Selection) -> dict[str, Any]:
+    """Return the `total` of a selection, the `counts` of the groups, and `more_than`, which is 0 if the total is exact."""
+    # The groups are tabs, so each shows its number whichever is chosen.
+    groups = group_counts.by_status(call.database, chosen._replace(group=""), maximum=COUNTED_MAX + 1)
+    counts = {group: sum(statuses.values()) for group, statuses in groups.items()}
+    total = sum(counts.values())
+    stopped_counting = chosen.common_name and total > COUNTED_MAX
+    if not stopped_counting:
+        if chosen.group:
+            total = counts[Group(chosen.group)]
+        return {"total": total, "more_than": 0, "counts": counts}
+    # The groups' numbers are incomplete, so the tabs show none, and the chosen group is counted alone.
+    if chosen.group:
+        total = sum(selection.statuses(call.database, chosen, maximum=COUNTED_MAX + 1).values())
+    return {"total": total, "more_than": COUNTED_MAX if total > COUNTED_MAX else 0, "counts": {}}
 
 
 def _with_ticked_rows(call: Call) -> Response:
@@ -65,7 +80,8 @@ def _with_ticked_rows(call: Call) -> Response:
     return go_to("systems", **filters, save=call["then"])
 
 
-def _saved(call: Call, chosen: Selection, values: Mapping[str, Any]) -> Response:
+def _download_table(call: Call, chosen: Selection, values: Mapping[str, Any]) -> Response:
+    """Return the whole selection as a CSV file or a standalone HTML page."""
     name = "-".join(["systems", *re.findall(r"\w+", call["owner"])[:5], clock.today()])
     if call["save"] == "csv":
         return system_files.csv_file(call, chosen, name)
@@ -78,13 +94,15 @@ def _saved(call: Call, chosen: Selection, values: Mapping[str, Any]) -> Response
     return system_files.spooled(call, pieces, f"{name}.html")
 
 
-def _deployments(call: Call) -> Response:
+def _deployments_page(call: Call) -> Response:
     values = overview.progress(call)
     chosen = systems.selected_deployments(call)._replace(sort=BY_GROUP)
     rows = list(selection.systems(call.database, chosen, limit=ROWS, skip=(call["page"] - 1) * ROWS))
     total = sum(selection.statuses(call.database, chosen).values())
     counts = selection.statuses(call.database, systems.selected(call, {"kept": True}))
-    return show(call, "deployments", rows=rows, found=total, counts=counts, chosen=chosen, narrow=_NARROW, given=call.given, **values)
+    return show(
+        call, "deployments", rows=rows, found=total, counts=counts, chosen=chosen, narrow=_DEPLOYMENT_FILTER, given=call.given, **values
+    )
 
 
 def _system_page(call: Call) -> Response:
@@ -96,17 +114,21 @@ def _system_page(call: Call) -> Response:
     values["risks"] = risks.of_answer(call, system.id, values["advice"].answer)
     chosen = systems.selected(call, {"fleet": system.fleet})._replace(ids=(system.id,))
     history = changes.changes(call.database, chosen, limit=overview.SHOWN)
+    export_name, _reader = known.reading.read[0]
     about: dict[str, Any] = {
-        "export": known.reading.read[0][0],
+        "export": export_name,
         "history": history,
         "own_sources": system_sources.sources_of_row(call, system),
+        "offers": system_sources.offers_for(call, system.id),
+        "apart": system_sources.kept_apart(call, system.id),
     }
-    about |= {"offers": system_sources.offers_for(call, system.id), "apart": system_sources.kept_apart(call, system.id)}
-    whole = deployments.current_statuses(call, list(filter(None, [systems.saved_as(call, system)])))
-    return show(call, "system", **values, **about, row=system, whole=next(iter(whole), None))
+    # If the row is a source of a deployment, the page also shows that deployment's status.
+    joined_into = systems.saved_as(call, system)
+    statuses = deployments.current_statuses(call, [joined_into] if joined_into else [])
+    return show(call, "system", **values, **about, row=system, whole=next(iter(statuses), None))
 
 
-def _plan(call: Call) -> Response:
+def _plan_tab(call: Call) -> Response:
     system = systems.load(call)
     if system.deployment:
         return go_to("deployments", system.deployment, "plan")
@@ -115,7 +137,7 @@ def _plan(call: Call) -> Response:
     return show_report(call, report, template="system_frame", name=f"{system.id}-plan", row=system, options=options)
 
 
-def _change(call: Call) -> Response:
+def _change_tab(call: Call) -> Response:
     system = systems.load(call)
     if system.deployment:
         return go_to("deployments", system.deployment, "change")
@@ -123,13 +145,16 @@ def _change(call: Call) -> Response:
 
 
 def _save_as_deployment(call: Call) -> Response:
-    return go_to("deployments", systems.save_as_deployment(call, systems.load(call)), *(["new-case"] if call["then"] else []))
+    deployment = systems.save_as_deployment(call, systems.load(call))
+    return go_to("deployments", deployment, "new-case") if call["then"] else go_to("deployments", deployment)
 
 
-def _changes(call: Call) -> Response:
+def _changes_page(call: Call) -> Response:
     values, filters = overview.progress(call, call["fleet"]), systems.filter_of(call)
-    rows = changes.changes(call.database, systems.selected(call), after="".join(systems.from_cursor(call["after"], 1)), limit=ROWS + 1)
-    following = encode_texts(rows[ROWS - 1].id) if rows[ROWS:] else ""
+    chosen = systems.selected(call)
+    last_id = "".join(systems.from_cursor(call["after"], 1))
+    rows = changes.changes(call.database, chosen, after=last_id, limit=ROWS + 1)
+    following = encode_texts(rows[ROWS - 1].id) if len(rows) > ROWS else ""
     filter_labels = in_words(filters, values["fleet_names"])
     return show(
         call,
@@ -143,7 +168,7 @@ def _changes(call: Call) -> Response:
     )
 
 
-def _calendar(call: Call) -> Response:
+def _calendar_page(call: Call) -> Response:
     if call["save"]:
         return download(support_calendar.calendar(call), "ends-of-support.ics")
     values, filters = overview.progress(call, call["fleet"]), systems.filter_of(call)
@@ -151,16 +176,16 @@ def _calendar(call: Call) -> Response:
     return show(call, "calendar", chart=chart, filters=filters, filter_labels=in_words(filters, values["fleet_names"]), **values)
 
 
-_NARROW = (Input("name", "Name", maximum=200), STATUS._replace(choices={"": "any", **STATUSES}, help=""))
+_DEPLOYMENT_FILTER = (Input("name", "Name", maximum=200), STATUS._replace(choices={"": "any", **STATUSES}, help=""))
 _SYSTEM_PATH = "/systems/{system}"
 ROUTES = (
-    Route("GET /systems", _table, (*FILTER, AFTER, _SAVE, _SORT)),
+    Route("GET /systems", _table_page, (*FILTER, AFTER, _SAVE, _SORT)),
     Route("GET /selection", _with_ticked_rows, (*FILTER, _WITH_TICKED)),
     Route(f"GET {_SYSTEM_PATH}", _system_page),
     Route(f"POST {_SYSTEM_PATH}", _save_as_deployment, (_THEN,), back=_system_page),
-    Route(f"GET {_SYSTEM_PATH}/plan", _plan, (*PLAN_OPTIONS, SAVE), back=_plan),
-    Route(f"GET {_SYSTEM_PATH}/change", _change, (PLANNED,), back=_change),
-    Route("GET /changes", _changes, (OWNER, FLEET, CHANGE, RUN, AFTER)),
-    Route("GET /deployments", _deployments, (*_NARROW, PAGE)),
-    Route("GET /calendar", _calendar, (SAVE, OWNER, FLEET)),
+    Route(f"GET {_SYSTEM_PATH}/plan", _plan_tab, (*PLAN_OPTIONS, SAVE), back=_plan_tab),
+    Route(f"GET {_SYSTEM_PATH}/change", _change_tab, (PLANNED,), back=_change_tab),
+    Route("GET /changes", _changes_page, (OWNER, FLEET, CHANGE, RUN, AFTER)),
+    Route("GET /deployments", _deployments_page, (*_DEPLOYMENT_FILTER, PAGE)),
+    Route("GET /calendar", _calendar_page, (SAVE, OWNER, FLEET)),
 )

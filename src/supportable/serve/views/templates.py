@@ -22,6 +22,7 @@ from supportable.serve.clock import age_in_words
 from supportable.serve.use_cases.questions import OUTPUT
 from supportable.verdict.words import CONFIDENCE_WORDS
 
+# A standalone report: its style sheet, what precedes the header in its body, the header, and the main part.
 _REPORT = re.compile(r"(?s)<style>(.*?)</style>.*?<body[^>]*>(.*?)<header>(.*?)</header>\s*<main>(.*)</main>")
 
 

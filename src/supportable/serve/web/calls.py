@@ -1,4 +1,8 @@
-"""`Route` describes an endpoint. `Call` is one request to it, with its sender and its input."""
+"""`Route` describes an endpoint. `Call` is one request to it, with its sender and its input.
+
+With `Route("GET /cases/{case}", handler, (Input("recorded", "Entry", "number"),))`, a request for `/cases/c1?recorded=3` reaches
+`handler` as a call in which `call.part("case")` is `"c1"` and `call["recorded"]` is `3`.
+"""
 
 from __future__ import annotations
 
@@ -28,21 +32,24 @@ MEDIA = {"html": "text/html", "json": "application/json", "ics": "text/calendar"
 
 @dataclass
 class Call:
-    """`sent` is the request's input, and `given` the same after validation. `refused` is why a form is shown again.
-
-    `allowed` says whether the sender may use another method and path, for pages that offer it. `events` collects the audit entries.
-    """
+    """One request, as its handler sees it. `console` holds what all requests share, and `who` is the sender."""
 
     console: Console
     request: Request
     who: Who
     database: Database
     sent: Mapping[str, Any]
+    """The values of the query and the body, not validated."""
     given: Mapping[str, Any] = field(default_factory=dict)
+    """The validated value of each input of the route. It is empty when a form is shown again after an error."""
     once: replies.IdempotencyKey | None = None
+    """The key by which a repeat of this request is recognised."""
     refused: Refusal | None = None
+    """The error after which a form is shown again."""
     allowed: Callable[[str, str], bool] = lambda _method, _path: False
+    """Whether the sender may use another method and path, for pages that offer it."""
     events: list[tuple[str, str]] = field(default_factory=list)
+    """The kind and the text of each entry that `audit` has queued."""
 
     def __getitem__(self, name: str) -> Any:
         return self.given[name]
@@ -68,7 +75,10 @@ class Call:
 
     @contextmanager
     def at_most_once(self) -> Iterator[None]:
-        """Guard a write outside the database: see `storage/replies`."""
+        """Keep a repeated request from repeating a write outside the database, such as to a case.
+
+        No transaction covers such a write, so the request's key is marked as used first. If the write is refused, the key is free again.
+        """
         if self.once is None:
             yield
             return
@@ -86,28 +96,30 @@ Handler = Callable[[Call], Response]
 
 
 class Route(NamedTuple):
-    """An endpoint. `at` is the method and path. `needs` is a right of `roles.ROLES` or `nothing`; default: `read` for GET, else `write`.
-
-    `all_owners` rejects senders who are limited to some owners. `raw_body` names the input that receives the whole body as a file. `kinds`
-    holds further inputs for each value of `kind`. `back` shows a form's page again after an error.
-
-    For OpenAPI: `response` is the schema or media type of the response, `files` are other media types that can be requested, `status` is
-    the success status, and `may_wait` means that the response can be 202.
-    """
+    """An endpoint. `at` is its method and path, such as `GET /cases/{case}`."""
 
     at: str
     handler: Handler
     inputs: tuple[Input, ...] = ()
     kinds: Mapping[str, tuple[Input, ...]] = {}
+    """Further inputs for each value of the input `kind`."""
     needs: str = ""
+    """A right of `roles.ROLES`, or `nothing`. By default `read` for GET, else `write`."""
     body_max: int = MB
     back: Handler | None = None
+    """Shows a form's page again after an error."""
     response: str = ""
+    """For OpenAPI: the schema or media type of the response."""
     status: int = 200
+    """For OpenAPI: the status of a success."""
     may_wait: bool = False
+    """For OpenAPI: whether the response can be 202, while a report is being computed."""
     files: tuple[str, ...] = ()
+    """For OpenAPI: other media types that can be requested."""
     all_owners: bool = False
+    """Whether to refuse senders who are limited to the systems of some owners (customers or teams)."""
     raw_body: str = ""
+    """The name of the input that receives the whole body as a file."""
 
     @property
     def method(self) -> str:
@@ -148,7 +160,8 @@ def address(*parts: object, **query: object) -> str:
     '/cases/a%2Fb%201?late=True'
     """
     query_string = urlencode({name: value for name, value in query.items() if value})
-    return "/" + "/".join(quote(str(part), safe="") for part in parts) + (f"?{query_string}" if query_string else "")
+    path = "/" + "/".join(quote(str(part), safe="") for part in parts)
+    return f"{path}?{query_string}" if query_string else path
 
 
 def download(content: str | bytes, name: str) -> Response:

@@ -1,7 +1,12 @@
-"""The ASGI application: identifies the sender, checks rights, reads the body, detects repeats, runs the handler, and commits once.
+"""The ASGI application, which takes every request through the same steps.
 
-Handlers are plain functions in threads. What they write is committed only if they return, together with its audit entry, and before the
-reply is sent.
+1. Refuse a foreign host or site, and find the route.
+2. Identify the sender, and check their rights. Only then is the body read.
+3. If the request repeats a write (the same `Idempotency-Key`, or a form sent twice), return the first reply.
+4. Validate the inputs, and run the route's handler, which is a plain function, in a thread.
+5. Commit what the handler wrote, together with its audit entries, before the reply is sent. If it raises, nothing more is committed.
+
+A `Refusal` is an error with an HTTP status. A *denial* is a refusal because of who asked, and goes into the audit log.
 """
 
 from __future__ import annotations
@@ -39,18 +44,21 @@ from supportable.serve.web.inputs import Upload, check_inputs
 from supportable.serve.web.routing import Router
 
 KEY_MAX = 200
+"""The longest `Idempotency-Key`."""
 DIAGNOSIS_MAX = 10_000
-"""Enough for the ids of 200 groups."""
+"""The longest explanation of a refused sign-in that is logged: enough for the ids of 200 groups."""
 _log = logging.getLogger("supportable.serve")
 
 
 class Dispatcher:
-    """Answers HTTP requests by routes. `refuse` shows a refusal."""
+    """Answers HTTP requests by routes. `refuse` turns a refusal into a page or a JSON reply."""
 
     def __init__(self, console: Console, routes: Sequence[Route], *, refuse: Callable[[Request, Refusal], Response]) -> None:
-        self._console, self._refuse, self._router = console, refuse, Router(routes)
-        self._running: WeakValueDictionary[tuple[str, str], anyio.Lock] = WeakValueDictionary()
-        self._refusals = audit.RefusalLimit()
+        self._console = console
+        self._refuse = refuse
+        self._router = Router(routes)
+        self._locks_by_key: WeakValueDictionary[tuple[str, str], anyio.Lock] = WeakValueDictionary()
+        self._refusal_limit = audit.RefusalLimit()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         request = Request({**scope, "app": self, "state": {"who": guard.NOBODY}}, receive)
@@ -68,31 +76,33 @@ class Dispatcher:
 
     async def _reply(self, request: Request) -> Response:
         origins.check_origin(request, self._console.settings)
-        fitting = self._router.at(request.scope["raw_path"].decode("latin-1"))
+        routes_by_method = self._router.at(request.scope["raw_path"].decode("latin-1"))
         method = "GET" if request.method == "HEAD" else request.method
-        if not fitting:
+        if not routes_by_method:
             raise not_found("address")
-        if method not in fitting:
-            reply = self._refuse(request, Refusal(405, f"this address does not accept {method}", f"it accepts {', '.join(fitting)}"))
-            reply.headers["allow"] = ", ".join(fitting)
+        if method not in routes_by_method:
+            methods = ", ".join(routes_by_method)
+            reply = self._refuse(request, Refusal(405, f"this address does not accept {method}", f"it accepts {methods}"))
+            reply.headers["allow"] = methods
             return reply
-        route, request.scope["path_params"] = fitting[method]
+        route, request.scope["path_params"] = routes_by_method[method]
         who = guard.NOBODY if route.right == "nothing" else await run_in_threadpool(self._admit, request, route)
-        with ExitStack() as until:
+        with ExitStack() as until:  # Uploaded files are removed when it closes.
             sent: dict[str, Any] = dict(request.query_params)
             if route.raw_body:
                 sent[route.raw_body] = [await read_raw_body(request, route.body_max, scratch=self._console.folder.scratch, until=until)]
             elif method != "GET":
                 sent |= await read_body(request, route.body_max, scratch=self._console.folder.scratch, until=until)
-            once = _once(request, sent, who=who) if route.is_write else None
+            once = _idempotency_key(request, sent, who=who) if route.is_write else None
             handle = partial(self._handle, request, route, who=who, sent=sent, once=once)
             if once is None:
                 return await run_in_threadpool(handle)
             # A repeat waits for the first request, and gets its reply.
-            async with self._running.setdefault((once.tenant, once.key), anyio.Lock()):
+            async with self._locks_by_key.setdefault((once.tenant, once.key), anyio.Lock()):
                 return await run_in_threadpool(handle)
 
     def _admit(self, request: Request, route: Route) -> Who:
+        """Return the sender if they may use the route. They are noted in `request.state` first, so that a denial names them."""
         with open_database(self._console.folder.database) as database:
             request.state.who = guard.identify(database, self._console.settings, request, route)
             request.scope["path_params"] = follow_moved_ids(database, request.state.who.tenant, request.path_params)
@@ -102,29 +112,27 @@ class Dispatcher:
         self, request: Request, route: Route, *, who: Who, sent: Mapping[str, Any], once: replies.IdempotencyKey | None
     ) -> Response:
         with open_database(self._console.folder.database) as database:
-            call = Call(self._console, request, who, database, sent, once=once, allowed=partial(self._allowed, database, who))
+            call = Call(self._console, request, who, database, sent, once=once, allowed=partial(self._is_allowed, database, who))
             try:
-                if once is not None and (before := replies.first_reply(database, once)) is not None:
-                    return before
-                inputs = (*route.inputs, *route.kinds.get(str(sent.get("kind")).strip(), ()))
-                given = check_inputs(sent, inputs, strict=route.for_programs)
-                # Forms are filled again from what was sent.
-                redacted = {field.name: given[field.name] for field in inputs if field.is_redacted and field.name in sent}
-                reply = route.handler(replace(call, given=given, sent={**call.sent, **redacted}))
+                first_reply = replies.first_reply(database, once) if once is not None else None
+                if first_reply is not None:
+                    return first_reply
+                reply = route.handler(_with_checked_inputs(call, route))
             except SupportableError as error:
                 if route.back is None or _is_denial(error):
                     raise
                 database.roll_back()
                 return route.back(replace(call, refused=refusal_of(error)))
-            # For pages only redirects are stored: one of the other replies shows a new token.
+            # Of a page's replies only redirects are stored, because the page after "create a token" shows the token.
             if once is not None and (route.for_programs or reply.status_code == 303):
                 replies.save_reply(database, once, reply=reply)
             for kind, detail in call.events:
-                self._record(database, request, kind, detail)
+                self._write_audit_entry(database, request, kind, detail)
             database.commit()
             return reply
 
-    def _allowed(self, database: Database, who: Who, method: str, path: str) -> bool:
+    def _is_allowed(self, database: Database, who: Who, method: str, path: str) -> bool:
+        """Whether somebody may use a method and a path. Pages ask this before they offer a link or a form."""
         route, parts = self._router.at(path.partition("?")[0])[method]
         try:
             guard.authorise(database, who, route, parts)
@@ -132,44 +140,66 @@ class Dispatcher:
             return False
         return True
 
-    def _record(self, database: Database, request: Request, kind: str, detail: str) -> None:
+    def _write_audit_entry(self, database: Database, request: Request, kind: str, detail: str) -> None:
         action = f"{request.method} {request.scope['raw_path'].decode('latin-1')}"
         audit.record(database, request.state.who, kind, detail, action=action, client=origins.client_of(request, self._console.settings))
 
     def _record_denial(self, request: Request, refusal: Refusal) -> None:
-        if (left := self._refusals.left(request.state.who)) < 0:
+        """Write a denial to the audit log, unless its sender has used up their entries for this minute."""
+        entries_left = self._refusal_limit.left(request.state.who)
+        if entries_left < 0:
             return
         detail = "Asked for something of another owner" if isinstance(refusal, Hidden) else f"Refused: {refusal.message}"
         if diagnosis := printable(refusal.diagnosis[:DIAGNOSIS_MAX]):
             _log.warning("the sign-in of %s was refused: %s", request.state.who.person or "somebody", diagnosis)
             detail += f": {diagnosis}"
+        if entries_left == 0:
+            detail += "; further refusals in this minute are left out"
         try:
             with open_database(self._console.folder.database) as database:
-                self._record(database, request, audit.REFUSAL, detail + ("" if left else "; further refusals in this minute are left out"))
+                self._write_audit_entry(database, request, audit.REFUSAL, detail)
                 database.commit()
         except (SupportableError, OSError) as error:
             _log.warning("a refusal could not be recorded: %s", refusal_of(error).message)
 
 
+def _with_checked_inputs(call: Call, route: Route) -> Call:
+    """Return the call with its validated inputs, or refuse it."""
+    kind = str(call.sent.get("kind")).strip()
+    inputs = (*route.inputs, *route.kinds.get(kind, ()))
+    given = check_inputs(call.sent, inputs, strict=route.for_programs)
+    # Pages fill their forms from `sent`, so secrets must leave that too.
+    sent = dict(call.sent)
+    for field in inputs:
+        if field.is_redacted and field.name in sent:
+            sent[field.name] = given[field.name]
+    return replace(call, given=given, sent=sent)
+
+
 def _is_denial(error: SupportableError | OSError) -> bool:
     """Whether a request was refused for who sent it, not for what it asked."""
-    return isinstance(error, Hidden) or (
-        isinstance(error, Refusal) and error.status in (401, 403) and not isinstance(error, guard.NotSignedIn)
-    )
+    if isinstance(error, Hidden):  # It named something of another owner.
+        return True
+    return isinstance(error, Refusal) and error.status in (401, 403) and not isinstance(error, guard.NotSignedIn)
 
 
-def _once(request: Request, sent: Mapping[str, Any], *, who: Who) -> replies.IdempotencyKey | None:
-    """Return the key against repeats: a program's header, or the hidden field of a form, which may be sent again with other values."""
+def _idempotency_key(request: Request, sent: Mapping[str, Any], *, who: Who) -> replies.IdempotencyKey | None:
+    """Return the key by which a repeat of this request is recognised, if it asks for that.
+
+    A program sends the header `Idempotency-Key`. A form has the hidden field `once`, but may be sent again with other values, so its
+    key is the digest of all its values.
+    """
     key = request.headers.get("idempotency-key", "")
     if not key and "once" not in sent:
         return None
     if len(key) > KEY_MAX:
         raise Refusal(400, f"the Idempotency-Key is longer than {KEY_MAX} characters", "use a UUID")
-    plain = dict(sent)
+    json_values = dict(sent)
     for name, value in sent.items():
         if isinstance(value, list):
-            plain[name] = [(item.name, item.digest) if isinstance(item, Upload) else item for item in value]
-    request_digest = sha256(json.dumps([request.method, request.scope["path"], plain], sort_keys=True).encode()).hexdigest()
-    # Nobody gets a reply that was made for another person, or for other owners. No header can contain the line break.
-    space = f"{json.dumps([who.account, who.owners])}\n" if who.account or who.owners is not None else ""
-    return replies.IdempotencyKey(who.tenant, space + (key or request_digest), request_digest)
+            json_values[name] = [(item.name, item.digest) if isinstance(item, Upload) else item for item in value]
+    request_digest = sha256(json.dumps([request.method, request.scope["path"], json_values], sort_keys=True).encode()).hexdigest()
+    # The prefix keeps anybody from getting a reply that was made for another person, or for other owners.
+    # A key cannot imitate it, because no header can contain the line break.
+    prefix = f"{json.dumps([who.account, who.owners])}\n" if who.account or who.owners is not None else ""
+    return replies.IdempotencyKey(who.tenant, prefix + (key or request_digest), request_digest)

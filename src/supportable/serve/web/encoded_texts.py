@@ -12,13 +12,17 @@ def encode_texts(*texts: str) -> str:
 
 
 def decode_texts(value: str, count: int) -> list[str] | None:
-    """Return the strings, or `None` unless the value encodes exactly `count` of them.
+    """Return the strings, or `None` unless the value encodes exactly `count` of them, not all empty.
 
     >>> decode_texts(encode_texts("a", "ä"), 2), decode_texts(encode_texts("a"), 2), decode_texts("?", 1)
     (['a', 'ä'], None, None)
     """
     try:
         texts = json.loads(b64decode(value, b"-_", validate=True))
-        return texts if isinstance(texts, list) and len(texts) == count and "".join(texts).encode() else None
+        if not isinstance(texts, list) or len(texts) != count:
+            return None
+        # This raises if an item is no string, or has an unpaired surrogate.
+        content = "".join(texts).encode()
+        return texts if content else None
     except (ValueError, TypeError, RecursionError):
         return None

@@ -1,7 +1,12 @@
-"""The one place where rights are checked, for pages, downloads, the API, metrics and MCP: who sends a request, and whether they may.
+"""The one place where rights are checked, for pages, downloads, the API, metrics and MCP.
 
-Use cases check what a body names (`access/visibility.py`), and which tokens a role may create
-(`access/tokens.py`).
+`identify` finds who sends a request, and `authorise` whether they may use its route. Three things limit a sender:
+
+- Their *key*, which is a browser's session or a program's token. `key.may` is its kind: a `read` token cannot write.
+- Their *grants*: the roles that their groups give them. The *operator*, who makes keys on the command line, has every right.
+- The *owners* (customers or teams) to whose systems a grant or a token is limited. `None` stands for all owners.
+
+Use cases check what a body names (`access/visibility.py`), and which tokens a role may create (`access/tokens.py`).
 """
 
 from __future__ import annotations
@@ -39,13 +44,14 @@ def identify(database: Database, settings: Settings, request: Request, route: Ro
     if isinstance(settings.sign_in, Proxy):
         return _named_by_proxy(database, settings, settings.sign_in, request)
     key = keys.find_key(database, request.cookies.get(cookie_name(request, settings), ""), kind=keys.BROWSER)
-    # A session from a link does not count on a team server, nor one from a provider on a local console.
+    # A session from a link (no account) does not count on a team server (which has a URL), nor one from a provider on a local console.
     if key is None or bool(key.account) != bool(settings.url):
         raise NotSignedIn(settings)
-    return _holder(database, settings, key)._replace(may=UNLIMITED if key.may == "write" else key.may)
+    return _key_holder(database, settings, key)._replace(may=UNLIMITED if key.may == "write" else key.may)
 
 
-def _holder(database: Database, settings: Settings, key: keys.Key) -> Who:
+def _key_holder(database: Database, settings: Settings, key: keys.Key) -> Who:
+    """Return who holds a key, with the roles that they have now, narrowed to the key's owner if it has one."""
     person = people.by_account(database, key.account) if key.account else None
     if person:
         grants = person.who(settings).grants
@@ -53,8 +59,10 @@ def _holder(database: Database, settings: Settings, key: keys.Key) -> Who:
         grants = ()  # The key's account is unknown.
     else:
         grants = OPERATOR
-    if (owner := key.scope.owner) and key.may != "send":
-        grants = tuple(grant._replace(owners=(owner,)) for grant in grants if grant.owners is None or owner in grant.owners)
+    owner = key.scope.owner
+    if owner and key.may != "send":
+        covering_owner = [grant for grant in grants if grant.owners is None or owner in grant.owners]
+        grants = tuple(grant._replace(owners=(owner,)) for grant in covering_owner)
     return Who(key.tenant, key.person, key.may, key.account, grants)
 
 
@@ -67,14 +75,15 @@ def _token_holder(database: Database, settings: Settings, request: Request) -> W
     if key is None or not (in_header or key.may == "calendar"):
         hint = "send `Authorization: Bearer TOKEN`; create a token on the Account page, or with `supportable serve token NAME`"
         raise Refusal(401, "the token is missing, unknown, revoked or expired", hint)
-    return _holder(database, settings, key)._replace(token=key.id, token_name=key.name)
+    return _key_holder(database, settings, key)._replace(token=key.id, token_name=key.name)
 
 
 def _named_by_proxy(database: Database, settings: Settings, trusted: Proxy, request: Request) -> Who:
+    """Return the person in the proxy's headers. Record a sign-in if they are new, have changed, or were last seen a session ago."""
     named = proxy.person_in(request.headers, trusted)
     person = people.by_account(database, named.account)
     if person is None and not named.who(settings).grants:
-        person = named
+        person = named  # A stranger without a role is not stored, and is refused below.
     elif (
         person is None or (person.email, person.groups) != (named.email, named.groups) or person.seen_at < clock.now(-people.SESSION_LASTS)
     ):
@@ -89,7 +98,10 @@ def _named_by_proxy(database: Database, settings: Settings, trusted: Proxy, requ
 
 
 def authorise(database: Database, who: Who, route: Route, parts: Mapping[str, str]) -> Who:
-    """Refuse a route that the sender may not use, or whose address names what they may not see. Return them, limited to their owners."""
+    """Refuse a route that the sender may not use, or whose path parameters (`parts`) name what they may not see.
+
+    Return the sender, limited to the owners for whom they have the route's right.
+    """
     if parts.get("tenant", who.tenant) != who.tenant:
         raise not_found("address")
     if not who.grants:

@@ -1,6 +1,10 @@
 """Declares the inputs of routes. Forms, request validation and the OpenAPI document are all generated from these declarations.
 
 Validation converts query, form or JSON values to their types, or raises a `Refusal` that lists every error with its JSON pointer.
+
+>>> inputs = (Input("limit", "Limit", "number"), Input("late", "Only overdue", "flag"), Input("owner", "Owner"))
+>>> check_inputs({"limit": "5", "owner": " Contoso  Ltd "}, inputs, strict=True)
+{'limit': 5, 'late': False, 'owner': 'Contoso Ltd'}
 """
 
 from __future__ import annotations
@@ -20,7 +24,8 @@ from supportable.serve.refusals import with_problems
 MB = 1_000_000
 LINE_MAX, TEXT_MAX = 1_000, 1_000_000
 DEPTH_MAX = 12
-_NO_TEXT = re.compile("[\0\ud800-\udfff]")
+_UNKNOWN_NAMES_SHOWN, _NAME_CHARACTERS_SHOWN = 20, 80
+_FORBIDDEN_CHARACTER = re.compile("[\0\ud800-\udfff]")
 
 
 class Upload(NamedTuple):
@@ -69,55 +74,62 @@ def check_inputs(sent: Mapping[str, Any], inputs: Sequence[Input], *, strict: bo
     problems = []
     for field in inputs:
         try:
-            values[field.name] = _value(sent.get(field.name), field)
+            values[field.name] = _check_value(sent.get(field.name), field)
         except UsageError as error:
             problems.append(ErrorDetail(f"{field.label}: {error.message}", Place(f"/{field.name}"), error.hint))
     names = [field.name for field in inputs]
-    for name in [name[:80] for name in sent if strict and name not in names][:20]:
-        near = nearest(name, names)
-        hint = f"did you mean `{near}`?" if near else f"valid parameters: {', '.join(names) or 'none'}"
-        problems.append(ErrorDetail(f"unknown parameter `{name}`", Place("/" + name.replace("~", "~0").replace("/", "~1")), hint))
+    if strict:
+        unknown = [name[:_NAME_CHARACTERS_SHOWN] for name in sent if name not in names]
+        problems += [_unknown_parameter(name, names) for name in unknown[:_UNKNOWN_NAMES_SHOWN]]
     if problems:
         raise with_problems(422, problems)
     return values
 
 
-def _value(sent: Any, field: Input) -> Any:
+def _unknown_parameter(name: str, valid_names: list[str]) -> ErrorDetail:
+    near = nearest(name, valid_names)
+    hint = f"did you mean `{near}`?" if near else f"valid parameters: {', '.join(valid_names) or 'none'}"
+    json_pointer = "/" + name.replace("~", "~0").replace("/", "~1")
+    return ErrorDetail(f"unknown parameter `{name}`", Place(json_pointer), hint)
+
+
+def _check_value(sent: Any, field: Input) -> Any:
+    """Return one validated value. A blank one counts as missing."""
     if sent is None or (isinstance(sent, str) and not sent.strip()):
         if field.required:
-            raise UsageError("a value is required", None, field.help or None)
+            raise UsageError("a value is required", hint=field.help or None)
         return {"object": {}, "file": None, "files": [], "flag": False}.get(field.kind, field.default)
-    value = _KINDS[field.kind](sent, field)
+    value = _PARSERS[field.kind](sent, field)
     if field.choices and value not in field.choices:
         raise unknown_word(value, field.choices, "valid choice")
     return value
 
 
-def _text(sent: Any, field: Input) -> str:
+def _parse_text(sent: Any, field: Input) -> str:
     maximum = field.maximum or (TEXT_MAX if field.kind == "text" else LINE_MAX)
-    if not isinstance(sent, str) or _NO_TEXT.search(sent):
+    if not isinstance(sent, str) or _FORBIDDEN_CHARACTER.search(sent):
         raise UsageError("the value is not a valid string")
     if len(sent) > maximum:
-        raise UsageError(f"the value has {len(sent):,} characters", None, f"the limit is {maximum:,}")
+        raise UsageError(f"the value has {len(sent):,} characters", hint=f"the limit is {maximum:,}")
     text = redact_typed(sent) if field.is_redacted else sent
     return text.replace("\r\n", "\n") if field.kind == "text" else " ".join(text.split())
 
 
-def _day(sent: Any, field: Input) -> str:
-    day = parse_date(_text(sent, field), date.today())
+def _parse_day(sent: Any, field: Input) -> str:
+    day = parse_date(_parse_text(sent, field), date.today())
     if not "1970" <= day < "2200":
-        raise UsageError(f"{day} is too far from today", None, "specify a date between 1970 and 2199")
+        raise UsageError(f"{day} is too far from today", hint="specify a date between 1970 and 2199")
     return day
 
 
-def _number(sent: Any, field: Input) -> int:
+def _parse_number(sent: Any, field: Input) -> int:
     maximum = field.maximum or 999_999_999
     if not re.fullmatch(r"[0-9]{1,9}", str(sent).strip()) or not 1 <= int(sent) <= maximum:
         raise UsageError(f"the value must be a whole number from 1 to {maximum:,}")
     return int(sent)
 
 
-def _flag(sent: Any, _input: Input) -> bool:
+def _parse_flag(sent: Any, _input: Input) -> bool:
     if str(sent).lower() not in ("true", "false"):
         raise UsageError("the value must be true or false")
     return str(sent).lower() == "true"
@@ -128,41 +140,43 @@ def object_of(sent: Any) -> dict[str, Any]:
     try:
         parsed = json.loads(sent) if isinstance(sent, str | bytes) else sent
     except (ValueError, RecursionError) as error:
-        raise UsageError(f"invalid JSON: {error}", None, "send one JSON object in UTF-8") from None
+        raise UsageError(f"invalid JSON: {error}", hint="send one JSON object in UTF-8") from None
     if not isinstance(parsed, dict):
-        raise UsageError("expected a JSON object", None, 'write {"name": value}')
-    _check_plain(parsed, DEPTH_MAX)
+        raise UsageError("expected a JSON object", hint='write {"name": value}')
+    _check_json(parsed, DEPTH_MAX)
     return parsed
 
 
-def _check_plain(value: Any, depth: int) -> None:
+def _check_json(value: Any, depth: int) -> None:
+    """Refuse JSON that is nested more than `depth` further levels, or has a forbidden character in a key or a value."""
     if depth < 0:
         raise UsageError(f"the JSON is nested deeper than {DEPTH_MAX} levels")
-    if isinstance(value, str) and _NO_TEXT.search(value):
+    if isinstance(value, str) and _FORBIDDEN_CHARACTER.search(value):
         raise UsageError("a string contains a null character or an unpaired surrogate")
     if isinstance(value, dict):
         value = [*value.keys(), *value.values()]
     if isinstance(value, list):
         for member in value:
-            _check_plain(member, depth - 1)
+            _check_json(member, depth - 1)
 
 
-def _files(sent: Any, field: Input) -> Any:
-    if not sent or not isinstance(sent, list) or not all(isinstance(upload, Upload) for upload in sent):
-        raise UsageError("expected a file", None, "upload the file as multipart/form-data; the console does not open paths or URLs")
+def _parse_files(sent: Any, field: Input) -> Any:
+    are_uploads = isinstance(sent, list) and all(isinstance(upload, Upload) for upload in sent)
+    if not sent or not are_uploads:
+        raise UsageError("expected a file", hint="upload the file as multipart/form-data; the console does not open paths or URLs")
     if field.kind == "file" and len(sent) > 1:
         raise UsageError("only one file is allowed")
     return sent[0] if field.kind == "file" else sent
 
 
-_KINDS: dict[str, Callable[[Any, Input], Any]] = {
-    "line": _text,
-    "text": _text,
-    "day": _day,
-    "moment": lambda sent, field: parse_time(_text(sent, field), datetime.now().astimezone()),
-    "number": _number,
-    "flag": _flag,
+_PARSERS: dict[str, Callable[[Any, Input], Any]] = {
+    "line": _parse_text,
+    "text": _parse_text,
+    "day": _parse_day,
+    "moment": lambda sent, field: parse_time(_parse_text(sent, field), datetime.now().astimezone()),
+    "number": _parse_number,
+    "flag": _parse_flag,
     "object": lambda sent, _: object_of(sent),
-    "file": _files,
-    "files": _files,
+    "file": _parse_files,
+    "files": _parse_files,
 }

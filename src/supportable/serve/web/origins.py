@@ -1,7 +1,9 @@
 """Refuses requests for other hosts and from other sites, and names the headers and cookies that protect a browser.
 
-A page in the user's browser can reach this machine under a name of its own (DNS rebinding), and can send forms to it: hence `Host`, and
-`Sec-Fetch-Site` or else `Origin`. Another port of this machine counts as another site.
+A foreign page in the user's browser has two ways to the console. It can point a name of its own at this machine (DNS rebinding), so
+`Host` is checked. And it can send forms here, so `Sec-Fetch-Site` and `Origin` are checked. Another port counts as another site.
+
+`settings.url` is the public address of a team server. It is empty for a local console, which answers only to loopback names.
 """
 
 from __future__ import annotations
@@ -15,13 +17,16 @@ from starlette.responses import Response
 from supportable.serve.config import Settings
 from supportable.serve.refusals import Refusal
 
+_ADDRESS_MAX = 45
+"""The length of the longest IPv6 address."""
+# Such as `localhost`, `127.0.0.1:8000` or `[::1]:8000`.
 _LOOPBACK = re.compile(r"(?i)(?:localhost|127\.0\.0\.1|\[::1\])(?::([0-9]{1,5}))?")
 
 POLICY = (
     "default-src 'none'; script-src 'self'; img-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; "
     "frame-ancestors 'none'; style-src 'self'"
 )
-"""Styles stand last: a page that shows a report adds the hash of its style sheet."""
+"""The content security policy. `style-src` must stay last: a page that shows a report appends the hash of its style sheet."""
 _HEADERS = {
     "content-security-policy": POLICY,
     "x-content-type-options": "nosniff",
@@ -39,8 +44,10 @@ def _is_https(settings: Settings) -> bool:
 
 def protect(reply: Response, settings: Settings) -> None:
     """Add the headers that a reply has not set itself."""
-    for name, value in {**_HEADERS, **({"strict-transport-security": "max-age=31536000"} if _is_https(settings) else {})}.items():
+    for name, value in _HEADERS.items():
         reply.headers.setdefault(name, value)
+    if _is_https(settings):
+        reply.headers.setdefault("strict-transport-security", "max-age=31536000")
 
 
 def own_origin(request: Request, settings: Settings) -> str:
@@ -58,16 +65,20 @@ def check_origin(request: Request, settings: Settings) -> None:
         hint = f"open {settings.url}; a proxy must pass the Host header on" if public else "open it as 127.0.0.1 or localhost"
         raise Refusal(400, "the console does not answer under this name", hint)
     expected = own_origin(request, settings)
-    foreign = headers.get("sec-fetch-site", "none") not in ("same-origin", "none") or headers.get("origin", expected) != expected
-    followed = request.method == "GET" and (headers.get("sec-fetch-mode"), headers.get("sec-fetch-dest")) == ("navigate", "document")
-    if foreign and not followed:
+    is_foreign = headers.get("sec-fetch-site", "none") not in ("same-origin", "none") or headers.get("origin", expected) != expected
+    follows_link = request.method == "GET" and (headers.get("sec-fetch-mode"), headers.get("sec-fetch-dest")) == ("navigate", "document")
+    if is_foreign and not follows_link:
         raise Refusal(403, "requests from other sites are refused", "use the pages of the console, or call the API from a program")
 
 
 def client_of(request: Request, settings: Settings) -> str:
-    """Return the sender's network address: behind a proxy the one that it appended, and the proxy's own."""
+    """Return the sender's network address, for the audit log. Behind a proxy it has the form `CLIENT via PROXY`."""
     direct = request.client.host if request.client else ""
-    forwarded = ",".join(request.headers.getlist("x-forwarded-for")).rpartition(",")[2].strip()[:45] if settings.url else ""
+    if not settings.url:
+        return direct
+    # The proxy appends the last address; those before it are the sender's own claims.
+    addresses = ",".join(request.headers.getlist("x-forwarded-for"))
+    forwarded = addresses.rpartition(",")[2].strip()[:_ADDRESS_MAX]
     return f"{forwarded} via {direct}" if forwarded else direct
 
 

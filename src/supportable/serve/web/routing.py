@@ -17,4 +17,8 @@ class Router:
 
     def at(self, path: str) -> dict[str, tuple[Route, dict[str, str]]]:
         """Return, by method, each route at a path with the still encoded values of its parameters."""
-        return {route.method: (route, match.groupdict()) for pattern, route in self._routes if (match := pattern.match(path))}
+        routes_by_method = {}
+        for pattern, route in self._routes:
+            if match := pattern.match(path):
+                routes_by_method[route.method] = (route, match.groupdict())
+        return routes_by_method
