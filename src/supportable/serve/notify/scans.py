@@ -11,7 +11,7 @@ from datetime import timedelta
 from hashlib import sha256
 from urllib.parse import quote
 
-from supportable.case import casework, erasure
+from supportable.case import erasure, summaries
 from supportable.case.output import brief
 from supportable.case.stores.store import CaseRow, CaseStore
 from supportable.pages.words import day_in_words

@@ -19,7 +19,7 @@ from starlette.responses import Response
 
 from supportable.answer.groups import Group
 from supportable.answer.parts import Assumption, OpenQuestion
-from supportable.case.casework import CaseRow
+from supportable.case.stores.store import CaseRow
 from supportable.serve import clock
 from supportable.serve.refusals import not_found
 from supportable.serve.sources.disputes import list_disputes
