@@ -2,7 +2,7 @@
 
 Readers only record the fence devices in an output (`FencingShown`) and the replies of `stonith_admin --list` (`DevicesFound`).
 Whether a device works may depend on SBD, which fences by a shared disk or a watchdog and is set up in other files. So the decision is made
-here, after all files are read, with `evidence/fencing/decide.py`. Each member gets `FENCED`, and `FENCING_OBSTACLE` says why not.
+here, after all files are read, with `evidence/fencing/decide.py`. `FENCED` has a member's result, and `FENCING_OBSTACLE` says why not.
 """
 
 from __future__ import annotations

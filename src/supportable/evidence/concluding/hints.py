@@ -1,7 +1,7 @@
 """Runs, in their order, the steps that turn what the readers found into plain observations ("this field has this value").
 
-Most of it is *hints*: values that count only in combination with other evidence. An installed package is not the cluster's application if
-the cluster runs another one, and the disks in the configuration of SBD (a way of fencing) matter only if SBD is in use. A reader cannot
+A *hint* is a value that counts only in combination with other evidence. An installed package is not the cluster's application if the
+cluster runs another one, and the disks in the configuration of SBD (a way of fencing) matter only if SBD is in use. A reader cannot
 know this from its own file, so hints are resolved after all files are read.
 """
 

@@ -1,10 +1,10 @@
 """Joins what each node sees of a whole: the disks that it owns, its copies of databases, its distance to the other nodes.
 
-A reader yields a `Part` for each disk, say, with the value `None` if its node does not see that disk. One bad part decides the field at
-once: a single mounted volume makes `cluster.mounted_volumes` true. A good value follows only if some node has seen every part.
+A reader yields a `Part` for each disk, say, with the value `None` if its node does not see that disk. One bad part may decide the
+field: a single mounted volume makes `cluster.mounted_volumes` true. A good value follows only if some node has seen every part.
 
-Most results are a `Hint` of the rank `INSTALLED`, which gives way to any other source. `_JOINS` at the end has the function for each field.
-It gets all `parts`, and those that were `seen`.
+Most good values are a `Hint` of the rank `INSTALLED`, which gives way to any other source. `_JOINS` at the end has the function for each
+field. It gets all `parts`, and those that were `seen`.
 """
 
 from __future__ import annotations

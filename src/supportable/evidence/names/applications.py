@@ -1,8 +1,8 @@
 """Reads the names of applications where a system has several, and chooses the main one.
 
 The main application gets the facts of the deployment, and the rules on its cluster. Each other release is kept by its name
-(`facts.instances.further_application`), and `answer/further_applications.py` judges it. All kinds of input make the same choice.
-The cluster's *design* is its topology and cluster software, and *packs* hold the vendors' rules and dates:
+(`facts.instances.further_application`), and `answer/further_applications.py` judges it. The cluster's *design* is its topology and cluster
+software. All kinds of input make the same choice:
 
 >>> names = split_applications("PostgreSQL 16, SQL Server 2014, Standard Edition")
 >>> names

@@ -39,7 +39,7 @@ class Index(NamedTuple):
     earlier: Mapping[Sense, Mapping[str, str]]
     """For each series, the value for the releases before it, by their numbers: `{"4": "rhel-4-or-earlier"}`."""
     secondary: frozenset[str]
-    """The products, series and releases of which only end dates are known."""
+    """The products, series and releases that a pack marks as having only end dates. `names/words.yaml` lists further ones."""
     listed_in: Mapping[Sense, str]
     """The user's file that lists the releases of a series."""
 

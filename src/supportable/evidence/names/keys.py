@@ -85,13 +85,14 @@ def _is_elsewhere(name: str, prefix: str) -> bool:
 def _look_up(prefix: str, key: str) -> str | None:
     """Return what a key stands for in any group. The first of these steps that finds anything decides:
 
-    1. The key spells the rest of a name after `prefix`.
-    2. It is an alias of something directly under `prefix`.
-    3. It is an alias of something deeper under `prefix`.
-    4. It is the last part of any field's name.
-    5. It is an alias of anything else.
+    1. The key spells the rest of a name after `prefix`: `Domain Role` under `nodes.` is `nodes.domain_role`.
+    2. It is an alias of something directly under `prefix`: `stonith` under `cluster.` is `cluster.fencing_enabled`.
+    3. It is an alias of something deeper under `prefix`: `stonith` at the top of a file.
+    4. It is the last part of the name of a field outside `_ITEMS`: `virtual` under `cluster.` is `nodes.virtual`.
+    5. It is an alias of anything else: `stonith` under `nodes.`.
 
-    If a step finds several, one of them must cover all the others.
+    If a step finds several, one of them must cover all the others. At the top, `os` finds the group `nodes.os` and one of its fields,
+    so it is the group. `edition` finds that of the application and that of the operating system, so it is `None`.
     """
     together = joined(key).replace(".", "")
     known: list[str] = [*FIELDS, *field_groups(), *(LISTINGS if not prefix else ())]

@@ -7,11 +7,11 @@ A *name* is a product or value that was recognised before, such as `RHEL 9`. `do
 
 Each round of `choose_phrases`:
 
-1. collects the facts so far, because a phrase may apply only to some products;
-2. finds all matches that break no name apart;
-3. sorts them, the best first;
-4. drops those that the words of their own sentence contradict;
-5. gives each word to the best match that is left.
+1. collects the facts so far, because a phrase may apply only to some products: "DAC" is read in "DAG with DAC", but not alone;
+2. finds all matches that break no name apart: no phrase may take only the "2019" of "SQL Server 2019";
+3. sorts them, the longest first (`_rank`): "two file share witnesses" comes before "file share witnesses";
+4. drops those that their own sentence contradicts: in "WSFC validation passed. One disk failed.", the validation has not failed;
+5. gives each word to the first match that is left, so "file share witnesses" in step 3 gets none.
 """
 
 from __future__ import annotations

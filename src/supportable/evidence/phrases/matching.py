@@ -198,7 +198,7 @@ class Text:
             yield match
 
     def _match_gap(self, kind: str, match: Match) -> Iterator[Match]:
-        """Skip no token, then one, and so on to the end of the sentence. Every gap skips names, and its `kind` says what else."""
+        """Skip from 0 to `GAP_MAX` tokens, within the sentence. Every gap skips names, and its `kind` says what else."""
         yield match
         place, small = match.last, word_list("small")
         for _ in range(GAP_MAX):

@@ -1,6 +1,6 @@
 """Finds the phrases that may match a question, without loading the thousands that cannot.
 
-A *phrase* is an entry in a vendor's vocabulary that gives facts for some words. It can match only a text that has one of its *stems*
+A *phrase* is an entry in a vendor's vocabulary that gives facts for some words. Most match only a text with one of their *stems*
 (words without their endings). The built-in phrases are pickled one after another in a cache file, with an index from stems to offsets.
 `key` names a table of the vocabularies, such as `phrases` or `parts`.
 """

@@ -381,7 +381,7 @@ def _interpret(line: KeyLine) -> Interpretation:
 
 
 def _merge_components(lines: list[KeyLine]) -> list[KeyLine]:
-    """Gather lines such as `backup: Veeam` into one list of third-party software. It is partial, since the user listed no whole."""
+    """Gather lines such as `backup: Veeam` into one list of third-party software. It is partial: there may be other software."""
     added = [line for line in lines if line.field == THIRD_PARTY and line.is_renamed]
     if not added:
         return lines

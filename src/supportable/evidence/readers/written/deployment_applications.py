@@ -1,7 +1,7 @@
 """Finds the main application of a deployment file that names several, and sets the others aside by their names.
 
-Only the main application is checked. The others, called further applications, are only named in the answer. They may stand in a list,
-in one value, or under several keys:
+The main application gets the facts of the file. The others, called further applications, are judged separately
+(`answer/further_applications.py`). They may stand in a list, in one value, or under several keys:
 
     software: [PostgreSQL 16, SQL Server 2014]
     applications: Oracle Database 19c, PostgreSQL 12

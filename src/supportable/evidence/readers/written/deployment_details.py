@@ -60,7 +60,7 @@ class KeyLine(NamedTuple):
         return self.written or f"{self.key.text}: {self.text}"
 
     def rename(self, field: str) -> KeyLine:
-        """Return the line for another field, without a word about it in the answer."""
+        """Return the line for another field. Unlike `rewrite`, this does not make the answer say how its value was read."""
         return KeyLine(self.key, self.value, self.prefix, field, is_renamed=True)
 
     def rewrite(self, field: str, text: str | None = None) -> KeyLine:

@@ -102,6 +102,6 @@ def _describes_a_cluster(found: Sequence[Entry]) -> bool:
 
 
 def _gives_identity(entry: Phrase) -> bool:
-    """Whether a phrase of the packs sets only `_IDENTITY` fields, and has no `provided`."""
+    """Whether a phrase of the packs sets only `_IDENTITY` fields, and adds no condition to a "supported" answer (`provided`)."""
     fields = {field for field, _ in entry.sets or ()}
     return bool(fields) and fields <= _IDENTITY and not entry.provided

@@ -8,7 +8,7 @@
 6. The key is a product: `postgresql: 16` (`_read_product`).
 
 `meanings_of(key, TABLE)` looks a key up in a table of aliases. A topic is something that a system uses, and is listed under `uses`.
-A line that is rewritten to `notes` or `description` is harmless, and gives no field.
+A line that is rewritten to `notes` or `description` gets no field. Some notes, such as `memory: ballooning`, are read later as free words.
 """
 
 from __future__ import annotations
