@@ -1,11 +1,12 @@
 """Finds the members of a Pacemaker cluster that may execute a fence device, and the fencing levels that are tried for a member.
 
-A location constraint (`Placement`) gives a device a score on a node, and can so ban it there. `None` means that the evidence does not
-show the answer, as with a constraint whose node could not be evaluated:
+A location constraint (`Placement`) gives a device a score on a node, and a negative one bans it there:
 
 >>> setup = Setup(devices=(), placements=(Placement("ipmi", -INFINITY, "n1"),))
 >>> find_executors(Device("ipmi", "fence_ipmilan"), ["n1", "n2"], setup)
 {'n1': False, 'n2': True}
+
+`None` means that the evidence does not show the answer, as with a ban whose node could not be evaluated.
 
 See register_if_fencing_device() in daemons/fenced/fenced_scheduler.c, and find_topology_for_host() in fenced_remote.c.
 """

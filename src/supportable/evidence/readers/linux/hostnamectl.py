@@ -26,7 +26,7 @@ from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unsettled
 
 _OPENS = re.compile(rb"(?:\A|\n)[ \t]{0,20}(?:Static hostname: |Icon name: computer|CPE OS Name: cpe:|Boot ID: [0-9a-f]{32})")
 _PAIR = re.compile(r"[ \t]{0,30}([A-Z][A-Za-z ]{2,30}): (.{1,300})")
-# How a line of its own begins. A line before any other text may have been wrapped, and is not used.
+# How the command's lines begin. If a line is followed by text that begins otherwise, it may have been wrapped, and is not used.
 _BEGINS = re.compile(r"[ \t]{0,30}[A-Z][A-Za-z .]{1,40}:")
 
 

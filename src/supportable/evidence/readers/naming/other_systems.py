@@ -1,6 +1,7 @@
-"""Reads the name of an operating system that a reader's own tables lack, such as `AIX 7.2`, with the parser for names that users type.
+"""Reads the name of an operating system that a reader's own tables lack, with the parser for names that users type.
 
-Only an exact reading gives facts. Any other name gives an `Unsettled` record, which says why the release is unknown.
+Only a name of exactly one release, such as `AIX 7.2 TL5`, gives facts. Any other, such as `AIX 7.2`, gives an `Unsettled` record, which
+says why the release is unknown.
 """
 
 from __future__ import annotations

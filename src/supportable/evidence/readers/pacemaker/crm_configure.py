@@ -90,7 +90,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield the configuration. Then raise `UnreadableEvidence` if the text ends in a definition, or has one that is not recognised."""
+    """Yield the configuration. Then raise `UnreadableEvidence` if the last definition is cut off, or any is not recognised."""
     file = evidence.name
     lines = lines_of(evidence, _AGAIN)
     definitions = read_definitions(lines)
@@ -231,7 +231,7 @@ def _resources(definitions: list[Definition], file: str) -> Iterator[Resource]:
     parent_of = _parents(definitions)
     for primitive, line in primitives:
         name = primitive["name"]
-        # A primitive without a template stands in for it.
+        # Without a template, the primitive's own definition is read in its place.
         template = templates.get(primitive["agent"], primitive)
         is_template_missing = template["agent"].startswith("@")
         pairs = pairs_in(template["settings"]) | pairs_in(primitive["settings"])
@@ -281,7 +281,7 @@ def _parents(definitions: list[Definition]) -> dict[str, _Parent]:
 
 
 def _has_first_node(nodes: list[re.Match[str]]) -> bool:
-    """Whether node 1 is present. It is assumed where the nodes are not numbered from 1."""
+    """Whether node 1 is present. That is assumed if the nodes have no numbers, or numbers that are derived from IP addresses."""
     matches = (re.match(r"node ([0-9]{1,12}): ", node[0]) for node in nodes)
     ids = [int(match[1]) for match in matches if match]
     return not ids or min(ids) == 1 or min(ids) > _SEQUENTIAL_ID_MAX

@@ -157,7 +157,7 @@ def _resources(section: Element, file: str) -> Iterator[Resource]:
         name, source = element.get("id") or f"line {element.line}", Source(file, element.line)
         meta = _pairs(element, "meta_attributes")
         if element.tag == "primitive":
-            # A primitive without a template stands in for it.
+            # Without a template, the primitive's own attributes are read in its place.
             template = templates.get(element.get("template"), element)
             operations = _operations(element)
             if template is not element:

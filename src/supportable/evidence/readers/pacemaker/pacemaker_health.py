@@ -116,8 +116,8 @@ def _is_running(history: Element) -> bool:
 
 
 def _order_operation(operation: Element) -> tuple[int, str, bool]:
-    # A pending operation has -1. The failure of a recurring one shares its number with its success.
     """Return a key that sorts operations by their call number, and a failure after a success with the same number."""
+    # A pending operation has -1. The failure of a recurring one shares its number with its success.
     number = (operation.get("call-id") or "").replace("-1", "")
     return len(number), number, _is_failure(operation)
 

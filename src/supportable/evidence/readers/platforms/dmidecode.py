@@ -23,7 +23,7 @@ from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 _OPENS = re.compile(rb"(?:\A|\n)Handle 0x[0-9A-Fa-f]{4,8}, DMI type [0-9]{1,3}, |(?:\A|\n)System Information\r?\n[ \t]{0,8}Manufacturer: ")
 _PAIR = re.compile(r"[ \t]{0,8}(Manufacturer|Product Name|Version|Asset Tag): (.{1,200})")
-# How a line of its own begins. A line before any other text may have been wrapped, and is not used.
+# How the command's lines begin. If a line is followed by text that begins otherwise, it may have been wrapped, and is not used.
 _BEGINS = re.compile(r"[ \t]+\S|Handle 0x|[A-Z][A-Za-z -]{2,40}:")
 _AGAIN = "run `dmidecode` as root, whole or with `-t system`"
 _AMAZON = "foreman_rh_cloud, cloud of a host by its BIOS version"

@@ -208,7 +208,7 @@ def command_of(file: str) -> str:
     >>> command_of("a/Get-Cluster_c1_|_Get-ClusterNode|ft_-a")
     'get-clusternode'
     """
-    # An output is named after its command line, with underscores for spaces. Those of a WMI class belong to its name.
+    # An output is named after its command line, with underscores for spaces. In `win32_...`, the underscore is part of the name.
     command_line = file.rpartition("/")[2].casefold()
     if command_line.startswith("win32_"):
         return command_line
