@@ -83,13 +83,17 @@ def _remove_times(line: str) -> str:
 
 
 def _choose_values(fields: Sequence[str], named: Sequence[tuple[Remark, dict[str, Observation]]]) -> Iterator[Observation]:
-    """Yield a subject's values from the line that names most of them; nothing if the lines disagree on its first field."""
+    """Yield a subject's values from the line that names most of them.
+
+    If the lines disagree on its first field, nothing is yielded. The exception is the application, whose oldest release counts.
+    """
     main_field = fields[0]
     about = [(remark, values) for remark, values in named if main_field in values]
     # A line with a label outranks mere sentences.
     labelled = [values for remark, values in about if remark.is_labelled]
     lines = labelled or [values for _, values in about]
     if main_field == RELEASE and lines:
+        # Nothing else would ask for the application, and the oldest release is the first to end.
         oldest = min((values[RELEASE].value for values in lines), key=_rank_by_age)
         lines = [values for values in lines if values[RELEASE].value == oldest]
     if len({values[main_field].value for values in lines}) == 1:

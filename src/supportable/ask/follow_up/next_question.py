@@ -1,7 +1,7 @@
 """Chooses the questions to ask after an answer, the most useful first, and turns the user's reply into facts.
 
-`questions_left` yields a `NextQuestion` with its text and choices. For a question about fencing, `read("yes")` then returns
-`{"cluster.fencing_enabled": True}`. A value of `None` means "don't know", and that question is never asked again.
+`questions_left` yields a `NextQuestion` with its text and choices. For a question about the number of nodes, `read("3")` then returns
+`{"nodes": 3}`. A value of `None` means "don't know", and that question is never asked again.
 
 Three names recur: `answer` is our result so far, `judgement` has the facts and each vendor's verdict behind it, and `answers` are the
 user's replies so far. A trap is a common fault that the answer assumes to be absent.

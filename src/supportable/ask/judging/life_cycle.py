@@ -63,7 +63,7 @@ def asks_for_end(parsed: Parsed, engine: Engine) -> bool:
 
 
 def confirm_release(deployment: Deployment, engine: Engine) -> Decision | None:
-    """Return the yes to "Is RHEL 9 supported?": a plain release that is named alone and is certainly in support."""
+    """Return the yes to "Is ESXi 8 supported?": a plain release that is named alone and is certainly in support."""
     if MINOR in stated_facts(deployment) or not _find_lone_release(deployment, _OF_A_RELEASE):
         return None
     decision = decide_life_cycle(deployment, "", engine)

@@ -126,7 +126,7 @@ def add_yes_or_no(verdict: Reply, asked: Asked) -> Reply:
 
     frame = frame._replace(opening=write_opening(direct, frame.opening))
     if direct.problems:
-        # "is fencing required on sles 15 sp7": the system without fencing is nobody's own, so it
+        # "is fencing required on sles 15 sp7": the system without fencing is hypothetical, so it
         # has no rows, and nothing more needs to be known about it.
         decision = decision._replace(about=POINT, stack=(), questions=(), assumed=())
         frame = frame._replace(

@@ -1,6 +1,6 @@
 """Writes a starter deployment file from the known facts and the answer's questions.
 
-Below its head, the file for "3 node RHEL 9 cluster without fencing" has:
+Below its head, the file that `supportable init` writes for "3 node RHEL 9 cluster without fencing" has:
 
     # Inferred from the question (a cluster on RHEL or SLES): Pacemaker.
     os: RHEL 9
@@ -8,8 +8,8 @@ Below its head, the file for "3 node RHEL 9 cluster without fencing" has:
     cluster.fencing_enabled: no
     nodes: 3                          # how many there are
 
-That is the short form, for nodes that are alike; otherwise each node gets an entry. Each relevant unknown fact is a comment with its
-question, so it reads back as unknown. Assumptions and unclear words get sections, so that a check of the file gives the same answer.
+That is the short form. If the nodes differ, or with `partial`, each node gets an entry instead. Each relevant unknown fact is a comment
+with its question, so it reads back as unknown. Assumptions and unclear words get sections, so that a check of the file knows them too.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Extracts what each phrase and name in a question states.
 
-"SQL Server 2019 FCI on iSCSI" gives three *statements*: runs of tokens with their facts, here a release, a topology and a storage.
+"SQL Server 2019 FCI on iSCSI" gives three *statements*: runs of tokens with their facts, here a release, a topology and a topic.
 A *name* is that of a known product or release. A *phrase* is a pattern of words from a pack, with the facts that it sets.
 A *cue* is a word that changes its neighbours, such as a negation. A *topic* is something that a system uses, such as BitLocker.
 Positions and spans count tokens, unless they are called offsets.
