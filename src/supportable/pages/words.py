@@ -69,8 +69,8 @@ def day_in_words(day: str) -> str:
     ('31 May 2032', 'November 2007', '2009')
     """
     year, *rest = day.split("-")
-    month = [MONTHS[int(number) - 1] for number in rest[:1]]
     day_of_month = [str(int(number)) for number in rest[1:]]
+    month = [MONTHS[int(number) - 1] for number in rest[:1]]
     return " ".join([*day_of_month, *month, year])
 
 

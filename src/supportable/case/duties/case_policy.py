@@ -167,12 +167,8 @@ def every_pack(policy: Policy, question: PolicyQuery) -> list[Compiled]:
         return []
     stored = {compiled.pack.id: compiled for compiled in (*policy.compiled, *policy.others)}
     stored_issuers = {compiled.pack.issuer for compiled in stored.values()}
-    packs = []
-    for installed in compiled_packs(question):
-        if installed.pack.id in stored:
-            packs.append(stored.pop(installed.pack.id))
-        elif installed.pack.issuer not in stored_issuers:
-            packs.append(installed)
+    wanted = [each for each in compiled_packs(question) if each.pack.id in stored or each.pack.issuer not in stored_issuers]
+    packs = [stored.pop(installed.pack.id, installed) for installed in wanted]
     no_longer_installed = stored.values()
     return [*packs, *no_longer_installed]
 
