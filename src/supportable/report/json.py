@@ -70,7 +70,7 @@ def _levels_of(verdict: Verdict) -> dict[str, Any]:
 
 
 def _is_involved(verdict: Verdict, judgement: Judgement) -> bool:
-    """Return whether to search for a verdict's deciding facts; vendors that are not involved are skipped."""
+    """Whether a verdict's vendor has a part in the system. Without an answer, every vendor counts."""
     return judgement.answer is None or verdict.issuer in judgement.answer.involved
 
 

@@ -38,7 +38,7 @@ class Interrupts:
         return bool(self.names)
 
     def insists(self, since: int) -> bool:
-        """Whether the user wants even a tear-down to stop: there were two signals or more, and one came after the first `since`."""
+        """Whether the user wants even a tear-down to stop: there were at least two signals, and more than the earlier count `since`."""
         return len(self.names) >= max(2, since + 1)
 
     def _count(self, number: int, _frame: FrameType | None) -> None:

@@ -1,7 +1,7 @@
 """Finds the smaller steps that a customer can offer when a vendor's support asks to remove a third-party product.
 
 They come from the vendor's own rules on what the customer may do ("duties"), and hold whether or not support may ask for the removal. For
-CrowdStrike under SQL Server, the first is to "ask the vendor for updates, and apply them, ...".
+SQL Server 2022 on Windows Server 2022 with CrowdStrike, the first is to "ask the vendor for updates, and apply them, ...".
 """
 
 from __future__ import annotations

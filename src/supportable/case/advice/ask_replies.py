@@ -4,7 +4,8 @@
 Each public function here rewrites that reply for one kind of question:
 
 - `with_advice`: about a demand, as in "Can Microsoft make us remove LifeKeeper from Exchange 2019?"
-- `with_point_answer`: about one step (a "point") of the vendor's procedure, as in "Will Microsoft try to reproduce the issue?"
+- `with_point_answer`: about one step (a "point") of the vendor's procedure, as in "Will Microsoft try to reproduce an Exchange issue on
+  LifeKeeper?"
 - `point_to_table`: about a demand that was not wholly understood.
 """
 

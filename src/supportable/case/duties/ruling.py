@@ -1,7 +1,7 @@
 """Decides whether a party to a support case may take an action now, and by which rules.
 
 `ruling_on` takes the duties (a vendor's rules on who must, may or must not do what), the state of the case and an action. Take Exchange
-2003 on Veritas Cluster Server, a third-party "component" that Microsoft's article KB 810986 covers. In a new case, support gets:
+2003 on Veritas Cluster Server, a third-party "component" that Microsoft's article KB 810986 covers. In a new case in 2008, support gets:
 
 - "require-removal-for-help": no, because the article says that removal is no precondition for help;
 - "request-removal": depends, until failed efforts and a reason to suspect the component are recorded; then yes;

@@ -19,7 +19,7 @@ from supportable.pages.words import printable
 
 
 class Shortfall(NamedTuple):
-    """What is missing. `needs_trial` is true if the entry is the result of a reproduction, whose trials should be recorded too."""
+    """What is missing. `needs_trial` is true if the entry says that a test did not show the issue, but not where it ran."""
 
     text: str
     needs_trial: bool = False

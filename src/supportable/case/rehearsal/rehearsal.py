@@ -5,7 +5,6 @@ Under Microsoft's KB 810986, it finds that support may request the removal of th
 request: a less drastic effort fails, and support states why it suspects the software.
 
 `exploration.py` finds the courses, `gaps.py` the moments at which nobody is responsible, and `stage_edges.py` the stages for a diagram.
-Other packages import their names from here.
 """
 
 from __future__ import annotations
