@@ -161,8 +161,8 @@ def _make_task_without_plan(answer: Answer, short_fixes: Mapping[tuple[str, str]
 
 
 def _urgency(action: Action) -> tuple[object, ...]:
-    # A problem without a date comes after those that began on a known day.
     """Return the sort key: systems in use before retired ones, what is due within a month first, then by group, machines and date."""
+    # A problem without a date comes after those that began on a known day.
     date = (not action.now, not action.day, action.day)
     return action.is_retired, not action.near_end, list(Group).index(action.group), -action.machines, date, action.steps
 

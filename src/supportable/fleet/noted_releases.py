@@ -1,6 +1,6 @@
 """Counts the releases that an inventory names in free text, such as a column `Description`, and warns of those that have ended.
 
-A note such as "migrated from Windows Server 2008" may be out of date, so it never becomes a fact. The report only quotes it.
+A note such as "still runs Windows Server 2008 for payroll" may be out of date, so it does not become a fact. The report only quotes it.
 """
 
 from __future__ import annotations

@@ -6,7 +6,8 @@ Expressions are strings, and one that is only digits is a constant, which is fol
 >>> least(["a", "2", "b"]), least(["a", "0"])
 ('least(a, b)', '0')
 
-A condition never reads a value, only its *class code* (see `sql_classes.py`). The expressions use these columns, made in three stages:
+Only `Same` compares the values themselves. Other conditions on a field read its *class code* (see `sql_classes.py`). The expressions use
+these columns, made in three stages:
 
 1. `v0`, `v1`, ...: the sort key of each version.
 2. `f0`, ...: the class code of each field. For each listing (a list of items, such as the nodes): `n0` is its length, `w0` whether it is

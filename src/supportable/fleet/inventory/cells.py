@@ -45,7 +45,7 @@ def stored_as_text(field: str) -> bool:
 
 
 class FieldCoder:
-    """Assigns codes to one field's values for a whole run. Integers are their own codes; other values are numbered as they occur."""
+    """Assigns codes to one field's values, across batches. Integers are their own codes; other values are numbered as they occur."""
 
     def __init__(self, field: str) -> None:
         self.kind = FIELDS[field].kind

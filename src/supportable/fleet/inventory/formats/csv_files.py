@@ -2,7 +2,8 @@
 
 1. `_text_file` saves a sheet as CSV.
 2. `_detect_format` finds the encoding, the delimiter and the header.
-3. `_readable_file` rewrites the file with one record per line, unless it is well-formed UTF-8 without a further table of passwords.
+3. `_readable_file` rewrites the file with one record per line, unless it was found to be well-formed UTF-8 and has no further table with
+   passwords. A file with a stated encoding is always rewritten.
 
 DuckDB then reads the rows. An uneven row (one with too few or too many cells) comes last, if it is unambiguous. Any other malformed
 line is reported to the `Tally`, with its line number in the original file.

@@ -112,7 +112,8 @@ def _loads(data: bytes) -> Any:
 def _find_lists(document: Any, *, one_line: bool) -> dict[str, list[Any]]:
     """Return the list that is the document, under the key "", or else the lists of objects in it by their keys.
 
-    A document on `one_line` may be a row of JSON Lines, so only the usual keys for rows, such as `result`, count there.
+    A document on `one_line` with several keys may be a row of JSON Lines, unless a key leads to a next page. In such a document, only the
+    usual keys for rows count, such as `result`.
     """
     if not isinstance(document, dict):
         return {"": document} if isinstance(document, list) else {}

@@ -62,7 +62,7 @@ class BatchBuilder:
         return pyarrow.RecordBatch.from_arrays([columns[name] for name in self.schema.names], schema=self.schema)
 
     def build_listing(self, listing: str, cells: dict[str, Cells], offsets: Any, complete: Any) -> list[tuple[str, Any]]:
-        """Return the two columns of a listing. `cells` has all items in a row, and `offsets` says where each deployment's begin."""
+        """Return the two columns of a listing. `cells` has the items of all deployments, and `offsets` where those of each begin."""
         import numpy
         import pyarrow
 

@@ -1,7 +1,7 @@
 """Choose the main application where the rows of one cluster or machine name several, such as SQL Server in one and IIS in another.
 
-Rows that disagree would make the application unknown. So the rows of the lower-ranking *side* applications lose their facts about the
-application, and its name is recorded in the tally instead. If that name has a release, it is judged as a further application.
+Rows that disagree would make the application unknown. So a row that names a lower-ranking *side* application loses its facts about it,
+and only the name is recorded in the tally. If that name has a release, it is judged as a further application.
 Rows of equal rank, such as those of two databases, are left to `node_versions.py`.
 
 `clear_side_cells` does this by columns, for rows that are machines. `clear_side_rows` does it for rows that are whole clusters.
