@@ -1,4 +1,4 @@
-"""`policy lint`: runs every check in `checks/` on some packs (folders with a vendor's rules), and returns the report.
+"""`policy lint`: runs the checks in `checks/` on some packs (folders with a vendor's rules), and returns the report.
 
 It finds mistakes in packs that load, such as an example with the wrong outcome, a rule that can never fail, or a table that lacks the
 newest release; `checks/flaws.py` lists all kinds. Some checks need only the pack itself. Others need the packs that are not being

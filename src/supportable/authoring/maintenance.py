@@ -1,6 +1,6 @@
 """The commands that tell a maintainer how complete and how current the packs are.
 
-- Coverage: the answers for the typical systems (the common setups in `systems.yaml`), and how many rules evidence can decide.
+- Coverage: the answers for the typical systems (the common setups in `systems.yaml`), and how many rules can fail on evidence alone.
 - The tables of `docs/generated/packs.md`.
 - Freshness: whether a cited document has changed since it was read, by a local git clone of the vendor's documentation.
 """

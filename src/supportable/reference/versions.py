@@ -140,7 +140,7 @@ def _pair_rules(pair: ReleasePair, catalogue: RuleCatalogue, packs: Sequence[Com
 def rows_of(
     matrices: Sequence[Matrix], products: Sequence[Product], question: PolicyQuery, *, naming: Sequence[Product] | None = None
 ) -> tuple[str, ...]:
-    """Return in words the rows of some tables that none of the products contradicts: current ones first, then those that ended last.
+    """Return in words the rows of some tables that none of the products contradicts: current ones first, then the most recently ended.
 
     With `naming`, a row must also have a release, match one of `products`, and match each product in `naming`.
     Rows of several tables begin with the name of theirs.

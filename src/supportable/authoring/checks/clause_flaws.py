@@ -246,7 +246,7 @@ def _find_different_levels(
     """Return a flaw if two clauses have the same requirement but cap at different levels."""
     if clause.requires != other.requires or clause.caps is None or other.caps is None:
         return None
-    # `requires: never` forbids whatever the clause applies to, so two such clauses are the same only if that is.
+    # `requires: never` forbids whatever the clause applies to, so two such clauses are the same only if they apply to the same.
     if clause.requires == Always(FALSE) and _and_parts(clause.applies) != _and_parts(other.applies):
         return None
     level, other_level = pack.tier(clause.caps).level, other_pack.tier(other.caps).level

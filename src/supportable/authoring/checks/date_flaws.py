@@ -134,7 +134,7 @@ def _copies_in_message(line: str, ends: Sequence[_End], cited_documents: set[str
             month_and_year = in_words.partition(" ")[2]
             spellings.append(month_and_year)
         for written in spellings:
-            # Not in quotes, and not the tail of another date: "October 2031" in "1 October 2031".
+            # Not directly after a quote, and not the tail of another date: "October 2031" in "1 October 2031".
             if re.search(rf"(?<![\d\"'])(?<!\d ){written}", line):
                 references.setdefault(written, end.reference(end.day))
     yield from references.items()

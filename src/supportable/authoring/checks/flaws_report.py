@@ -1,7 +1,7 @@
 """Renders the results of `policy lint` as text or JSON (schema `supportable/lint/1`).
 
-The text has each flaw with a hint on how to fix it, and a summary line for each pack. Then come the typical systems (common setups
-whose status must not change), and the results of `--deep` and `--dead-ends` for each issuer (the vendor that published a policy).
+The text has each flaw with a hint on how to fix it, and a summary line for each pack. Then come the typical systems (common setups)
+with an unexpected status, and the results of `--deep` and `--dead-ends` for each issuer (the vendor that published a policy).
 A flaw may have a witness: a small deployment file that shows it.
 """
 

@@ -1,6 +1,6 @@
 """Runs the example questions of a pack's phrases.
 
-A phrase turns words in a user's question into facts: "IPaddr2" implies that the cluster service is Pacemaker. Its examples under
+A phrase turns words in a user's question into facts: with Pacemaker, "DHCP" sets `nodes.address_by_dhcp`. Its examples under
 `matches` must trigger it, and those under `not` must not.
 """
 

@@ -110,7 +110,7 @@ class _FailingExamples:
         return refusals
 
     def _unnamed_values(self, field: str, example_values: Sequence[str]) -> list[str]:
-        """Return the values that are neither in the rule nor in its examples; of releases, only those of a product that it names."""
+        """Return the values in neither the rule nor its failing examples; of releases, only those of a product that it names."""
         named_values = self._named_values(field)
         considered_values = {*named_values, *example_values}
         values = [value for value in FIELDS[field].values if value not in considered_values]

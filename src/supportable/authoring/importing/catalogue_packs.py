@@ -15,7 +15,7 @@ from supportable.authoring.importing.catalogues import CatalogueMapping, Column,
 
 MADE_BY = "# Made by `supportable policy import-catalogue`; import again instead of editing."
 _WORDS = "[the row of the list]"
-"""Stands where other packs quote their document."""
+"""Takes the place of the quotation that a rule of another pack has."""
 
 
 def pack_files(name: str, mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: str) -> dict[str, str]:

@@ -1,11 +1,11 @@
 """Writes the dates of an imported life cycle as YAML files of a pack (a folder with one vendor's rules).
 
-The dates stand once, in a vocabulary file with an entry for each release:
+Each date is written once, in a vocabulary file with an entry for each release:
 
     - {id: "rhel-7", row: "7", out: "2014-06-10", ends: {support: "2024-06-30", extended: "2029-05-31"}}
 
 Rules look releases up in tables ("matrices"). A table says with `rows_from` which dates of the entries make its rows, so an update of
-the entries reaches all tables. The `*_WORDS` stand where other packs quote their document.
+the entries reaches all tables. The `*_WORDS` take the place of the quotations that other packs have.
 """
 
 from __future__ import annotations

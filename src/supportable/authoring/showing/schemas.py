@@ -79,7 +79,7 @@ def pack_schema() -> Schema:
     """Return the schema of the files of a pack: `pack.yaml`, `clauses/*.yaml`, `matrices/*.yaml` and `vocabulary.yaml`."""
     vocabulary = mapping(BASE_KEYS).schema
     in_vocabulary = {"anyOf": [{"required": [key]} for key in vocabulary["properties"]]}
-    # A chain of if, then and else that tells the kinds of file apart. It is built from its end, so the last test here is generated first.
+    # A chain of if, then and else that tells the kinds of file apart. It is built from the inside out, so later lines are tested first.
     rest = {"if": in_vocabulary, "then": {"$ref": "#/$defs/vocabulary"}, "else": {"$ref": "#/$defs/clauses"}}
     # A vocabulary has `parts` too, and each of those has `say`.
     has_topic_rules = {"required": ["parts"], "properties": {"parts": {"items": {"not": {"type": "object", "required": ["say"]}}}}}

@@ -73,7 +73,7 @@ def _misquoted(documents: Sequence[DocumentComparison]) -> list[str]:
 
 
 def _harmless_changes(documents: Sequence[DocumentComparison]) -> list[str]:
-    """A document counts as unchanged although its lines differ if no rule can be affected."""
+    """List the documents that were edited, but count as unchanged because no edit needs a review."""
     unchanged = [document for document in documents if document.state == UNCHANGED]
     edited = [document for document in unchanged if document.lines]
     return [f"{document.source.document}: {_diff_command(document)}" for document in edited]
@@ -87,7 +87,7 @@ def _reasons_not_compared(report: Freshness) -> list[str]:
 
 
 def _existing_clones(clones: Sequence[Clone]) -> list[Clone]:
-    """A repository that was not cloned has no date of its newest commit."""
+    """Return the repositories that were cloned. Only those have a `day`."""
     return [clone for clone in clones if clone.day]
 
 

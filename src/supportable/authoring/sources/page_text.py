@@ -24,7 +24,7 @@ from supportable.files.installation import install_command
 
 _HTML = re.compile(r"^\s*(?:<[?!][^>]*>\s*)*<(?:!doctype html|html|head|body)\b", re.I)
 _PROHIBITION = re.compile(r"\b(?:(?:un|de)supported|(?:not|t|no longer|never|only) (?:be )?support(?:s|ed)?|must not|prohibited)\b")
-"""Like the next two, it is for words without punctuation: "isn't supported" arrives as "isn t supported"."""
+"""This and the two patterns below search words without punctuation: "isn't supported" arrives as "isn t supported"."""
 _BARRIER = re.compile(
     r"\b(?:(?:log|sign) ?in (?:or \w+ )?(?:to (?:view|read|continue|see|access)|for full|required)|please (?:log|sign) ?in|"
     r"subscriber exclusive|subscription required|access denied|enable javascript|you are (?:a )?human|page (?:was )?not found|"

@@ -2,7 +2,7 @@
 
 "At least service pack 2" becomes "at least 3", "above 2", "at most 2" and "exactly 2". Other mutants negate a condition, drop a part of
 `all` or `any`, drop a list value, swap `every` and `some`, or change or drop a row of a matrix (a table).
-If every example still has its expected outcome, one is missing, and the mutant's hint says which.
+If no example's outcome changes, the clause needs another example, and the mutant's hint describes it.
 """
 
 from __future__ import annotations

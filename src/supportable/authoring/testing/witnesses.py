@@ -217,7 +217,7 @@ class WitnessQuery:
 
 
 def _sizes_of(conditions: Iterable[Condition]) -> dict[str, tuple[Value | Absence, ...]]:
-    """Return the sizes to try for each listing that is counted: 1 and 2, those around each bound, and at last 0."""
+    """Return the sizes to try for each listing that is counted: 1 and 2, those around each bound, and finally 0."""
     sizes: dict[str, list[int]] = {}
     for condition in (part for whole in conditions for part in walk(whole)):
         if isinstance(condition, Count):
