@@ -61,6 +61,14 @@ def test_the_cluster_is_about_the_application_of_its_design_and_not_about_expres
     assert (answer.group, applications_of(answer)[0], len(applications_of(answer))) == (Group.FINE, main, 2)
 
 
+@pytest.mark.parametrize("lines", ["application: none\ndatabase: {}", "application: {}\ndatabase: none", "database: {}\napplication: none"])
+@pytest.mark.parametrize("name", ["SQL Server 2014", "SQL Server 2022"])
+def test_none_beside_a_release_changes_nothing(lines, name):
+    answer, alone = check(WINDOWS + lines.format(name)), check(f"{WINDOWS}application: {name}")
+
+    assert (answer.group, answer.headline) == (alone.group, alone.headline)
+
+
 def test_patroni_is_for_postgresql():
     reading = read("os: RHEL 9\nnodes: 3\ncluster: Patroni\nsoftware: [SQL Server 2022, PostgreSQL 17]\n")
 

@@ -20,7 +20,7 @@ from functools import partial
 from supportable.evidence.names import name_of, name_service_pack
 from supportable.evidence.names.written import OTHER, Facts, read_value
 from supportable.facts.builds import CUMULATIVE_UPDATE, VERSION
-from supportable.facts.fact import Absence, Interpretation, Source, Value
+from supportable.facts.fact import ABSENT, Absence, Interpretation, Source, Value
 from supportable.facts.field_names import EDITION, PRODUCT, RELEASE, SERVICE, SERVICE_PACK, TOPOLOGY
 from supportable.facts.fields import FIELDS
 from supportable.facts.instances import EXPRESS, further_application
@@ -81,12 +81,12 @@ def read_application(name: str) -> Facts:
 def read_undated_product(name: str) -> Facts:
     """Return the facts in the name of an application that has rules and no releases; none for any other text.
 
-    >>> read_undated_product("file server"), read_undated_product("SQL Server"), read_undated_product("nginx")
-    ({'workload.product': 'file-server'}, {}, {})
+    >>> read_undated_product("file server"), read_undated_product("SQL Server"), read_undated_product("nginx"), read_undated_product("none")
+    ({'workload.product': 'file-server'}, {}, {}, {})
     """
     value = read_value(name[:_NAME_LENGTH_MAX], PRODUCT)
     product = value.stated.get(PRODUCT, OTHER)
-    if value.unread or value.has_typo or product == OTHER:
+    if value.unread or value.has_typo or product in (OTHER, ABSENT):
         return {}
     if FIELDS[RELEASE].family(str(product)):
         return {}

@@ -20,7 +20,7 @@ from supportable.evidence.names.written import Facts, read_value
 from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_keys import COUNTS_OF_APPLICATIONS
 from supportable.facts.builds import VERSION
-from supportable.facts.fact import Absence, Interpretation, Source, Value
+from supportable.facts.fact import ABSENT, Absence, Interpretation, Source, Value
 from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE
 from supportable.facts.fields import SOFTWARE
 from supportable.facts.instances import further_application
@@ -50,7 +50,9 @@ def separate_applications(lines: Sequence[KeyLine], above: Sequence[KeyLine] = (
     share_a_key = len({line.key for line in with_release}) < len(with_release)
     is_listed = share_a_key or any(line.key.text == SOFTWARE for line in with_release)
     further = [line for line in with_release if _runs_beside(read_application(line.text), main, is_listed=is_listed)]
-    kept = [line for line in single if line not in further]
+    # `database: none` beside `application: Exchange 2019` only says that there is no further one.
+    denials = [line for line in applications if read_value(line.text, PRODUCT).stated.get(PRODUCT) is ABSENT]
+    kept = [line for line in single if line not in further and line not in denials]
     return Separated(kept, [further_application(line.text, _locate(line)) for line in further])
 
 
