@@ -286,3 +286,4 @@ def test_an_export_is_read_however_it_was_saved(console):
     rows = console.ready(f"/fleets/{fleet}/answers.csv").text.splitlines()
 
     assert (len(rows), sum("not-supported" in row for row in rows)) == (6, 2)
+    assert console.pages.get(f"/fleets/{fleet}/answers.csv?save=html").text.splitlines() == rows, "it has no other format"

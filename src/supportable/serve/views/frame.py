@@ -93,7 +93,7 @@ def show_report(call: Call, report: Report | None, *, template: str, name: str, 
             reply.headers["refresh"] = "1"
         return reply
     file_format = call.given.get("save")
-    if not file_format and "html" not in report:
+    if file_format not in report and "html" not in report:
         file_format = next(iter(report))  # A report without HTML can only be downloaded.
     if file_format and file_format in report:
         return download(report[file_format], f"{name}.{file_format}")
