@@ -59,6 +59,10 @@ def test_help_searches_commands_facts_and_rules(command):
     assert [command(word, "blurb").returncode for word in ("help", "explain")] == [2, 2]
 
 
+def test_a_long_list_of_matching_commands_ends_with_the_command_that_shows_all(command):
+    assert " more: supportable help\n" in command("help", "the").stdout
+
+
 def test_the_manual_page_is_current_and_names_every_command(command):
     """`docs/supportable.1` is what `supportable help --man` prints."""
     page = PAGE.read_text()

@@ -81,7 +81,7 @@ def search_help(words: list[str], table: CommandTable, width: int) -> str:
     matching_commands = [command for command in commands if _mentions_all(" ".join(command), words)]
     exit_codes = list(EXIT_CODES.items()) if "exit" in text.casefold().split() else []
     sections = (
-        ("Commands", matching_commands, "supportable help {}"),
+        ("Commands", matching_commands, "supportable help"),
         ("Exit codes", exit_codes, ""),
         ("Facts", fields, f"supportable facts --fields {text}"),
         ("Rules", clauses, f"supportable explain {text}"),

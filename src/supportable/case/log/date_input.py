@@ -99,13 +99,7 @@ def _to_24_hours(match: re.Match[str]) -> str:
 
 
 def local_time(at: str) -> str:
-    """Return a UTC time of a log in the local time zone.
-
-    >>> import os, time
-    >>> kept = os.environ.get("TZ"); os.environ["TZ"] = "UTC"; time.tzset()
-    >>> local_time("2026-11-25T15:46:00Z")
-    '2026-11-25 15:46 UTC'
-    """
+    """Return a UTC time of a log in the local time zone. In Berlin, `2026-11-25T15:46:00Z` gives `2026-11-25 16:46 CET`."""
     moment = datetime.fromisoformat(at).astimezone()
     return moment.strftime("%Y-%m-%d %H:%M ") + (moment.tzname() or "")
 

@@ -153,6 +153,7 @@ TEXTS = [
     (NEW + NEW, {"release": "sql-server-2019", "some nodes": ["(unnamed machine)"]}),
     (f"A\\I\t{OLD}B\t{NEW}", {"A nodes.workload_release": "sql-server-2014", "B nodes.os.release": "windows-server-2019"}),
     (OLD + LOG, {"some nodes": ["A"], "A nodes.hypervisor": "hyper-v"}),
+    ("Standard Edition (64-bit) on Windows Server 2019 Standard 10.0 <X64>\n", {"edition": "standard"}),
     (OLD.replace("Standard", "Developer"), {"edition": "developer", "some nodes": []}),
     ("10.50.2500.0\tSP1\tEnterprise Edition (64-bit)\n", {"release": "sql-server-2008-r2", "service_pack": 1}),
     ("g\tA\tSYNCHRONOUS_COMMIT\ng\tB\tSYNCHRONOUS_COMMIT\n", {"topology": "availability-group", "some nodes": ["A", "B"]}),
