@@ -82,7 +82,10 @@ class Standing(NamedTuple):
 
 
 def cutoffs(settings: Settings) -> Cutoffs:
-    """Return until when an end of support is soon, and before when a report or export is overdue; by default limits, if none are set."""
+    """Return the last date that counts as "soon", and the times before which a node's report or a fleet's export is overdue.
+
+    A server without notifications uses their default limits.
+    """
     limits = settings.notifications or Notifications()
     return Cutoffs(
         soon=clock.add_days(clock.today(), SOON_DAYS),

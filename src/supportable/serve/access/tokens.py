@@ -72,7 +72,7 @@ def listed(database: Database, who: Who) -> list[Key]:
     own_tokens = keys.tokens_of(database, who.tenant, account=who.account)
     if who.account:
         return own_tokens
-    # Keys from the command line have no account, and get only the kinds of token that they could create.
+    # Keys from the command line have no account. Of each other's tokens, they see only the kinds that they could create.
     return [token for token in own_tokens if token.may in kinds_for(who)]
 
 

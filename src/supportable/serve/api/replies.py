@@ -21,7 +21,7 @@ from supportable.serve.web.inputs import Input
 from supportable.serve.work.tasks import Report
 
 AT = API + "/{tenant}"
-"""The beginning of most paths. The tenant of a local console is `local`."""
+"""The beginning of most paths. `{tenant}` must be the tenant of the request's token, such as `local`."""
 PAGING = (Input("limit", "Items per page", "number", default=50, maximum=200), Input("after", "The cursor from `next`", maximum=2_000))
 
 

@@ -1,6 +1,6 @@
 """The API for systems and the log of their changed answers. A system is a saved deployment, or a row of a fleet (an inventory export).
 
-Lists show stored answers, which are renewed in the background; `pending` in a reply names the fleets whose answers are not current.
+Lists show stored answers, which are renewed in the background; `pending` in a reply lists the renewals that are unfinished or failed.
 The handlers' names and docstrings are published in the OpenAPI document.
 """
 

@@ -41,7 +41,7 @@ class Likeness(NamedTuple):
 
 
 def _identity(cluster: object, nodes: Iterable[tuple[str, object]], *, complete: bool, configured: bool) -> Identity:
-    """Build an identity from each node's name and stated domain. The domain in a name such as `app1.corp.example` comes first."""
+    """Build an identity from each node's name and stated domain. A domain within the name (`app1.corp.example`) overrides the other."""
     domains = {}
     for name, stated_domain in nodes:
         if is_host_name(name):

@@ -65,7 +65,7 @@ def matched(old: Deployment, new: Deployment, *, fewer: bool) -> Deployment:
 
 
 def _can_be_renamed(node: Item, *, is_list_complete: bool) -> bool:
-    # An unnamed machine must be one of a complete list of new nodes, but it need not be a single new node.
+    # If the new list is complete, the unnamed machine must be in it. Otherwise it may be a node that the list leaves out.
     return is_placeholder(node) or (node.name == UNNAMED_MACHINE and is_list_complete)
 
 

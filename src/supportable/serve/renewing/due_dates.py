@@ -60,8 +60,9 @@ class _TableView(NamedTuple):
     """All that an answer can take from a table on one date. While this stays equal, the table cannot change the answer."""
 
     matching: list[tuple[bool, Row]]
-    """The rows that no known value contradicts, each after whether it has lapsed."""
+    """`(has_lapsed, row)` for each row that no known value contradicts."""
     of_other_rows: set[Hashable]
+    """What an answer can still use of the current rows that do not match: see `_view_table`."""
 
 
 def _dates_in(pack: Pack) -> list[str]:

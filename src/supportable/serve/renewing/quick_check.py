@@ -1,7 +1,7 @@
 """Checks a saved deployment in the daily pass, which needs only the summary of its answer.
 
 The facts about one cluster or machine go in, with the packs (the vendors' rules). The answer that comes out has the status and problems
-of a full check, but lacks the passed checks and the notes, which no summary shows.
+of a full check, but lacks details that no summary shows, such as the passed checks.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ from supportable.verdict.waivers import WaiverStatus, status_of
 
 
 class QuickCheck(NamedTuple):
-    """An answer without passed checks and notes, and what it rests on."""
+    """An answer without the details of a full check, and what it rests on."""
 
     answer: Answer
     assessment: Assessment

@@ -290,7 +290,10 @@ def _fields_for(column: str, current: object, fields: Mapping[str, Any]) -> list
 
 
 def _topics_for(column: str, current: object) -> list[str]:
-    """Return the same for topics: things that a system uses, such as BitLocker. All of them for every column would fill the page."""
+    """Return the topic that a column is mapped to, and those whose name or meaning contains the column's title.
+
+    A topic is something that a system uses, such as BitLocker. Offering all of them for every column would fill most of the page.
+    """
     title = joined(column)
     similar = []
     if len(title) > 2:

@@ -119,7 +119,7 @@ def _send_to_provider(call: Call) -> Response:
     if not is_usable:
         target = "/"
     pending = _Pending(attempt.nonce, attempt.verifier, target)
-    # Each attempt has its own cookie, so that two tabs can sign in at the same time.
+    # The cookie's name contains `state`, so an attempt in another tab does not overwrite it.
     attempt_cookie = cookie_name(call.request, settings, f"-{attempt.state}")
     reply = RedirectResponse(attempt.url, 303)
     set_cookie(reply, settings, attempt_cookie, pending.encode(), ATTEMPT_LASTS)

@@ -1,7 +1,7 @@
 """The ASGI application, which takes every request through the same steps.
 
 1. Refuse a foreign host or site, and find the route.
-2. Identify the sender, and check their rights. Only then is the body read.
+2. Identify the sender and check their rights, unless the route needs `nothing`, as for signing in. Only then is the body read.
 3. If the request repeats a write (the same `Idempotency-Key`, or a form sent twice), return the first reply.
 4. Validate the inputs, and run the route's handler, which is a plain function, in a thread.
 5. Commit what the handler wrote, together with its audit entries, before the reply is sent. If it raises, nothing more is committed.

@@ -3,7 +3,7 @@
 `identify` finds who sends a request, and `authorise` whether they may use its route. Three things limit a sender:
 
 - Their *key*, which is a browser's session or a program's token. `key.may` is its kind: a `read` token cannot write.
-- Their *grants*: the roles that their groups give them. The *operator*, who makes keys on the command line, has every right.
+- Their *grants*: the roles that their groups give them. Keys made on the command line have the role of an administrator.
 - The *owners* (customers or teams) to whose systems a grant or a token is limited. `None` stands for all owners.
 
 Use cases check what a body names (`access/visibility.py`), and which tokens a role may create (`access/tokens.py`).
