@@ -22,9 +22,7 @@ from supportable.ask.deployments.system_building import System
 from supportable.ask.deployments.upgrade_reading import read_upgrade
 from supportable.ask.judging.systems import Engine
 from supportable.ask.reply_kinds import choose_reply, look_up_rules
-from supportable.ask.replying.certainty import (
-    Asked,
-)
+from supportable.ask.replying.certainty import Asked
 from supportable.ask.replying.one_rule import judge_rule, with_asked_rule
 from supportable.ask.replying.pending_upgrade import add_present_system, is_general_question
 from supportable.ask.replying.replies import Reply
@@ -68,6 +66,7 @@ def reply(
 
     `rule` asks for a verdict on one rule alone: its clause id, or its number in the reply to the same words.
     """
+    # Read the words, and load the packs for the date that they ask about.
     today = question.as_of
     words = redact_typed(words)
     parsed = parse(words, today)
@@ -79,6 +78,7 @@ def reply(
         compiled = packs(question, parsed.deployment if can_skip_packs else None)
     compiled = of_issuers(compiled, issuers) if issuers else compiled
 
+    # Judge the words as a system, and search the rules for them.
     engine = Engine(compiled, question)
     verdict = judge_question(parsed, engine, given if rule is None else {})
     vendors = {pack.pack.issuer for pack in compiled} if issuers else ()
@@ -89,6 +89,7 @@ def reply(
     compiled = list(for_topics(compiled, parsed.deployment))
     asked = Asked(parsed, verdict.judgement, verdict.decision, searched, compiled, index, question)
 
+    # Choose the kind of reply. One on a single rule or on an upgrade replaces it, and a verdict is completed.
     chosen = choose_reply(asked, verdict, today)
     may_be_upgrade = rule is None and not given and not parsed.has_asides
     upgrade = read_upgrade(words, today) if may_be_upgrade and not _is_settled(chosen, parsed) else None

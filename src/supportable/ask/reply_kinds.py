@@ -1,10 +1,10 @@
 """Chooses which kind of reply a question gets, once its system has been judged and its words have been searched for.
 
-The first that fits counts: a vendor's support procedure, the verdict, or the closest rules without a verdict.
-This module may withhold a status, but never creates one.
+`choose_reply` lists the kinds, each with an example. This module may withhold a status, but never creates one.
 
-A *pack* holds one vendor's (*issuer's*) rules, each a *clause* with an id. *Findings* are the rules that fail. The *frame* is what
-a reply shows around its decision, such as the *passages*: the quoted rules. *Rows* are the table of the system's parts and end dates.
+A *pack* holds one vendor's (*issuer's*) rules. A rule's id is in its field `clause`. *Findings* are the rules that fail, and
+`failures` are those findings that hold even if some words were not read. The *frame* is what a reply shows around its decision,
+such as the *passages*: the quoted rules. *Rows* are the table of the system's parts and end dates.
 A *topic* is something that a system uses, such as BitLocker.
 """
 
@@ -36,63 +36,87 @@ from supportable.ask.text.text_form import Form, asks_if_supported
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.evidence.phrases.features import read_words
-from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import is_about_topics
 from supportable.search.index import NoFullTextSearchError
 from supportable.search.ranking import as_shown, rules_of_documents
 
 PASSAGES_MAX = 5
+_BEST_HITS = LEADING - 1
+"""This many search results keep their place, whatever else is quoted. That leaves one of the leading places for another rule."""
 
 
 def choose_reply(asked: Asked, verdict: Reply, today: str) -> Reply:
-    """Return the kind of reply that a question gets. A `doubt` is a reason not to trust the verdict, such as unread words."""
-    doubt = doubt_about(asked)
+    """Return the first kind of reply that fits a question. `verdict` is the engine's reply, which may not be what was asked."""
+    doubt = doubt_about(asked)  # A reason not to trust the verdict, or None.
     failures = asked.decision.findings if doubt is None else trusted_findings(asked)
     has_rows = has_valid_rows(asked, doubt, failures)
-    system_leads = has_rows and doubt is Doubt.UNREAD_WORDS and is_about_system(asked)
+    is_system_with_unread_words = has_rows and doubt is Doubt.UNREAD_WORDS and is_about_system(asked)
 
-    # 1. A support procedure.
     # Unread words alone do not make a description a question about a procedure.
-    document = procedure_asked(asked, recognised=doubt is None or system_leads)
+    document = procedure_asked(asked, recognised=doubt is None or is_system_with_unread_words)
     if document is not None:
         procedure = _show_procedure(asked, document, failures, is_recognised=doubt is None)
-        # Where nobody asks for a procedure, the words of a remark may have found it.
-        is_unasked = asked.parsed.form is not Form.QUESTION or any(map(asks_if_supported, sentences_of(asked.parsed.text)))
-        return _keep_rows(procedure, asked.decision) if has_rows and is_unasked else procedure
+        if has_rows and _wants_status_of_system(asked):
+            # 1. A procedure that only a remark found, with the system's rows:
+            # "Exchange 2007 on Veritas Cluster Server, support told us to call the vendor".
+            return _keep_rows(procedure, asked.decision)
+        # 2. A procedure alone: "Will Microsoft help with a third-party driver?"
+        return procedure
 
-    # 2. The verdict, unless the question names a document.
-    if not asked.found.documents and (doubt is None or _fails_on_what_is_asked(asked, failures)):
+    names_a_document = bool(asked.found.documents)
+    if not names_a_document and (doubt is None or _fails_on_what_is_asked(asked, failures)):
+        # 3. The verdict: "SQL Server 2022 FCI on Windows Server 2022".
         return verdict._replace(frame=_add_closest_rules(verdict.frame, asked))
 
-    # 3. The closest rules. For a description with unread words, they follow what is still known of its system.
+    # "Is RHEL 9 on floppies supported?" gets the suggestion to ask "Is RHEL 9 supported?".
     may_leave_out = has_rows and asked.decision.status == OPEN and not asked.decision.words.ambiguous
     ask_without = leave_out_unread(asked.parsed, today) if may_leave_out else ""
-    withheld = _show_closest_rules(asked, doubt, failures, ask_without)
-    if system_leads:
-        frame = verdict.frame._replace(passages=withheld.frame.passages, ask_without=ask_without)
-        # A check may have passed by the very words that were not read.
-        return Reply(verdict.judgement, verdict.decision._replace(fine=(), assumed=_list_undisputed(verdict.decision, asked)), frame)
-    return _keep_rows(withheld, asked.decision) if has_rows else withheld
+    closest_rules = _show_closest_rules(asked, doubt, failures, ask_without)
+    if is_system_with_unread_words:
+        # 4. What is still known of the system, and then the closest rules: "RHEL 9 cluster, the SID is PRD".
+        frame = verdict.frame._replace(passages=closest_rules.frame.passages, ask_without=ask_without)
+        # No passed check (`fine`) is shown, because the unread words may undo it.
+        decision = verdict.decision._replace(fine=(), assumed=_list_undisputed(verdict.decision, asked))
+        return Reply(verdict.judgement, decision, frame)
+    if has_rows:
+        # 5. The closest rules, with the system's rows: "Does RHEL 9 need the blorf buffer?"
+        return _keep_rows(closest_rules, asked.decision)
+    # 6. The closest rules alone: "How do I install a RHEL 9 cluster?"
+    return closest_rules
+
+
+def _wants_status_of_system(asked: Asked) -> bool:
+    """Return whether a text only describes a system, or has a sentence such as "Is it supported?"."""
+    return asked.parsed.form is not Form.QUESTION or any(map(asks_if_supported, sentences_of(asked.parsed.text)))
+
+
+def _has_asking_sentence(asked: Asked) -> bool:
+    return any(map(asks, sentences_of(asked.parsed.text)))
 
 
 def _list_undisputed(decision: Decision, asked: Asked) -> tuple[Assumption, ...]:
-    """Return the assumptions that no unread clause speaks of, as "a colleague removed fencing" does of fencing."""
-    known = asked.parsed.deployment.node_views()[0]
-    assumed = {field for assumption in decision.assumed for field in assumption.fields}
-    spoken_of: set[str] = set()
+    """Return the assumptions that no unread words speak of, as "a colleague removed fencing" does of fencing."""
+    node_facts = asked.parsed.deployment.node_views()[0]
+    assumed_fields = {field for assumption in decision.assumed for field in assumption.fields}
+    disputed_fields: set[str] = set()
     for quotation in asked.parsed.quotations:
         if quotation.withholds:
-            spoken_of.update(read_words(quotation.words, known).stated)
-            spoken_of.update(field for field in assumed if f" {label(field)} ".lower() in f" {quotation.words} ".lower())
-    return tuple(assumption for assumption in decision.assumed if spoken_of.isdisjoint(assumption.fields))
+            # The words may name a value of the field, or the field itself.
+            disputed_fields.update(read_words(quotation.words, node_facts).stated)
+            disputed_fields.update(field for field in assumed_fields if f" {label(field)} ".lower() in f" {quotation.words} ".lower())
+    return tuple(assumption for assumption in decision.assumed if disputed_fields.isdisjoint(assumption.fields))
 
 
-def _keep_rows(withheld: Reply, whole: Decision) -> Reply:
-    return withheld._replace(decision=withheld.decision._replace(stack=whole.stack, ends=whole.ends))
+def _keep_rows(reply: Reply, full_decision: Decision) -> Reply:
+    """Put the rows and end dates back into a reply whose verdict was withheld."""
+    return reply._replace(decision=reply.decision._replace(stack=full_decision.stack, ends=full_decision.ends))
 
 
 def _fails_on_what_is_asked(asked: Asked, failures: Sequence[Problem]) -> bool:
-    """Return whether a short question fails a rule that is also a top search result. Its unrecognised words do not undo that."""
+    """Return whether a short question fails a rule that is also a top search result. Its unread words do not undo that.
+
+    "Can Exchange SE use a cloud witness for its blorf?" is not supported, whatever a blorf is.
+    """
     decision, searched = asked.decision, asked.found
     if searched.query.is_long_post or decision.status not in (NOT_SUPPORTED, LIMITED) or failures != decision.findings:
         return False
@@ -101,16 +125,17 @@ def _fails_on_what_is_asked(asked: Asked, failures: Sequence[Problem]) -> bool:
 
 def _add_closest_rules(frame: Frame, asked: Asked) -> Frame:
     """Add the rules to quote below a verdict, with the one that the question is about in front."""
-    decision, closest = asked.decision, asked.found.rules
+    closest = asked.found.rules
     if (unused := unused_rule_asked(asked)) is not None:
+        # The question is about a rule that the verdict neither passed nor failed.
         return frame._replace(passages=_merge_passages([unused], closest), asked_about=unused.clause)
-    allowing = look_up_rules(_list_allowing_clauses(decision, asked.compiled)[:1], asked)
+    allowing = _find_allowing_rule(asked)
     if allowing and _fails_only_by_age(asked):
-        # The question is about the feature, not about the end of support. A mere description gets the failure first.
-        is_question = any(map(asks, sentences_of(asked.parsed.text)))
-        return frame._replace(passages=_merge_passages(allowing, closest), asked_about=allowing[0].clause if is_question else None)
-    deciding = look_up_rules([finding.rule for finding in decision.findings], asked)
-    return frame._replace(passages=_merge_passages(closest[:1], deciding, closest))
+        # "Can Exchange 2016 use BitLocker?" is about BitLocker, not about the end of support. A description gets the failure first.
+        asked_about = allowing[0].clause if _has_asking_sentence(asked) else None
+        return frame._replace(passages=_merge_passages(allowing, closest), asked_about=asked_about)
+    failed_rules = look_up_rules([finding.rule for finding in asked.decision.findings], asked)
+    return frame._replace(passages=_merge_passages(closest[:1], failed_rules, closest))
 
 
 def _fails_only_by_age(asked: Asked) -> bool:
@@ -121,31 +146,36 @@ def _fails_only_by_age(asked: Asked) -> bool:
 def _show_closest_rules(asked: Asked, doubt: Doubt | None, failures: tuple[Problem, ...], ask_without: str) -> Reply:
     """Return the rules that search found, in place of a verdict. `ask_without` is the question without its unread words, or ""."""
     searched = asked.found
-    is_short = not searched.query.is_long_post and not searched.documents
-    allowing = look_up_rules(_list_allowing_clauses(asked.decision, asked.compiled)[:1], asked) if is_short else []
-    passages = _merge_passages(searched.rules[: LEADING - 1], allowing, searched.rules)
-    others = rules_of_documents(asked.rule_index, searched.documents, searched.query, asked.question)
-    more_rules = tuple(rule for rule in others if rule not in passages)
-    is_question = any(map(asks, sentences_of(asked.parsed.text)))
-    shown = withhold_verdict(asked.decision, failures)
-    certain = [failure.text for failure in failures if failure.unless is None]
-    # Whoever names a document wants its rules, and needs no reason for the missing verdict.
-    reasons = explain_missing_verdict(asked.decision, shown, None if searched.documents else doubt, asked.parsed)
-    # Search has used the question itself, and the whole of a long post.
-    searched_words = tuple(quotation.words for quotation in asked.parsed.quotations if quotation.is_asked or not is_short)
-    # The rules may answer a question, and then come before the details of the failures.
-    rules_lead = is_question and bool(failures) and bool(passages)
+    is_short_question = not searched.query.is_long_post and not searched.documents
+    allowing = _find_allowing_rule(asked) if is_short_question else []
+    passages = _merge_passages(searched.rules[:_BEST_HITS], allowing, searched.rules)
+    of_named_documents = rules_of_documents(asked.rule_index, searched.documents, searched.query, asked.question)
+    without_verdict = withhold_verdict(asked.decision, failures)
+    # "Does SQL Server 2014 need the blorf buffer?": a rule may answer that, so it comes before the details of the failure.
+    rules_come_first = bool(failures) and bool(passages) and _has_asking_sentence(asked)
     frame = Frame(
         kind=RULES,
-        headline=head_closest_rules(asked.decision, shown, has_rules=bool(passages)),
-        notes=(*certain[:1], *reasons),
+        headline=head_closest_rules(asked.decision, without_verdict, has_rules=bool(passages)),
+        notes=_list_notes(asked, doubt, failures, without_verdict),
         passages=passages,
-        more_rules=more_rules,
+        more_rules=tuple(rule for rule in of_named_documents if rule not in passages),
         ask_without=ask_without,
-        searched_words=searched_words,
-        asked_about=passages[0].clause if rules_lead else None,
+        # Search has used the unread words of the asking itself, and all of those in a long post.
+        searched_words=tuple(quotation.words for quotation in asked.parsed.quotations if quotation.is_asked or not is_short_question),
+        asked_about=passages[0].clause if rules_come_first else None,
     )
-    return Reply(asked.judgement, shown, frame)
+    return Reply(asked.judgement, without_verdict, frame)
+
+
+def _list_notes(asked: Asked, doubt: Doubt | None, failures: Sequence[Problem], without_verdict: Decision) -> tuple[str, ...]:
+    """Return the notes beside the closest rules: the first failure that no purchase would lift, and why there is no verdict."""
+    # Whoever names a document wants its rules, and needs no reason for the missing verdict.
+    doubt_to_explain = None if asked.found.documents else doubt
+    reasons = explain_missing_verdict(asked.decision, without_verdict, doubt_to_explain, asked.parsed)
+    for failure in failures:
+        if failure.unless is None:
+            return (failure.text, *reasons)
+    return tuple(reasons)
 
 
 def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], *, is_recognised: bool) -> Reply:
@@ -153,7 +183,7 @@ def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], 
     searched = asked.found
     of_document = [hit for hit in searched.hits if hit.entry.document == document]
     # The best matches of all are never lost, whichever policy they are from.
-    best = searched.hits[: LEADING - 1]
+    best = searched.hits[:_BEST_HITS]
     vendor = of_document[0].rule.issuer
     if issuer_name(vendor).casefold() in searched.query.text.casefold():
         # But a question about this vendor's support is not answered with another's procedure.
@@ -180,20 +210,22 @@ def _merge_passages(*rules: Sequence[Rule]) -> tuple[Rule, ...]:
     return tuple(dict.fromkeys(chain(*rules)))[:PASSAGES_MAX]
 
 
-def _list_allowing_clauses(decision: Decision, compiled: Sequence[Compiled]) -> list[str]:
-    """Return the clauses that allow a topic of the question. Search may miss them among the words that it could not read."""
-    parents = {}
-    for compiled_pack in compiled:
+def _find_allowing_rule(asked: Asked) -> list[Rule]:
+    """Return at most one rule that allows a topic of the question. Search may miss it among the words that it could not read."""
+    # The check of a topic is `part_of` the rule that can be quoted.
+    rule_id_by_check = {}
+    for compiled_pack in asked.compiled:
         if is_about_topics(compiled_pack.pack):
-            parents.update({clause.id: clause.part_of for clause in compiled_pack.pack.clauses})
-    of_passed_checks = [parents.get(check.clause) for check in decision.fine]
-    return [parent for parent in of_passed_checks if parent]
+            rule_id_by_check.update({check.id: check.part_of for check in compiled_pack.pack.clauses})
+    of_passed_checks = [rule_id_by_check.get(check.clause) for check in asked.decision.fine]
+    rule_ids = [rule_id for rule_id in of_passed_checks if rule_id]
+    return look_up_rules(rule_ids[:1], asked)
 
 
-def look_up_rules(clauses: Sequence[str], asked: Asked) -> list[Rule]:
+def look_up_rules(rule_ids: Sequence[str], asked: Asked) -> list[Rule]:
     """Return the rules with these ids, in their order, as search would show them."""
     try:
-        entries = {entry.rule.clause: entry for entry in asked.rule_index.entries(asked.rule_index.numbers(clauses)).values()}
+        entries = {entry.rule.clause: entry for entry in asked.rule_index.entries(asked.rule_index.numbers(rule_ids)).values()}
     except NoFullTextSearchError:
         return []
-    return [as_shown(entries[clause], asked.found.query, asked.question) for clause in clauses if clause in entries]
+    return [as_shown(entries[rule_id], asked.found.query, asked.question) for rule_id in rule_ids if rule_id in entries]

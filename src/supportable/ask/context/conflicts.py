@@ -1,6 +1,7 @@
 """Decides what a question means if it gives one field several values, such as two releases of the operating system.
 
 In: the question's *statements*, each a run of tokens with the facts that it gives. Out: one or more systems without conflicts.
+A *side* is one of the values, with the statements that give it.
 
 A range is expanded first: "SQL Server 2019 or later" is a system for each release. Then, for each field, the first that fits counts:
 
@@ -96,13 +97,13 @@ class Resolver:
         """Return the system that a move starts from: the products with the values that it leaves behind."""
         without_topics = [statement for statement in self.read.found if not topics_in(statement.fields)]
         system = Resolved(tuple(without_topics))
-        kept = {fact for statement in after.found for fact in _stated_facts(statement).items()}
+        facts_after = {fact for statement in after.found for fact in _stated_facts(statement).items()}
         fields = [field for statement in system.found for field in statement.fields]
         for field in dict.fromkeys((*_RESOLVED_FIRST, *fields)):
             sides = _list_sides(system.found, field)
-            left = [side for side in sides if (field, side.value) not in kept]
-            if left:
-                system = _with_only_side(system, field, left[0], sides)
+            left_behind = [side for side in sides if (field, side.value) not in facts_after]
+            if left_behind:
+                system = _with_only_side(system, field, left_behind[0], sides)
         return system._replace(accounted=after.accounted)
 
     def _expand_range(self, system: Resolved) -> Iterator[Resolved]:
@@ -148,8 +149,10 @@ class Resolver:
         is_short = len(sides) <= ALTERNATIVES_MAX and len(system.label) < LISTS_MAX
         is_list = is_short and all(words <= _LISTING for words in between)
         has_choice = any(words & _EITHER and words <= _LISTING for words in between)
+        # 1. "RHEL 8 or RHEL 9"
         if is_list and has_choice:
             return self._list_alternatives(system, field, sides)
+        # 2. The first entry of `pairs` that can tell which value is meant. One without `pair` applies to any field.
         for pair in self.pairs:
             if pair.pair and field not in pair.pair:
                 continue
@@ -161,11 +164,13 @@ class Resolver:
             paired = self._apply_pair(system, field, sides, pair)
             if paired is not None:
                 return [paired._replace(accounted=paired.accounted | self.context.accounted_for(pair))]
+        # 3. "RHEL 8 and RHEL 9"
         is_joined_by_and = all("and" in words or COMMA in words for words in between if words)
         has_only_names = all(side.head.phrase is None for side in sides)
         is_list_of_names = is_list and is_joined_by_and and has_only_names
         if is_list_of_names and field != PRODUCT:
             return self._list_alternatives(system, field, sides)
+        # 4. A contradiction.
         return [_without_contradiction(system, field, sides, self._find_described(field, sides))]
 
     def _find_described(self, field: str, sides: Sequence[_Side]) -> _Side | None:
@@ -218,7 +223,7 @@ class Resolver:
             system = system._replace(has_moved=True)
         others = [side for side in sides if side is not preferred]
         span = others[-1].head.span
-        if facts := _rename_facts(_facts_of(others[-1], field), pair, keep=False):
+        if facts := _rename_facts(_facts_of(others[-1], field), pair, with_node_facts=False):
             return system._replace(found=(*system.found, Statement(*span, facts, phrase=pair)))
         if pair.keeps == "asked":
             parts = [side.head.span for side in others if self._may_be_a_part(side.head)]
@@ -293,7 +298,7 @@ def _choose_by_age(field: str, sides: Sequence[_Side], *, newest: bool) -> _Side
 
 def _with_mixed_nodes(system: Resolved, field: str, sides: Sequence[_Side], pair: Phrase) -> Resolved | None:
     """Return the system with a kind of node for each side; `None` if nodes cannot differ in these facts."""
-    kinds = [_rename_facts(_facts_of(side, field), pair, keep=True) for side in sides]
+    kinds = [_rename_facts(_facts_of(side, field), pair, with_node_facts=True) for side in sides]
     if not any(kinds):
         return None
     narrowed = _with_only_side(system, field, sides[0], sides)
@@ -343,10 +348,10 @@ def _facts_of(side: _Side, field: str) -> Fields:
     return {name: value for name, value in facts.items() if name in fields}
 
 
-def _rename_facts(facts: Fields, pair: Phrase, *, keep: bool) -> Fields:
-    """Return the facts under the fields that the pair's `other` maps them to. With `keep`, node facts also stay as they are."""
+def _rename_facts(facts: Fields, pair: Phrase, *, with_node_facts: bool) -> Fields:
+    """Return the facts under the fields that the pair's `other` maps them to. Node facts may also stay as they are."""
     renamed = {pair.other[field]: value for field, value in facts.items() if field in pair.other}
-    if not keep:
+    if not with_node_facts:
         return renamed
     node_facts = {field: value for field, value in facts.items() if FIELDS[field].listing}
     return node_facts | renamed

@@ -5,7 +5,8 @@
 - "nobody certified the hardware" is a *complaint*. Its words are plain, but it counts as unrecognised, which prevents a "supported".
 
 The *surroundings* are the people and premises around a system. They, and its `parts`, `spares` and `routine`, are word lists.
-A *statement* is a run of tokens with the facts that it gives. A clause is a span of tokens; results are character offsets.
+A *statement* is a run of tokens with the facts that it gives. A clause is a span of tokens, and a *place* is the index of one.
+The public functions return character offsets. The *forms* of a word are the word and its possible base forms.
 """
 
 from __future__ import annotations
@@ -39,7 +40,7 @@ _OF_THE_DESIGN = frozenset({"witness", "quorum", "replica", "secondary", "wizard
 _WHOLE = frozenset({"cluster", "clustering", "system"})
 """That somebody calls the whole system unsupported is the question itself."""
 _OF_LICENSING = frozenset({"license", "licence", "contract", "certify", "pay", "paid", "renew"})
-_NEEDED = _OF_LICENSING | {"support", "list", "buy", "bought", "approve"}
+_OF_ENTITLEMENT = _OF_LICENSING | {"support", "list", "buy", "bought", "approve"}
 """A negation of one of these is never harmless."""
 _AFTER_OBJECT = frozenset({"in", "on", "at", "for", "by", "to", "from", "before", "after", "during", "last", "today", "again"})
 _OF_ANY_NODE = frozenset({"each", "per", "time", "active", "passive", "primary", "standby", "idle", "application", "workload"})
@@ -73,30 +74,30 @@ class Remark(NamedTuple):
 
 def find_remarks(read: Statements) -> list[Remark]:
     """Return the clauses that state nothing, and are about the surroundings, the routine or a repair."""
-    text = _Story(read, read.found)
+    story = _Story(read, read.found)
     remarks = []
-    for clause in filter(text.is_remark, text.list_side_clauses()):
-        start, end = text.offsets(clause)
-        harmless = [text.offsets((place, place + 1)) for place in range(*clause) if text.is_harmless(place, clause)]
+    for clause in filter(story.is_remark, story.list_side_clauses()):
+        start, end = story.offsets(clause)
+        harmless = [story.offsets((place, place + 1)) for place in range(*clause) if story.is_harmless(place, clause)]
         harmless += [found.span() for found in _REFERENCE.finditer(read.words, start, end + 1)]
-        remarks.append(Remark(start, end, harmless, text.is_apart(clause)))
+        remarks.append(Remark(start, end, harmless, story.is_apart(clause)))
     return remarks
 
 
 def find_misleading(read: Statements) -> list[Span]:
     """Return the offsets of the clauses that phrases would take for today's system: a repair, or a release of another time."""
-    text = _Story(read, read.found)
+    story = _Story(read, read.found)
     misleading = []
-    for clause in text.list_side_clauses():
-        if text.is_misread_repair(clause) or text.is_of_another_time(clause):
-            misleading.append(text.offsets(clause))
+    for clause in story.list_side_clauses():
+        if story.is_misread_repair(clause) or story.is_of_another_time(clause):
+            misleading.append(story.offsets(clause))
     return misleading
 
 
 def find_complaints(read: Statements) -> list[Span]:
     """Return the offsets of the clauses that tell of a fault in plain words: `nobody certified the hardware`."""
-    text = _Story(read, read.found)
-    return [text.offsets(clause) for clause in text.list_side_clauses() if text.is_complaint(clause)]
+    story = _Story(read, read.found)
+    return [story.offsets(clause) for clause in story.list_side_clauses() if story.is_complaint(clause)]
 
 
 class _Story(Clauses):
@@ -104,16 +105,18 @@ class _Story(Clauses):
 
     def list_side_clauses(self) -> Iterator[Span]:
         """Yield the clauses that are no part of the asking itself."""
-        is_asking = False
+        is_asking = False  # True from a word such as "is" or "can" to the end of its sentence.
         for span in self.spans:
             first, last = self.trim(span)
             if first == last:
                 continue
-            if self.words[span[0]] == STOP:
+            joining_word = self.words[span[0]]
+            if joining_word == STOP:
                 is_asking = False
-            if self.words[span[0]] not in JOINING and opens_a_question(self.words[first]):
+            if joining_word not in JOINING and opens_a_question(self.words[first]):
                 is_asking = True
             ends_question = last < len(self.words) and self.read.written(last, last + 1) == "?"
+            # "Is RHEL 9 (the office moves on Monday) supported?" has a side clause within the asking.
             is_in_brackets = first > 0 and "(" in self.gap_before(first)
             if is_in_brackets or not (is_asking or ends_question):
                 yield first, last
@@ -124,10 +127,11 @@ class _Story(Clauses):
 
     def is_remark(self, clause: Span) -> bool:
         """Return whether a clause names at most the system, and is about something around it."""
-        stated = {field for statement in self.in_clause(clause) for field in fields_of(statement)}
+        stated_fields = {field for statement in self.in_clause(clause) for field in fields_of(statement)}
         forms = self._word_forms(clause)
-        if not stated <= {PRODUCT, TOPOLOGY, SERVICE, VIRTUAL, "component"} or forms & _OF_THE_DESIGN:
-            return False
+        only_names_system = stated_fields <= {PRODUCT, TOPOLOGY, SERVICE, VIRTUAL, "component"}
+        if not only_names_system or forms & _OF_THE_DESIGN:
+            return False  # "the witness moves on Monday"
         start, end = self.offsets(clause)
         has_reference = _REFERENCE.search(self.read.words, start, end + 1)
         return bool(has_reference or forms & (word_list("surroundings") | _TIMES)) or self._is_repair(clause)
@@ -141,11 +145,12 @@ class _Story(Clauses):
             return False
         forms = self._word_forms(clause)
         if _ONE_NODE.match(self.read.written(*clause)) and forms.isdisjoint(_OF_ANY_NODE):
-            return True
+            return True  # "one node has the latest version", but not "one node is active".
         if self.is_remark(clause):
             return False
         unread = [place for place in range(*clause) if place not in self.read.accounted]
         if forms & _OF_LICENSING:
+            # Here a mere negation is enough: "we did not buy licenses".
             return self.has(unread, word_list("adverse") | NEGATIONS)
         names_a_part = not forms.isdisjoint(word_list("parts") - _WHOLE)
         return names_a_part and self.has(unread, word_list("adverse"))
@@ -159,24 +164,30 @@ class _Story(Clauses):
     def is_harmless(self, place: int, clause: Span) -> bool:
         """Return whether a word of a remark can be no part of the design. The first kind of word that fits decides."""
         forms = set(forms_of(self.words[place]))
-        is_about_surroundings = bool(self._word_forms(clause) & word_list("surroundings"))
+        clause_forms = self._word_forms(clause)
+        is_about_surroundings = bool(clause_forms & word_list("surroundings"))
         if self.words[place] in NEGATIONS or self.words[place + 1 : place + 2] == ["not"]:
-            may_matter = self._word_forms(clause) & (_NEEDED | PRONOUNS | word_list("routine"))
+            # The negation is harmless in "the printer is not ready", but not in "the printer is not licensed".
+            may_matter = clause_forms & (_OF_ENTITLEMENT | PRONOUNS | word_list("routine"))
             return is_about_surroundings and self.is_apart(clause) and not may_matter
         if forms & (word_list("surroundings") | word_list("towns") | _TIMES):
-            return True
+            return True  # "office", "Monday"
         if self._is_repair(clause) and forms & (word_list("spares") | word_list("routine") | _BREAKING):
-            return True
+            return True  # "a fan died and was replaced"
         if forms & _EVENTS:
+            # "down" is harmless in "the printer is down", but not in "the node is down on Monday".
             return self._happens_to_surroundings(place, clause)
         if forms & word_list("routine"):
-            is_regular = self._word_forms(clause) & _TIMES or self.is_apart(clause)
+            # Patching is harmless in "we patch on Sunday", but not in "we missed the patching on Sunday".
+            is_regular = clause_forms & _TIMES or self.is_apart(clause)
             return bool(is_regular) and not self.has(range(*clause), _NEGLECTED)
         if self.tokens[place].number is not None:
-            return bool(self._word_forms((max(place - 1, 0), place + 2)) & (word_list("surroundings") | _TIMES))
-        # A person's or a place's name, or that of a monitoring tool.
+            # A word next to the number says what it counts: "40 people".
+            neighbours = self._word_forms((max(place - 1, 0), place + 2))
+            return bool(neighbours & (word_list("surroundings") | _TIMES))
+        # A person's or a place's name, or that of a monitoring tool: "our office is in Blorfheim".
         word = self.read.written(place, place + 1)
-        is_a_name = word.istitle() and (self.follows(place, _BEFORE_A_NAME) or bool(self._word_forms(clause) & _OF_MONITORING))
+        is_a_name = word.istitle() and (self.follows(place, _BEFORE_A_NAME) or bool(clause_forms & _OF_MONITORING))
         return is_about_surroundings and is_a_name and not is_known(word)
 
     def is_misread_repair(self, clause: Span) -> bool:
@@ -199,22 +210,31 @@ class _Story(Clauses):
         if not all(is_subject(statement) or release_field in statement.fields for statement in inside):
             return False
         outside = [statement for statement in self.stating if statement not in inside]
-        current = [statement for statement in outside if release_field in statement.fields]
+        todays_releases = [statement for statement in outside if release_field in statement.fields]
+        return bool(todays_releases) and self._tells_of_past_or_future_move(clause, todays_releases[0].span)
+
+    def _tells_of_past_or_future_move(self, clause: Span, todays_release: Span) -> bool:
+        """Return whether a clause tells of a move that has no bearing on today's system."""
+        question = self.read.words
         start, end = self.offsets(clause)
-        text = self.read.words
-        rest_of_sentence = text[start:].partition(". ")[0]
-        if not current or _QUALIFIED.search(rest_of_sentence):
-            return False
-        if is_move_finished(text[start:end]):
-            return not _TARGET_OR_UPGRADE.search(text, start, end)
-        is_about_today = "?" not in text or _OF_TODAY.search(text) or self.is_in_question(current[0].span)
-        return bool(is_about_today and _MOVE.search(text, start, end) and _FUTURE.search(text, start, end))
+        rest_of_sentence = question[start:].partition(". ")[0]
+        if _QUALIFIED.search(rest_of_sentence):
+            return False  # "next year we move some to RHEL 10"
+        if is_move_finished(question[start:end]):
+            # "we migrated from RHEL 7 last year" has no bearing, but "we upgraded from RHEL 8 last year" has.
+            return not _TARGET_OR_UPGRADE.search(question, start, end)
+        # "next year we move to RHEL 10" has none, unless it is asked about: "... Is that supported?"
+        is_about_today = "?" not in question or _OF_TODAY.search(question) or self.is_in_question(todays_release)
+        return bool(is_about_today and _MOVE.search(question, start, end) and _FUTURE.search(question, start, end))
 
     def _word_forms(self, span: Span) -> set[str]:
         return {form for word in self.words[slice(*span)] for form in forms_of(word)}
 
     def _happens_to_surroundings(self, verb: int, clause: Span) -> bool:
-        """Return whether the object of a verb, or its subject if it has none, belongs to the surroundings."""
+        """Return whether the object of a verb, or its subject if it has none, belongs to the surroundings.
+
+        That is the meeting in "we cancelled the meeting", and the printer in "the printer is down".
+        """
         following = self.words[verb + 1 : clause[1]]
         has_object = bool(following) and following[0] not in _AFTER_OBJECT | _TIMES
         nouns = takewhile(lambda word: word not in _AFTER_OBJECT, following) if has_object else self.words[clause[0] : verb]
@@ -225,9 +245,9 @@ class _Story(Clauses):
         """Return whether a clause tells that a spare part broke or was replaced, and not that a test failed."""
         first, last = clause
         if first > 1 and (self.words[first - 1] in ("and", "but") or self.words[first] == "which"):
-            # `a fan died and was replaced`
+            # In `a fan died and was replaced`, the part is named in the clause before.
             first = self.clause_at(first - 2)[0]
         forms = self._word_forms((first, last))
         is_event = forms & _BREAKING or self.has(range(first, last), ("replaced", "swapped"))
-        is_result = forms & {"test", "check", "section", "validation"} or self.has(range(first, last), ("failed_on", "it_failed"))
-        return bool(is_event and forms & word_list("spares") and not is_result)
+        is_test_result = forms & {"test", "check", "section", "validation"} or self.has(range(first, last), ("failed_on", "it_failed"))
+        return bool(is_event and forms & word_list("spares") and not is_test_result)

@@ -8,7 +8,8 @@ The three public functions run in this order:
    only begins a longer name ("Azure Files"), or is the state before a change (the iSCSI of "we move from iSCSI to SMB").
 
 A *statement* is a run of tokens with the facts that it gives. It is a *subject* if it only says which system is meant: products,
-releases and size. A *cue* is a word that the packs mark with a role, such as `UNDOES_NEXT` or `CHANGE`. A *span* counts tokens.
+releases and size. A *cue* is a word that the packs mark with a role, such as `UNDOES_NEXT` or `CHANGE`. A cue is *unread* if no phrase
+of a pack has taken its words. A *span* counts tokens, and `Statements.words` is the whole string.
 """
 
 from __future__ import annotations
@@ -61,25 +62,28 @@ class _Doubt(NamedTuple):
 def set_rejected_aside(read: Statements) -> Statements:
     """Return the statements without the alternatives that were not chosen: `A rather than B`, `we picked A over B`."""
     clauses = Clauses(read, read.found)
+    # Both are keyed by the first token of the statement that is set aside.
     rejected = {}
     unclear = {}
     for statement in clauses.stating:
-        first = statement.first
-        if clauses.follows(first, ("on", "in", "using", "with")):
-            first -= 1
+        # A preposition may come between: "on iSCSI rather than on NFS".
+        has_preposition = clauses.follows(statement.first, ("on", "in", "using", "with"))
+        first = statement.first - 1 if has_preposition else statement.first
         if clauses.follows(first, _REJECTING) and not statement.denied:
+            # The span grows by the two words of "rather than".
             rejected[statement.first] = statement._replace(first=first - 2)
         elif first > 1 and clauses.follows(first, ("over",)):
             over = first - 1
-            # Where no statement ends before "over", an empty one stands for the word there.
-            left = next((other for other in clauses.stating if other.last == over), Statement(over - 1, over, {}))
-            is_choice = clauses.follows(left.first, _CHOOSING)
-            are_rivals = _are_rivals(left, statement, clauses)
+            # In "we picked Zorblax over NFS", no statement ends before "over", so an empty one stands for the word there.
+            preferred = next((other for other in clauses.stating if other.last == over), Statement(over - 1, over, {}))
+            is_choice = clauses.follows(preferred.first, _CHOOSING)
+            are_rivals = _are_rivals(preferred, statement, clauses)
             if is_choice and are_rivals:
+                # "we picked iSCSI over NFS"
                 rejected[statement.first] = statement._replace(first=over)
             elif is_choice or (are_rivals and not is_subject(statement)):
                 # "NFS over iSCSI" may be a choice, or one may run on top of the other.
-                unclear[statement.first] = (left.first, statement.last)
+                unclear[statement.first] = (preferred.first, statement.last)
     found = tuple(statement for statement in read.found if statement.first not in (*rejected, *unclear))
     return read._replace(found=found, rejected=tuple(rejected.values()), doubtful=(*read.doubtful, *unclear.values()))
 
@@ -100,7 +104,7 @@ def find_origins(read: Statements) -> Iterator[Span]:
         if origin is None or not _CAME_FROM.fullmatch(read.written(first, origin.first)):
             continue
         if clauses.has(range(origin.last, last)[:1], JOINING) and clauses.has(range(origin.last, last), ("is", "are")):
-            # With a verb of its own, what follows continues no list.
+            # "... from VMware and the boss is happy": with a verb of its own, what follows names no second origin.
             last = origin.last
         states_more = any(statement.first < last and statement.last > origin.last for statement in clauses.stating)
         has_target = clauses.has(range(origin.last, last), ("to", "onto", "into"))
@@ -116,22 +120,24 @@ def with_grammar(read: Statements, system: Resolved) -> Resolved:
     """
     grammar = _Grammar(read, system)
     doubts = [*grammar.find_negated(), *grammar.find_about_other_things(), *grammar.find_longer_names()]
-    former = []
-    verbs: set[int] = set()
+    former_states = []
+    verbs_of_change: set[int] = set()
     for doubt, has_target in grammar.find_left_behind():
         if has_target:
-            former.append(doubt.statement)
-            verbs.update(range(*doubt.cause))
+            # "switch from a cloud witness to a file share witness": the cloud witness is left out.
+            former_states.append(doubt.statement)
+            verbs_of_change.update(range(*doubt.cause))
         else:
+            # "we move from NFS to blorf": the new state is unknown, so "move from NFS" counts as unrecognised.
             doubts.append(doubt)
-    set_aside = [*former, *(doubt.statement for doubt in doubts)]
+    set_aside = [*former_states, *(doubt.statement for doubt in doubts)]
     kept = tuple(statement for statement in system.found if statement not in set_aside)
     spans = [doubt.span for doubt in doubts]
     return system._replace(
         found=kept,
-        accounted=system.accounted | verbs,
+        accounted=system.accounted | verbs_of_change,
         doubtful=(*system.doubtful, *_merge_overlapping(spans), *grammar.find_second_applications()),
-        left_out=(*system.left_out, *(statement.span for statement in former)),
+        left_out=(*system.left_out, *(statement.span for statement in former_states)),
     )
 
 
@@ -150,9 +156,11 @@ class _Grammar(Clauses):
         # With nothing after it, the word is about what came before: `snapshots removed`.
         closing_cues = filter(self._ends_its_clause, forward_cues)
         for cue in (*backward_cues, *closing_cues):
+            # The cue is about the features before it in its clause, or else about the nearest product.
             before = self._list_before(cue)
             features = [statement for statement in before if not is_subject(statement)]
             yield from (_Doubt(statement, cue) for statement in features or before[-1:])
+        # "we retired the cloud witness"
         for cue in forward_cues:
             if self._is_asked_or_demanded(cue):
                 continue
@@ -178,24 +186,30 @@ class _Grammar(Clauses):
         for verb in self._unread_cues(CHANGE):
             after = [statement for statement in self.in_clause(verb) if statement.first >= verb[1]]
             for source in after:
-                if self.follows(source.first, _SOURCES) and not is_subject(source):
-                    later = [statement for statement in after if statement.first > source.last]
-                    targets = {last for _, last in self.read.cues.get(TOWARDS, ())}
-                    has_target = any(statement.first in targets for statement in later)
-                    yield from ((_Doubt(statement, verb), has_target) for statement in self._run_from(source))
+                if not self.follows(source.first, _SOURCES) or is_subject(source):
+                    continue
+                # The target is a later statement that begins right after a word such as "to".
+                later = [statement for statement in after if statement.first > source.last]
+                target_places = {last for _, last in self.read.cues.get(TOWARDS, ())}
+                has_target = any(statement.first in target_places for statement in later)
+                for statement in self._with_listed_after(source):
+                    yield _Doubt(statement, verb), has_target
 
     def find_about_other_things(self) -> Iterator[_Doubt]:
         """Yield the statements about machines that describe a backup, a client, a witness or the like instead of the nodes."""
-        unread = self._unread_cues(OTHER_THING)
+        unread_nouns = self._unread_cues(OTHER_THING)
         for noun in self.read.cues.get(OTHER_THING, ()):
+            noun_first, noun_last = noun
+            is_unread = noun in unread_nouns
             for statement in filter(_describes_a_machine, self.in_clause(noun)):
-                if noun in unread and statement.first >= noun[1] and self._only_locates(noun[1], statement.first):
-                    # The noun comes first: `backups to Azure`.
-                    yield from (_Doubt(following, noun) for following in self._run_from(statement) if _describes_a_machine(following))
-                elif statement.last <= noun[0] and statement.phrase is None and "nodes.os.release" not in statement.fields:
-                    # The name comes first. It forms one term with the noun, or is an edition that is given that role.
-                    is_compound = noun in unread and statement.last == noun[0]
-                    if is_compound or ("workload.edition" in statement.fields and self._gives_role(statement.last, noun[0])):
+                if is_unread and statement.first >= noun_last and self._only_locates(noun_last, statement.first):
+                    # The noun comes first: "backups go to Azure".
+                    for listed in filter(_describes_a_machine, self._with_listed_after(statement)):
+                        yield _Doubt(listed, noun)
+                elif statement.last <= noun_first and statement.phrase is None and "nodes.os.release" not in statement.fields:
+                    # The name comes first, in one term ("an AWS backup target") or as an edition ("Express for the witness replica").
+                    is_compound = is_unread and statement.last == noun_first
+                    if is_compound or ("workload.edition" in statement.fields and self._gives_role(statement.last, noun_first)):
                         yield _Doubt(statement, noun)
 
     def find_second_applications(self) -> Iterator[Span]:
@@ -262,12 +276,12 @@ class _Grammar(Clauses):
         after = [statement for statement in before_end if statement.last > cue_end]
         feature = next((statement for statement in after if not is_subject(statement)), None)
         if feature is not None:
-            yield from self._run_from(feature)
+            yield from self._with_listed_after(feature)
         elif after and (word_list("small") - _ROLES).issuperset(self.words[cue[1] : after[0].first]):
-            yield from self._run_from(after[0])
+            yield from self._with_listed_after(after[0])
 
-    def _run_from(self, first: Statement) -> Iterator[Statement]:
-        """Yield a statement, and those of its kind that follow it directly or after "and"."""
+    def _with_listed_after(self, first: Statement) -> Iterator[Statement]:
+        """Yield a statement, and those of its kind that follow it directly or after "and", as in "snapshots and vMotion"."""
         yield first
         for left, right in pairwise(self.stating[self.stating.index(first) :]):
             if not JOINING.issuperset(self.words[left.last : right.first]) or is_subject(right) != is_subject(first):
@@ -285,6 +299,7 @@ class _Grammar(Clauses):
         return all(map(is_part, other_words))
 
     def _gives_role(self, first: int, last: int) -> bool:
+        """Return whether the words between a name and a noun are plain, and end in "as" or "for"."""
         between = self.words[first:last]
         return bool(between) and between[-1] in _ROLES and all(map(is_plain, between))
 

@@ -3,8 +3,15 @@
 - "SQL Server 2019 FCI with a domain controller" need not say that the nodes are domain controllers.
 - "SQL Server 2019 FCI on Veritas" may mean that maker's cluster software, or another of its products.
 
-The *statement* (a run of tokens with its facts) of such a name has no facts, only those that it `might` mean.
-The answer asks about them if they would fail a rule. A *place* is the index of a token.
+A *statement* is a run of tokens with its facts. Such a name can end in three ways:
+
+- It keeps its usual meaning, if the text is clear: "Exchange on Veritas" runs on Veritas Cluster Server.
+- Its statement has no facts, but some that it `might` mean. The answer asks about them if they would fail a rule.
+- Its statement is empty, if other words settle the matter. Unlike no statement at all, that keeps the name from being read in its
+  usual meaning, or reported as unrecognised.
+
+`question` is the string, and `text` has its tokens and known names. A *place*, `first`, `last` and a `Span` count tokens, with
+`last` after the end. `start` and `end` are character offsets. `about` is what was known of the system beforehand.
 """
 
 from __future__ import annotations
@@ -26,56 +33,70 @@ from supportable.language.phrases import OTHER_THING
 from supportable.language.tokens import COMMA, STOP
 
 _DOMAIN_ROLE = "nodes.domain_role"
-_BEFORE_A_MACHINE = lazy_pattern(r"(?i)(?:\w|nodes,) $")
+_AFTER_WORD_OR_NODES = lazy_pattern(r"(?i)(?:\w|nodes,) $")
 _CONTROLLERS = ("domain-controller", "read-only-domain-controller")
 
 
 def doubt_bare_roles(
-    found: Sequence[Statement], names: Sequence[Name], words: str, text: Text, *, cues: Cues, about: Fields
+    found: Sequence[Statement], names: Sequence[Name], question: str, text: Text, *, cues: Cues, about: Fields
 ) -> list[Statement]:
     """Return the statements, without the role of a domain controller that is only named beside a cluster or an application."""
-    bare = [statement for statement in found if _is_bare_controller(statement, names, words, text)]
+    bare = [statement for statement in found if _is_bare_controller(statement, names, question, text)]
     has_application = any(facts.get(PRODUCT, "other") != "other" for facts in (about, *(statement.all_facts for statement in found)))
     if not bare or not (has_application or is_clustered(found, cues, about)):
+        # "Windows Server 2022 domain controller" names no other machine, so the role is this one's.
         return list(found)
-    is_settled = any(_DOMAIN_ROLE in statement.fields for statement in found if statement not in bare)
-    kept = []
-    for statement in found:
-        if statement in bare:
-            statement = Statement(*statement.span, {}, might={} if is_settled else statement.fields)
-        kept.append(statement)
-    return kept
-
-
-def _is_bare_controller(statement: Statement, names: Sequence[Name], words: str, text: Text) -> bool:
-    if statement.phrase is not None or statement.fields.get(_DOMAIN_ROLE) not in _CONTROLLERS:
-        return False
-    is_labelled = all((name.first, name.last) != statement.span for name in names)
-    before = words[: text.tokens[statement.first].start]
-    # An item without an article is a property of the system, as in a reply. After the nodes, it may continue a list of machines.
-    is_property = _is_whole_item(*statement.span, text) and not _BEFORE_A_MACHINE.search(before)
-    return not is_labelled and not is_property
-
-
-def find_bare_makers(words: str, text: Text, about: Fields) -> list[Statement]:
-    """Return a statement for each maker's name that need not mean its cluster software here. The packs mark these as `other-thing`."""
-    names = [name for name in text.names if _is_cluster_software(name)]
-    names = [name for name in names if not _is_in_product(name, words, text)]
-    marked = dict(_find_marked_names(names, words, text, about))
-    in_use = {about.get(SERVICE), *(name.meanings[0][SERVICE] for name in names if name.first not in marked)}
+    # "... with a domain controller, member server": the nodes' role is stated, so there is nothing to ask.
+    is_role_stated = any(_DOMAIN_ROLE in statement.fields for statement in found if statement not in bare)
     statements = []
-    for place, (first, last) in marked.items():
+    for statement in found:
+        if statement not in bare:
+            statements.append(statement)
+        elif is_role_stated:
+            statements.append(Statement(*statement.span, {}))
+        else:
+            statements.append(Statement(*statement.span, {}, might=statement.fields))
+    return statements
+
+
+def _is_bare_controller(statement: Statement, names: Sequence[Name], question: str, text: Text) -> bool:
+    """Return whether a statement names a domain controller, and nothing says that the nodes are meant."""
+    if statement.fields.get(_DOMAIN_ROLE) not in _CONTROLLERS:
+        return False
+    if statement.phrase is not None:
+        return False  # A pack's phrase has read the words around it: "a failover cluster of two domain controllers".
+    if all((name.first, name.last) != statement.span for name in names):
+        return False  # It is more than the name: "domain role: domain controller".
+    if not _is_whole_item(*statement.span, text):
+        return True  # "FCI with a domain controller"
+    # "FCI, domain controller" states the nodes' role, as a reply to our question does. But ", a domain controller" and
+    # "2 nodes, domain controller" may add a machine. An article is no token, so it is sought in the string, as any word.
+    start = text.tokens[statement.first].start
+    return _AFTER_WORD_OR_NODES.search(question[:start]) is not None
+
+
+def find_bare_makers(question: str, text: Text, about: Fields) -> list[Statement]:
+    """Return a statement for each maker's name that need not mean its cluster software here."""
+    service_names = [name for name in text.names if _is_cluster_software(name) and not _is_in_product(name, question, text)]
+    unclear_spans = dict(_find_unclear_makers(service_names, question, text, about))
+    clear_names = [name for name in service_names if name.first not in unclear_spans]
+    services_in_use = {about.get(SERVICE), *(name.meanings[0][SERVICE] for name in clear_names)}
+    statements = []
+    for place, (first, last) in unclear_spans.items():
         # The cluster software that the maker's name usually stands for.
         usual = product_named(text.tokens[place].text)
         if usual is None:
             continue
-        is_in_use = usual.fact[SERVICE] in in_use
+        is_in_use = usual.fact[SERVICE] in services_in_use
         if is_in_use and text.name_at[place].has_release:
+            # "with Veritas 8.0, Veritas Cluster Server": the name keeps its usual meaning, and gives the version.
             continue
         is_repetition = is_in_use and last == first + 1
-        if is_repetition or _names_other_product(usual.maker, place, words, text):
+        if is_repetition or _names_other_product(usual.maker, place, question, text):
+            # "with Veritas, Veritas Cluster Server" and "with Veritas and NetBackup" say which product is meant.
             statements.append(Statement(first, last, {}))
         else:
+            # "FCI with Veritas": some product of that maker, which may be its cluster software.
             component = InstalledName(_unnamed_product(usual.maker))
             statements.append(Statement(first, last, {}, component=component, might=usual.fact))
     return statements
@@ -92,46 +113,59 @@ def _unnamed_product(maker: str) -> Found:
     return unknown_component(f"{maker} software", maker)
 
 
-def _find_marked_names(names: Sequence[Name], words: str, text: Text, about: Fields) -> Iterator[tuple[int, Span]]:
-    """Yield the place of each name that stands alone and that a pack marks as `other-thing`, with the span of the marked words."""
-    places = {name.first for name in names if _stands_alone(name, words, text)}
+def _find_unclear_makers(names: Sequence[Name], question: str, text: Text, about: Fields) -> Iterator[tuple[int, Span]]:
+    """Yield the place of each maker's name that a pack's phrase marks as `other-thing`, with the span of the marked words.
+
+    The span may be more than the name: "Veritas backup agent".
+    """
+    places = {name.first for name in names if _stands_alone(name, question, text)}
     phrases = phrases_for("phrases", text.stems) if places else ()
-    marking = [phrase for phrase in phrases if phrase.cue == OTHER_THING]
-    templates = [template for phrase in marking for template in phrase.say]
+    templates = [template for phrase in phrases if phrase.cue == OTHER_THING for template in phrase.say]
     if all(places.isdisjoint(match.taken) for template in templates for match in text.matches(template)):
         # Most texts end here, before the costly choice of phrases.
         return
+    # Phrases that only rewrite the text take no part in the choice.
     _, cues, _ = choose_phrases(text, [phrase for phrase in phrases if not (phrase.reads_as or phrase.release_of)], about)
     for place in sorted(places):
-        spans = [(first, last) for first, last in cues.get(OTHER_THING, ()) if first <= place < last]
-        if not spans:
+        marked_spans = [(first, last) for first, last in cues.get(OTHER_THING, ()) if first <= place < last]
+        if not marked_spans:
             continue
-        first, last = max(spans, key=lambda span: span[1] - span[0])
-        end = text.tokens[place].end
-        begins_unknown_name = last == place + 1 and find_end_of_name(words, text, end, len(words)) > end
-        if not begins_unknown_name:
-            yield place, (first, max(last, text.name_at[place].last))
+        first, last = max(marked_spans, key=lambda span: span[1] - span[0])
+        if last == place + 1 and _begins_longer_name(place, question, text):
+            continue
+        # The name may have a version after the marked words: "Veritas 8.0".
+        yield place, (first, max(last, text.name_at[place].last))
 
 
-def _stands_alone(name: Name, words: str, text: Text) -> bool:
+def _begins_longer_name(place: int, question: str, text: Text) -> bool:
+    """Return whether an unknown proper name follows a maker's: "Veritas Blorf"."""
+    end = text.tokens[place].end
+    return find_end_of_name(question, text, end, len(question)) > end
+
+
+def _stands_alone(name: Name, question: str, text: Text) -> bool:
     """Return whether a name is one word, apart from a version, and not the vendor that the question addresses."""
     token = text.tokens[name.first]
     is_one_word = all(later.text[0].isdecimal() for later in text.tokens[name.first + 1 : name.last])
-    return is_one_word and (token.start, token.end) not in vendors_addressed(words)
+    return is_one_word and (token.start, token.end) not in vendors_addressed(question)
 
 
 def _is_cluster_software(name: Name) -> bool:
     return name.meanings[0].keys() - {"cluster.version"} == {SERVICE}
 
 
-def _is_in_product(name: Name, words: str, text: Text) -> bool:
-    return any(start <= text.tokens[name.first].start < end for start, end, _ in products_in(words))
+def _is_in_product(name: Name, question: str, text: Text) -> bool:
+    """Return whether a name is part of a known product's: "Veritas NetBackup"."""
+    return any(start <= text.tokens[name.first].start < end for start, end, _ in products_in(question))
 
 
-def _names_other_product(maker: str, place: int, words: str, text: Text) -> bool:
-    """Return whether the text also names a product of the maker. If the maker follows `on`, that has to be an item of its own."""
+def _names_other_product(maker: str, place: int, question: str, text: Text) -> bool:
+    """Return whether the text also names a product of the maker at `place`, which then is the one that is meant.
+
+    After "on", the product has to be an item of its own: "on Veritas, NetBackup" counts, and "on Veritas with NetBackup" does not.
+    """
     is_platform = place > 0 and text.tokens[place - 1].text == "on"
-    for start, end, product in products_in(words):
+    for start, end, product in products_in(question):
         span = text.span(start, end)
         if not span or product.maker != maker:
             continue
@@ -141,6 +175,6 @@ def _names_other_product(maker: str, place: int, words: str, text: Text) -> bool
 
 
 def _is_whole_item(first: int, last: int, text: Text) -> bool:
-    """Return whether some tokens stand by themselves, as a reply does."""
+    """Return whether some tokens stand by themselves between commas or full stops, as a reply to our question does."""
     around = (*text.tokens[first - 1 : first], *text.tokens[last : last + 1])
     return all(token.stem in (COMMA, STOP) for token in around)

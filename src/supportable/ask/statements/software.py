@@ -7,8 +7,9 @@ The more a text looks like a list of what is installed (its `Form`), the more is
 3. In an inventory or a description, kinds of product: "a backup agent".
 4. There too, unknown names that their words show to be programs: "Acme Agent", "monitored by Frobnix".
 
-`start` and `end` are character offsets, and a *place* is the index of a token. A *statement* is a run of tokens with
-its facts, and a *phrase* is a pattern of words from a pack.
+`words` is the string, and `text` has its tokens and known names. `stating` are the places from which phrases take facts.
+`start`, `end` and `limit` are character offsets, and a *place* is the index of a token. A *statement* is a run of
+tokens with its facts, and a *phrase* is a pattern of words from a pack.
 """
 
 from __future__ import annotations
@@ -60,19 +61,22 @@ def find_products(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phr
     for phrase, match in chosen:
         if phrase.sets or phrase.differ or phrase.unknown:
             stating.update(match.taken)
-    taken = {place for _, match in chosen for place in match.taken}
+    phrase_places = {place for _, match in chosen for place in match.taken}
     for software in software_in(words, text, form, stating):
-        span, found = text.span(software.start, software.end), software.name.found
+        span, identified = text.span(software.start, software.end), software.name.found
         if span is None:
             continue
-        in_phrases = taken.intersection(range(*span))
-        has_own_fact = found.product and found.product.fact
-        is_left_to_phrases = has_own_fact and (in_phrases or form is Form.QUESTION)
+        _, last = span
+        read_by_phrases = phrase_places.intersection(range(*span))
+        # Such a product is the value of a field, as Veritas Cluster Server is of `cluster.service`.
+        has_own_fact = identified.product and identified.product.fact
+        is_left_to_phrases = has_own_fact and (read_by_phrases or form is Form.QUESTION)
         if not is_left_to_phrases:
-            yield Statement(*span, found.implies, component=software.name)
-        elif in_phrases and max(in_phrases) + 1 < span[1]:
-            # A phrase read the beginning of the name, so its rest is recognised too.
-            yield Statement(max(in_phrases) + 1, span[1], {})
+            yield Statement(*span, identified.implies, component=software.name)
+        elif read_by_phrases and max(read_by_phrases) + 1 < last:
+            # A phrase read the beginning of the name. A statement without facts makes its rest count as recognised too.
+            yield Statement(max(read_by_phrases) + 1, last, {})
+        # It does the same for "monitored by" and "for backups".
         for start, end in purpose_of(words, software):
             purpose = text.span(start, end)
             if purpose and stating.isdisjoint(range(*purpose)):
@@ -80,7 +84,7 @@ def find_products(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phr
 
 
 def software_in(words: str, text: Text, form: Form, stating: Set[int]) -> list[Software]:
-    """Return the programs that a text names, in its order. `stating` are the tokens from which phrases take facts."""
+    """Return the programs that a text names, in its order."""
     finder = _Finder(words, text, form, stating)
     found = list(finder.find_known())
     if form is Form.INVENTORY:
@@ -109,7 +113,7 @@ def _ends_as_program(name: str) -> bool:
 
 
 class _Finder:
-    """The words of a text, and which of them have another meaning."""
+    """The four searches for programs. Each skips the words of the programs that `earlier` ones found."""
 
     def __init__(self, words: str, text: Text, form: Form, stating: Set[int]) -> None:
         self.words, self.text, self.form, self.stating = words, text, form, stating
@@ -117,32 +121,33 @@ class _Finder:
     def find_known(self) -> Iterator[Software]:
         """Yield the known products, each with the rest of its name and its version."""
         mentions = list(products_named(self.words, self.text))
+        # A name ends before the next one begins, at the latest.
         limits = [*(start for start, _, _ in mentions), len(self.words)][1:]
         for (start, end, product), limit in zip(mentions, limits, strict=True):
-            last = self._end_of_name(self._end_of_package(start, end, limit), limit)
-            name = installed_name(self.words[start:last]) if last > end else None
-            yield Software(start, last, name or InstalledName(of_product(product)))
+            full_end = self._end_of_name(self._end_of_package(start, end, limit), limit)
+            longer_name = installed_name(self.words[start:full_end]) if full_end > end else None  # "Veeam 12"
+            yield Software(start, full_end, longer_name or InstalledName(of_product(product)))
 
-    def find_kinds(self, known: Sequence[Software]) -> Iterator[Software]:
+    def find_kinds(self, earlier: Sequence[Software]) -> Iterator[Software]:
         """Yield the programs that are named by their kind, unless a phrase says as much."""
         for start, end, found in kinds_in(self.words, self.text):
-            if _overlaps(start, end, known):
+            if _overlaps(start, end, earlier):
                 continue
             is_read = found.kind.single or not self.stating.isdisjoint(self._places(start, end))
             if found.component.product or not is_read:
                 yield Software(start, end, InstalledName(found))
 
-    def find_unknown(self, known: Sequence[Software]) -> list[Software]:
+    def find_unknown(self, earlier: Sequence[Software]) -> list[Software]:
         """Return the other proper names that are whole items of a list, and are shown to be programs."""
         candidates = []
         for match in _PROPER_NAME.finditer(self.words):
             end = self._end_of_name(match.end(), len(self.words))
-            if self._is_new_item(match.start(), end, known):
+            if self._is_new_item(match.start(), end, earlier):
                 candidates.append((match.start(), end))
         found: list[Software] = []
-        # Each program that is found may show that its neighbour is one too.
+        # Each program that is found may show that its neighbour is one too: "Veeam, Frobnix, Blorfix" takes two rounds.
         while True:
-            programs = [span for span in candidates if self._is_software(*span, [*known, *found])]
+            programs = [span for span in candidates if self._is_software(*span, [*earlier, *found])]
             if not programs:
                 return found
             for start, end in programs:
@@ -150,32 +155,36 @@ class _Finder:
                 component = unknown_component(self.words[start:end])
                 found.append(Software(start, end, InstalledName(component)))
 
-    def find_packages(self, known: Sequence[Software]) -> Iterator[Software]:
+    def find_packages(self, earlier: Sequence[Software]) -> Iterator[Software]:
         """Yield the known products that are listed under the name of their package."""
         for match in _PACKAGE.finditer(self.words):
             if product_with(Trace.PACKAGE, match[0]) and self._is_free(*match.span()):
                 start, end = match.start(), self._end_of_name(match.end(), len(self.words))
-                if self._is_new_item(start, end, known) and (name := installed_name(self.words[start:end])):
+                if self._is_new_item(start, end, earlier) and (name := installed_name(self.words[start:end])):
                     yield Software(start, end, name)
 
-    def _is_new_item(self, start: int, end: int, known: Sequence[Software]) -> bool:
+    def _is_new_item(self, start: int, end: int, earlier: Sequence[Software]) -> bool:
         is_item = _STARTS_AN_ITEM.search(self.words, 0, start) and _ENDS_AN_ITEM.match(self.words, end)
-        return bool(is_item) and not _overlaps(start, end, known)
+        return bool(is_item) and not _overlaps(start, end, earlier)
 
     def _is_software(self, start: int, end: int, found: Sequence[Software]) -> bool:
         """Return whether its last noun, the verb before it or its neighbours in an inventory show that a name is a program's."""
         name, places = self.words[start:end], self._places(start, end)
         nouns = [place for place in places[1:] if self.text.tokens[place].text in word_list("software")]
         if nouns:
-            is_shown = self.stating.isdisjoint(nouns) and not self._is_part_of_product(places[0], nouns[0])
+            # "Acme Agent" is a program, but "Pacemaker Agent" is a part of Pacemaker.
+            looks_like_program = self.stating.isdisjoint(nouns) and not self._is_part_of_product(places[0], nouns[0])
         elif self.form is Form.INVENTORY and _ends_as_program(name):
-            is_shown = places[-1] not in self.stating and self._has_own_word(places)
+            # "AcmeLinuxAgent"
+            looks_like_program = places[-1] not in self.stating and self._has_own_word(places)
         elif _PURPOSE_BEFORE.search(self.words, 0, start) or _PURPOSE_AFTER.match(self.words, end):
-            is_shown = self.stating.isdisjoint(places)
+            # "monitored by Frobnix"
+            looks_like_program = self.stating.isdisjoint(places)
         else:
+            # "..., Veeam, Frobnix", but not "RHEL 9 with Frobnix".
             is_listed = self.form is Form.INVENTORY and self._is_listed_beside(start, end, found)
-            is_shown = is_listed and self.stating.isdisjoint(places) and self._has_own_word(places)
-        return is_shown and not is_known(name) and near_miss(name) is None
+            looks_like_program = is_listed and self.stating.isdisjoint(places) and self._has_own_word(places)
+        return looks_like_program and not is_known(name) and near_miss(name) is None
 
     def _is_listed_beside(self, start: int, end: int, programs: Sequence[Software]) -> bool:
         for program in programs:
@@ -228,9 +237,11 @@ class _Finder:
         return any(name.has_release and named_elsewhere.isdisjoint(name.meanings[0]) for name in inside)
 
     def _continues_name(self, word: re.Match[str]) -> bool:
+        """Return whether the next word belongs to a program's name: a noun such as "Agent", a version, or a proper name."""
         if word[1].casefold() in word_list("software"):
             return self.stating.isdisjoint(self._places(*word.span(1)))
         if _VERSION.fullmatch(word[1]):
+            # The number is a version in "Veeam 12", and a count in "Veeam 2 nodes".
             following = _NEXT_WORD.match(self.words, word.end())
             is_count = following is not None and (is_part(following[1]) or not is_plain(following[1]))
             return not is_count and self._is_free(*word.span(1))

@@ -28,29 +28,40 @@ DAY = lazy_pattern(rf"(?i)\b(in|after|since|until|through|as of) (?:(?:{MONTH_NA
 """Matches any time given by its year, whatever it refers to."""
 
 _LEADING = (
-    r"(?P<back>back )?(?P<how>in|during|after|beyond|past|until|till|through(?:out)?|by|as of|on|at|(?:am|bis)(?= \d\d?\.))"
+    r"(?P<back>back )?"
+    r"(?P<preposition>in|during|after|beyond|past|until|till|through(?:out)?|by|as of|on|at|(?:am|bis)(?= \d\d?\.))"
     r"(?P<end> (?:the )?end of)?"
 )
+"""Matches the words before a period: "in", "back on", "by the end of"."""
 _PERIOD = (
-    rf"(?:(?P<date>{WRITTEN_DATE})|(?P<year_only>20\d\d)|Q(?P<quarter>[1-4]) (?P<of>20\d\d)"
-    rf"|(?:(?P<day>\d\d?)(?:st|nd|rd|th)? )?(?P<month>{MONTH_NAME})"
-    r"(?: (?P<later>\d\d?)(?:st|nd|rd|th)?,?)?(?: (?P<year>20\d\d|next year))?)"
-    r"(?![\w-]|[./]\d)"
+    rf"(?:(?P<date>{WRITTEN_DATE})"  # "2027-03-04"
+    r"|(?P<year_only>20\d\d)"  # "2028"
+    r"|Q(?P<quarter>[1-4]) (?P<quarter_year>20\d\d)"  # "Q3 2027"
+    rf"|(?:(?P<day>\d\d?)(?:st|nd|rd|th)? )?(?P<month>{MONTH_NAME})"  # "March" or "4th March", and then perhaps:
+    r"(?: (?P<day_after_month>\d\d?)(?:st|nd|rd|th)?,?)?"  # " 4,"
+    r"(?: (?P<year>20\d\d|next year))?)"  # " 2027" or " next year"
+    r"(?![\w-]|[./]\d)"  # It is not the start of a longer word or number.
 )
-"""Matches "2027-03-04", "2028", "Q3 2027", "4th March 2027", "March 4, 2027" and "March next year"."""
-_NAMED_TIME = lazy_pattern(rf"(?i)\b(?:{_LEADING}|(?<=supported)(?= (?:{MONTH_NAME}) 20| {WRITTEN_DATE})) {_PERIOD}")
+_NAMED_TIME = lazy_pattern(
+    rf"(?i)\b(?:{_LEADING}"  # "in March 2027"
+    rf"|(?<=supported)(?= (?:{MONTH_NAME}) 20| {WRITTEN_DATE}))"  # "supported March 2027" needs no preposition.
+    rf" {_PERIOD}"
+)
 _ANY_TIME = lazy_pattern(rf"(?i)\b(?:(?:back )?(?:in|on|at|as of|from) )?(?<![\w.-]){_PERIOD}")
 _PAST_TENSE = lazy_pattern(
-    r"(?i)(?:^|[,;:-] )(?:\w+ )?(?:was|were|did|would(?: \w+){1,3} have)\b|\d, could\b|\b(?:back then|at the time)\b"
+    r"(?i)(?:^|[,;:-] )(?:\w+ )?(?:was|were|did|would(?: \w+){1,3} have)\b"  # "Was it", "It was", "Would it have"
+    r"|\d, could\b"  # "In 2019, could"
+    r"|\b(?:back then|at the time)\b"
 )
-_OF_NOW = lazy_pattern(r"(?i)\b(?:is|are|do|does|will|has|have|can|may(?! \d)|still|now|today|since|last|we|our|I|my)\b")
+_NOT_A_NOTE = lazy_pattern(r"(?i)\b(?:is|are|do|does|will|has|have|can|may(?! \d)|still|now|today|since|last|we|our|I|my)\b")
 """A text without these words is a note, and any date in it is the date asked about."""
-_OF_TODAY = lazy_pattern(r"(?i)^(?:is|are|do|does|will|has|have)\b|\bstill\b")
+_ASKS_IN_PRESENT_TENSE = lazy_pattern(r"(?i)^(?:is|are|do|does|will|has|have)\b|\bstill\b")
 _RELATIVE_TIME = lazy_pattern(
-    rf"(?i)\b(?:(?:{_LEADING} )?next (?P<next>year|month|spring|summer|autumn|fall|winter)"
+    rf"(?i)\b(?:(?:{_LEADING} )?next (?P<next>year|month|spring|summer|autumn|fall|winter)"  # "until next year"
+    # "in two years", "for another 18 months"
     rf"|(?:in|for (?:another|the next)) (?:(?P<count>\d\d?|a|{'|'.join(NUMBERS)}) )?(?P<unit>year|month)s?(?: from now)?)\b"
 )
-_OF_THE_PAST = lazy_pattern(r"(?i)^(?:was|were|did|could)\b|, $")
+_LEADS_TO_PAST_TIME = lazy_pattern(r"(?i)^(?:was|were|did|could)\b|, $")
 _DATES_AN_EVENT = lazy_pattern(
     r"(?i)\b(?:(?!supported|allowed|covered|maintained|certified)\w+ed|built|bought|set up|out|ends?|expires?) $"
 )
@@ -82,7 +93,7 @@ def time_asked(text: str, today: str) -> Time | None:
         if time := _find_time_in(sentence, today):
             return time
     asks_in_past_tense = any(_PAST_TENSE.search(sentence) for sentence in asking)
-    if asks_in_past_tense or not _OF_NOW.search(text):
+    if asks_in_past_tense or not _NOT_A_NOTE.search(text):
         return _find_past_time(sentences, today)
     return None
 
@@ -96,6 +107,7 @@ def _find_time_in(sentence: str, today: str) -> Time | None:
             # An invalid or ambiguous date stays unrecognised.
             with suppress(ValueError):
                 day = read_time(match, date.fromisoformat(today), before=before)
+                # "Is SQL 2019 installed in March 2027 okay?" dates the system, but "Was SQL 2016 used in March 2024?" asks.
                 is_event = _DATES_AN_EVENT.search(before) and not _PAST_TENSE.match(before)
                 if day is not None and not is_event:
                     return Time(match[0], day.isoformat())
@@ -164,16 +176,17 @@ def _is_clearly_a_time(found: re.Match[str]) -> bool:
 
 def _read_named_time(found: re.Match[str], today: date, *, before: str) -> date | None:
     """Return the day to check for a named period, or `None` if it is not the time asked about. `before` is its sentence so far."""
-    preposition = (found["how"] or "in").casefold()
+    preposition = (found["preposition"] or "in").casefold()
     first, last = _read_period(found, today)
     if found["year_only"] and preposition in ("on", "at") and not found["end"]:
         return None  # "Supported on 2022" names a release.
     if found["month"] and not found["year"] and not re.search(r"(?i)\bwill\b", before):
-        return None
+        return None  # "In March" may be past or future. Only "will" shows that the next one is meant.
     if last < today:
         return last if _asks_about_the_past(found, preposition, before) else None
     if preposition in _AFTER_THE_PERIOD:
         return last + timedelta(days=1)
+    # In December 2026, "in 2026" is checked for today, and "until 2026" for the last day of the year.
     has_begun = first <= today
     return today if has_begun and preposition in ("in", "during", "as of") else last
 
@@ -182,15 +195,16 @@ def _asks_about_the_past(found: re.Match[str], preposition: str, before: str) ->
     """Return whether a period that is over is the time asked about."""
     if preposition in _AFTER_THE_PERIOD:
         return False
-    # A year alone is a time only where a release was named before it.
+    # The year is a time in "Was SQL 2016 supported in 2019?", but may be the release in "Was it supported in 2019?".
     if found["year_only"] and not re.search(r"\d", before):
         return False
-    if preposition == "as of" or found["back"] or _OF_THE_PAST.search(before):
+    if preposition == "as of" or found["back"] or _LEADS_TO_PAST_TIME.search(before):
         return True
     if found["date"] and _OF_SUPPORT.search(before):
-        return True
+        return True  # "Is SQL 2019 supported on 1 March 2024?"
+    # "SQL 2016 in March 2024" counts, but "Is SQL 2019 supported in March 2024?" does not.
     ends_the_sentence = not found.string[found.end() :].strip("?. ")
-    return ends_the_sentence and not found["year_only"] and not _OF_TODAY.search(before)
+    return ends_the_sentence and not found["year_only"] and not _ASKS_IN_PRESENT_TENSE.search(before)
 
 
 def _read_period(found: re.Match[str], today: date) -> tuple[date, date]:
@@ -201,7 +215,7 @@ def _read_period(found: re.Match[str], today: date) -> tuple[date, date]:
     if found["year_only"]:
         return date(int(found["year_only"]), 1, 1), date(int(found["year_only"]), 12, 31)
     if found["quarter"]:
-        year, month = int(found["of"]), 3 * int(found["quarter"])
+        year, month = int(found["quarter_year"]), 3 * int(found["quarter"])
         return date(year, month - 2, 1), _last_day_of(year, month)
     month = [month[:3].casefold() for month in MONTHS].index(found["month"][:3].casefold()) + 1
     if (found["year"] or "").isdecimal():
@@ -210,7 +224,7 @@ def _read_period(found: re.Match[str], today: date) -> tuple[date, date]:
         year = today.year + 1
     else:
         year = today.year
-    if day := found["day"] or found["later"]:
+    if day := found["day"] or found["day_after_month"]:
         whole = date(year, month, int(day))
         return whole, whole
     return date(year, month, 1), _last_day_of(year, month)
