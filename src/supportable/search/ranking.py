@@ -72,19 +72,22 @@ def search(index: Index, text: str, question: PolicyQuery, *, limit: int, issuer
     """Return up to `limit` rules for a text, of `issuers` alone if any are given; those for a `product` rank higher."""
     if limit < 1:
         raise UsageError(f"the limit is {limit}", None, "specify a limit of at least 1")
-    named = index.documents(keys_in(text[:TEXT_MAX]))
-    documents = tuple(dict.fromkeys(document for _, document in named))
-    query = query_of(text, without={word for key, _ in named for word in words_of(key)})
+    document_keys = index.documents(keys_in(text[:TEXT_MAX]))
+    documents = tuple(dict.fromkeys(document for _, document in document_keys))
+    # The words that name a document, such as its number, are no search terms.
+    query = query_of(text, without={word for key, _ in document_keys for word in words_of(key)})
     query = with_product(query, product) if product else query
     scores = _scores(index, query)
     # A question about a document gets all its rules first. A story that cites one only gets them higher.
-    floor = 0.0 if query.is_long_post else max(scores.values(), default=1.0)
-    scores |= {number: (floor + scores.get(number, 0.0)) * NAMED_DOCUMENT for number in index.numbers_in(documents)}
-    best = nlargest(len(scores) if issuers else limit + CANDIDATES, scores, key=lambda number: (scores[number], -number))
+    head_start = 0.0 if query.is_long_post else max(scores.values(), default=1.0)
+    scores |= {number: (head_start + scores.get(number, 0.0)) * NAMED_DOCUMENT for number in index.numbers_in(documents)}
+    # A rule's vendor is known only once its entry is loaded, so with `issuers` every match is a candidate.
+    candidate_count = len(scores) if issuers else limit + CANDIDATES
+    best = nlargest(candidate_count, scores, key=lambda number: (scores[number], -number))
     has_terms = bool(query.words or query.name_words)
     hits = []
     for number, entry in index.entries(best).items():
-        if _is_known(entry, question) and (not issuers or entry.rule.issuer in issuers):
+        if _is_published(entry, question) and (not issuers or entry.rule.issuer in issuers):
             weight = _weight(entry, query, question) if has_terms else 1.0
             hits.append(Hit(entry.rule, entry, number, scores[number] * weight))
     similarities: dict[int, float] = {}
@@ -106,7 +109,7 @@ def _rank(hits: Sequence[Hit], similarities: Mapping[int, float]) -> list[Hit]:
 def rules_of_documents(index: Index, documents: Collection[str], query: Query, question: PolicyQuery) -> list[Rule]:
     """Return every rule of some documents, in their order."""
     entries = index.entries(index.numbers_in(documents))
-    return [as_shown(entry, query, question) for _, entry in sorted(entries.items()) if _is_known(entry, question)]
+    return [as_shown(entry, query, question) for _, entry in sorted(entries.items()) if _is_published(entry, question)]
 
 
 def as_shown(entry: Entry, query: Query, question: PolicyQuery) -> Rule:
@@ -179,7 +182,7 @@ def _is_overruled(entry: Entry, as_of: str) -> bool:
     return entry.overruled_from is not None and entry.overruled_from <= as_of
 
 
-def _is_known(entry: Entry, question: PolicyQuery) -> bool:
+def _is_published(entry: Entry, question: PolicyQuery) -> bool:
     return entry.dates.known_on(question.known)
 
 

@@ -73,7 +73,9 @@ def build_system(
 ) -> tuple[System, Unrecognised]:
     """Return the system that some statements describe, and the words that they leave unrecognised.
 
-    `unread` are words that are already known to be unread, and `repeated` the words of an earlier answer that the question repeats.
+    `read` has the whole text, and `system.found` its statements about this system. A `span` is a range of tokens, and `read.written`
+    returns it as typed. `unread` are words that are already known to be unread, and `repeated` the words of an earlier answer that the
+    question repeats.
     """
     count = count_nodes(system.found)
     mixes = [statement for statement in system.found if statement.differ]
@@ -119,13 +121,13 @@ def _list_stated(found: Sequence[Statement], about: Fields) -> Iterator[_Stated]
     explicit = set(about)
     for statement in found:
         explicit.update(statement.fields, *statement.differ)
-    taken = set(COUNTS)
+    given_fields = set(COUNTS)
     for statement in sorted(found, key=lambda statement: statement.phrase is None):
         facts = {field: value for field, value in statement.implied.items() if field not in explicit}
         facts.update(statement.fields)
-        new = {field: value for field, value in facts.items() if field not in taken}
+        new = {field: value for field, value in facts.items() if field not in given_fields}
         if new:
-            taken |= new.keys() - {ORDINARY_PARTS}
+            given_fields |= new.keys() - {ORDINARY_PARTS}
             yield _Stated(statement, new)
 
 
@@ -139,8 +141,8 @@ def _list_named_facts(stated: Sequence[_Stated], mixes: Sequence[Statement], con
 
 def _infer(read: Statements, system: Resolved, named: Sequence[Fields], count: NodeCount, unreleased: Collection[str]) -> Implied:
     """Return what the vocabulary infers from the named facts, such as Pacemaker for a cluster on RHEL."""
-    known = {field for facts in named for field in facts}
-    open_families = {field: families for field, families in read.families.items() if field not in known}
+    named_fields = {field for facts in named for field in facts}
+    open_families = {field: families for field, families in read.families.items() if field not in named_fields}
     nodes = count.number
     if nodes is None and MOST_NODES in read.cues:
         nodes = 2
@@ -272,7 +274,7 @@ def _list_doubts(read: Statements, system: Resolved, sourced: Sequence[_Sourced]
     for span, might, reason in find_half_read(read, system.found):
         if confirmed_fields.isdisjoint(might):
             quoted = redact(read.written(*span))
-            # A fact from any other source would settle the record.
+            # The doubt gets the same source as the fact that these words did give: a fact from any other source would settle it.
             place = next((words for words, facts in sourced if not facts.keys().isdisjoint(might)), quoted)
             yield Unsettled(tuple(might), reason, Source(USER_INPUT, None, place), tuple(might.items()), quoted)
 

@@ -2,6 +2,8 @@
 
 "Is SQL Server 2022 supported on RHEL?" is decided for each release of RHEL (its "family") that is in support. The combined decision is
 "supported, if it runs on RHEL 8 or 9". A decision's `findings` are its problems, and `assumed` holds its conditions.
+`REFUSED` are the statuses "limited" and "not supported". `keep_shared` takes one decision as the spokesman for several, and drops
+the table rows and end dates that they do not all have.
 """
 
 from __future__ import annotations
@@ -40,24 +42,25 @@ def combine_values(field: str, by_name: Mapping[str, Decision], unanswered: Deci
     `unanswered` is the decision without any value.
     """
     if any(decision.status in REFUSED for decision in by_name.values()):
-        whole = one_of(by_name)
-        if whole.status == OPEN:
-            return whole._replace(questions=unanswered.questions)
+        # "Is a cluster without fencing supported?" fails with Red Hat and with SUSE.
+        combined = one_of(by_name)
+        if combined.status == OPEN:
+            return combined._replace(questions=unanswered.questions)
         # Nobody named these values, so the first problem says more than a comparison of them.
-        return whole._replace(point=None)
-    good = {name: decision for name, decision in by_name.items() if decision.status == SUPPORTED}
-    if not good:
+        return combined._replace(point=None)
+    supported = {name: decision for name, decision in by_name.items() if decision.status == SUPPORTED}
+    if not supported:
         doubts = [doubt for decision in by_name.values() for doubt in decision.doubts]
         return unanswered._replace(doubts=tuple(dict.fromkeys(doubts)))
-    whole = one_of(good)
+    combined = one_of(supported)
     # If the only supported family already has a condition on its releases, add no second one.
-    has_condition = any(assumed.ask and field in assumed.fields for assumed in whole.assumed)
-    if len(good) == 1 and has_condition:
-        return whole._replace(questions=unanswered.questions)
-    names = joined([_with_article(name) for name in good], "or")
-    name, first = next(iter(good.items()))
+    has_condition = any(assumed.ask and field in assumed.fields for assumed in combined.assumed)
+    if len(supported) == 1 and has_condition:
+        return combined._replace(questions=unanswered.questions)
+    names = joined([_with_article(name) for name in supported], "or")
+    name, first = next(iter(supported.items()))
     example = values.get(name) or _example_in(first, field)
-    return whole._replace(assumed=(_release_assumption(field, names, example), *whole.assumed), questions=unanswered.questions)
+    return combined._replace(assumed=(_release_assumption(field, names, example), *combined.assumed), questions=unanswered.questions)
 
 
 def combine_releases(field: str, by_release: Mapping[str, Decision], *, in_support: int, may_have_ended: bool) -> Decision:
@@ -67,30 +70,37 @@ def combine_releases(field: str, by_release: Mapping[str, Decision], *, in_suppo
     """
     statuses = {decision.status for decision in by_release.values()}
     if statuses <= REFUSED:
+        # "RHEL cluster without fencing" fails on every release.
         return _choose_commonest_problem(field, by_release, in_support=in_support)
     if statuses & REFUSED:
+        # "Is SQL Server supported on RHEL 9?" gets "It depends on the product's release".
         return _compare_releases(field, by_release)
 
-    good = {release: decision for release, decision in by_release.items() if decision.status == SUPPORTED}
-    if 0 < len(good) < in_support:
-        # Only some releases are supported, so name them.
-        supported = list(good.values())
-        whole = keep_shared(supported[-1], supported)
-        only = _release_assumption(field, join_releases([name_of(field, release) for release in good]), list(good)[-1])
-        return whole._replace(assumed=(only._replace(is_release_choice=may_have_ended), *whole.assumed))
+    supported = [release for release, decision in by_release.items() if decision.status == SUPPORTED]
+    if 0 < len(supported) < in_support:
+        # "Is SQL Server 2022 supported on RHEL?" gets "if it runs on RHEL 8 or 9".
+        decisions = [by_release[release] for release in supported]
+        combined = keep_shared(decisions[-1], decisions)
+        names = join_releases([name_of(field, release) for release in supported])
+        only_these = _release_assumption(field, names, example=supported[-1])
+        return combined._replace(assumed=(only_these._replace(is_release_choice=may_have_ended), *combined.assumed))
 
-    # Let the newest of the best-covered releases speak for all: one that no document covers yet says nothing about the others.
+    # All releases are supported, or all are open or not covered. Let the newest of the best-covered speak for all: one that no document
+    # covers yet says nothing about the others.
     gap_counts = {release: len(decision.gaps) + len(decision.unchecked) for release, decision in by_release.items()}
     newest = min(reversed(gap_counts), key=lambda release: gap_counts[release])
-    whole = keep_shared(by_release[newest], list(by_release.values()))
-    if len(by_release) == in_support > 1 and len(statuses) == 1:
-        whole = _widen_to_family(whole, field, newest)
-    if good and may_have_ended:
-        current = _release_assumption(field, describe_current_releases(field, list(good), whole.as_of), list(good)[-1])
-        return whole._replace(assumed=(current._replace(is_release_choice=True), *whole.assumed))
+    combined = keep_shared(by_release[newest], list(by_release.values()))
+    is_whole_family = in_support > 1 and len(by_release) == in_support
+    if is_whole_family and len(statuses) == 1:
+        combined = _widen_to_family(combined, field, newest)
+    if supported and may_have_ended:
+        # The user's release may have ended, so the headline gets a condition. Otherwise a plain assumption is enough.
+        names = describe_current_releases(field, supported, combined.as_of)
+        current = _release_assumption(field, names, example=supported[-1])
+        return combined._replace(assumed=(current._replace(is_release_choice=True), *combined.assumed))
     text = f"it is {describe_any_release(field, family_of(newest, field))}"
     any_release = Assumption(text, (field,), None, ask=False, why="No release was named.", example=newest)
-    return whole._replace(assumed=(any_release, *whole.assumed))
+    return combined._replace(assumed=(any_release, *combined.assumed))
 
 
 def _choose_commonest_problem(field: str, by_release: Mapping[str, Decision], *, in_support: int) -> Decision:
@@ -100,8 +110,9 @@ def _choose_commonest_problem(field: str, by_release: Mapping[str, Decision], *,
         releases_with_problem.update({finding.clause for finding in decision.findings})
     sharing = {release: releases_with_problem[decision.findings[0].clause] for release, decision in by_release.items()}
     release = max(reversed(sharing), key=lambda release: sharing[release])
-    whole = keep_shared(by_release[release], list(by_release.values()))
-    return _widen_to_family(whole, field, release) if sharing[release] == in_support > 1 else whole
+    combined = keep_shared(by_release[release], list(by_release.values()))
+    is_whole_family = in_support > 1 and sharing[release] == in_support
+    return _widen_to_family(combined, field, release) if is_whole_family else combined
 
 
 def _compare_releases(field: str, by_release: Mapping[str, Decision]) -> Decision:

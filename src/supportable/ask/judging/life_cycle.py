@@ -25,6 +25,7 @@ from supportable.answer.life_cycle.streams import Streams, find_streams
 from supportable.answer.output.point_words import describe_end
 from supportable.answer.parts import PassedCheck
 from supportable.answer.points import LifeCycle, Phase
+from supportable.answer.problem import Problem
 from supportable.answer.problems.release_pages import find_release_page
 from supportable.answer.problems.sentences import point_release_name
 from supportable.answer.stack_row import RowStatus
@@ -51,15 +52,16 @@ _UPDATES = ("workload.version", MINOR)
 _RELEASES = ("release", "version")
 _OF_A_RELEASE = (*_RELEASES, "service_pack", "virtual", *_PRODUCTS)
 _VARIANTS = ("edition", "cumulative_update", "build", "server_core", "extended_support")
-_OF_FIXES = lazy_pattern(r"(?i)\b(?:support|fix|patch|errata|until)")
+_WORD_FOR_FIXES = lazy_pattern(r"(?i)\b(?:support|fix|patch|errata|until)")
 
 
 def asks_for_end(parsed: Parsed, engine: Engine) -> bool:
     """Return whether words ask for an end of support. With paid update streams, only the dates say if a minor release is supported."""
     if END_OF_SUPPORT in parsed.cues:
         return True
+    # "Is RHEL 9.4 supported?" gets "Standard updates for RHEL 9.4 ended on 12 November 2024".
     streams = find_streams(parsed.deployment.node_views()[0], engine.packs)
-    return streams is not None and bool(streams.minors.offers) and _OF_FIXES.search(parsed.text) is not None
+    return streams is not None and bool(streams.minors.offers) and _WORD_FOR_FIXES.search(parsed.text) is not None
 
 
 def confirm_release(deployment: Deployment, engine: Engine) -> Decision | None:
@@ -69,7 +71,9 @@ def confirm_release(deployment: Deployment, engine: Engine) -> Decision | None:
     decision = decide_life_cycle(deployment, "", engine)
     if decision is None or decision.status != SUPPORTED or not isinstance(decision.point, LifeCycle):
         return None
-    is_certain = not decision.expiry.assumed if decision.expiry else HYPERVISOR in stated_facts(deployment)
+    has_firm_end = decision.expiry is not None and not decision.expiry.assumed
+    is_undated_hypervisor = decision.expiry is None and HYPERVISOR in stated_facts(deployment)
+    is_certain = has_firm_end or is_undated_hypervisor
     if not is_certain or decision.point.part_of:
         return None
     return decision._replace(point=LifeCycle(decision.point.release, decision.point.phases[:1], is_asked=False))
@@ -96,15 +100,19 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
         # Other rules may still say whether it is supported.
         if whole.findings or asks_if_supported(question):
             return None
+        # "No end of support is known for Pacemaker 2.1".
         return Decision(OPEN, whole.as_of, involved=whole.involved, about=POINT, point=LifeCycle(named.words))
-    cycle = _find_dates(of_release, assessment, whole)
+    cycle = _describe_major_release(of_release, assessment, whole)
     if len(_list_releases(dict(named.fields))) > 1:
+        # "VCF 5.2" stands for several releases, and gets the dates of the vSphere that it contains.
         cycle = cycle._replace(part_of=named.words)
-    decision = _narrow(whole, rules, assessment)
+    decision = _narrow_to_life_cycles(whole, rules, assessment)
     streams = find_streams(assessment.context.known.node_views()[0], assessment.context.packs)
     if streams and streams.is_final:
+        # "RHEL 8.10" is the last minor release, and ends with RHEL 8.
         cycle = cycle._replace(release=streams.release)
     elif streams:
+        # "RHEL 9.4" ends before RHEL 9.
         decision, cycle = _narrow_to_minor(decision, cycle, streams, assessment)
     cycle = _put_asked_phase_first(cycle, " ".join((question, *topics_of(deployment))))
     if decision.status != SUPPORTED:
@@ -120,14 +128,15 @@ def _is_about_whole_release(rule: ClauseOutcome) -> bool:
 
 def _find_lone_release(deployment: Deployment, allowed: tuple[str, ...]) -> Interpretation | None:
     """Return the words that name a release, unless the question has another product, or a field without an `allowed` ending."""
-    typed = [words for words in deployment.words if not words.implied]
-    facts = [fact for words in typed for fact in words.fields]
+    typed = [phrase for phrase in deployment.words if not phrase.implied]
+    facts = [fact for phrase in typed for fact in phrase.fields]
     present = {field for field, value in facts if value is not ABSENT}
     fields = {field for field in present if not field.startswith(USES)}
     releases = _list_releases(fields)
     if not releases or not all(field.endswith(allowed) for field in fields):
         return None
-    named = next((words for words in typed if releases <= dict(words.fields).keys()), None)
+    # One phrase must give all the releases, and all nodes must be alike.
+    named = next((phrase for phrase in typed if releases <= dict(phrase.fields).keys()), None)
     if named is None or any(node != deployment.node_views()[0] for node in deployment.node_views()):
         return None
     products = {field for field, value in stated_facts(deployment).items() if value is not ABSENT} & _PRODUCTS
@@ -156,7 +165,7 @@ def _find_end(rules: Sequence[ClauseOutcome], assessment: Assessment) -> EndDate
     return first_end([end for end in assessment.end_dates if end.ends_support], rules, None)
 
 
-def _narrow(whole: Decision, rules: Sequence[ClauseOutcome], assessment: Assessment) -> Decision:
+def _narrow_to_life_cycles(whole: Decision, rules: Sequence[ClauseOutcome], assessment: Assessment) -> Decision:
     """Keep what the life cycles decide, without the questions and assumptions about a system."""
     end = _find_end(rules, assessment)
     clauses = {rule.clause.id for rule in rules}
@@ -164,7 +173,7 @@ def _narrow(whole: Decision, rules: Sequence[ClauseOutcome], assessment: Assessm
     rows = [row for row in whole.stack if clauses.intersection(row.clauses)]
     if not whole.findings:
         rows = [row for row in rows if row.status is RowStatus.SUPPORTED]
-    # The other rows are those of what ships with the product.
+    # Prefer the product's own row to the rows of what ships with it.
     own_rows = [row for row in rows if row.product == end.product] if end else []
     # The worst end, and that of a phase which the question names.
     findings = (*whole.findings[:1], *(problem for problem in whole.findings[1:] if problem.part_of))
@@ -186,51 +195,72 @@ def _narrow(whole: Decision, rules: Sequence[ClauseOutcome], assessment: Assessm
     )
 
 
-def _find_dates(rules: Sequence[ClauseOutcome], assessment: Assessment, whole: Decision) -> LifeCycle:
+def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: Assessment, whole: Decision) -> LifeCycle:
     """Return the life cycle of a major release: its phases, the condition on them, and a successor that lasts longer."""
-    known, by_id = assessment.context.known, {rule.clause.id: rule for rule in rules}
-    past_ends = [problem for problem in whole.findings if problem.clause in by_id]
+    deployment = assessment.context.known
+    rules_by_id = {rule.clause.id: rule for rule in rules}
+    past_ends = [problem for problem in whole.findings if problem.clause in rules_by_id]
     past_end = min(past_ends, key=lambda problem: problem.last_day, default=None)
     coming_end = _find_end(rules, assessment)
     if past_end:
-        rule = by_id[past_end.clause]
+        rule = rules_by_id[past_end.clause]
+    elif coming_end:
+        rule = coming_end.rule
     else:
-        rule = coming_end.rule if coming_end else rules[0]
-    field, node = dated_tables.release_field(rule) or "", known.node_views()[0]
-    entries = find_entries(field, node)
-    is_bought = coming_end is not None and coming_end.kind is EndKind.OFFER
-    # The coming end may be that of a later phase, whose rule no offer lifts.
-    rule_with_offers = rule if past_end or is_bought else rules[0]
-    regular, *others = list_phases(entries, rule_with_offers, known, as_of=whole.as_of)
-    paid_ends = [phase.until for phase in others if phase.is_paid]
-    is_extended = is_bought or (coming_end is not None and coming_end.day in paid_ends)
+        rule = rules[0]
+    field = dated_tables.release_field(rule) or ""
+    node = deployment.node_views()[0]
+    table_rows = find_entries(field, node)
 
-    # The rules' own date replaces that of the table, because an edition or a purchase may move it.
-    if past_end:
-        regular = regular._replace(until=past_end.last_day or regular.until or "")
-    elif coming_end and not is_extended:
-        regular = regular._replace(until=coming_end.day)
-    phases = [regular, *(phase for phase in others if phase.until != regular.until)]
-    is_in_paid_phase = is_bought or (is_extended and not past_end)
+    # The coming end may be that of a later phase, whose rule no offer lifts.
+    rule_with_offers = rule if past_end or _is_bought(coming_end) else rules[0]
+    listed_phases = list(list_phases(table_rows, rule_with_offers, deployment, as_of=whole.as_of))
+    regular = _correct_regular_phase(listed_phases, past_end, coming_end)
+    phases = [regular, *(phase for phase in listed_phases[1:] if phase.until != regular.until)]
+    # The headline is about the first phase. For "RHEL 7 with ELS", that must be Extended Life Cycle Support.
+    is_in_paid_phase = _is_bought(coming_end) or (not past_end and _ends_paid_phase(coming_end, listed_phases))
     if is_in_paid_phase or _has_outlived_named_offer(node, phases, whole.as_of):
         phases.sort(key=lambda phase: not phase.is_paid)
 
-    service_pack = SERVICE_PACK_OF.get(field, "")
+    service_pack_field = SERVICE_PACK_OF.get(field, "")
     condition = ""
     if past_end and past_end.unless:
+        # "Support for SQL Server 2016 ended on 14 July 2026, unless you bought Extended Security Updates".
         condition = f", unless {past_end.unless}"
-    elif entries and not past_end:
-        condition = _describe_needed_update(entries[-1].cells.get(service_pack), node)
-    name = dated_tables.release_name(rule, known)
-    if node.get(service_pack) == 0 and any(entry.narrowed_by for entry in entries):
+    elif table_rows and not past_end:
+        condition = _describe_needed_update(table_rows[-1].cells.get(service_pack_field), node)
+
+    name = dated_tables.release_name(rule, deployment)
+    if node.get(service_pack_field) == 0 and any(row.narrowed_by for row in table_rows):
+        # "SQL Server 2016 RTM" ended years before SQL Server 2016 did, so the name must tell them apart.
         name = point_release_name(node) or f"{name} (no service pack)"
-    source = find_release_page(rule, known, [None]) or rule.pack.document(rule.clause.citation.document).address
+    source = find_release_page(rule, deployment, [None]) or rule.pack.document(rule.clause.citation.document).address
     cycle = LifeCycle(release=name, phases=tuple(phases), condition=condition, successor="", source=source)
 
     successor = longest_lasting(field, node, whole.as_of)
     if successor and regular.until and successor.until > regular.until:
         return cycle._replace(successor=successor.name)
     return cycle
+
+
+def _correct_regular_phase(phases: Sequence[Phase], past_end: Problem | None, coming_end: EndDate | None) -> Phase:
+    """Return the first phase with the rules' own date in place of the table's, because an edition or a purchase may move it."""
+    regular = phases[0]
+    if past_end:
+        return regular._replace(until=past_end.last_day or regular.until or "")
+    if coming_end and not _is_bought(coming_end) and not _ends_paid_phase(coming_end, phases):
+        return regular._replace(until=coming_end.day)
+    return regular
+
+
+def _is_bought(end: EndDate | None) -> bool:
+    """Return whether an end is that of extended support which the user has bought."""
+    return end is not None and end.kind is EndKind.OFFER
+
+
+def _ends_paid_phase(end: EndDate | None, phases: Sequence[Phase]) -> bool:
+    """Return whether an end falls on the last day of a paid phase after regular support."""
+    return end is not None and any(phase.is_paid and phase.until == end.day for phase in phases[1:])
 
 
 def _has_outlived_named_offer(node: Values, phases: Sequence[Phase], as_of: str) -> bool:
@@ -253,6 +283,7 @@ def _narrow_to_minor(decision: Decision, major: LifeCycle, streams: Streams, ass
     target = choose_update(assessment.context, as_of=decision.as_of)
     cycle = LifeCycle(streams.release, (*list_streams(streams), *updated), successor=target.release if target else "", source=major.source)
     if decision.findings:
+        # "When does EUS for RHEL 9.4 end?": a rule has already found that it is over.
         return decision, cycle
     end = make_stream_end(streams, streams.own or streams.minors.table, assessment.context)
     if end is None or end.day < decision.as_of:
@@ -262,7 +293,10 @@ def _narrow_to_minor(decision: Decision, major: LifeCycle, streams: Streams, ass
 
 
 def _put_asked_phase_first(cycle: LifeCycle, text: str) -> LifeCycle:
-    """Lead with a free phase that the question names, in full or by its initials. A paid one is read as a purchase."""
+    """Lead with a free phase that the question names, in full or by its initials. A paid one is read as a purchase.
+
+    "When does Debian 12 LTS end?" gets "Debian 12 has long-term support until 30 June 2028".
+    """
     for phase in cycle.phases[1:]:
         if phase.is_paid or phase.name == "support":
             continue

@@ -9,6 +9,7 @@ with each possible value, calls itself for the remaining gaps, and combines the 
 4. the number of nodes.
 
 A decision's `findings` are its problems, and `fine` its passed checks. A family is all releases of one product, oldest first.
+`REFUSED` are the statuses "limited" and "not supported". `unanswered` is always the decision from before a gap was filled.
 """
 
 from __future__ import annotations
@@ -90,13 +91,13 @@ class Engine:
 
     @cached_property
     def life_cycles(self) -> dict[str, list[str]]:
-        """The fields that each requirement of a life cycle is about."""
+        """For the id of each life-cycle rule, the fields whose releases it dates."""
         packs = [compiled.pack for compiled in life_cycle_parts(self.packs)]
         return {clause.id: _list_dated_fields(clause, pack) for pack in packs for clause in pack.clauses}
 
     @cached_property
     def pairings(self) -> frozenset[str]:
-        """The clauses that define which product releases are compatible with which operating systems."""
+        """The ids of the rules that say which releases of an application run on which operating systems."""
         needed = product_on_system()
         clauses: set[str] = set()
         for compiled in self.packs:
@@ -105,25 +106,33 @@ class Engine:
 
     def decide_as_meant(self, deployment: Deployment, candidates: Candidates) -> Decision:
         """Return the decision for a deployment; if that is open, combine those for everything it may mean."""
-        decision = self.decide(deployment)
-        if decision.findings:
-            return decision
+        unanswered = self.decide(deployment)
+        if unanswered.findings:
+            return unanswered
+
+        # "Is SQL Server supported on RHEL 9?" depends on the release of SQL Server.
         product = str(derive(deployment, for_answer=True).values.get(PRODUCT))
         if RELEASE not in deployment.values and len(releases := FIELDS[RELEASE].family(product)) > 2:
             tried = self._try_releases(deployment, RELEASE, releases, candidates)
-            return tried if _says_more(tried, decision) else decision
-        if decision.status == SUPPORTED:
-            return decision
-        waiting = {field for question in decision.questions for field in question.fields}
-        if decision.status == OPEN and PRODUCT in waiting and PRODUCT not in deployment.facts:
+            return tried if _says_more(tried, unanswered) else unanswered
+        if unanswered.status == SUPPORTED:
+            return unanswered
+
+        # "Can I use dynamic disks in a Windows 2022 failover cluster?" gets its no without a question about the application.
+        asked_fields = {field for question in unanswered.questions for field in question.fields}
+        if unanswered.status == OPEN and PRODUCT in asked_fields and PRODUCT not in deployment.facts:
             tried = self._try_value(deployment, PRODUCT, ANY_APPLICATION, candidates)
             if tried.status in REFUSED:
                 return tried._replace(assumed=(*tried.assumed, NO_APPLICATION))
-        askable = [field for field in candidates if field in waiting]
-        unknown = [field for field in askable if not is_known(field, deployment)]
-        if decision.status == OPEN and unknown:
-            return self._try_usual_values(deployment, unknown[0], candidates, decision)
-        return self._try_sizes(deployment, decision) if "nodes" in waiting else decision
+
+        # "Is SQL Server 2022 supported on RHEL?" has the releases of RHEL as candidates.
+        fields_to_try = [field for field in candidates if field in asked_fields and not is_known(field, deployment)]
+        if unanswered.status == OPEN and fields_to_try:
+            return self._try_usual_values(deployment, fields_to_try[0], candidates, unanswered)
+
+        if "nodes" in asked_fields:
+            return self._try_sizes(deployment, unanswered)
+        return unanswered
 
     def _try_value(self, deployment: Deployment, field: str, value: str, candidates: Candidates) -> Decision:
         return self.decide_as_meant(supposing(deployment, {field: value}, source=TRIED), candidates)
@@ -132,8 +141,10 @@ class Engine:
         """Return one decision for the candidates of a field, each of which is one value or a family of releases."""
         others = {other: groups for other, groups in candidates.items() if other != field}
         groups = candidates[field]
-        if len(groups) == 1 and len(groups[0]) > 1:
+        is_one_family = len(groups) == 1 and len(groups[0]) > 1
+        if is_one_family:
             return self._try_releases(deployment, field, groups[0], others)
+        # "Is a cluster without fencing supported?" names no operating system, so several families are tried.
         by_name = {}
         for values in groups:
             if len(values) > 1:
@@ -142,8 +153,8 @@ class Engine:
                 by_name[name_of(field, values[0])] = self._try_value(deployment, field, values[0], others)
         # The end of a release that nobody named is no problem of this system.
         by_name = {name: decision for name, decision in by_name.items() if not self._has_ended(field, decision)}
-        single = {name_of(field, values[0]): values[0] for values in groups if len(values) == 1}
-        return combine_values(field, by_name, unanswered, values=single)
+        value_by_name = {name_of(field, values[0]): values[0] for values in groups if len(values) == 1}
+        return combine_values(field, by_name, unanswered, values=value_by_name)
 
     def _has_ended(self, field: str, decision: Decision) -> bool:
         return any(field in self.life_cycles.get(finding.clause, ()) for finding in decision.findings)
@@ -152,19 +163,23 @@ class Engine:
         """Return one decision for the releases in support, or for those current during the product's lifetime."""
         releases = long_term_only(field, releases) or releases
         by_release = self._decide_each_release(deployment, field, releases, candidates)
-        # Ignore systems that the product does not run on, if any other remains.
-        fitting = {}
+        # Ignore operating systems that the application does not run on, if any other remains. So SQL Server 2019 "on RHEL" is
+        # "supported, if it runs on RHEL 8", and not "it depends".
+        compatible = {}
         for release, decision in by_release.items():
             if field != SYSTEM or self.pairings.isdisjoint(problem.clause for problem in decision.findings):
-                fitting[release] = decision
-        older = releases[: releases.index(next(iter(by_release)))]
+                compatible[release] = decision
+
+        oldest_tried = next(iter(by_release))
+        older = releases[: releases.index(oldest_tried)]
         is_supported = any(decision.status == SUPPORTED for decision in by_release.values())
         may_have_ended = is_supported and self._fits_ended_application(deployment, field, older)
-        whole = combine_releases(field, fitting or by_release, in_support=len(by_release), may_have_ended=may_have_ended)
+        whole = combine_releases(field, compatible or by_release, in_support=len(by_release), may_have_ended=may_have_ended)
+
         is_paired = any(check.clause in self.pairings for decision in by_release.values() for check in decision.fine)
         lacks_pairing = field == SYSTEM and RELEASE in deployment.values and not is_paired
         if whole.status == NOT_COVERED and lacks_pairing:
-            # The gap is about the systems that were tried, which nobody named.
+            # No document lists the application on the operating systems that were tried. Nobody named these, so ask which it is.
             whole = whole._replace(questions=(OpenQuestion(question_of(field), (field,), ""),))
         if len(by_release) > 1:
             # That one of the tried releases is still in support says nothing about the user's.
@@ -174,7 +189,8 @@ class Engine:
     def _fits_ended_application(self, deployment: Deployment, field: str, releases: Sequence[str]) -> bool:
         """Return whether the user may be running a release of the application that has ended.
 
-        That is so if the newest of `releases` that has ended also fits the stated operating system.
+        That is so if the newest of `releases` that has ended also fits the stated operating system: it is for "Exchange on
+        Windows Server 2019", but not for "SQL Server on RHEL 9".
         """
         for release in reversed(releases):
             supposed = supposing(deployment, {field: release}, source=TRIED)
@@ -198,9 +214,10 @@ class Engine:
                 continue
             decision = self._try_value(deployment, field, release, candidates)
             if self._has_ended(field, decision):
+                # Stop at the first release that has ended. It counts only if there is no later one.
                 return by_release or {release: decision}
             by_release = {release: decision, **by_release}
-            # Keep going for an old product: no document covers it on later systems.
+            # Go past the limit while all are "not covered": no document covers an old application on later operating systems.
             if len(by_release) >= RELEASES_MAX and any(other.status != NOT_COVERED for other in by_release.values()):
                 break
         return by_release
@@ -218,11 +235,13 @@ class Engine:
     def _try_sizes(self, deployment: Deployment, unanswered: Decision) -> Decision:
         """For a cluster of unknown size, return the problems that it has at every size, if any."""
         nodes = deployment.node_list
-        if deployment.values.get("cluster.service", ABSENT) is ABSENT or not nodes.items or nodes.complete:
+        is_cluster = deployment.values.get("cluster.service", ABSENT) is not ABSENT
+        if not is_cluster or not nodes.items or nodes.complete:
             return unanswered
         by_size: list[Decision] = []
         for size in SIZES:
             by_size.append(self.decide(_with_size(deployment, size)))
+            # "Windows Server 2022 cluster without a witness" fails only with two nodes, so the reply asks for their number.
             if by_size[-1].status not in REFUSED:
                 return unanswered
         certain_by_size = map(_list_certain_problems, by_size)
@@ -233,7 +252,10 @@ class Engine:
         return keep_shared(by_size[0], by_size)._replace(findings=findings)
 
     def compare_sizes(self, deployment: Deployment, candidates: Candidates) -> Comparison | None:
-        """Return the decisions for the sizes that are tried, if a cluster is supported at one and not at another."""
+        """Return the decisions for the sizes that are tried, if a cluster is supported at one and not at another.
+
+        "Do I need a witness on Windows 2022?" gets "requirements not met with 2 nodes; supported with 3 nodes".
+        """
         if not deployment.node_list.items or deployment.node_list.complete:
             return None
         by_name = {counted(size, "node"): self.decide_as_meant(_with_size(deployment, size), candidates) for size in SIZES}
@@ -269,7 +291,9 @@ def _says_more(tried: Decision, unanswered: Decision) -> bool:
         return True
     if not _asks_for_release(tried):
         return False
-    return tried.point is not None or tried.status != unanswered.status or not _asks_for_release(unanswered)
+    if tried.point is not None:
+        return True  # Such as the comparison in "It depends on the product's release: ...".
+    return tried.status != unanswered.status or not _asks_for_release(unanswered)
 
 
 def _asks_for_release(decision: Decision) -> bool:

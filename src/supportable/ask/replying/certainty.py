@@ -6,6 +6,11 @@ is not what was asked: `doubt_about` returns `Doubt.OTHER_POINT`, and the user g
 The closest rules are the best hits of a full-text search for the same text; they show what the text is about. In a decision, `findings`
 are the problems, `fine` the passed checks, and `stack` the table of products with their end dates. Unread words are those that gave no
 fact. A system's identity is its operating system and cluster software. A topic is something that it uses, such as BitLocker.
+A phrase is a run of words with the facts that it gives; `deployment.words` lists them. A text's point is what it states besides
+products and releases.
+
+`reply_kinds` calls `doubt_about` first. With a doubt, `trusted_findings`, `has_valid_rows` and `is_about_system` say what can still be
+shown. For a verdict, `unused_rule_asked` finds a rule to quote below it.
 """
 
 from __future__ import annotations
@@ -46,7 +51,7 @@ from supportable.search.ranking import Found, Hit
 
 CLOSEST = 5
 """This many hits of the search count as the closest rules."""
-BEYOND = 0.4
+UNREAD_SHARE = 0.4
 """The share of a rule's score that must come from unrecognised words for the rule to be the question's real subject."""
 
 _CLAUSE_END = lazy_pattern(r"[,;:.?!] ")
@@ -102,7 +107,10 @@ def doubt_about(asked: Asked) -> Doubt | None:
 
 def has_valid_rows(asked: Asked, doubt: Doubt | None, failures: Sequence[Problem]) -> bool:
     """Return whether the rows and dates of a short text's system hold although its verdict is withheld."""
-    if doubt not in (None, Doubt.UNREAD_WORDS, Doubt.NOT_JUDGED) or asked.found.query.is_long_post or asked.found.documents:
+    if doubt not in (None, Doubt.UNREAD_WORDS, Doubt.NOT_JUDGED):
+        return False
+    names_a_document = bool(asked.found.documents)
+    if asked.found.query.is_long_post or names_a_document:
         return False
     if asked.parsed.unreadable_dates or asked.parsed.is_cut or asked.decision.newer:
         return False
@@ -127,11 +135,13 @@ def is_about_system(asked: Asked) -> bool:
 
 def _is_unread_the_point(asked: Asked) -> bool:
     """Return whether the closest rule for the system's products may be about the unread words."""
-    words, closest = asked.decision.words, _list_closest(asked)
+    closest = _list_closest(asked)
     if not closest:
         return False
-    # Search also knows the other names of a product or feature.
-    return bool(words.ambiguous) or _has_most_terms(closest[0], words.not_understood, asked)
+    if asked.decision.words.ambiguous:
+        # These name a known product or feature, which search may have found under another name.
+        return True
+    return _has_most_terms(closest[0], asked.decision.words.not_understood, asked)
 
 
 def _list_closest(asked: Asked) -> list[Hit]:
@@ -157,26 +167,37 @@ def _has_other_point(asked: Asked) -> bool:
     """Return whether a text asks something else than the engine answered. The first test that decides counts."""
     decision, parsed = asked.decision, asked.parsed
     is_long_post = asked.found.query.is_long_post
-    # "AIX 7.2" alone asks for its support, like any other release.
-    is_only_release = [release.words for release in decision.caveats.open_releases] == [parsed.text.strip(" ?.")]
-    is_about_end = is_only_release or END_OF_SUPPORT in parsed.cues
-    if is_about_end and not is_long_post and find_system_without_release(parsed.deployment):
+    if not is_long_post and _asks_for_end_without_release(decision, parsed):
         return False
-    phrases_with_facts = [words.words for words in parsed.deployment.words if words.fields]
-    typed_phrases = [words for words in phrases_with_facts if words in parsed.text]
+
+    phrases_with_facts = [phrase.words for phrase in parsed.deployment.words if phrase.fields]
+    typed_phrases = [phrase for phrase in phrases_with_facts if phrase in parsed.text]
     describes_a_system = typed_phrases or decision.findings or decision.fine
     if not describes_a_system:
         return True
     if any(_is_misread(finding, asked) for finding in decision.findings):
         return True
     if decision.status == SUPPORTED and _yes_misses_the_question(decision, parsed):
-        return True
+        return True  # "How do I install a RHEL 9 cluster?"
     if decision.status == OPEN and _asks_for_identity(decision) and not decision.doubts:
         return _is_identity_beside_the_point(asked)
-    # "Is that supported?" may refer to any word of the surrounding text, so none may have been ignored.
+
+    # In a long post, "Is that supported?" may refer to any word of the surrounding text, so none may have been ignored.
+    # A question that itself names a part of the system is safe.
     has_ignored_words = is_long_post and bool(parsed.passed_over) and not parsed.only_remarks_unread
     asking = _asking_sentences(parsed)
-    return has_ignored_words and not any(_occurs_in(words, asking) for words in typed_phrases)
+    return has_ignored_words and not any(_occurs_in(phrase, asking) for phrase in typed_phrases)
+
+
+def _asks_for_end_without_release(decision: Decision, parsed: Parsed) -> bool:
+    """Return whether a text asks how long an operating system is supported, but names it too vaguely.
+
+    "AIX 7.2" alone does. It gives no fact, yet the engine's reply fits: "support for `AIX 7.2` depends on the exact version".
+    """
+    vague_names = [release.words for release in decision.caveats.open_releases]
+    is_only_the_name = vague_names == [parsed.text.strip(" ?.")]
+    is_about_end = is_only_the_name or END_OF_SUPPORT in parsed.cues
+    return is_about_end and bool(find_system_without_release(parsed.deployment))
 
 
 def _is_identity_beside_the_point(asked: Asked) -> bool:
@@ -199,7 +220,8 @@ def _yes_misses_the_question(decision: Decision, parsed: Parsed) -> bool:
         has_point = bool(point_of(parsed.deployment))
         if all(asks_something_else(sentence, has_point=has_point) for sentence in questions):
             return True
-    if asking == [parsed.text]:
+    is_one_sentence = asking == [parsed.text]
+    if is_one_sentence:
         return False
     # In a text of several sentences, what was set aside as another system may be the very one that is asked about.
     return any(_occurs_in(part, asking) for part in parsed.left_out)
@@ -239,7 +261,8 @@ def _rests_on_later_source(asked: Asked) -> bool:
     best = _best_for_the_products(asked.found)
     if best is None or best.rule.clause in _rules_used(asked.decision) or not _asking_sentences(asked.parsed):
         return False
-    if any(clause.id == best.rule.clause and clause.judged for clause in _clauses_of(asked.compiled)):
+    has_condition_to_check = any(clause.id == best.rule.clause and clause.judged for clause in _clauses_of(asked.compiled))
+    if has_condition_to_check:
         return False
     deployment = asked.parsed.deployment
     counts_nodes = deployment.node_list.complete and deployment.values.get("cluster.service") is not ABSENT
@@ -250,12 +273,12 @@ def _rests_on_later_source(asked: Asked) -> bool:
 
 def _names_an_uncovered_system(decision: Decision, parsed: Parsed) -> bool:
     """Whether the only words that gave no fact are the name of a system that has no rules, or lacks its release."""
-    without_fact = [words for words in parsed.deployment.words if not words.fields]
+    without_fact = [phrase for phrase in parsed.deployment.words if not phrase.fields]
     if len(without_fact) == 1 and find_system_without_release(parsed.deployment):
-        return True
+        return True  # "AIX 7.2"
     if decision.status != NOT_COVERED:
         return False
-    names = [words for words in without_fact if not words.words[:1].isdigit()]
+    names = [phrase for phrase in without_fact if not phrase.words[:1].isdigit()]
     if not names:
         return False
     return all(other_systems(Deployment("", words=(name,))) for name in names)
@@ -273,11 +296,11 @@ def _ignores_part_of_question(decision: Decision, judgement: Judgement) -> bool:
     denied = {topic for topic in topics_in(stated) if stated[topic] is False}
     if denied and not denied <= _restricted_topics(judgement):
         return True
-    features = [words for words in judgement.deployment.words if _states_a_feature(words, stated)]
+    features = [phrase for phrase in judgement.deployment.words if _states_a_feature(phrase, stated)]
     if not features:
         return False
     checked = _checked_fields(decision, judgement)
-    return any(checked.isdisjoint(dict(words.fields)) for words in features)
+    return any(checked.isdisjoint(dict(phrase.fields)) for phrase in features)
 
 
 def _restricted_topics(judgement: Judgement) -> set[str]:
@@ -291,8 +314,8 @@ def _restricted_topics(judgement: Judgement) -> set[str]:
     return topics
 
 
-def _states_a_feature(words: Interpretation, stated: Mapping[str, object]) -> bool:
-    present = [field for field, value in words.fields if value is not ABSENT]
+def _states_a_feature(phrase: Interpretation, stated: Mapping[str, object]) -> bool:
+    present = [field for field, value in phrase.fields if value is not ABSENT]
     return any(stated.get(field) and FIELDS[field].feature for field in present)
 
 
@@ -320,12 +343,13 @@ def unused_rule_asked(asked: Asked) -> Rule | None:
     best = _best_for_the_products(searched)
     if best is None or best.rule.clause in _rules_used(decision) or not _asking_sentences(parsed):
         return None
-    interpreted = " ".join(words.words for words in parsed.deployment.words)
-    accounted = set(words_of(interpreted)) | word_list("verdict")
+    # Score the rule again, with only the words that neither describe the system nor ask for a verdict, as "supported" does.
+    system_text = " ".join(phrase.words for phrase in parsed.deployment.words)
+    accounted = set(words_of(system_text)) | word_list("verdict")
     unaccounted = set(words_of(parsed.text)) - accounted
     other_words = [word for word in searched.query.words if word in unaccounted]
-    score = index.scores(other_words).get(best.number, 0.0)
-    return best.rule if score > BEYOND * best.score else None
+    score_of_other_words = index.scores(other_words).get(best.number, 0.0)
+    return best.rule if score_of_other_words > UNREAD_SHARE * best.score else None
 
 
 def is_end_of_support(finding: Problem, compiled: Sequence[Compiled]) -> bool:
@@ -343,7 +367,7 @@ def _rules_used(decision: Decision) -> set[str]:
 
 
 def _best_for_the_products(found: Found) -> Hit | None:
-    """Return the best match, if it definitely applies to the products named."""
+    """Return the best match, if it definitely applies to the products named, and needs no feature that the system may lack."""
     if not found.hits:
         return None
     best = found.hits[0]
@@ -351,7 +375,10 @@ def _best_for_the_products(found: Found) -> Hit | None:
 
 
 def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
-    """Return the findings that remain valid although the text was only partly recognised."""
+    """Return the findings that remain valid although the text was only partly recognised.
+
+    In a short text they do, unless a noun was misread. A long post must state their facts about the writer's own system.
+    """
     parsed, searched = asked.parsed, asked.found
     if any(_occurs_in(day, _asking_sentences(parsed)) for day in parsed.unreadable_dates):
         return ()
@@ -363,7 +390,7 @@ def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
             continue
         clause, pack = clauses[finding.clause]
         if searched.query.is_long_post:
-            is_trusted = _is_described(finding, clause, pack, parsed, searched.query, unread)
+            is_trusted = _is_stated_of_own_system(finding, clause, pack, parsed, searched.query, unread)
         else:
             is_trusted = clause.life_cycle or not _is_misread(finding, asked)
         if is_trusted:
@@ -374,11 +401,13 @@ def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
 def _may_be_of_two_things(finding: Problem, asked: Asked) -> bool:
     """Return whether a finding rests on nodes that differ, although one of the two values may belong to words that were not read."""
     text = asked.parsed.text
-    for mixed in _list_cited_words(finding):
-        if mixed not in asked.parsed.mixed:
+    for cited in _list_cited_words(finding):
+        # `mixed` has the phrases that give one field two values, from which it was inferred that the nodes differ.
+        if cited not in asked.parsed.mixed:
             continue
-        clause_before = _CLAUSE_END.split(text.partition(mixed)[0])[-1]
-        if any(words in clause_before + mixed for words in asked.decision.words.not_understood):
+        text_before = text.partition(cited)[0]
+        start_of_clause = _CLAUSE_END.split(text_before)[-1]
+        if any(unread in start_of_clause + cited for unread in asked.decision.words.not_understood):
             return True
     return False
 
@@ -388,11 +417,13 @@ def _list_cited_words(finding: Problem) -> list[str]:
     return [place.words for place in finding.where if place.words]
 
 
-def _is_described(finding: Problem, clause: Clause, pack: Pack, parsed: Parsed, query: Query, unread: set[str]) -> bool:
+def _is_stated_of_own_system(finding: Problem, clause: Clause, pack: Pack, parsed: Parsed, query: Query, unread: set[str]) -> bool:
     """Return whether a long post states the failing facts about the writer's own system. A mentioned topic is not a fact."""
-    decisive = fields_required(clause, pack) or fields_in(clause.applies, pack.matrices)
-    if clause.kind != "requirement" or clause.part_of or not all(map(query.is_certain, decisive)):
+    decisive_fields = fields_required(clause, pack) or fields_in(clause.applies, pack.matrices)
+    is_about_topic = bool(clause.part_of)
+    if clause.kind != "requirement" or is_about_topic or not all(map(query.is_certain, decisive_fields)):
         return False
+    # Every phrase behind the finding must be in a sentence that describes the system. A question does so only for an end of support.
     describing = []
     for sentence in sentences_of(parsed.text):
         if asks(sentence) and not clause.life_cycle:
@@ -418,9 +449,10 @@ def _is_misread(finding: Problem, asked: Asked) -> bool:
         return False
     terms = {*query.words, *query.name_words, *query.synonyms} - word_list("verdict")
     rules_by_term = {term: asked.rule_index.scores((term,)).keys() for term in terms}
-    own_rules = asked.rule_index.numbers((finding.rule,))
+    finding_rules = asked.rule_index.numbers((finding.rule,))
     closest_rules = {hit.number for hit in closest}
-    share_other_subject = any(rules >= closest_rules and rules.isdisjoint(own_rules) for rules in rules_by_term.values())
+    # Some term of the question occurs in all the closest rules, but not in the rule that failed.
+    share_other_subject = any(rules >= closest_rules and rules.isdisjoint(finding_rules) for rules in rules_by_term.values())
     if not share_other_subject:
         return False
     rules_with_noun = rules_by_term.get(noun, ())
@@ -429,11 +461,11 @@ def _is_misread(finding: Problem, asked: Asked) -> bool:
 
 def _find_only_cause(finding: Problem, parsed: Parsed) -> str | None:
     """Return the word on which a finding rests, if there is only one besides the names of products."""
-    names = set()
-    for words in parsed.deployment.words:
-        if any(field in IDENTIFYING_FIELDS for field, _ in words.fields):
-            names.add(words.words)
-    cited = [words for words in _list_cited_words(finding) if words not in names]
+    product_names = set()
+    for phrase in parsed.deployment.words:
+        if any(field in IDENTIFYING_FIELDS for field, _ in phrase.fields):
+            product_names.add(phrase.words)
+    cited = [words for words in _list_cited_words(finding) if words not in product_names]
     causes = set(words_of(" ".join(cited))) - word_list("stop")
     if len(causes) != 1:
         return None

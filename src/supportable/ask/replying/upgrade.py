@@ -41,14 +41,17 @@ def judge_upgrade(asked: AskedUpgrade, text: str, engine: Engine) -> Reply:
     if route.way.method is Method.UNKNOWN and not route.is_cluster:
         upgrade = upgrade._replace(in_cluster=_find_route_of_cluster(asked))
 
-    is_yes = None if _may_be_past_first_stop(old, route) else _is_allowed(route)
-    if is_yes and decision.status != SUPPORTED:
-        is_yes = None
+    is_yes = _is_allowed(route)
+    if _may_be_past_first_stop(old, route):
+        is_yes = None  # "patroni 3 to 4" leads through 3.3, which the user may already run.
+    elif is_yes and decision.status != SUPPORTED:
+        is_yes = None  # "postgres 12 to 13" can be done in place, but 13 has ended.
     first_word = say_yes_or_no(is_yes if find_what_is_asked(text) is Asks.ALLOWED else None)
     summary, notes = summarise_upgrade(upgrade), tuple(list_upgrade_notes(upgrade))
     if is_yes or decision.findings or decision.status == NOT_COVERED:
         frame = Frame(opening=f"{first_word}{summary}. Afterwards: ", notes=notes)
     else:
+        # "ubuntu 20.04 to 24.04" cannot be done directly. That 24.04 is supported must not become the status.
         decision = decision._replace(status=OPEN, supporting=(), expiry=None, questions=(), assumed=())
         frame = Frame(headline=summary, opening=first_word, notes=notes)
     return Reply(verdict.judgement, decision._replace(about=POINT), frame)
@@ -82,7 +85,10 @@ def _may_be_past_first_stop(node: Known, route: Route) -> bool:
 
 
 def _is_allowed(route: Route) -> bool | None:
-    """Return whether the vendor allows the upgrade directly and in place; `None` if it does not say."""
+    """Return whether the vendor allows the upgrade directly and in place; `None` if it does not say.
+
+    Only a source that is the `vendor`'s own gives a yes or a no. An obstacle from any other source just prevents the yes.
+    """
     way, procedure = route.way, route.way.procedure
     obstacles = [hop.path.source for hop in way.through if hop.path]
     obstacles += [entry.source for entry in way.prerequisites if entry.state is State.CONTRADICTED]
@@ -99,9 +105,11 @@ def _is_allowed(route: Route) -> bool | None:
 
 def _name_release(node: Known, change: Known) -> str:
     """Return the name of a node's release of the part that changes, with its update."""
-    largest = next(iter(change))
-    updates = [field for field, release in UPDATES_OF.items() if release == UPDATES_OF.get(largest, largest)]
-    field = next((field for field in reversed(updates) if node.get(field, ABSENT) not in (ABSENT, 0)), largest)
+    changed_field = next(iter(change))
+    release_field = UPDATES_OF.get(changed_field, changed_field)
+    update_fields = [field for field, release in UPDATES_OF.items() if release == release_field]
+    # Name the finest update that the node has: "SLES 15 SP5" rather than "SLES 15".
+    field = next((field for field in reversed(update_fields) if node.get(field, ABSENT) not in (ABSENT, 0)), changed_field)
     if name := release_name(field, node):
         return name
     name = name_of(field, node[field])

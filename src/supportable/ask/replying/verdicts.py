@@ -77,18 +77,19 @@ def judge_question(parsed: Parsed, engine: Engine, given: Answers) -> Reply:
         deployment = without_special_application(deployment)
     # These gave no fact, although they name a known product or feature.
     ambiguous = tuple(text for text in decision.words.not_understood if text in decision.words.ambiguous or is_known(text))
-    # A decision on a single point has no record of the words.
-    words = add_clauses(decision.words, deployment)._replace(understood=(*decision.words.understood, *parsed.remarks), ambiguous=ambiguous)
+    understood = (*decision.words.understood, *parsed.remarks)
+    # A decision on a single point has no record of the unread parts of sentences, so they are taken from the deployment.
+    words = add_clauses(decision.words, deployment)._replace(understood=understood, ambiguous=ambiguous)
     opening = f"As of {day_in_words(parsed.day)}: " if parsed.day else ""
     return Reply(engine.judged(deployment), decision._replace(words=words), Frame(opening=opening, notes=tuple(notes)))
 
 
 def _describe_unread(parsed: Parsed) -> Iterator[str]:
     """Name the safeguards, such as fencing, that "supported" took to be in place, if the text also has unread words."""
-    typed = [words for words in parsed.deployment.words if not words.implied]
-    safeguards = [words for words in typed if find_absence(dict(words.fields))]
+    typed = [phrase for phrase in parsed.deployment.words if not phrase.implied]
+    safeguards = [phrase for phrase in typed if find_absence(dict(phrase.fields))]
     if parsed.deployment.unchecked and safeguards:
-        yield f"Read as in place today: {joined([_quote(words.words) for words in safeguards])}."
+        yield f"Read as in place today: {joined([_quote(phrase.words) for phrase in safeguards])}."
 
 
 def _quote(words: str) -> str:
@@ -124,6 +125,7 @@ def _ask_the_named_vendor(of_all: Decision, systems: Sequence[System], parsed: P
 
     has_shared_gap = of_all.status == NOT_COVERED and len(of_all.involved) > 1
     if has_shared_gap and (vendor := _find_addressed_vendor(parsed.text, of_all.involved)):
+        # "Does Broadcom support a RHEL 9 cluster with physical RDMs on vSphere 9.0?" gets Broadcom's yes.
         # The gap may be another vendor's only. A failure by that vendor would already have counted.
         of_vendor = decide_for(vendor)
         if of_vendor.status in REFUSED or (of_vendor.status == SUPPORTED and _affirms_the_software(of_vendor)):
@@ -178,8 +180,9 @@ def _decide_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -
     # A verdict that all listed systems get is one on all of them. Otherwise it depends on which one is meant.
     has_one_verdict = len(statuses) == 1 and statuses.isdisjoint((OPEN, NOT_COVERED))
     whole = all_of(by_label) if has_one_verdict else one_of(by_label)
-    options = [system.candidates.get(SYSTEM, ()) for system in systems]
-    newest = [families[0][-1] for families in options if len(families) == 1]
+    # In "on RHEL or SLES", each system has one family of operating systems to try. Its newest release stands for it.
+    families_by_system = [system.candidates.get(SYSTEM, ()) for system in systems]
+    newest = [families[0][-1] for families in families_by_system if len(families) == 1]
     return name_families(whole, list(dict.fromkeys(newest)))
 
 
@@ -189,20 +192,28 @@ def _decide_system(system: System, parsed: Parsed, engine: Engine) -> Decision:
     decision = engine.decide_as_meant(system.deployment, system.candidates)
     asks_for_identity = any(question.fields[0] in _IDENTITY for question in decision.questions)
     if decision.status == OPEN and not decision.findings and asks_for_identity:
-        # No platform was named, so the question is about the product alone, or about its life cycle.
-        if system.alone is not None and (alone := product_alone(system, decision, engine)):
-            unnamed = assume_current_release(system.deployment, engine.question.as_of)
-            decision = alone._replace(assumed=(*unnamed, *alone.assumed))
-        elif "?" in parsed.text or opens_a_question(parsed.text):
-            decision = confirm_release(system.deployment, engine) or decision
+        decision = _decide_without_platform(decision, system, parsed, engine)
     if _waits_for_size(decision) and point_of(system.deployment) and opens_a_question(parsed.text):
+        # "Do I need a witness on Windows 2022?" gets the results for two and three nodes, instead of "How many nodes?".
         decision = decision._replace(point=engine.compare_sizes(system.deployment, system.candidates))
     if decision.status != SUPPORTED or not system.conditions:
         return _add_reason(decision, system, engine)
+
+    # A yes must name what was inferred from the words. The headline takes the conditions that come first.
     if decision.about == SEVERAL:
         # Where releases were tried, what only one of them needs does not belong in the headline.
         return decision._replace(assumed=(*decision.assumed, *system.conditions))
     return decision._replace(assumed=(*system.conditions, *decision.assumed), point=None)
+
+
+def _decide_without_platform(unanswered: Decision, system: System, parsed: Parsed, engine: Engine) -> Decision:
+    """Decide on the product alone, or on its life cycle: "Is ESXi 8 supported?". If neither works, the decision stays open."""
+    if system.alone is not None and (of_product := product_alone(system, unanswered, engine)):
+        release_conditions = assume_current_release(system.deployment, engine.question.as_of)
+        return of_product._replace(assumed=(*release_conditions, *of_product.assumed))
+    if "?" in parsed.text or opens_a_question(parsed.text):
+        return confirm_release(system.deployment, engine) or unanswered
+    return unanswered
 
 
 def _waits_for_size(decision: Decision) -> bool:
@@ -232,11 +243,14 @@ def _add_reason(decision: Decision, system: System, engine: Engine) -> Decision:
         return decision  # The notes on the upgrade say that.
     if decision.doubts or field in (RELEASE, "workload.product", "workload.topology", "nodes.hypervisor", "nodes", *_IDENTITY):
         return decision
-    # Rules wait only once a release is known. The newest comes last: products often do not run on it yet.
-    releases = [release for family in system.candidates.get(SYSTEM, ())[:1] for release in family[-2:]]
-    tried = (supposing(system.deployment, {SYSTEM: release}, source=TRIED) for release in releases)
-    assumed = [without_special_application(system.deployment)] if any(PRODUCT in entry.fields for entry in decision.assumed) else []
-    for deployment in chain([system.deployment], tried, assumed):
+    # Rules wait only once a release is known, so if none waits for the system as stated, suppose the last two releases of its
+    # operating system. The newest comes last: products often do not run on it yet.
+    families = system.candidates.get(SYSTEM, ())
+    releases = families[0][-2:] if families else ()
+    on_releases = (supposing(system.deployment, {SYSTEM: release}, source=TRIED) for release in releases)
+    assumes_application = any(PRODUCT in assumption.fields for assumption in decision.assumed)
+    without_application = [without_special_application(system.deployment)] if assumes_application else []
+    for deployment in chain([system.deployment], on_releases, without_application):
         if rule := rule_waiting_for(engine.judged(deployment), field, decision.involved):
             return decision._replace(waiting_rule=rule)
     return decision
