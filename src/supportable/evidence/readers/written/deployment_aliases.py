@@ -196,32 +196,35 @@ class _File:
         An application that databases are known to serve, such as SAP NetWeaver, stays as the field `SERVES`.
         """
         product_lines = [line for line in lines if line.field == PRODUCT]
-        products = {line.text: _product_of(line) for line in product_lines}
+        product_by_name = {line.text: _product_of(line) for line in product_lines}
         # `application` is a usual key, whereas one such as `database` has been renamed.
         renamed_lines = [line for line in product_lines if line.is_renamed]
-        database = next((line for line in renamed_lines if products[line.text]), None)
+        database = next((line for line in renamed_lines if product_by_name[line.text]), None)
         if database is None:
             return lines
+        # A key with other meanings too, such as `app`, displaces only an application that is unknown.
         is_database_key = meanings_of(database.key.text) == (PRODUCT,)
-        kept = []
+        remaining = []
         for line in lines:
             is_application = line.field == PRODUCT and line.text and not line.is_renamed
             if not is_application:
-                kept.append(line)
+                remaining.append(line)
                 continue
-            product = products[line.text]
+            product = product_by_name[line.text]
             yields_to_database = is_database_key or product is None
-            if product == products[database.text] or not yields_to_database:
-                kept.append(line)
+            if product == product_by_name[database.text] or not yields_to_database:
+                remaining.append(line)
                 continue
+            # `application: Acme Shop` is dropped, and the answer shows it as read to mean its database.
             reading = _interpret(database)._replace(words=line.shown, warning=f"`{line.text}` itself was not checked")
             if product in FIELDS[SERVES].values:
-                kept.append(line.rewrite(SERVES, str(product)))
+                remaining.append(line.rewrite(SERVES, str(product)))
             elif product not in (None, "other"):
+                # `application: MySQL` beside `database: PostgreSQL`
                 warning = f"`{line.text}` has rules of its own: check it in a separate file"
                 reading = _interpret(line)._replace(text="", fields=(), warning=warning)
             self.readings.append(reading)
-        return kept
+        return remaining
 
     def _keep_released_product(self, lines: Sequence[KeyLine]) -> Iterator[KeyLine]:
         """Leave a product without a release unread if another has one. It would replace the product that the release only implies."""

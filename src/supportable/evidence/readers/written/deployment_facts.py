@@ -31,7 +31,7 @@ NAMED_BY = "the vocabulary of the packs"
 
 
 class Line(NamedTuple):
-    """The location of a fact, its key, and the original text if that is not an identifier."""
+    """The location of a fact, its key, and the user's `words`: `RHEL 9.4`, but `None` for an identifier such as `rhel-9`."""
 
     place: Place
     key: str
@@ -53,6 +53,7 @@ class LeftValue(NamedTuple):
     """A value with words that are no known names. `deployment_leftovers.py` tries them again, and may report `error`."""
 
     value: WrittenValue
+    """What the known names in `text` gave, and its unread words."""
     text: str
     line: Line
     item: str | None
@@ -122,7 +123,8 @@ class WrittenFacts:
         elif item is None:
             self._for_all_nodes.append((field, value, line))
             return
-        # A value that was read from words gives way to a finer one, whichever comes first.
+        # A value that was read from words gives way to a finer one, whichever comes first: the version in `release: MariaDB 10.11`
+        # does not conflict with `version: 10.11.2`.
         earlier = self._first.get((item, field))
         if earlier is None:
             self._first[item, field] = _Statement(value, line)
@@ -215,22 +217,24 @@ class WrittenFacts:
         if self._side_lines:
             self._found = set_aside(self._found, find_side_applications(self._applications))
         # `ON_NODE` maps each of the application's fields that a node may have for itself to the node's field.
-        own = self._list_own_fields([entry for entry in self._found if type(entry) is Observation])
+        per_node_fields = self._list_per_node_fields([entry for entry in self._found if type(entry) is Observation])
         for entry in map(Namesakes([self.nodes()]).mark, self._found):
             if type(entry) is not Observation or entry.field not in ON_NODE or entry.item is None:
                 yield entry
-            elif entry.field in own:
+            elif entry.field in per_node_fields:
+                # The nodes differ, so `workload.release` becomes this node's `nodes.workload_release`.
                 yield entry._replace(field=ON_NODE[entry.field])
             else:
+                # The nodes agree, so the value is the cluster's.
                 yield entry._replace(item=None, seen_on=entry.item)
 
-    def _list_own_fields(self, observations: list[Observation]) -> set[str]:
+    def _list_per_node_fields(self, observations: list[Observation]) -> set[str]:
         """Return the fields of the application that the nodes do not share."""
-        own: set[str] = set()
+        per_node: set[str] = set()
         if not any(entry.item and entry.field in ON_NODE for entry in observations):
-            return own
+            return per_node
         if list_contradicting_packs(observations):
-            own |= {SERVICE_PACK, *list_finer_fields(SERVICE_PACK)}
+            per_node |= {SERVICE_PACK, *list_finer_fields(SERVICE_PACK)}
         for field in ON_NODE:
             stated = {
                 (item, _comparable(field, value)) for (item, name), (value, _) in self._first.items() if OF_CLUSTER.get(name, name) == field
@@ -240,8 +244,8 @@ class WrittenFacts:
             is_on_some_nodes = bool(owners) and None not in owners and not owners.issuperset(self.nodes())
             is_partial = field in (RELEASE, APPLICATION_EXTENDED_SUPPORT) and is_on_some_nodes
             if is_partial or len({value for _, value in stated}) > 1:
-                own |= {field, *list_finer_fields(field)}
-        return own
+                per_node |= {field, *list_finer_fields(field)}
+        return per_node
 
     def _record_shared_and_implied(self) -> None:
         nodes = self.nodes()

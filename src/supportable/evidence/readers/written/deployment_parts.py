@@ -1,9 +1,16 @@
 """Reads lines of a deployment file that name ordinary parts, such as a storage array, a cloud's disks or the size of a machine.
 
 This is the last attempt at the lines that nothing else could read. It keeps a harmless line from being reported as not recognised.
-A `Meaning` has the facts that some words state and imply, and `system` is what the rest of the file has said so far.
+The vendors' vocabularies list the parts. Three kinds of line arrive here:
 
-Each `_record` function returns whether it read its line completely.
+- a field whose value has unknown words: `storage: HPE Nimble iSCSI` (`_record_field`);
+- an unknown item of `uses`: `uses: [jumbo frames]` (`_record_use`);
+- an unknown key: `pooler: PgBouncer` (`_record_key`).
+
+`read_parts` returns a `Meaning`, the facts that a text states and implies, or `None` unless it names a part and is wholly understood.
+A meaning from it always states `ORDINARY_PARTS`. `system` has the facts of the file so far, and `item` is the node that a line is under.
+
+Each `_record` function returns whether it read its line completely. That is also false if another line contradicts it.
 """
 
 from __future__ import annotations
@@ -40,147 +47,210 @@ _DETAILS = dict.fromkeys(_WITNESS, AFTER_WITNESS) | dict.fromkeys(_FENCING, AFTE
 _THIRD_MACHINE = lazy_pattern(r"(?i)\b(?:third|3rd) (?:\S+ ){0,2}(?:server|host|machine|box|system|vm|guest|instance)")
 # `64 GB`, `2 x 10 GbE`, `30 minutes`
 _AMOUNT = lazy_pattern(r"(?i)~?(?:\d+ ?x ?)?\d[\d.,]* ?(?:[kmgtp]i?b?|[mg](?:be|bps|bit)|%|s|(?:second|minute|hour|day|week)s?)?")
+# `mail.example.com`, or several such names with commas
 _NAME = lazy_pattern(r"[^\s,]+(?:, ?[^\s,]+)*")
 _VALUES_MAX = 50
 
 
 def read_ordinary_parts(left: LeftLines, own_groups: Collection[str], facts: WrittenFacts) -> LeftLines:
     """Record the lines that name parts, and return the others. Only the keys in `own_groups` describe the cluster."""
-    unread = left._replace(values=[], features=[], keys=[])
-    # What the nodes share decides what their other disks are.
-    for value in sorted(left.values, key=lambda value: value.line.key not in _SHARED_STORAGE):
-        if not (_record_value(value, facts) or _record_without_details(value, facts)):
-            unread.values.append(value)
+    still_unread = left._replace(values=[], features=[], keys=[])
+    # Shared storage comes first, because what the nodes share decides what their other disks are.
+    for leftover in sorted(left.values, key=lambda leftover: leftover.line.key not in _SHARED_STORAGE):
+        is_read = _record_field(leftover, facts)
+        if not is_read:
+            is_read = _record_without_details(leftover, facts)
+        if not is_read:
+            still_unread.values.append(leftover)
     for name, node in left.features:
         if not _record_use(name, node, facts):
-            unread.features.append((name, node))
+            still_unread.features.append((name, node))
     for line in left.keys:
         if line.prefix not in own_groups or not _record_key(line.key, line.value, line.item, facts):
-            unread.keys.append(line)
-    return unread
+            still_unread.keys.append(line)
+    return still_unread
+
+
+def _record_field(leftover: LeftValue, facts: WrittenFacts) -> bool:
+    """Record a field's value, if its unknown words name a part.
+
+    In `storage: HPE Nimble iSCSI`, the known name `iSCSI` has been recorded already, and `HPE Nimble` is unknown so far.
+    """
+    line, item = leftover.line, leftover.item
+    field, text = line.key, " ".join(leftover.text.split())
+    unknown_pieces = leftover.value.unread
+    if field in TOPICS:
+        # `rdma: RoCEv2` names a kind of RDMA, and so means yes. `rdma: jumbo frames` stays unread.
+        meaning = read_parts(text, facts.values())
+        if meaning is None or meaning.stated.get(field) is not True:
+            return False
+        return record_meaning(meaning, text, line, None, facts)
+    if not unknown_pieces:
+        return False
+
+    if field in _WITNESS:
+        # The vocabularies have wordings that count only under this key: `witness: 1 GB quorum disk`.
+        witness_facts = find_witness(text[:WORDS_MAX], facts.values())
+        if not witness_facts:
+            return False
+        return record_meaning(Meaning(witness_facts, {}), text, line._replace(words=text), None, facts)
+    if field not in (*_STORAGE, *_FIELDS_WITH_PARTS):
+        return False
+
+    # The key counts too: `shared_storage: Dell PowerStore` is read as "shared Dell PowerStore".
+    description = f"shared {text}" if field in _SHARED_STORAGE else text
+    unknown_words = list_words(" ".join(piece.words for piece in unknown_pieces))
+    system = facts.values(item)
+    meaning = read_parts(description, system, already_read=list_words(description) - unknown_words)
+    if meaning is None or not _fits_key(meaning, field, leftover.value.stated, system):
+        return False
+    return record_meaning(meaning, text, line._replace(words=text), item, facts)
+
+
+def _fits_key(meaning: Meaning, field: str, from_names: Fields, system: Fields) -> bool:
+    """Return whether a value with a part in it says what its key asks for. `from_names` has what the known names in the value state."""
+    is_only_a_part = meaning.stated.keys() == {ORDINARY_PARTS}
+    if field == PRODUCT:
+        # `software: [MySQL Router]` fits beside `application: MySQL 8.4`. Without such a line, the tool would pass for the application.
+        is_beside_application = RELEASE in system and RELEASE not in from_names and is_only_a_part
+        # `application: shared GFS2`
+        implies_application = not from_names and PRODUCT in meaning.implied
+        return is_beside_application or implies_application
+    if from_names:
+        # In `storage: HPE Nimble iSCSI`, the name `iSCSI` answers the key.
+        return True
+    if field in _STORAGE:
+        # `Dell PowerStore` states a kind of array, and `NVMe` implies local disks.
+        describes_storage = not is_only_a_part or bool(meaning.implied)
+        # `storage: 10 GbE` does neither, and fits only beside a line such as `shared_storage: iSCSI`.
+        is_storage_known = any(storage_field in system for storage_field in _STORAGE)
+        return describes_storage or is_storage_known
+    if is_only_a_part:
+        # `topology: PgBouncer`
+        return False
+    # `cluster: DRS` beside `os: ESXi 8`: the cluster software of hosts is a feature of their hypervisor.
+    is_software_of_hosts = field == SERVICE and system.get("nodes.hypervisor_host") is True
+    # `topology: HAProxy` fits beside `cluster: Patroni`, where it states a feature as well.
+    return field == TOPOLOGY or is_software_of_hosts
+
+
+def _record_without_details(leftover: LeftValue, facts: WrittenFacts) -> bool:
+    """Record a value as if the harmless details at its end had not been written: `witness: qdevice at another site` as `qdevice`."""
+    line, item, full_text = leftover.line, leftover.item, leftover.text
+    field = line.key
+    if field not in _DETAILS or not leftover.value.unread or len(full_text) > WORDS_MAX:
+        return False
+    # With three nodes, `qdevice on a third machine` may run on one of them.
+    may_be_on_a_node = len(facts.nodes()) > 2 and _THIRD_MACHINE.search(full_text)
+    short_text = remove_details(full_text, _DETAILS[field], facts.values(item))
+    # `none at the main site` does not say that there is none.
+    is_denied = not list_words(short_text).isdisjoint(DENYING | {"none", "not"})
+    if short_text == full_text or may_be_on_a_node or is_denied:
+        return False
+    short_value = read_value(short_text, field)
+    if short_value.has_typo:
+        return False
+
+    # First record what the short text says beyond its known names. The answer quotes the short text for these facts.
+    if not _record_beyond_names(leftover._replace(value=short_value, text=short_text), facts):
+        return False
+    # Then record its known names, and quote the full text. If they were found in the full text too, as `file share` is in
+    # `file share at the main site`, the first pass over the file has recorded them already, and this repeats the same facts.
+    from_names = Meaning(short_value.stated, short_value.implied)
+    return record_meaning(from_names, full_text, line._replace(words=full_text), item, facts)
+
+
+def _record_beyond_names(shortened: LeftValue, facts: WrittenFacts) -> bool:
+    """Record what the phrases or else the parts find in a value without its details, and return whether all of it is understood."""
+    value = shortened.value
+    # The phrases come first, because they may add to a known name: `iSCSI LUNs` also states a SAN.
+    if record_rest(value, shortened.text, shortened.line, shortened.item, facts):
+        return True
+    if value.stated and not value.unread:
+        # `qdevice` is only a known name, so there is nothing to add.
+        return True
+    # `NVMe`, from `NVMe for data, log and tempdb`, is a part.
+    return _record_field(shortened, facts)
 
 
 def _record_use(name: Scalar, node: Node | None, facts: WrittenFacts) -> bool:
-    """Record an item of `uses`."""
+    """Record an item of `uses`. `node` is its value, if it has one: `uses: [{jumbo frames: yes}]`."""
     if node is not None:
         return _record_key(name, node, None, facts)
     if _record_product(name, facts):
         return True
     meaning = read_parts(name.text, add_usual_software(facts.values()))
-    return meaning is not None and record_meaning(meaning, name.text, Line(name.place, TOPIC_LIST, name.text), None, facts)
+    if meaning is None:
+        return False
+    return record_meaning(meaning, name.text, Line(name.place, TOPIC_LIST, name.text), None, facts)
 
 
 def _record_product(name: Scalar, facts: WrittenFacts) -> bool:
-    """Record the name of a known third-party product as a component, because rules may depend on its kind."""
-    if not any((start, end) == (0, len(name.text)) for start, end, _ in products_in(name.text)):
+    """Record a known third-party product, such as `Veeam`, as a component, because rules may depend on its kind."""
+    is_only_a_product = any((start, end) == (0, len(name.text)) for start, end, _ in products_in(name.text))
+    if not is_only_a_product:
         return False
     return bool(record_components([name], facts))
 
 
-def _record_value(left: LeftValue, facts: WrittenFacts) -> bool:
-    """Record the value of a field in which names left some words unread."""
-    field, text = left.line.key, " ".join(left.text.split())
-    if field in TOPICS:
-        # The value says which kind it is: `rdma: RoCEv2`.
-        kind = read_parts(text, facts.values())
-        return kind is not None and kind.stated.get(field) is True and record_meaning(kind, text, left.line, None, facts)
-    if left.value.unread and field in _WITNESS:
-        witness = find_witness(text[:WORDS_MAX], facts.values())
-        return bool(witness) and record_meaning(Meaning(witness, {}), text, left.line._replace(words=text), None, facts)
-    if not left.value.unread or field not in (*_STORAGE, *_FIELDS_WITH_PARTS):
-        return False
-    words = f"shared {text}" if field in _SHARED_STORAGE else text
-    unread = list_words(" ".join(part.words for part in left.value.unread))
-    meaning = read_parts(words, facts.values(left.item), already_read=list_words(words) - unread)
-    if meaning is None or not _fits_key(meaning, left, facts.values(left.item)):
-        return False
-    return record_meaning(meaning, text, left.line._replace(words=text), left.item, facts)
-
-
-def _record_without_details(left: LeftValue, facts: WrittenFacts) -> bool:
-    """Record a value as if its harmless details had not been written, such as where a witness stands or what a disk holds."""
-    line, item = left.line, left.item
-    if line.key not in _DETAILS or not left.value.unread or len(left.text) > WORDS_MAX:
-        return False
-    may_be_on_a_node = len(facts.nodes()) > 2 and _THIRD_MACHINE.search(left.text)
-    text = remove_details(left.text, _DETAILS[line.key], facts.values(item))
-    # `none at the main site` does not say that there is none.
-    is_denied = not list_words(text).isdisjoint(DENYING | {"none", "not"})
-    if text == left.text or may_be_on_a_node or is_denied:
-        return False
-
-    value = read_value(text, line.key)
-    if value.has_typo:
-        return False
-    is_named = bool(value.stated) and not value.unread
-    is_read = record_rest(value, text, line, item, facts) or is_named or _record_value(left._replace(value=value, text=text), facts)
-    if not is_read:
-        return False
-    # The facts of the known names are recorded with the user's whole text.
-    return record_meaning(Meaning(value.stated, value.implied), left.text, line._replace(words=left.text), item, facts)
-
-
-def _fits_key(meaning: Meaning, left: LeftValue, system: Fields) -> bool:
-    """Return whether a value says what its key asks for. An adapter is no storage, and a tool no application."""
-    field = left.line.key
-    if field == PRODUCT:
-        # Once another line has named the application with its release, this one may name a part of it: `software: [MySQL Router]`.
-        is_beside_application = RELEASE in system and RELEASE not in left.value.stated and meaning.stated.keys() == {ORDINARY_PARTS}
-        return is_beside_application or (not left.value.stated and PRODUCT in meaning.implied)
-    if left.value.stated:
-        return True
-    states_more = len(meaning.stated) > 1
-    if field in _STORAGE:
-        is_storage_known = any(kind in system for kind in _STORAGE)
-        return states_more or bool(meaning.implied) or is_storage_known
-    # The cluster software of hosts is a feature of their hypervisor.
-    is_of_hosts = field == SERVICE and system.get("nodes.hypervisor_host") is True
-    return states_more and (field == TOPOLOGY or is_of_hosts)
-
-
 def _record_key(key: Scalar, node: Node, item: str | None, facts: WrittenFacts) -> bool:
-    """Record a line whose key is no field, with each value of its list or mapping."""
+    """Record a line whose key is no field, with each value of its list or mapping.
+
+    Of `extensions: [PostGIS, Acme]`, the first value is recorded, although the line as a whole stays unread.
+    """
     values = list(list_values(node))
     if not 0 < len(values) <= _VALUES_MAX:
         return False
     system = add_usual_software(facts.values(item))
-    are_read = []
+    are_all_read = True
     for inner_keys, value in values:
         whole_key = " ".join(words_of(" ".join((key.text, *inner_keys))))
-        words = f"{whole_key}: {value.text}"
-        if len(words) > WORDS_MAX:
+        quotation = f"{whole_key}: {value.text}"
+        if len(quotation) > WORDS_MAX:
             return False
-        if FEATURE_KEY in find_key_kinds(whole_key, value.text, system) and _record_product(value, facts):
+        # `tools: [Veeam]`
+        takes_features = FEATURE_KEY in find_key_kinds(whole_key, value.text, system)
+        if takes_features and _record_product(value, facts):
             continue
         meaning = _read_line(whole_key, value.text, system)
         is_single = item is None and len(values) == 1 and "," not in value.text
         if meaning is None and _only_describes(whole_key, value.text, system, is_single=is_single):
+            meaning = Meaning({ORDINARY_PARTS: True}, {})
             # The value may be the name of a machine or an account, which the answer does not need.
-            meaning, words = Meaning({ORDINARY_PARTS: True}, {}), whole_key
-        line = Line(value.place, key.text, words)
-        are_read.append(meaning is not None and record_meaning(meaning, words, line, item, facts))
-    return all(are_read)
+            quotation = whole_key
+        if meaning is None or not record_meaning(meaning, quotation, Line(value.place, key.text, quotation), item, facts):
+            are_all_read = False
+    return are_all_read
 
 
 def _read_line(key: str, value: str, system: Fields) -> Meaning | None:
-    """Read a key together with its value, or else the value under a key that only sorts features."""
+    """Return the meaning of an unknown key with one of its values, or `None`."""
     truth = truth_of(value)
     if truth is not None:
+        # `jumbo_frames: no` is read as "no jumbo frames".
         return read_parts(key if truth else f"no {key}", system)
+    # `pooler: PgBouncer`, in either order
     meaning = read_parts(f"{key} {value}", system) or read_parts(f"{value} {key}", system)
     if meaning or FEATURE_KEY not in find_key_kinds(key, value, system):
         return meaning
-    if named := feature_named(value):
-        return Meaning(named.stated, named.implied)
-    feature = read_words(value, system)
-    return feature if feature.read and not feature.unread else read_parts(value, system)
+    # The key is only a heading for features, as in `tools: [BitLocker]`, so the value is read alone: as a name, a phrase or a part.
+    if feature := feature_named(value):
+        return Meaning(feature.stated, feature.implied)
+    from_phrases = read_words(value, system)
+    if from_phrases.read and not from_phrases.unread:
+        return from_phrases
+    return read_parts(value, system)
 
 
 def _only_describes(key: str, value: str, system: Fields, *, is_single: bool) -> bool:
-    """Return whether a descriptive key has the amount or the name that it takes. `none` or `broken` is no name."""
+    """Return whether a line only gives the amount or the name that its key takes: `mailboxes: 1200`, `namespace: mail.example.com`.
+
+    A `NAME_KEY`, such as `collation`, takes one name for the whole cluster (`is_single`). A `NAMES_KEY` takes any number of them.
+    """
     kinds = find_key_kinds(key, value, system)
     if AMOUNT_KEY in kinds and _AMOUNT.fullmatch(value):
         return True
+    # `namespace: broken` and `collation: different` give no name.
     is_remark = truth_of(value) is False or value.casefold() in word_list("hedging") | word_list("adverse") | {"none", "different", "mixed"}
     takes_name = NAMES_KEY in kinds or (NAME_KEY in kinds and is_single)
     return takes_name and not is_remark and _NAME.fullmatch(value) is not None

@@ -7,11 +7,14 @@ and which words were `read` and which stayed `unread`.
   they could.
 - If only some are, they are a doubt, a value that a field might have: `fencing planned: yes` may mean that there is fencing, or that
   there is none. The `doubt` functions record those.
+
+`read_line(key, value, system)` tries the key before, after and inside the value, and returns all those meanings, the best first. `system`
+has the facts of the file so far, and `item` is the node that a line is under. A `quotation` is the text that the answer shows for a line.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from itertools import cycle
 from textwrap import shorten
 
@@ -42,55 +45,77 @@ _ANY_MACHINE_FIELDS = PRODUCT_FIELDS | {VIRTUAL, "cluster.storage", "cluster.sha
 
 
 def record_feature(name: str, line: Line, facts: WrittenFacts) -> bool:
-    """Record an item of `uses`."""
+    """Record an item of `uses`, such as `dynamic memory on all nodes`. The name of a feature wins, unless one phrase reads it all."""
     meaning = read_words(name, facts.values())
-    if not meaning.is_one_phrase and (named := feature_named(name)):
-        meaning = Meaning(named.stated, named.implied)
+    if not meaning.is_one_phrase and (feature := feature_named(name)):
+        meaning = Meaning(feature.stated, feature.implied)
     elif meaning.unread or not meaning.read:
         return False
     return record_meaning(meaning, name, line._replace(words=name), None, facts)
 
 
 def record_rest(value: WrittenValue, text: str, line: Line, item: str | None, facts: WrittenFacts) -> bool:
-    """Record a value of the field `line.key`, if phrases read the words that known names left unread or skipped."""
+    """Record a value of the field `line.key`, if phrases read the words that known names left unread or skipped.
+
+    `value` has what the names in `text` gave. In `cluster: Patroni with HAProxy` they gave Patroni, and a phrase reads HAProxy.
+    """
     field = line.key
     key = "" if field in PRODUCT_FIELDS else label(field.removesuffix(".kind"))
-    rest = " ".join(unread.words for unread in value.unread) or text
-    # A phrase may read `TwoWords` as one.
-    open_words = list_words(rest) | list_words(rest.lower())
-    known_words = (list_words(key) | list_words(text)) - open_words
+    # If the names left nothing unread, the phrases may still find more in the whole text, as in `storage: shared SAS`.
+    open_text = " ".join(piece.words for piece in value.unread) or text
+    # The words that a phrase has to read. It may take `TwoWords` as two words or as one.
+    open_words = list_words(open_text) | list_words(open_text.lower())
+    may_stay_unread = (list_words(key) | list_words(text)) - open_words
     system = facts.values(item)
-    # The key of `fencing: no SBD` does not say that there is fencing. A value may itself say what its key does.
-    key_facts = read_line("", key, system)[0].stated.items() - read_line("", text, system)[0].stated.items() if key else ()
-    for whole in read_line(key, text, system):
-        meaning = whole._replace(stated=dict(fact for fact in whole.stated.items() if fact not in key_facts))
-        if field == "workload.file_system" and True in map(meaning.stated.get, ("uses.gfs2", "uses.ocfs2")):
-            # Cluster file systems are topics. Without a value, the usual file system would be assumed.
-            meaning = meaning._replace(stated={**meaning.stated, field: "other"})
-        reads_open_words = meaning.unread <= known_words and not open_words.isdisjoint(meaning.read)
-        # `SBD on a node` says more than `SBD`, although each of its words is known.
-        adds_nothing = bool(whole.stated) and meaning.stated.items() <= value.facts.items()
-        if not reads_open_words or (adds_nothing and not meaning.is_one_phrase):
+    facts_of_key = _list_facts_of_key(key, text, system)
+    for with_key in read_line(key, text, system):
+        stated = dict(fact for fact in with_key.stated.items() if fact not in facts_of_key)
+        if field == "workload.file_system" and True in map(stated.get, ("uses.gfs2", "uses.ocfs2")):
+            # `file_system: GFS2` states only a topic. Without a value for the field, the usual file system would be assumed.
+            stated[field] = "other"
+        meaning = with_key._replace(stated=stated)
+        reads_open_words = meaning.unread <= may_stay_unread and not open_words.isdisjoint(meaning.read)
+        if not reads_open_words:
+            continue
+        # In `fencing: SBD on a node`, the phrases only find SBD again. The value says more than that, so it stays unread.
+        only_repeats_names = bool(with_key.stated) and stated.items() <= value.facts.items()
+        if only_repeats_names and not meaning.is_one_phrase:
             continue
         if value.stated or _answers_field(meaning, field):
             return record_meaning(meaning, text, line._replace(words=text), item, facts)
     return False
 
 
+def _list_facts_of_key(key: str, text: str, system: Fields) -> Collection[tuple[str, object]]:
+    """Return the facts that a key states and its value does not. They do not count: `fencing: no SBD` does not say there is fencing."""
+    if not key:
+        return ()
+    key_alone = read_line("", key, system)[0]
+    value_alone = read_line("", text, system)[0]
+    return key_alone.stated.items() - value_alone.stated.items()
+
+
 def _answers_field(meaning: Meaning, field: str) -> bool:
     """Return whether a meaning answers the field that it was written for. If not, the field would silently get its default."""
     if field in (SERVICE, TOPOLOGY):
+        # Either answers the other's key too. `topology: performance optimized` states neither.
         return not meaning.stated.keys().isdisjoint((SERVICE, TOPOLOGY))
-    others = FIELDS[field].or_else
-    if field in meaning.stated or field in PRODUCT_FIELDS or not others:
-        return field in meaning.stated
+    if field in meaning.stated:
+        # `fencing: turned off`
+        return True
+    # The other fields that the same key may stand for.
+    alternatives = FIELDS[field].or_else
+    if field in PRODUCT_FIELDS or not alternatives:
+        return False
     if FIELDS[field].kind == "name":
+        # Any fact will do: `witness: auto tie breaker` states only a topic.
         return bool(meaning.stated or meaning.implied)
-    return any(meaning.stated.get(other) is True for other in others)
+    # `fencing: SBD without watchdog` says yes to the alternative `cluster.sbd`. `fencing: no SBD` leaves open whether there is fencing.
+    return any(meaning.stated.get(alternative) is True for alternative in alternatives)
 
 
 def record_key(key: Scalar, value: Scalar, item: str | None, facts: WrittenFacts, *, is_use: bool = False) -> bool:
-    """Record a line whose key is no field, if all its words state something.
+    """Record a line whose key is no field, such as `ballooning: yes`, if all its words state something.
 
     A conflict with another line is an error, unless the line stands under `uses` (`is_use`), where it only stays unread.
     """
@@ -99,12 +124,13 @@ def record_key(key: Scalar, value: Scalar, item: str | None, facts: WrittenFacts
     states_something = meaning.stated or meaning.differ
     if meaning.unread or not is_key_read or not states_something:
         return False
-    words = f"{key.text}: {value.text}"
-    is_recorded = record_meaning(meaning, words, Line(value.place, key.text, value.text), item, facts)
-    if is_recorded or is_use:
-        return is_recorded
-    facts.problems.append(ErrorDetail(f"`{words}` conflicts with another line", key.place, "correct one of them"))
-    return True
+    quotation = f"{key.text}: {value.text}"
+    if record_meaning(meaning, quotation, Line(value.place, key.text, value.text), item, facts):
+        return True
+    if is_use:
+        return False
+    facts.problems.append(ErrorDetail(f"`{quotation}` conflicts with another line", key.place, "correct one of them"))
+    return True  # The line was understood, so it is not to be reported as unknown as well.
 
 
 def doubt_unread(key: Scalar, node: Node | None, facts: WrittenFacts) -> None:
@@ -127,33 +153,38 @@ def _doubt_line(key: str, value: str, quoted: Scalar, facts: WrittenFacts) -> No
 
 
 def record_remark(key: Scalar, node: Node, item: str | None, facts: WrittenFacts) -> bool:
-    """Record a line such as `memory: ...`, which may hold anything. What is read only in part becomes a doubt."""
-    are_read = []
+    """Record a line such as `memory: ...`, which may hold anything, and return whether all its values were understood."""
+    are_all_read = True
     for inner_keys, value in list_values(node):
-        words = _quote(": ".join((key.text, *inner_keys, value.text)))
+        quotation = _quote(": ".join((key.text, *inner_keys, value.text)))
         line = Line(value.place, REMARK, value.text)
-        meanings = read_line(" ".join((*inner_keys, key.text)), value.text, facts.values(item))
-        meanings = tuple(meaning for meaning in meanings if _is_about_the_cluster(meaning, key.text, value.text))
-        is_read = bool(meanings) and meanings[0].unread <= list_words(f"{key.text} type mode")
-        if not is_read:
+        all_meanings = read_line(" ".join((*inner_keys, key.text)), value.text, facts.values(item))
+        meanings = [meaning for meaning in all_meanings if _is_about_the_cluster(meaning, key.text, value.text)]
+        # The key, `type` and `mode` need no meaning of their own: `memory: dynamic type`.
+        is_understood = bool(meanings) and meanings[0].unread <= list_words(f"{key.text} type mode")
+        if is_understood:
+            is_recorded = record_meaning(meanings[0], quotation, line, item, facts)
+            if not is_recorded:
+                # `memory: dynamic` beside `dynamic_memory: no` gives no fact, and the answer says so.
+                facts.add(Interpretation(quotation, "", (), line.source))
+        else:
+            # `memory: dynamic, 8-64 GB` might mean dynamic memory.
             possible = (*meanings, *_read_long_value(key.text, value.text, facts), *_list_lacks(key.text, value.text))
-            _record_doubts(possible, words, line, facts)
-        elif not record_meaning(meanings[0], words, line, item, facts):
-            facts.add(Interpretation(words, "", (), line.source))
-        _doubt_feature(value.text, words, line, facts)
-        are_read.append(is_read)
-    return all(are_read)
+            _record_doubts(possible, quotation, line, facts)
+            are_all_read = False
+        _doubt_feature(value.text, quotation, line, facts)
+    return are_all_read
 
 
-def _doubt_feature(name: str, words: str, line: Line, facts: WrittenFacts) -> None:
-    """Record the feature that a name would state under `uses`. Under another key it may be another machine's, so it is no fact."""
+def _doubt_feature(name: str, quotation: str, line: Line, facts: WrittenFacts) -> None:
+    """Record a doubt if a value is the name of a feature. It is no fact, because `backup: BitLocker` may describe another machine."""
     feature = topic_called(name) or feature_called(name)
     if feature and FIELDS[feature].kind == "boolean" and feature not in facts.values():
-        _record_doubts([Meaning({feature: True}, {})], words, line, facts)
+        _record_doubts([Meaning({feature: True}, {})], quotation, line, facts)
 
 
 def _list_lacks(key: str, value: str) -> list[Meaning]:
-    """Return the topics `no-...` that a denial may mean. `subscription: none` does not say which subscription is missing."""
+    """Return the topics `no-...` that a denial may mean: `subscription: none` might be `uses.no-ha-subscription`."""
     if truth_of(value) is not False:
         return []
     ending = f"-{key.casefold().removesuffix('s')}"
@@ -181,29 +212,33 @@ def doubt_beside_products(key: Scalar, node: Node, facts: WrittenFacts) -> None:
 
 
 def record_installed(name: Scalar, facts: WrittenFacts) -> None:
-    """Record the topic that an unknown item of `third_party` states by being on the nodes: Office on an Exchange server."""
+    """Record the topic that an unknown item of `third_party` states by being on the nodes: `Outlook` on an Exchange server.
+
+    The phrases know such topics from questions, so the name is put into the words that a question would use.
+    """
     line, system = Line(name.place, THIRD_PARTY, name.text), facts.values()
     _doubt_feature(name.text, _quote(name.text), line, facts)
-    beside = read_words(f"{name.text} on the same server", system)
-    # `Acme for Outlook` is no Outlook.
-    if not topics_in(beside.stated) or not list_words(name.text.split()[0]) <= beside.read:
+    on_server = read_words(f"{name.text} on the same server", system)
+    # The first word must be among those read: `Acme for Outlook` is no Outlook.
+    if not topics_in(on_server.stated) or not list_words(name.text.split()[0]) <= on_server.read:
         return
     # Only what follows from sharing the server counts, and not what the name states alone.
-    alone = read_words(name.text, system).stated
-    new_topics = [topic for topic in topics_in(beside.stated) if topic not in alone]
-    topics = {topic: True for topic in new_topics if beside.stated[topic] is True}
+    stated_by_name = read_words(name.text, system).stated
+    new_topics = [topic for topic in topics_in(on_server.stated) if topic not in stated_by_name]
+    topics = {topic: True for topic in new_topics if on_server.stated[topic] is True}
     if not topics:
         return
-    # With more words than a release, the name may be that of an add-on.
-    exactly = read_words(f"install {name.text.rstrip('0123456789 ')} on the server", system)
-    if topics.keys() <= exactly.stated.keys():
+    # A stricter wording tells the product itself (`Microsoft Office 2019`) from what may be an add-on (`Office add-in`).
+    name_without_release = name.text.rstrip("0123456789 ")
+    installed = read_words(f"install {name_without_release} on the server", system)
+    if topics.keys() <= installed.stated.keys():
         record_meaning(Meaning(topics, {}), name.text, line, None, facts)
     else:
         _record_doubts([Meaning(topics, {})], _quote(name.text), line, facts)
 
 
-def _quote(words: str) -> str:
-    return shorten(words, _QUOTED_MAX, placeholder=" ...")
+def _quote(text: str) -> str:
+    return shorten(text, _QUOTED_MAX, placeholder=" ...")
 
 
 def list_values(node: Node, keys: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], Scalar]]:
@@ -226,17 +261,18 @@ def _is_about_the_cluster(meaning: Meaning, key: str, value: str) -> bool:
     is_value_read = truth_of(value) is not None or bool(meaning.read - list_words(key)) or names_offer
     if not is_value_read or not (meaning.stated or meaning.differ):
         return False
-    settings = meaning.stated.keys() - _PLATFORM
-    if any(FIELDS[field].listing for field in settings):
-        # A setting of the nodes may also show their platform.
-        return _ANY_MACHINE_FIELDS.isdisjoint(settings)
+    fields_beside_platform = meaning.stated.keys() - _PLATFORM
+    if any(FIELDS[field].listing for field in fields_beside_platform):
+        # `backup: VM snapshots` is a setting of the nodes. Beside one, a platform is taken for theirs too.
+        return _ANY_MACHINE_FIELDS.isdisjoint(fields_beside_platform)
+    # Otherwise a platform, too, may be another machine's, and so may anything beside an unread word such as `backup`.
     return _ANY_MACHINE_FIELDS.isdisjoint(meaning.stated) and not meaning.names_another_thing
 
 
-def _record_doubts(meanings: Iterable[Meaning], words: str, line: Line, facts: WrittenFacts) -> None:
+def _record_doubts(meanings: Iterable[Meaning], quotation: str, line: Line, facts: WrittenFacts) -> None:
     for meaning in meanings:
-        for field, might in _list_possibilities(meaning):
-            facts.add(Unsettled((field,), NOT_UNDERSTOOD, line.source, tuple(might.items()), words))
+        for field, possible_facts in _list_possibilities(meaning):
+            facts.add(Unsettled((field,), NOT_UNDERSTOOD, line.source, tuple(possible_facts.items()), quotation))
 
 
 def _list_possibilities(meaning: Meaning) -> Iterator[tuple[str, Fields]]:
@@ -252,9 +288,9 @@ def _list_possibilities(meaning: Meaning) -> Iterator[tuple[str, Fields]]:
             yield field, {**meaning.implied, field: not value}
 
 
-def record_meaning(meaning: Meaning, words: str, line: Line, item: str | None, facts: WrittenFacts) -> bool:
-    """Record a meaning and return true, unless the file contradicts it."""
-    # That one offer of extended support was not bought does not rule out another, so this is only implied.
+def record_meaning(meaning: Meaning, quotation: str, line: Line, item: str | None, facts: WrittenFacts) -> bool:
+    """Record a meaning and return true. If the file contradicts any of it, record nothing and return false."""
+    # `els: no` does not conflict with `eus: yes`. So an offer of extended support that was not bought is only implied.
     offers = {field: value for field, value in meaning.stated.items() if field in EXTENDED_RELEASES}
     declined = {field: value for field, value in offers.items() if value is ABSENT}
     stated = [(field, item, value) for field, value in meaning.stated.items() if field not in declined]
@@ -270,5 +306,5 @@ def record_meaning(meaning: Meaning, words: str, line: Line, item: str | None, f
         facts.record(field, owner, value, line)
     facts.imply({**meaning.implied, **declined}, item, line)
     if meaning.stated:
-        facts.add(Interpretation(words, describe_values(meaning.stated), tuple(meaning.stated.items()), line.source))
+        facts.add(Interpretation(quotation, describe_values(meaning.stated), tuple(meaning.stated.items()), line.source))
     return True
