@@ -24,8 +24,13 @@ from supportable.facts.patterns import lazy_pattern
 _PARAGRAPHS_MAX = 200
 _TITLES_MAX = 4
 _PACKAGE_ENDINGS = (".x86_64", ".noarch", ".aarch64", ".ppc64le", ".s390x", " is not installed")
-# What programs print and people rarely type: `* Online: [`, a tab, aligned columns, `=`, braces, or an ellipsis.
-_OUTPUT_LAYOUT = lazy_pattern(r"^[\s*+-]+\S.*[(\[]|\t|\S   |\w  \w|[={}<>\\]|\.\.\.|…")
+# What programs print and people rarely type.
+_OUTPUT_LAYOUT = lazy_pattern(
+    r"^[\s*+-]+\S.*[(\[]"  # `  * Online: [ n1 n2 ]`
+    r"|\t|\S   |\w  \w"  # A tab, or aligned columns.
+    r"|[={}<>\\]"
+    r"|\.\.\.|…"
+)
 _FIRST_WORDS = frozenset(("i", "we", "please", "thanks", "thank", "regards", "cheers", "hi", "hello", "dear"))
 _PERSONAL_WORDS = _FIRST_WORDS | {"our", "my", "you", "here", "this", "these", "gives", "shows", "output"}
 _OMISSION_WORDS = frozenset(
@@ -137,16 +142,17 @@ class _Text:
         below = "".join(self._texts[at + 1 : at + 2])
         # A second line of dashes closes a table.
         is_below_titles = above.startswith("--") and not any(line.startswith("--") for line in self._texts[max(at - 20, 0) : at - 1])
+        # Each of these may be the first line of an output, unless the line above shows that the same output goes on.
         if text.startswith(FIRST_LINES):
             return text[:4] != above[:4] and not is_below_titles
         if row := FIRST_ROWS.match(text):
             row_above = FIRST_ROWS.match(above)
             return not is_below_titles and (row_above is None or row_above.lastgroup != row.lastgroup)
-        if text.startswith(("<", "{", "[{")):
+        if text.startswith(("<", "{", "[{")):  # XML or JSON
             return not above.endswith((">", ",", "[")) and not above.startswith("{")
-        if _is_package(text):
+        if _is_package(text):  # `pacemaker-2.1.7-5.el9.x86_64`
             return not _is_package(above)
-        if text.startswith("+--"):
+        if text.startswith("+--"):  # The frame of a table, whose rows begin with `|`.
             return not above.startswith("|")
         if above.startswith("1> ") or is_below_titles:
             return False
@@ -205,9 +211,9 @@ class _Text:
                 current_reader = reader
         return borders
 
-    def _continues_configuration(self, devices: int, start: int) -> bool:
+    def _continues_configuration(self, devices_start: int, start: int) -> bool:
         """Return whether a list of devices is the middle of a `pcs config` that lost its top, and perhaps some devices with it."""
-        return self._texts[start].startswith("Cluster Properties:") and "Fencing Levels:" in self._texts[devices:start]
+        return self._texts[start].startswith("Cluster Properties:") and "Fencing Levels:" in self._texts[devices_start:start]
 
     def _trim(self, start: int, end: int, readers: dict[int, Reader]) -> Iterator[Span]:
         """Yield the output in these lines, and the text above and below it as spans of their own."""
@@ -230,9 +236,11 @@ class _Text:
                 return
             output = self._narrow(recognised[0], body_end)
         if output.start > paragraphs[0]:
+            # Above the output are only sentences, or also the unknown text that `_narrow` cut off, which is offered as an output.
             yield Span(start, output.start, Content.WORDS if output.start == body_start else Content.OUTPUT)
         yield output
         if output.end < body_end:
+            # `_narrow` kept only one paragraph, and the text below it may hold further outputs.
             yield from self._trim(output.end, end, readers)
         elif body_end < end:
             yield Span(body_end, end, Content.WORDS)
@@ -246,7 +254,7 @@ class _Text:
         return texts[0].startswith("#") or "" not in texts or not any(texts[texts.index("") :])
 
     def _narrow(self, start: int, end: int) -> Span:
-        """Return the output that begins with a recognised paragraph, if unknown text stands around it."""
+        """Return the output that begins with the recognised paragraph at `start`: all up to `end`, or else only that paragraph."""
         if self._is_one_output(start, end):
             return Span(start, end)
         following = min((at for at in self._starts if start < at < end), default=end)

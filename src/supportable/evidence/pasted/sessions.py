@@ -55,8 +55,9 @@ _FENCE = rb"(?P<fence>(?:```|~~~)[^\n`]{0,40})"
 # Any of the above: what ends one output and begins the next. A tag may share its line with the prompt or the output, so a line also
 # begins after one.
 _MARK = lazy_pattern(
-    rb"(?:^|(?<=code[]}>])|(?<=CODE\])|(?<=<pre>)|(?<=format\}))(?:(?P<margin>[ \t]{0,12})(?:%b|%b)|%b|%b)$\n?|(?P<tag>%b)(?:\r?\n)?"
-    % (_PROMPT, _FENCE, _SHORT_PROMPT, _CMDLET, _TAG),
+    rb"(?:^|(?<=code[]}>])|(?<=CODE\])|(?<=<pre>)|(?<=format\}))"  # The start of a line, or the end of a tag.
+    rb"(?:(?P<margin>[ \t]{0,12})(?:%b|%b)|%b|%b)$\n?"  # A prompt or fence, which may be indented, a short prompt or a cmdlet.
+    rb"|(?P<tag>%b)(?:\r?\n)?" % (_PROMPT, _FENCE, _SHORT_PROMPT, _CMDLET, _TAG),  # Or else a tag, anywhere.
     re.MULTILINE,
 )
 _HOST_GROUPS = ("bracket_host", "user_host", "path_host", "windows_host", "short_host")
@@ -69,15 +70,25 @@ _IN_CONTAINER = lazy_pattern(
 _BACK_ON_HOST = lazy_pattern(r"(?:sudo )?(?:docker|podman|nerdctl) .* chroot /host ")
 # The host name that Docker and Podman give a container.
 _CONTAINER_ID = lazy_pattern(r"[0-9a-f]{12}")
-# Filters such as `| grep` and `| Select -First 1`, and commands that ask for a part only, such as `pcs stonith config fence1`.
+# Filters, and commands that ask for a part only.
 _SHOWS_A_PART = lazy_pattern(
+    # pcs status | grep Online
     r"(?:^|\|)\s*(?:[efz]?grep|rg|head|tail|sed|awk|cut|uniq|find(?:str)?(?:\.exe)?|sls|where|where-object|select-string|\?)(?:[\s{]|$)"
-    r"|\|\s*select(?:-object)?\s[^|]*-(?:first|last|skip|index)\b|^(?:(?:crm )?conf\w* )?show +(?!xml\s*$|obscure:)\w"
-    r"|(?<!get)-clusternode\b|get-clusternode(?: +-cluster +\S+)? +(?:-name\b|[\w\"'$*])|^cmviewcl\b.* -[np]\b"
-    r"|get-clustergroup\b.*\|\s*get-clusternode|^corosync-cfgtool\b.* -i|^pcs status\b.* --hide-inactive"
-    r"|^pcs stonith (?:config|show|status) +\w|^clpstat\b.* -h\b"
+    r"|\|\s*select(?:-object)?\s[^|]*-(?:first|last|skip|index)\b"  # Get-ClusterNode | Select -First 1
+    r"|^(?:(?:crm )?conf\w* )?show +(?!xml\s*$|obscure:)\w"  # crm configure show fence1
+    r"|(?<!get)-clusternode\b"  # Suspend-ClusterNode
+    r"|get-clusternode(?: +-cluster +\S+)? +(?:-name\b|[\w\"'$*])"  # Get-ClusterNode -Name n1
+    r"|^cmviewcl\b.* -[np]\b"  # cmviewcl -v -n n1
+    r"|get-clustergroup\b.*\|\s*get-clusternode"  # Get-ClusterGroup sql | Get-ClusterNode
+    r"|^corosync-cfgtool\b.* -i"  # corosync-cfgtool -s -i 10.0.0.1
+    r"|^pcs status\b.* --hide-inactive"
+    r"|^pcs stonith (?:config|show|status) +\w"  # pcs stonith config fence1
+    r"|^clpstat\b.* -h\b"  # clpstat -h n1
+    # Get-MailboxDatabaseCopyStatus DB1, but not with only `*` or `-Server n1`
     r"|get-mailboxdatabasecopystatus +(?! *(?:\||$)|(?:-identity +)?\* *(?:\||$)|-server +\S+ *(?:\||$))"
-    r"|get-mailboxdatabase +[^ |][^|]*\|\s*get-mailboxdatabasecopystatus|get-physicaldisk +[^ |]|-replica\b",
+    r"|get-mailboxdatabase +[^ |][^|]*\|\s*get-mailboxdatabasecopystatus"  # Get-MailboxDatabase DB1 | Get-MailboxDatabaseCopyStatus
+    r"|get-physicaldisk +[^ |]"  # Get-PhysicalDisk -CanPool $true
+    r"|-replica\b",
     re.IGNORECASE,
 )
 _MACHINE_FINDINGS = (Observation, Unsettled, Hint, Interface, DevicesFound)
