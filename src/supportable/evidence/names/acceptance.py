@@ -3,7 +3,8 @@
 Words that gave no fact, such as an unknown product `Acme`, cannot be checked. The user accepts that by listing their name. Only details
 can be accepted, and never a *safeguard*, such as fencing or a witness.
 
-An `Interpretation` (here `words`) records some written words, the `field` that they were written for, and the facts (`fields`) they gave.
+An `Interpretation` (here `phrase`) records some written `words`, the `field` that they were written for, and the facts (`fields`) they
+gave. `Deployment.words` has all of them. A *description* is a system told in sentences, whose words were written for no field.
 A *topic* is something that a system uses, such as BitLocker.
 """
 
@@ -35,47 +36,56 @@ def is_detail(field: str) -> bool:
     return definition is not None and definition.kind in ("name", "boolean", "text") and not definition.safeguard
 
 
-def can_accept(words: Interpretation, deployment: Deployment) -> bool:
+def can_accept(phrase: Interpretation, deployment: Deployment) -> bool:
     """Return whether words are an unread statement that the user may accept."""
-    if words.fields or not spell_name(words.words):
-        return False
-    if words.field in (TOPIC_LIST, UNKNOWN_KEY):
-        return True
-    if words.text:
-        # It has known meanings, and the user must choose.
-        return False
-    if not words.field:
-        # The words of a saved description count as those of the file that `ask --keep` writes.
-        return not deployment.from_question and not words.disputed
-    return is_detail(words.field) or (words.field in _TAKE_DETAILS and words.field in deployment.values)
+    if phrase.fields or not spell_name(phrase.words):
+        return False  # It was read, or it is only punctuation.
+    if phrase.field in (TOPIC_LIST, UNKNOWN_KEY):
+        return True  # An unknown item under `uses`, or a key that nothing reads.
+    possible_meanings = phrase.text
+    if possible_meanings:
+        return False  # The user must choose one.
+    if not phrase.field:
+        # Words of a description can be accepted once it is saved, as in the file that `ask --keep` writes, but not in a mere question.
+        # Disputed words contradict the files.
+        return not deployment.from_question and not phrase.disputed
+    # `Acme` can be accepted beside a known topology, but not in place of one.
+    return is_detail(phrase.field) or (phrase.field in _TAKE_DETAILS and phrase.field in deployment.values)
 
 
 def list_accepted_words(deployment: Deployment) -> list[Interpretation]:
     """Return the unread statements that the user has accepted."""
     accepted = []
-    for words in deployment.words:
-        if not can_accept(words, deployment):
+    for phrase in deployment.words:
+        if not can_accept(phrase, deployment):
             continue
-        if is_among(words.words, deployment.accepted) or is_among(name_statement(words, deployment), deployment.accepted):
-            accepted.append(words)
+        if is_among(phrase.words, deployment.accepted) or is_among(name_statement(phrase, deployment), deployment.accepted):
+            accepted.append(phrase)
     return accepted
 
 
-def name_statement(words: Interpretation, deployment: Deployment) -> str:
+def name_statement(phrase: Interpretation, deployment: Deployment) -> str:
     """Return the name of an unread statement. Words of a description are accepted with their clause, which the answer quotes."""
-    if words.field and words.source.place != UNCLEAR:
-        return complete_word(words, deployment)
-    return next((clause for clause in deployment.unchecked if words.words in clause), words.words)
+    # A saved description has the words that were read only in part under the key `unclear`.
+    is_value_of_field = phrase.field and phrase.source.place != UNCLEAR
+    if is_value_of_field:
+        return complete_word(phrase, deployment)
+    return next((clause for clause in deployment.unchecked if phrase.words in clause), phrase.words)
 
 
-def complete_word(words: Interpretation, deployment: Deployment) -> str:
-    """Return unread words as they were written, although their line's reading may have taken a part: `DAG01`, and not `01`."""
-    for read in deployment.words:
-        is_same_line = read.fields and words.source.line and read.source[:2] == words.source[:2]
-        around: list[str] = re.findall(rf"\w*{re.escape(words.words)}\w*", read.words) if is_same_line else []
-        if around and words.words not in around:
-            return around[-1]
-    return words.words
+def complete_word(phrase: Interpretation, deployment: Deployment) -> str:
+    """Return unread words as they were written, although their line's reading may have taken a part.
+
+    Of `DAG01`, the topology `DAG` is read and `01` stays unread. The user knows it as `DAG01`.
+    """
+    for other in deployment.words:
+        is_read_on_same_line = other.fields and phrase.source.line and other.source[:2] == phrase.source[:2]  # The file and the line.
+        if not is_read_on_same_line:
+            continue
+        whole_words: list[str] = re.findall(rf"\w*{re.escape(phrase.words)}\w*", other.words)
+        if whole_words and phrase.words not in whole_words:
+            return whole_words[-1]
+    return phrase.words
 
 
 def name_feature(field: str, value: Value | Absence) -> str:

@@ -11,20 +11,29 @@ from typing import NamedTuple
 from supportable.facts.patterns import lazy_pattern
 
 # An upper-case letter after a lower-case one starts a new word, because copied tables can lose the space between cells.
-_ATOM = lazy_pattern(r"2[kK]\d{0,2}(?![0-9])|[0-9]+(?:\.[0-9]+)*|(?:(?![a-z][A-Z])[^\W\d_])*[^\W\d_]")
+_ATOM = lazy_pattern(
+    r"2[kK]\d{0,2}(?![0-9])"  # `2K12`
+    r"|[0-9]+(?:\.[0-9]+)*"  # `15.5`
+    r"|(?:(?![a-z][A-Z])[^\W\d_])*[^\W\d_]"  # `SLES`
+)
 # Trade marks, and what `SELECT @@VERSION` and the tables of builds have around names.
 _SILENT = lazy_pattern(
-    r"\((?:R|TM)\)|®|™|\(?\bKB[0-9]{5,8}\b\)?|\b[A-Z][a-z]{2} +[0-9]{1,2} [0-9]{4} [0-9:]{8}|Copyright \(C\) [0-9 -]*Microsoft Corporation"
-    r"|\(?\bBuild (?:[0-9]{5}\.[0-9]+|[0-9]{4,5})\b[: ]*\)?|\+ patch\b",
+    r"\((?:R|TM)\)|®|™"
+    r"|\(?\bKB[0-9]{5,8}\b\)?"  # `(KB5008996)`
+    r"|\b[A-Z][a-z]{2} +[0-9]{1,2} [0-9]{4} [0-9:]{8}"  # `Jan 12 2022 22:30:08`
+    r"|Copyright \(C\) [0-9 -]*Microsoft Corporation"
+    r"|\(?\bBuild (?:[0-9]{5}\.[0-9]+|[0-9]{4,5})\b[: ]*\)?"  # `(Build 17763: )`
+    r"|\+ patch\b",
     re.IGNORECASE | re.ASCII,
 )
 # A level of AIX as `oslevel -s` prints it, or its version with or without the technology level and the service pack.
 # Plain `oslevel` may print 7.2.0.0 on any technology level, so that gives none.
 _OSLEVEL = r"(?P<v>[4-9])(?P<r>[0-9])00-(?P<of_oslevel>[0-9]{2})(?:-[0-9]{2}(?:-[0-9]{4})?)?"
 _AIX_LEVEL = lazy_pattern(
-    r"(?<=AIX)[ _-]*(?:V|Version )?(?P<all>(?:(?P<version>[4-9]\.[0-9])(?:\.0\.0|\.(?P<third>[0-9]{1,2})(?:\.[0-9]{1,2})?)?"
-    r"(?![0-9]|\.[0-9])(?:[ ,(_-]*(?:TL|Technology Level) ?(?P<level>[0-9]{1,2})(?:[ ,_-]*(?:SP|Service Pack) ?[0-9]{1,2})?)?)?"
-    rf"(?:[ ,(]*{_OSLEVEL})?)",
+    r"(?<=AIX)[ _-]*(?:V|Version )?(?P<all>(?:"
+    r"(?P<version>[4-9]\.[0-9])(?:\.0\.0|\.(?P<third>[0-9]{1,2})(?:\.[0-9]{1,2})?)?(?![0-9]|\.[0-9])"  # `7.2`, `7.2.0.0`, `7.2.5.3`
+    r"(?:[ ,(_-]*(?:TL|Technology Level) ?(?P<level>[0-9]{1,2})(?:[ ,_-]*(?:SP|Service Pack) ?[0-9]{1,2})?)?"  # ` TL05 SP3`
+    rf")?(?:[ ,(]*{_OSLEVEL})?)",  # `7200-05-03-2148`
     re.IGNORECASE | re.ASCII,
 )
 _UMLAUTS = (("ä", "ae"), ("ö", "oe"), ("ü", "ue"), ("ß", "ss"))

@@ -63,14 +63,17 @@ def _build_index() -> Index:
     for field in sorted(fields_with_names, key=lambda field: FIELDS[field].kind == "boolean"):
         for value, named in table()[field].items():
             sense = (field, value)
+            # All spellings are normalised in one call, and then split again.
             names[sense] = written = joined(";".join(named.spellings)).split(";")
             if named.implies:
                 also[sense] = named.implies
-            into, ending = (heads, SERIES) if value.endswith(SERIES) else (values, "")
+            # The name of a series, `rhel*`, is filed among the heads as `rhel`.
+            is_series = value.endswith(SERIES)
+            senses_by_name = heads if is_series else values
             for name in written:
-                plain = name.replace(ending, "") if ending else name
-                if plain and sense not in into.get(plain, ()):
-                    into[plain] = (*into.get(plain, ()), sense)
+                key = name.replace(SERIES, "") if is_series else name
+                if key and sense not in senses_by_name.get(key, ()):
+                    senses_by_name[key] = (*senses_by_name.get(key, ()), sense)
 
     # These steps complete `also`, `heads` and `values` in place, and each needs the one before.
     all_series = [sense for sense in names if sense[1].endswith(SERIES)]
@@ -116,12 +119,14 @@ def _prefer_added_values(
 ) -> None:
     """Give a name to the user's value where a built-in value of the same field has it too, so that a new product breaks no pack."""
     own_packs = {vocabulary.pack for vocabulary in added_vocabularies()} - {vocabulary.pack for vocabulary in SHIPPED}
+    # First the heads: a user's series replaces the built-in ones with the same head.
     for name, of_head in heads.items():
         own = [series for series in of_head if _is_series_of(series, own_packs)]
         if own:
             heads[name] = tuple(own)
             replaced = [series for series in of_head if series not in own]
             _hide_releases(values, name, {(series[0], value) for series in replaced for value in releases[series].values()})
+    # Then the names of single values.
     for name, senses in values.items():
         if len(senses) < 2:
             continue
@@ -187,6 +192,7 @@ def _assign_releases(
                 continue
             series, release = (field, prefix + SERIES), (field, value)
             releases[series][value.removeprefix(prefix).replace("-", "")] = value
+            # A placeholder (`*`, `**`) needs a written number, so the release does not inherit it.
             also.setdefault(release, tuple(pair for pair in also.get(series, ()) if pair[1][0] != SERIES))
             # A release's own names may follow the head too, unless they mean something else as well.
             releases[series].update((name, value) for name in names.get(release, ()) if len(values.get(name, ())) == 1)

@@ -38,9 +38,9 @@ from supportable.facts.field_names import PRODUCT
 from supportable.facts.fields import FIELDS
 
 _NEEDING_A_MEANING = ("unknown", "elsewhere", "open", "linux", "build", "patch")
-"""A piece of these kinds is unrecognised if it has no meaning. Any other is then passed over."""
+"""A piece of these kinds (see `Piece`) is unrecognised if it has no meaning. Any other is then passed over, as `on` is."""
 _FIRST_LOOK, _FINAL_LOOK = "first", "final"
-"""The values of `prose` for a sentence, which is read twice. For any other text, `prose` is empty."""
+"""The values of `prose` for a sentence, which is read twice. The first look skips step 4. For a value, `prose` is empty."""
 
 
 class ParsedText(NamedTuple):
@@ -75,26 +75,27 @@ def read_text(text: str, field: str | None, known: Mapping[str, Value | Absence]
     `known` holds related facts: `2019` is a release of SQL Server if that is the product. Disabling `typos` halves the time for prose.
     """
     names = index()
-    # Some fields borrow the names of another, as a directory server's release does those of the nodes' operating system.
-    base = names.same.get(field, field) if field else None
-    if field and base and not _is_bare_release(text, names, field, known):
+    # Some fields borrow the names of another, as the witness's release does those of the nodes' operating system.
+    # The text is read for that other field, and the result is moved at the end.
+    names_field = names.same.get(field, field) if field else None
+    if field and names_field and not _is_bare_release(text, names, field, known):
         single = single_value(text, FIELDS[field], names)
         if single is not None:
             value, implied = single
-            mention = NameMention(start=0, end=len(text), fields={field: value}, implied=implied if field == base else {})
+            mention = NameMention(start=0, end=len(text), fields={field: value}, implied=implied if field == names_field else {})
             return ParsedText(text, (mention,))
     text_atoms = atoms(text)
-    result = _read_atoms(text, text_atoms, names, base, known, prose)
+    result = _read_atoms(text, text_atoms, names, names_field, known, prose)
     if result.left and typos:
         from supportable.evidence.names.typos import correct_typos
 
-        for words, corrected in correct_typos(text_atoms, result.left):
-            again = _read_atoms(text, corrected, names, base, known, prose)
+        for corrections, corrected_atoms in correct_typos(text_atoms, result.left):
+            again = _read_atoms(text, corrected_atoms, names, names_field, known, prose)
             if len(again.left) < len(result.left) and (again.fields or again.questions):
-                result = again._replace(corrections=words)
+                result = again._replace(corrections=corrections)
                 break
-    if field and base and field != base:
-        return _move_to_field(result, base, field)
+    if field and names_field and field != names_field:
+        return _move_to_field(result, names_field, field)
     return result
 
 
@@ -106,19 +107,22 @@ def mentions_in(text: str, *, final: bool = False) -> ParsedText:
     return read_text(text, None, {}, typos=final, prose=_FINAL_LOOK if final else _FIRST_LOOK)
 
 
-def _move_to_field(result: ParsedText, base: str, field: str) -> ParsedText:
-    """Transfer the result to another field with the same names. Other values are dropped, because they describe another machine."""
+def _move_to_field(result: ParsedText, names_field: str, field: str) -> ParsedText:
+    """Transfer what was read for `names_field` to `field`, which borrows its names.
+
+    Other facts are dropped, or they would describe the nodes: for a witness, `RHEL 9.4 on VMware` states only its release.
+    """
     mentions = []
     left = list(result.left)
     for mention in result.mentions:
-        if base in mention.fields and is_desktop(mention.fields):
+        if names_field in mention.fields and is_desktop(mention.fields):
             # The rules on other machines have their own values for desktops.
             left.append((mention.start, mention.end))
-        elif base in mention.fields:
-            mentions.append(mention._replace(fields={field: mention.fields[base]}, implied={}))
+        elif names_field in mention.fields:
+            mentions.append(mention._replace(fields={field: mention.fields[names_field]}, implied={}))
     questions = []
     for question in result.questions:
-        meanings = tuple({field: meaning[base]} for meaning in question.meanings if base in meaning)
+        meanings = tuple({field: meaning[names_field]} for meaning in question.meanings if names_field in meaning)
         if meanings:
             questions.append(question._replace(meanings=meanings))
     return result._replace(mentions=tuple(mentions), questions=tuple(questions), left=tuple(sorted(left)))
@@ -127,7 +131,7 @@ def _move_to_field(result: ParsedText, base: str, field: str) -> ParsedText:
 def _read_atoms(
     text: str, text_atoms: Sequence[Atom], names: Index, field: str | None, known: Mapping[str, Value | Absence], prose: str
 ) -> ParsedText:
-    """Carry out steps 2 to 6 of the module's list."""
+    """Carry out steps 2 to 6 of the module's list. A piece's *subject* is what it describes, such as `workload` or `nodes.os`."""
     pieces = Segmenter(AtomText(text_atoms, names, field, prose=bool(prose)), _series_of(names, field, known)).pieces()
     pieces = drop_secondary_names(text, pieces, text_atoms, names, is_value=field is not None)
     if prose != _FIRST_LOOK:
@@ -137,15 +141,19 @@ def _read_atoms(
     questions: list[Question] = []
     left: list[tuple[int, int]] = []
     subjects = list_subjects(pieces, field)
-    for number, piece in enumerate(pieces):
+    for position, piece in enumerate(pieces):
+        # `first` and `last` count atoms; `start` and `end` count characters.
         start, end = text_atoms[piece.first].start, text_atoms[piece.last - 1].end
         is_edition = bool(prose) and names_an_edition(piece, text, start, end)
-        subject = subjects[number]
+        subject = subjects[position]
+        # In `SQL Server 2019 on Windows Server 2022 Developer Edition`, the edition is not that of Windows.
         if is_edition and is_edition_of_application(piece, subject, text[:start], mentions, questions):
             subject = "workload"
         meanings = find_meanings(piece, subject, names, mentions, text_atoms)
 
+        # The exceptions: one for a value, and three for a sentence.
         if not prose:
+            # In `Azure Local 2504`, the number states a fact about the name before it.
             if suffix := read_suffix(piece, text_atoms, subject, mentions):
                 mentions.append(NameMention(start, end, suffix))
                 continue
@@ -154,9 +162,9 @@ def _read_atoms(
                 # `Windows Server 2022 Enterprise` is written as one name, but that release has no such edition.
                 meanings = ()
         elif is_adjective(meanings, text, start, end):
-            continue
-        elif piece.kind == "build" and not is_build_in_prose(piece, pieces[:number], text_atoms):
-            meanings = ()
+            continue  # `our web shop` is not about the Web edition.
+        elif piece.kind == "build" and not is_build_in_prose(piece, pieces[:position], text_atoms):
+            meanings = ()  # `3.2024` is a date.
 
         if len(meanings) == 1:
             mentions.append(NameMention(start, end, meanings[0].fields, meanings[0].implied))
@@ -176,7 +184,7 @@ def _is_bare_release(text: str, names: Index, field: str, known: Mapping[str, Va
 
 
 def _series_of(names: Index, field: str | None, known: Mapping[str, Value | Absence]) -> tuple[Sense, ...]:
-    """Return the series for a release without a product, based on the known product."""
+    """Return the series in which to look up a bare release such as `2019`: `sql-server-*`, if the known product is SQL Server."""
     if field != "workload.release":
         return ()
     series = []
@@ -187,34 +195,38 @@ def _series_of(names: Index, field: str | None, known: Mapping[str, Value | Abse
 
 
 def _without_qualified(pieces: list[Piece]) -> list[Piece]:
-    """Mark pieces that are qualified by words such as `or later` as unrecognised."""
+    """Give each inexact piece the kind `open`, so that it stays unrecognised: `RHEL 8` in `older than RHEL 8` or in `RHEL 8 or later`."""
     marked: list[Piece] = []
     awaits_name = False  # Whether words such as `older than` still wait for their name.
     for piece in pieces:
-        if piece.kind == "after":
+        if piece.kind == "after":  # `or later`
             _open_last_release(marked)
             marked.append(piece._replace(kind="silent"))
-        elif piece.kind == "before":
+        elif piece.kind == "before":  # `older than`
             awaits_name = True
             marked.append(piece._replace(kind="open"))
         else:
             is_qualified = awaits_name and piece.kind in ("release", "numbered", "name", "head")
             marked.append(piece._replace(kind="open") if is_qualified else piece)
+            # Only filler words may stand between: `older than the RHEL 8`.
             awaits_name = awaits_name and piece.kind == "silent"
     return marked
 
 
 def _open_last_release(marked: list[Piece]) -> None:
-    """Mark the release or update before `or later` as open, and drop the filler words after it."""
-    last = next((earlier for earlier in reversed(marked) if earlier.kind in ("release", "numbered")), None)
-    if last is None:
+    """Mark the release or update before `or later` as open, in place, and drop the filler words after it.
+
+    In `SQL Server 2016 SP2 or later`, only `SP2` is open, and the release counts.
+    """
+    inexact = next((earlier for earlier in reversed(marked) if earlier.kind in ("release", "numbered")), None)
+    if inexact is None:
         return
     while marked and marked[-1].kind in ("release", "numbered", "silent"):
         piece = marked.pop()
-        if piece.kind != last.kind or piece.about != last.about:
+        if piece.kind != inexact.kind or piece.about != inexact.about:
             continue
-        # Of several updates in a row, only the first remains.
-        follows_another = piece.kind == "numbered" and marked and marked[-1].about == last.about
+        # Of several updates in a row, only the first remains: `CU12` of `CU12 CU13 or later`.
+        follows_another = piece.kind == "numbered" and marked and marked[-1].about == inexact.about
         if not follows_another:
             marked.append(piece._replace(kind="open"))
             return
@@ -225,13 +237,13 @@ def _without_conflicts(mentions: Iterable[NameMention]) -> tuple[list[NameMentio
     kept = list(mentions)
     questions = []
     for field in dict.fromkeys(name for mention in kept for name in mention.fields):
-        about = [mention for mention in kept if field in mention.fields]
-        values = list(dict.fromkeys(mention.fields[field] for mention in about))
+        rivals = [mention for mention in kept if field in mention.fields]
+        values = list(dict.fromkeys(mention.fields[field] for mention in rivals))
         if field == PRODUCT and tuple(values) in FIELDS[field].built_on:
             # The second name is that of a layer of the first product, as in `S/4HANA 2023 ASCS/ERS`.
-            kept = [mention._replace(fields={**mention.fields, field: values[0]}) if mention in about else mention for mention in kept]
+            kept = [mention._replace(fields={**mention.fields, field: values[0]}) if mention in rivals else mention for mention in kept]
         elif len(values) > 1:
-            questions.append(Question(about[0].start, about[-1].end, tuple({field: value} for value in values)))
+            questions.append(Question(rivals[0].start, rivals[-1].end, tuple({field: value} for value in values)))
             kept = [_without_field(mention, field) for mention in kept]
     meaningful = [mention for mention in kept if mention.fields or mention.implied]
     return meaningful, tuple(questions)

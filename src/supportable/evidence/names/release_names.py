@@ -261,7 +261,11 @@ def write_release_filter() -> str:
     complete = "|".join(sorted({_match_ending(name, 5) for name in names.complete}))
     words = "|".join(sorted(names.between))
     between = rf"(?:[^a-z0-9]|\(r\)|\(tm\))*(?:(?:{words})[^a-z0-9]*)*"
-    return rf"(?i)(?:{numbered}){between}{_NUMBER}|{complete}|(?:^|[^a-z0-9])[a-z][ _-]?(?:2k|20[0-3]\d(?:\D|$))"
+    return (
+        rf"(?i)(?:{numbered}){between}{_NUMBER}"  # `SQL Express 2012`
+        rf"|{complete}"  # `Debian stretch`
+        r"|(?:^|[^a-z0-9])[a-z][ _-]?(?:2k|20[0-3]\d(?:\D|$))"  # `W2K12`, `W2012`
+    )
 
 
 def _match_ending(name: str, letters: int) -> str:

@@ -30,17 +30,15 @@ def match_release(text: AtomText, series: Sense, first: int, at: int) -> Piece |
     """
     meanings: list[Meaning] = []
     last = at
-    while True:
-        release = _match_one_release(text, series, at, is_named=first < at)
-        if release is None:
-            if not meanings and (point_releases := _list_point_releases(text, series, at, is_named=first < at)):
-                meanings, last = point_releases, at + 1
-            break
+    while release := _match_one_release(text, series, at, is_named=first < at):
         meaning, last = release
         meanings.append(meaning)
         at = _skip_connector(text, last)
         if at == last or text.prose:
             break
+    if not meanings:
+        # Reading 4: `Solaris 11`.
+        meanings, last = _list_point_releases(text, series, at, is_named=first < at), at + 1
     return Piece(kind="release", first=first, last=last, meanings=tuple(meanings), about=(series,)) if meanings else None
 
 
@@ -49,6 +47,7 @@ def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool
     field = series[0]
     releases = text.index.releases[series]
     implied = _find_implied_facts(text, series)
+    # Reading 1. A release may have several atoms, so the longest is tried first: `2012 R2` before `2012`.
     for last in text.list_ends(at, 6):
         value = releases.get(text.join(at, last))
         if value is None:
@@ -60,7 +59,9 @@ def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool
     if at >= len(text.atoms) or not text.atoms[at].number or _is_count(text, at, is_named=is_named):
         return None
     if field == "nodes.os.release" and _is_kernel(text, at):
-        return None
+        return None  # `RHEL 5.14.0` is not RHEL 5.
+
+    # Reading 2. Parts are cut off the end until a release is left: `12.1.0.2` is Oracle 12.1.
     number = text.atoms[at].text
     parts = number.split(".")
     for cut in range(len(parts) - 1, 0, -1):
@@ -69,12 +70,15 @@ def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool
             continue
         facts: dict[str, Value | Absence] = {field: value}
         for other_field, placeholder in text.index.also.get(series, ()):
+            # The first part that was cut off is the minor release, unless it is as long as in `RHEL 9.400`.
             if placeholder == _MINOR_PART and len(parts[cut]) < 3:
                 facts[other_field] = int(parts[cut])
+        # An application's series implies its product. Its long number is also its version: `Oracle 19.3.0`.
         if implied and len(parts) > 2:
             facts["workload.version"] = number
         return Meaning(facts | _read_full_version(text, series, at), implied), at + 1
 
+    # Reading 3: `RHEL 4.8`.
     earlier = _match_earlier_release(text, series, at) if is_named or text.field == field else None
     if earlier is None:
         return None
@@ -148,9 +152,11 @@ def _is_kernel(text: AtomText, at: int) -> bool:
 
 
 def _is_count(text: AtomText, at: int, *, is_named: bool) -> bool:
-    """Whether a number is a quantity. `RHEL 8 nodes` and `2022 nodes` have a release, but `RHEL 8-node cluster` does not."""
+    """Whether a number is a quantity, and no release. A year is none: `2022 nodes`."""
     if not text.is_counted(at + 1) or len(text.atoms[at].text) > 3:
         return False
     if text.prose:
+        # `RHEL 8 nodes` has a release, but `RHEL on 8 nodes` and `RHEL 8 node cluster` have none.
         return not is_named or text.join(at + 1, at + 3) == "nodecluster"
+    # As a value, `RHEL 8 server` has a release, but `RHEL 8 nodes` has none.
     return text.atoms[at + 1].text not in ("server", "core")

@@ -16,6 +16,7 @@ from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SERVICE,
 _OF_THE_APPLICATION = frozenset({PRODUCT, RELEASE, TOPOLOGY})
 _OF_A_SERVER = frozenset({*_OF_THE_APPLICATION, SYSTEM, SERVICE, HYPERVISOR})
 _DESKTOPS, _OTHERS = "desktops", "others"
+"""The two groups of secondary products. `names/words.yaml` lists the beginnings of their identifiers, such as `windows-desktop`."""
 _VENDOR = ("microsoft", "ms")
 
 
@@ -44,13 +45,13 @@ def drop_secondary_names(text: str, pieces: list[Piece], atoms: Sequence[Atom], 
 
 
 def _find_group(facts: Mapping[str, object], names: Index) -> str:
-    """Return the key under which `names/words.yaml` lists the product; empty unless that file or its pack marks it."""
+    """Return `_DESKTOPS` or `_OTHERS` for a secondary product, and an empty string for any other."""
     for field in (SYSTEM, PRODUCT, RELEASE):
         if facts.get(field) in names.secondary:
-            return _OTHERS
+            return _OTHERS  # Its pack marks it.
         identifier = joined(str(facts[field])) if field in facts else ""
-        for start, group in names.words["secondary"].items() if identifier else ():
-            if identifier.startswith(start):
+        for prefix, group in names.words["secondary"].items() if identifier else ():
+            if identifier.startswith(prefix):
                 return group
     return ""
 
@@ -61,11 +62,11 @@ def _facts_of(piece: Piece) -> Mapping[str, object]:
     return piece.meanings[0].fields if piece.meanings else {}
 
 
-def _extend_to_product(piece: Piece, first: Piece) -> Piece:
+def _extend_to_product(piece: Piece, first_secondary: Piece) -> Piece:
     """Let a release begin with the name of its product, if words stand between them: `SharePoint version 2019`."""
-    product = _facts_of(first).get(PRODUCT)
+    product = _facts_of(first_secondary).get(PRODUCT)
     is_its_release = piece.kind == "release" and product is not None and piece.meanings[0].implied.get(PRODUCT) == product
-    return piece._replace(first=first.first) if is_its_release else piece
+    return piece._replace(first=first_secondary.first) if is_its_release else piece
 
 
 def _names_a_part(piece: Piece, atoms: Sequence[Atom], names: Index) -> bool:
@@ -93,19 +94,25 @@ def _precedes_count(piece: Piece, atoms: Sequence[Atom], text: str) -> bool:
 def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom], text: str, *, is_value: bool) -> bool:
     """Return whether none of the `others`, which are not secondary, has a better claim to be the system."""
     facts = _facts_of(piece)
-    named = {field for other in others for field in _facts_of(other)}
-    unread = [other for other in others if other.kind in ("unknown", "elsewhere")]
+    fields_of_others = {field for other in others for field in _facts_of(other)}
     if SYSTEM not in facts:
-        # A value must name the application with all its words: `SharePoint 2019 connector` is another product.
-        is_whole = not unread and all(atom.text in _VENDOR for atom in atoms[: piece.first])
-        return named.isdisjoint(_OF_THE_APPLICATION) and (is_whole or not is_value)
+        # An application gives way to any other. As a value, it must also be all of the text, apart from its vendor:
+        # `SharePoint 2019 connector` and `Acme SharePoint 2019` are other products.
+        has_unread_words = any(other.kind in ("unknown", "elsewhere") for other in others)
+        is_whole_text = not has_unread_words and all(atom.text in _VENDOR for atom in atoms[: piece.first])
+        return fields_of_others.isdisjoint(_OF_THE_APPLICATION) and (is_whole_text or not is_value)
     if not is_desktop(facts):
-        return SYSTEM not in named
-    # `Windows 7/10` also names a release that may be in support, and `Windows 8 node cluster` names none.
+        # A system for servers gives way only to another operating system: `Solaris 10 RHEL 9`.
+        return SYSTEM not in fields_of_others
+
+    # The rest is about desktops.
     next_pieces = [other for other in others if other.first == piece.last]
     following = [atoms[other.first].text for other in next_pieces if other.kind != "name"]
     is_before_number_or_noun = any(word.isdecimal() or word in COUNTED for word in following)
-    is_doubtful = is_before_number_or_noun and not _precedes_count(piece, atoms, text)
-    if is_doubtful or any(other.kind == "elsewhere" for other in others):
+    if is_before_number_or_noun and not _precedes_count(piece, atoms, text):
+        # `Windows 7/10` also names a release that may be in support, and `Windows 8 node cluster` names none.
         return False
-    return named.isdisjoint({SYSTEM} if is_value else _OF_A_SERVER)
+    if any(other.kind == "elsewhere" for other in others):
+        return False  # `Windows 7 VMware Tools`
+    # `Windows 7 on VMware` is the system as a value. In a sentence, it gives way to anything that a server runs.
+    return fields_of_others.isdisjoint({SYSTEM} if is_value else _OF_A_SERVER)

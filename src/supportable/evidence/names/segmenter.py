@@ -52,6 +52,7 @@ class Segmenter:
         at = 0
         while at < len(self.atoms):
             piece = self._match_longest(at)
+            # Remember the product for a later number: `SQL Server version 2019`. An unknown word ends that: `RHEL Acme 9`.
             if piece.kind in ("head", "release"):
                 self.series = piece.about
             elif piece.kind == "name":
@@ -60,12 +61,12 @@ class Segmenter:
                 self.series = ()
 
             if piece.kind == "release":
-                # `Windows Server Standard 2019`: the system has its release now.
+                # In `Windows Server Standard 2019`, the head `Windows Server` no longer stands for all its releases.
                 for place, earlier in enumerate(pieces):
                     if earlier.kind == "head" and earlier.about == piece.about:
                         pieces[place] = earlier._replace(kind="silent")
             if piece.kind == "release" and len(piece.meanings) > 1:
-                # A list of releases takes in those of the same series that stand directly before it.
+                # `Windows Server 2012 Windows Server 2016 or 2019` becomes one piece with three meanings.
                 while pieces and (pieces[-1].kind, pieces[-1].about) == (piece.kind, piece.about):
                     before = pieces.pop()
                     piece = piece._replace(first=before.first, meanings=(*before.meanings, *piece.meanings))
@@ -106,7 +107,7 @@ class Segmenter:
             return Piece("silent", at, at + 1)
         is_long_head = best.kind == "head" and best.last > at + 1
         if is_long_head and self._match_word(at) is not None and self._match_longest(at + 1).last > best.last:
-            # `Microsoft Windows 2000`: the vendor precedes the name.
+            # In `Microsoft Windows XP`, the head `Microsoft Windows` would cut the name `Windows XP`, so the vendor is passed over.
             return Piece("silent", at, at + 1)
         return best
 
@@ -124,7 +125,7 @@ class Segmenter:
         return at + 1 if self.atoms[at].number else last
 
     def _list_heads(self, at: int) -> Heads:
-        """Return the heads that start here, longest first. A single letter is a head only if the number follows immediately."""
+        """Return the heads that start here, longest first. A single letter is a head only without a space after it: `W2012`."""
         heads = []
         for last in self.text.list_ends(at):
             senses = self.index.heads.get(self.text.join(at, last))
@@ -171,24 +172,25 @@ class Segmenter:
     def _match_name(self, at: int) -> Piece | None:
         """Match the name of a value, with its version. The senses of the text's own field hide all others."""
         for last in self.text.list_ends(at):
-            text = self.text.join(at, last)
-            if text == "power" and self.text.join(last, last + 1).startswith(_NOT_IBM_POWER):
+            name = self.text.join(at, last)
+            if name == "power" and self.text.join(last, last + 1).startswith(_NOT_IBM_POWER):
                 return None
-            senses = self.index.values.get(text)
+            senses = self.index.values.get(name)
             if not senses:
                 continue
             if senses[0][0] == "workload.edition" and self._ends_in_a_count(last):
-                continue
+                continue  # A shorter name, without the number, is tried next.
             fitting = [sense for sense in senses if sense[0] == self.text.field]
-            if not fitting and not text.replace(".", "").isdigit():
-                fitting = self._list_senses_for_other_fields(senses, text, at)
+            if not fitting and not name.replace(".", "").isdigit():
+                fitting = self._list_senses_for_other_fields(senses, name, at)
             if fitting:
-                version, end = read_version(self.text, fitting[0], text, last)
+                version, end = read_version(self.text, fitting[0], name, last)
                 return Piece(kind="name", first=at, last=end, meanings=tuple(self._make_meaning(sense, version) for sense in fitting))
         return None
 
     def _list_senses_for_other_fields(self, senses: Sequence[Sense], name: str, at: int) -> list[Sense]:
         """Return the senses of a name that count although the text was not written for their field."""
+        # A `weak` name, such as `nginx` or `manual`, counts only in a text that was written for its field.
         needs_own_field = name in self.index.words["weak"] or name in self.index.words["silent"]
         # `SQL 2019 AG`, written as the product; elsewhere it may be a company.
         if name in ("ag", "alwayson") and self.text.field == "workload.product" and "sql" in self.text.join(0, at):
@@ -210,20 +212,22 @@ class Segmenter:
     def _match_word(self, at: int) -> Piece | None:
         """Match a keyword of `names/words.yaml`. Another product's name (`elsewhere`) takes its release with it."""
         for last in self.text.list_ends(at, 6):
-            text = self.text.join(at, last)
-            group = next((name for name in ("linux", "elsewhere", "open", "silent") if text in self.index.words[name]), "")
+            keyword = self.text.join(at, last)
+            group = next((name for name in ("linux", "elsewhere", "open", "silent") if keyword in self.index.words[name]), "")
             if group == "linux":
-                return Piece("linux", at, last)
+                return Piece("linux", at, last)  # `HA`
             if group == "elsewhere":
+                # `VMware Tools 12.1`. The `r` is that of `R2`.
                 while last < len(self.atoms) and (self.atoms[last].number or self.atoms[last].text == "r"):
                     last += 1
                 return Piece("elsewhere", at, last)
             if group:
-                return Piece(self.index.words["open"].get(text, "silent"), at, last)
+                # The list `open` gives the kind: `after` for `or later`, and `before` for `older than`.
+                return Piece(self.index.words["open"].get(keyword, "silent"), at, last)
         return None
 
     def _match_head(self, at: int, heads: Heads) -> Piece | None:
-        """Match an operating system without a release, if the name is long enough to be unambiguous."""
+        """Match an operating system without a release, if the name is long enough to be unambiguous: `RHEL`, but not `Win`."""
         for last, series in heads:
             if (
                 series[0][0] == "nodes.os.release"

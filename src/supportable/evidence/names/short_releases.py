@@ -47,7 +47,7 @@ def spell_out(text: str, read: _Read) -> FullName | None:
 def _complete_year(text: str, read: _Read) -> FullName | None:
     """Take a year for the one long-term release of that year that the packs know, if releases are numbered by year and month."""
     if SYSTEM in read(text):
-        return FullName(text)
+        return FullName(text)  # It needs no completing.
     number = _YEAR.search(text)
     if number is None:
         return None
@@ -56,6 +56,7 @@ def _complete_year(text: str, read: _Read) -> FullName | None:
         name = text[: number.start()] + full_number + text[number.end() :]
         if full_number.endswith(number["month"] or "") and read(name).get(SYSTEM) == release:
             names[release] = name
+    # `Ubuntu 22` is 22.04, and not the short-term 22.10.
     if not number["month"]:
         names = {release: name for release, name in names.items() if release not in short_term_releases(SYSTEM)}
     if len(names) != 1:
@@ -73,7 +74,10 @@ def _list_releases_of(year: str) -> list[tuple[str, str]]:
 
 
 def _split_kernel(kernel: re.Match[str], read: _Read) -> FullName | None:
-    """Read the words around a kernel. Its tag, such as `el8_9`, supplies what they omit of the release."""
+    """Read the words around a kernel. Its tag, such as `el8_9`, supplies what they omit of the release.
+
+    `RHEL 4.18.0-513.5.1.el8_9.x86_64` becomes `RHEL 8 x86_64`, with the minor release 9.
+    """
     before = kernel.string[: kernel.start()].rstrip(" (,")
     after = " ".join([*_ARCHITECTURE_IN_KERNEL.findall(kernel["suffix"]), kernel.string[kernel.end() :].strip(" )")])
     name = _complete_year(f"{before} {after}".strip(), read)
@@ -82,7 +86,7 @@ def _split_kernel(kernel: re.Match[str], read: _Read) -> FullName | None:
         name = name or FullName(f"{before} {tag['major']} {after}".strip(), assumption)
         stated = read(name.text)
         if not str(stated.get(SYSTEM)).endswith(f"-{tag['major']}"):
-            return None
+            return None  # `RHEL 9` with an `el8` kernel
         if tag["minor"] and MINOR not in stated:
             name = name._replace(minor=int(tag["minor"]), assumption=assumption)
     return name._replace(kernel=kernel["version"] + kernel["suffix"]) if name else None

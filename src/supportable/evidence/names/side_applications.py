@@ -30,9 +30,9 @@ def find_side_applications(observations: Collection[Observation]) -> list[Observ
     named = [entry for entry in of_naming_fields if isinstance(entry.value, str)]
     if len({find_product(entry.value) for entry in named}) < 2:
         return []
-    named = [entry for entry in named if not _is_plain_other(entry)]
-    highest = max((rank_application(entry.value) for entry in named), default=Rank.NOTHING)
-    return [entry for entry in named if rank_application(entry.value) < highest]
+    ranked = [entry for entry in named if not _is_plain_other(entry)]
+    highest = max((rank_application(entry.value) for entry in ranked), default=Rank.NOTHING)
+    return [entry for entry in ranked if rank_application(entry.value) < highest]
 
 
 def _is_plain_other(entry: Observation) -> bool:
@@ -41,20 +41,26 @@ def _is_plain_other(entry: Observation) -> bool:
 
 
 def set_aside(entries: Sequence[_Entry], side: Collection[Observation]) -> list[_Entry | Interpretation]:
-    """Remove the facts of the `side` applications from the entries, and add a record of each one's name instead."""
-    origins = {(entry.source, entry.written) for entry in side}
-    # The words for a role stay, because the operating system may not include it.
-    named = {(entry.field, entry.value) for entry in side if entry.value != OTHER}
-    kept: list[_Entry | Interpretation] = []
+    """Remove the facts of the `side` applications from the entries, and add a record of each one's name instead.
+
+    Beside SQL Server, the product and the release that `SharePoint 2019` gave become one record of that name.
+    """
+    side_origins = {(entry.source, entry.written) for entry in side}
+    # A role such as IIS has the value `OTHER`. The record of its words stays, because the operating system may not include it.
+    side_facts = {(entry.field, entry.value) for entry in side if entry.value != OTHER}
+    remaining: list[_Entry | Interpretation] = []
     for entry in entries:
-        if isinstance(entry, Observation) and describes_application(entry.field) and (entry.source, entry.written) in origins:
-            continue
-        if not (isinstance(entry, Interpretation) and named.intersection(entry.fields)):
-            kept.append(entry)
+        if isinstance(entry, Observation) and describes_application(entry.field) and (entry.source, entry.written) in side_origins:
+            continue  # Any fact about the application from the same words, such as its edition.
+        if isinstance(entry, Interpretation) and side_facts.intersection(entry.fields):
+            continue  # The record of how those words were read.
+        remaining.append(entry)
+
+    # An application that was observed both as a product and as a release gets only the record of the release.
     products_with_release = {find_product(entry.value) for entry in side if entry.field != PRODUCT}
     for application in side:
         is_named_by_release = application.field == PRODUCT and application.value in products_with_release
         if application.value != OTHER and not is_named_by_release:
-            words = application.written or name_of(application.field, application.value)
-            kept.append(name_further(words, application.source))
-    return kept
+            name = application.written or name_of(application.field, application.value)
+            remaining.append(name_further(name, application.source))
+    return remaining

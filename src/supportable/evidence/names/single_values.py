@@ -3,7 +3,8 @@
 >>> single_value("ja", FIELDS["cluster.fencing_enabled"], index())
 (True, {})
 
-Words are compared in lower case and without spaces (`together`). `names.words` has the lists of `names/words.yaml`.
+Words are compared in lower case and without spaces (`together`). `names.words` has the lists of `names/words.yaml`, which map each word to
+its usual form: the list `truth` maps `ja` to `yes`, and the list `absent` has the words for "there is none".
 """
 
 from __future__ import annotations
@@ -22,6 +23,7 @@ from supportable.facts.patterns import lazy_pattern
 from supportable.facts.vocabulary import added_vocabularies
 
 SingleValue = tuple[Value | Absence, Mapping[str, Value | Absence]]
+"""The value, and the facts that it implies."""
 _UPDATE = lazy_pattern(r"([0-9.]+) ?(?:U|Update) ?([0-9]+)", re.IGNORECASE)
 _FRACTION = lazy_pattern(r"[0-9]{1,9}\.[0-9]+")
 _THOUSANDS_OR_FRACTION = lazy_pattern(r"([1-9][0-9]{0,2})\.([0-9]{3}) ?(?:ms|%)?")
@@ -33,12 +35,14 @@ def single_value(text: str, field: Field, names: Index) -> SingleValue | None:
     written = text.strip()
     together = joined(written)
     if field.kind == "boolean":
-        named = _look_up_name(together, field, names)
-        truth = "no" if names.words["absent"].get(together) == "none" else names.words["truth"].get(together)
-        if named or truth is None:
-            return named
-        return truth == "yes", {}
+        if named := _look_up_name(together, field, names):
+            return named  # `physical`, for `nodes.virtual`
+        if names.words["absent"].get(together) == "none":
+            return False, {}
+        truth = names.words["truth"].get(together)
+        return None if truth is None else (truth == "yes", {})
     if field.kind == "name" and IN_PROGRESS in field.values and together in names.words["truth"]:
+        # `rolling_upgrade: yes` says that one is in progress.
         return (IN_PROGRESS if names.words["truth"][together] == "yes" else ABSENT), {}
     if field.kind == "name":
         named = _look_up_name(together, field, names)
@@ -46,18 +50,22 @@ def single_value(text: str, field: Field, names: Index) -> SingleValue | None:
             return ABSENT, {}
         return named
     if together in names.words["absent"] and field.kind != "text":
+        # `quorum_devices: none` is 0.
         return (ABSENT if field.none_is is None else field.none_is), {}
+
+    # The other kinds are parsed by the field, once `written` is in the form that it expects.
     if field.kind == "integer":
         unit = next((unit for ending, unit in _WITH_UNIT.items() if field.name.endswith(ending)), "")
         written = written.removesuffix(unit).rstrip()
-        # `ping` prints three decimals, and no cluster has a latency of thousands of milliseconds. A timeout may be that long.
+        # `1.234 ms` is a fraction as a latency: `ping` prints three decimals, and no cluster has thousands of milliseconds.
+        # As a timeout it may be 1234 too, so it gives no value.
         is_latency = field.name.endswith("round_trip_ms")
         is_fraction = unit and _FRACTION.fullmatch(written)
         if is_fraction and (is_latency or not explain_ambiguous_number(written)):
             return field.round_fraction(float(written)), {}
         # A count that can be `none` answers a yes/no question too: `quorum device: yes`.
-        truth = names.words["truth"].get(together) if field.none_is == 0 and field.name.endswith("_devices") else None
-        written = {"yes": "1", "no": "0"}.get(truth or "", written)
+        if field.none_is == 0 and field.name.endswith("_devices"):
+            written = {"yes": "1", "no": "0"}.get(names.words["truth"].get(together, ""), written)
     if field.kind == "version":
         update = _UPDATE.fullmatch(written) if field.name == "nodes.hypervisor_version" else None
         if update:
@@ -65,7 +73,7 @@ def single_value(text: str, field: Field, names: Index) -> SingleValue | None:
             release = update[1] if "." in update[1] else f"{update[1]}.0"
             written = f"{release}.{update[2]}"
         if not re.fullmatch(r"[0-9][^\s]*", written):
-            return None
+            return None  # `latest`
     try:
         return field.parse(written), {}
     except ValueError:
@@ -94,8 +102,8 @@ def is_truth_word(text: str) -> bool:
 
 def _look_up_name(together: str, field: Field, names: Index) -> SingleValue | None:
     """Look a text up among the names of a field's values, and then among their identifiers."""
-    base = names.same.get(field.name, field.name)
-    of_field = [sense for sense in names.values.get(together, ()) if sense[0] in (base, field.name)]
+    names_field = names.same.get(field.name, field.name)
+    of_field = [sense for sense in names.values.get(together, ()) if sense[0] in (names_field, field.name)]
     senses = of_field
     if field.kind != "boolean":
         senses = [sense for sense in of_field if sense[1] in (*field.values, "none")]

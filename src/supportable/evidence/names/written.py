@@ -6,6 +6,8 @@ A value sets the field that it was written for, and what that implies. What is l
 >>> value.stated, value.unread
 ({'nodes.os.release': 'rhel-9', 'nodes.os.minor_release': 4}, (UnreadWords(words='Acme', meanings=()),))
 
+A *mention* is a name that `parsing.py` has recognised in the text; the offsets of the other words are in `ParsedText.left`.
+
 `read_value` tries these readings in order:
 
 1. An identifier: `rhel-9`.
@@ -131,32 +133,32 @@ def read_value(text: str, field: str, known: Mapping[str, Value] | None = None) 
             pass
     if field == NODE_RELEASE and (with_update := _read_with_update(text, known)):
         return with_update
-    whole = _with_product_of_release(_read_for_first_fitting_field(text, field, known or {}))
-    if not whole.unread:
-        return whole
-    return _read_unusual_value(text, field, known or {}, whole)
+    by_names = _with_product_of_release(_read_for_first_fitting_field(text, field, known or {}))
+    if not by_names.unread:
+        return by_names
+    return _read_unusual_value(text, field, known or {}, by_names)
 
 
-def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], whole: WrittenValue) -> WrittenValue:
-    """Try readings 4 to 9 of the module's list. `whole` is the result of reading 3, which stands if none of them fits."""
+def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], by_names: WrittenValue) -> WrittenValue:
+    """Try readings 4 to 9 of the module's list. `by_names` is the result of reading 3, which stands if none of them fits."""
     if field == PRODUCT and is_system_role(text):
         return WrittenValue({PRODUCT: OTHER})
-    if whole.stated == {PRODUCT: OTHER}:
+    if by_names.stated == {PRODUCT: OTHER}:
         # The answer must name what was not checked: `nginx 1.22`, and not `1.22`.
-        return whole._replace(unread=(UnreadWords(text),))
+        return by_names._replace(unread=(UnreadWords(text),))
     if field == "cluster.service" and (third_party := _read_third_party(text, field)):
         return third_party
-    lacks_system = field == "nodes.os.release" and field not in whole.facts
+    lacks_system = field == "nodes.os.release" and field not in by_names.facts
     if lacks_system and (releases := _list_open_range(text, field)):
-        return whole._replace(unread=(UnreadWords(text, releases),))
-    if field in _WITH_RELEASES and (plain := _read_without_decoration(text, field, known, whole)):
+        return by_names._replace(unread=(UnreadWords(text, releases),))
+    if field in _WITH_RELEASES and (plain := _read_without_decoration(text, field, known, by_names)):
         return plain
     if field == "nodes.os.release" and (spelled_out := _read_short_release(text, field, known)):
         return spelled_out
     parts = [part.strip() for part in BETWEEN_PARTS.split(text) if part.strip()]
     if len(parts) > 1 and FIELDS[field].or_else and field not in PRODUCT_FIELDS:
         return read_values(parts, field)
-    return whole
+    return by_names
 
 
 def is_system_role(text: str) -> bool:
@@ -198,19 +200,20 @@ def _read_third_party(text: str, field: str) -> WrittenValue | None:
         return None
     named = _read_for_field(name, field, {}) if name else WrittenValue({})
     if not named.facts:
+        # `Acme (third-party)`, unlike `Pacemaker (third-party)`.
         return WrittenValue({field: "other"})
     # Beside Microsoft's own service, the words are about something else, such as replication.
     return named if named.stated.get(field, "mscs") != "mscs" else None
 
 
-def _read_without_decoration(text: str, field: str, known: Mapping[str, Value], whole: WrittenValue) -> WrittenValue | None:
+def _read_without_decoration(text: str, field: str, known: Mapping[str, Value], by_names: WrittenValue) -> WrittenValue | None:
     """Read a release without its code name, as in `9.4 (Blue Onyx)`, or the `.x` that stands for any minor release."""
     shorter = _DECORATION.sub("", text)
     if shorter == text:
         return None
     plain = _read_for_first_fitting_field(shorter, field, known)
     has_release = "nodes.os.release" in plain.stated or "workload.release" in plain.stated
-    is_complete = not plain.unread and whole.stated.keys() <= plain.stated.keys()
+    is_complete = not plain.unread and by_names.stated.keys() <= plain.stated.keys()
     return plain if has_release and is_complete else None
 
 
@@ -221,8 +224,8 @@ def _read_short_release(text: str, field: str, known: Mapping[str, Value]) -> Wr
     from supportable.evidence.names.short_releases import KERNEL, MINOR, spell_out
 
     def read(name: str) -> WrittenValue:
-        whole = _read_for_first_fitting_field(name, field, known)
-        plain = _read_without_decoration(name, field, known, whole) or whole
+        by_names = _read_for_first_fitting_field(name, field, known)
+        plain = _read_without_decoration(name, field, known, by_names) or by_names
         return WrittenValue({}) if plain.unread or plain.has_typo else plain
 
     full = spell_out(text, lambda name: read(name).stated)
@@ -261,7 +264,11 @@ def read_values(texts: Sequence[str], field: str) -> WrittenValue:
 
 
 def _read_for_first_fitting_field(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue:
-    """Read a text for the field, or else for the first of its `or_else` fields that accounts for all of it."""
+    """Carry out reading 3: for the field, or else for the first of its `or_else` fields that accounts for all of the text.
+
+    >>> _read_for_first_fitting_field("XFS", "cluster.storage", {}).stated
+    {'workload.file_system': 'xfs'}
+    """
     direct = _read_for_field(text, field, known)
     # Another field's whole name is better than a part: a vSAN is no SAN.
     is_named_elsewhere = not _is_whole_value(text, field) and any(_is_whole_value(text, other) for other in FIELDS[field].or_else)
@@ -335,13 +342,14 @@ def _read_for_field(text: str, field: str, known: Mapping[str, Value]) -> Writte
             return WrittenValue({field: number})
     versioned = _WITH_VERSION.fullmatch(text)
     if versioned and f"{field}_version" in FIELDS and field not in PRODUCT_FIELDS:
-        # The number after the name has a field of its own.
+        # The number in `etcd 3.5` has a field of its own: `cluster.configuration_store_version`.
         name = _read_for_field(versioned[1], field, known)
         version = _read_for_field(versioned[2], f"{field}_version", known)
         if name.stated and not name.unread and not version.unread:
             return name._replace(stated={**name.stated, **version.stated})
     parsed = understand(text, field=field, known=known)
     if field == "nodes.os.release" and parsed.left and set(parsed.fields) == {"nodes.os.edition"}:
+        # In `Hyper-V Server 2019`, the edition has taken the word `Server`, and `2019` is left over.
         parsed = _with_release(parsed, known)
     if parsed.left and any(is_truth_word(parsed.text[mention.start : mention.end]) for mention in parsed.mentions):
         # "No idea" does not say that there is none.
@@ -351,30 +359,33 @@ def _read_for_field(text: str, field: str, known: Mapping[str, Value]) -> Writte
 
 def _collect_facts(text: str, parsed: ParsedText, field: str) -> WrittenValue:
     """Return the facts of the names that count for a field. All other words are unread."""
-    kept, foreign = _split_by_subject(parsed, field)
-    stated = {name: value for mention in kept for name, value in mention.fields.items()}
-    stated |= {name: True for mention in kept for name in _list_special_cases(mention, parsed)}
-    implied = {name: value for mention in reversed(kept) for name, value in mention.implied.items()}
+    relevant, off_subject = _split_by_subject(parsed, field)
+    stated = {name: value for mention in relevant for name, value in mention.fields.items()}
+    stated |= {name: True for mention in relevant for name in _list_special_cases(mention, parsed)}
+    implied = {name: value for mention in reversed(relevant) for name, value in mention.implied.items()}
     if field in _RUNS_ON_A_MACHINE and _is_only_a_hypervisor(parsed):
+        # `VMware ESXi 8` as the operating system: the nodes are the hosts, and not their guests.
         implied |= {"nodes.hypervisor_host": True, "nodes.virtual": False}
-    questions = tuple(UnreadWords(text[question.start : question.end], question.meanings) for question in parsed.questions)
+    ambiguous = tuple(UnreadWords(text[question.start : question.end], question.meanings) for question in parsed.questions)
+    has_facts, has_other_words = bool(stated or implied), bool(parsed.left or off_subject)
+    has_typo = bool(parsed.corrections)
 
-    has_other_words = bool(parsed.left or foreign)
-    is_only_ambiguous = bool(questions) and not has_other_words
-    if not stated and not implied and not is_only_ambiguous:
-        if field == "nodes.os.release" and not has_other_words:
-            # "Linux" is recognised, although it names no release.
-            return WrittenValue({})
-        # A machine on a platform that nobody here knows is still not physical.
+    if field == "nodes.os.release" and not (has_facts or has_other_words or ambiguous):
+        # `Linux` is recognised, although it names no release.
+        return WrittenValue({})
+    is_only_ambiguous = bool(ambiguous) and not has_other_words  # `RHEL` keeps its meanings, in the last case below.
+    if not has_facts and not is_only_ambiguous:
+        # `Acme` is unread as a whole. As the hypervisor or the cloud, it still shows that the machine is not physical.
         is_platform = field in ("nodes.hypervisor", "nodes.cloud")
-        return WrittenValue({}, {"nodes.virtual": True} if is_platform else {}, (UnreadWords(text),), bool(parsed.corrections))
+        return WrittenValue({}, {"nodes.virtual": True} if is_platform else {}, (UnreadWords(text),), has_typo)
     lacks_system = field == "nodes.os.release" and field not in stated
     if lacks_system and parsed.left and _names_newer_release(text):
-        # Its number means nothing without the product's name.
+        # `RHEL 14 x86_64` states the architecture. The whole text is unread, because `14` means nothing without the product's name.
         return WrittenValue(stated, _without(implied, stated), (UnreadWords(text),))
-    left = sorted([*parsed.left, *((mention.start, mention.end) for mention in foreign)])
-    unread = (*questions, *(UnreadWords(text[start:end]) for start, end in left))
-    return WrittenValue(stated, _without(implied, stated), unread, bool(parsed.corrections))
+    # The usual case: `RHEL 9.4 Acme` states its facts, and only `Acme` is unread.
+    unread_spans = sorted([*parsed.left, *((mention.start, mention.end) for mention in off_subject)])
+    unread = (*ambiguous, *(UnreadWords(text[start:end]) for start, end in unread_spans))
+    return WrittenValue(stated, _without(implied, stated), unread, has_typo)
 
 
 def _names_newer_release(text: str) -> bool:
@@ -407,9 +418,12 @@ def _split_by_subject(parsed: ParsedText, field: str) -> tuple[list[NameMention]
         # "SQL Server 2022 on RHEL 9" is a description, and every word of it is accounted for. "KVM on RHEL 7" is not: it names the host.
         return list(parsed.mentions), []
     if field in PRODUCT_FIELDS:
+        # `RHEL 9 on VMware Acme` as the operating system has an unknown word, so only `RHEL 9` counts.
         return on_subject, others
     if any(field in mention.fields or field in mention.implied for mention in on_subject):
+        # `iSCSI on RHEL 9` as the storage: only `iSCSI` counts.
         return on_subject, others
+    # `RHEL 9` as the storage: no name gives the field a value, so none counts.
     return [], list(parsed.mentions)
 
 
@@ -423,13 +437,13 @@ def _find_subject(field: str) -> str:
 
 
 def _with_release(edition: ParsedText, known: Mapping[str, Value]) -> ParsedText:
-    """Return an edition with its release where their names share a word, as in "Hyper-V Server 2019"."""
-    shared = edition.text.rfind(" ", 0, edition.mentions[-1].end) + 1
-    rest = understand(edition.text[shared:], field="nodes.os.release", known=known)
-    if rest.left or rest.questions or "nodes.os.release" not in rest.fields:
+    """Return an edition with its release where their names share a word: `Hyper-V Server 2019` is read again from `Server` on."""
+    offset = edition.text.rfind(" ", 0, edition.mentions[-1].end) + 1  # Where the edition's last word starts.
+    release = understand(edition.text[offset:], field="nodes.os.release", known=known)
+    if release.left or release.questions or "nodes.os.release" not in release.fields:
         return edition
-    moved = (mention._replace(start=mention.start + shared, end=mention.end + shared) for mention in rest.mentions)
-    return edition._replace(mentions=(*edition.mentions, *moved), left=tuple(place for place in edition.left if place[0] < shared))
+    moved = (mention._replace(start=mention.start + offset, end=mention.end + offset) for mention in release.mentions)
+    return edition._replace(mentions=(*edition.mentions, *moved), left=tuple(span for span in edition.left if span[0] < offset))
 
 
 def _is_only_a_hypervisor(parsed: ParsedText) -> bool:

@@ -39,23 +39,25 @@ def turn_final_denials(words: str, text: Text, cues: Cues, taken: set[int]) -> C
 
 def apply_denials(found: Sequence[Statement], cues: Cues, text: Text) -> tuple[list[Statement], list[Span]]:
     """Invert each negated statement; also return the spans of negated statements that have no opposite."""
-    start_by_end = {last: first for first, last in sorted(cues.get(DENIES_NEXT, ()), reverse=True)}
-    end_by_start = dict(sorted(cues.get(DENIES_PREVIOUS, ())))
+    # Each negation is found by the position at which it would touch a statement, and gives the position of its other end.
+    denials_before = {last: first for first, last in sorted(cues.get(DENIES_NEXT, ()), reverse=True)}
+    denials_after = dict(sorted(cues.get(DENIES_PREVIOUS, ())))
     kept, without_opposite = [], []
     for statement in found:
         # The statement grows by the negations that touch it.
-        first = start_by_end.get(statement.first, statement.first)
-        last = end_by_start.get(statement.last, statement.last)
+        first = denials_before.get(statement.first, statement.first)
+        last = denials_after.get(statement.last, statement.last)
         is_denied_before, is_denied_after = first < statement.first, last > statement.last
         has_facts = statement.fields or statement.implied or statement.differ or statement.component
-        # Negations on both sides cancel each other.
+        # No negation, two that cancel each other, or nothing to negate: the facts stay as they are.
         if is_denied_before == is_denied_after or not has_facts:
             kept.append(statement._replace(first=first, last=last, denied=(first, last) != statement.span))
             continue
         if is_denied_before and last < len(text.tokens) and text.tokens[last].text in ("or", "nor"):
             # In "without BitLocker or dynamic memory", the "or" denies the next statement.
-            start_by_end[last + 1] = last
+            denials_before[last + 1] = last
         opposite = dict(_list_opposite_facts(statement))
+        # A phrase with an empty `denied` says that its absence is understood, and states nothing.
         if opposite or (statement.phrase and statement.phrase.denied == ()):
             kept.append(Statement(first, last, opposite, phrase=statement.phrase, denied=True))
         else:

@@ -37,7 +37,11 @@ def implied_by(
     nodes: int | None = None,
     unreleased: Collection[str] = (),
 ) -> Implied:
-    """Return the facts implied by the named facts and release families. An implied fact never replaces a named one."""
+    """Return the facts implied by the named facts and release families. An implied fact never replaces a named one.
+
+    `families` are the candidates that the text gives itself: `RHEL` without a release is each release of RHEL. For the conditions of the
+    entries, a family counts as its newest release that is not `unreleased`. `nodes` is the value of `$nodes` in an entry's formulas.
+    """
     candidates, unused = dict(families), list(entries)
     implications: list[tuple[Phrase, Fields]] = []
     while True:
@@ -53,11 +57,13 @@ def implied_by(
             if new_facts or open_fields:
                 implications.append((entry, new_facts))
                 break  # Begin again, with the new context.
-            # The callers also read other keys of an entry, such as `alone`.
+            # The entry adds nothing, so the context stays. It is still returned if it is there for something else: its `alone` clauses
+            # answer a question that names no operating system, and its `near` and `also` words count as read.
             sets_or_tries = entry.sets or entry.tries
             if entry.alone is not None or not sets_or_tries:
                 implications.append((entry, new_facts))
         else:
+            # No entry has added anything.
             return Implied(tuple(implications), candidates, context)
 
 

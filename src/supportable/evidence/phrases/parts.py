@@ -2,6 +2,8 @@
 
 The vendors' vocabularies list them under `parts`. An entry with a *cue* is no part itself: the cue says where its words count, such as
 only beside a part. A `Statement` holds the facts of some tokens, and `system` the facts that are known already.
+
+A `place` is the index of a token. The user's words stop at the place `end`; after it, the caller may have appended the system's products.
 """
 
 from __future__ import annotations
@@ -36,31 +38,33 @@ def add_parts(statements: Sequence[Statement], text: Text, end: int, system: Fie
     context = Context(text, [known], clustered=True)
     chosen = _choose_parts(context, end)
 
-    kept = list(statements)
+    others = list(statements)
     places: set[int] = set()
     for part, match in chosen:
-        kept = [statement for statement in kept if not set(range(*statement.span)) < set(match.taken)]
+        others = [statement for statement in others if not set(range(*statement.span)) < set(match.taken)]
         places |= context.accounted_for(part).union(match.taken)
     if chosen:
+        # Beside a part, a general noun adds nothing: `pgbouncer service`.
         places.update(place for place, token in enumerate(text.tokens) if token.text in word_list("beside_parts"))
-    # An entry with an empty `denied` says that its absence changes nothing.
+    # An entry with an empty `denied` says that its absence changes nothing, so the `no` of `no jumbo frames` counts as read.
     may_be_denied = all(part.denied == () for part, _ in chosen)
-    if chosen and not kept and may_be_denied:
+    if chosen and not others and may_be_denied:
         places.update(place for place, token in enumerate(text.tokens) if token.text in DENYING)
-    others_have_facts = any(statement.fields or statement.implied for statement in kept)
+    others_have_facts = any(statement.fields or statement.implied for statement in others)
     has_facts = others_have_facts or any(part.implies for part, _ in chosen)
-    kept += [statement_of(part, match) for part, match in chosen]
+    all_statements = others + [statement_of(part, match) for part, match in chosen]
 
-    # Neutral words count beside anything that was read. Some others count only beside parts, and only if no fact is stated.
-    joining = []
-    if kept or any(name.last <= end for name in text.names):
-        joining += _list_matches(context, NEUTRAL, end)
+    details = []
+    if all_statements or any(name.last <= end for name in text.names):
+        # These count beside anything that was read: `pgbouncer on port 6432`, but not `port 6432` alone.
+        details += _list_matches(context, NEUTRAL, end)
     if chosen and not has_facts:
-        joining += _list_matches(context, BESIDE_PARTS, end)
-    for words, match in joining:
-        kept.append(statement_of(words, match))
+        # These count only beside parts: `nightly` is read in `nightly pgbackrest`, but not in `nightly pgbackrest and dynamic memory`.
+        details += _list_matches(context, BESIDE_PARTS, end)
+    for detail, match in details:
+        all_statements.append(statement_of(detail, match))
         places.update(match.taken)
-    return WithParts(kept, places)
+    return WithParts(all_statements, places)
 
 
 def _list_matches(context: Context, cue: str, end: int) -> list[tuple[Phrase, Match]]:
@@ -81,6 +85,7 @@ def _choose_parts(context: Context, end: int) -> list[tuple[Phrase, Match]]:
         if taken.isdisjoint(match.taken):
             chosen.append((part, match))
             taken.update(match.taken)
+    # An `unknown` entry is no part. It only keeps its words from the others.
     return [(part, match) for part, match in chosen if not part.unknown]
 
 
@@ -89,6 +94,7 @@ def remove_details(words: str, cue: str, system: Fields) -> str:
     text = text_of(words)
     end = len(text.tokens)
     matches = _list_matches(Context(text, [system], clustered=True), cue, end)
+    # Cut off one detail at a time, with the comma before it, but never the first word.
     while True:
         ending_here = [match for _, match in matches if match.last == end]
         starts = [match.first for match in ending_here if match.first > 0]
