@@ -289,12 +289,16 @@ def _read_later_output(evidence: Evidence) -> FileResult | None:
     log_lines = lines_of_log(data)
     offsets = () if _is_deep_in_archive(evidence) else range(_SEARCH_STEP, len(data) - _SEARCH_STEP, _SEARCH_STEP)
     lines_to_skip = [log_lines, *(data.count(b"\n", 0, offset) for offset in offsets)]
-    for skipped in filter(None, lines_to_skip):
+    for skipped in lines_to_skip:
+        if skipped == 0:
+            continue  # The text was already tried from its first line.
         rest = unwrapped(Evidence(evidence.name, data.split(b"\n", skipped)[-1]))
         reader = find_reader(rest)
         if reader is None or reader.name in NEVER_QUOTED:
             continue
-        if skipped == log_lines or reads_whole_output(reader):
+        # Any other start is an arbitrary line, perhaps in the middle of an output.
+        is_end_of_log = skipped == log_lines
+        if is_end_of_log or reads_whole_output(reader):
             findings, reason = run_reader(reader, rest, skipped)
             return FileResult((reader.name,), [move_source(entry, evidence.name, skipped) for entry in findings], reason)
     return None

@@ -57,14 +57,15 @@ def _mark_excerpts(found: Findings) -> Findings:
     outputs = found.of(FencingShown)
     devices = [device for output in outputs for device in output.setup.devices]
     all_names = {device.name for device in devices if device.agent}
-    starts = set()
+    # The count of an excerpt's devices goes too. It cites the same file and line as its output.
+    excerpt_starts = set()
     for output in outputs:
         own_names = {device.name for device in output.setup.devices}
         if output.setup.detail is Detail.DEVICES and own_names < all_names:
-            starts.add(_get_start(output))
+            excerpt_starts.add(_get_start(output))
 
-    excerpts = [output for output in outputs if _get_start(output) in starts]
-    counts = [count for count in found.about(_DEVICE_COUNT, Observation) if _get_start(count) in starts]
+    excerpts = [output for output in outputs if _get_start(output) in excerpt_starts]
+    counts = [count for count in found.about(_DEVICE_COUNT, Observation) if _get_start(count) in excerpt_starts]
     return found.without(counts).replace((output, [output._replace(setup=output.setup.as_excerpt())]) for output in excerpts)
 
 
@@ -92,6 +93,8 @@ def _list_members(found: Findings) -> Sequence[str]:
 
 
 def _observe_members(output: FencingShown, sbd: Sbd, members: Sequence[str]) -> Iterator[Observation]:
+    """Yield what one output shows of each member. A result's `can` is whether the member can be fenced, or `None` if that is not shown."""
+    shows_whole_configuration = output.setup.detail is Detail.CONFIGURATION
     results = decide_fencing(output.setup, sbd, members)
     has_unfenced_member = any(result.can is False for result in results.values())
     if sbd.fences_by_watchdog and has_unfenced_member:
@@ -101,15 +104,16 @@ def _observe_members(output: FencingShown, sbd: Sbd, members: Sequence[str]) -> 
         source = _cite(output, result)
         if result.obstacle is Obstacle.NO_DEVICE:
             # The count of devices says it for all members, so the problem need not name them.
-            if output.setup.detail is Detail.CONFIGURATION:
+            if shows_whole_configuration:
                 yield Observation(FENCING_OBSTACLE, result.obstacle.value, source, member)
             continue
         # `cluster.watchdog_fencing` already says it if the watchdog fences and no member is left out.
-        if result.can is not None and (result.device != WATCHDOG or has_unfenced_member):
+        is_already_said = result.device == WATCHDOG and not has_unfenced_member
+        if result.can is not None and not is_already_said:
             yield Observation(FENCED, result.can, source, member)
         if result.obstacle:
             yield Observation(FENCING_OBSTACLE, result.obstacle.value, source, member)
-        elif result.can or output.setup.detail is Detail.CONFIGURATION:
+        elif result.can or shows_whole_configuration:
             # This replaces an obstacle that was stored from earlier evidence.
             yield Observation(FENCING_OBSTACLE, ABSENT, source, member)
 

@@ -13,7 +13,8 @@ application (`SECONDARY`), or it is only `INSTALLED`. What runs wins:
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, Hint
@@ -21,80 +22,132 @@ from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import PRODUCT, SERVICE
 
 _Application = frozenset[object]
-"""The products that one application may be, because a sign can fit several."""
+"""One application, as the products that it may be. The resource agent `ocf:heartbeat:mysql` shows one that is MySQL or MariaDB."""
+_NO_APPLICATION: _Application = frozenset()
+"""What a complete list of resources shows by itself. It is a `SECONDARY` sign, so it outranks packages and gives way to a resource."""
+_WITHOUT_RULES: _Application = frozenset({NO_RULES})
+"""What such a list shows instead if it has only applications without support rules of their own, such as `ocf:heartbeat:vsftpd`."""
 
 
 def with_fitting_hints(found: Findings) -> Findings:
     """Replace each hint with its observations, or with none."""
     if not found.has(Hint):
         return found
-    cluster = _Cluster(found)
-    return found.replace((hint, cluster.observe(hint)) for hint in found.of(Hint))
+    signs = found.about(PRODUCT, Hint)
+    observed_products = frozenset(found.values_of(PRODUCT))
+    applications = _choose_applications(signs, observed_products)
+    possible_products = observed_products.union(*applications)
+
+    # One application that is "MySQL or MariaDB" leaves the product open: to observe both would look like a contradiction.
+    # Two applications do contradict each other. So all their products are observed, and the fact becomes unknown, citing each.
+    is_product_shown = len(applications) > 1 or any(len(application) == 1 for application in applications)
+    from_signs = _observe_signs(signs, possible_products if is_product_shown else frozenset())
+    from_other_hints = _observe_other_hints(found, possible_products)
+    return found.replace([*from_signs, *from_other_hints])
 
 
-class _Cluster:
-    """What the findings show of a cluster, against which each hint is tried."""
+# Which application the cluster runs.
 
-    def __init__(self, found: Findings) -> None:
-        hints, signs = found.of(Hint), found.about(PRODUCT, Hint)
-        stated = frozenset(found.values_of(PRODUCT))
-        self._applications = _choose_applications(signs, stated)
-        self._products: _Application = stated.union(*self._applications)
-        self._running_products: _Application = frozenset().union(*_list_applications(signs, RUNS))
 
-        # The values against which `_fits` tries a hint: first those that were observed.
-        self._values: dict[str, set[object]] = {}
-        for observation in found.of(Observation):
-            self._values.setdefault(observation.field, set()).add(observation.value)
-        observed_fields = set(self._values)
-        if self._products:
-            self._values[PRODUCT] = set(self._products)
-        # Then, in one round, those of the hints that fit so far. A hint may need what another shows, such as the number of SBD disks.
-        about_new_fields = [hint for hint in hints if hint.field not in self._values]
-        definite = [hint for hint in about_new_fields if self._is_definite(hint)]
-        for hint in definite:
-            self._values.setdefault(hint.field, set()).add(hint.value)
+def _choose_applications(signs: Sequence[Hint], observed_products: _Application) -> set[_Application]:
+    """Return the cluster's applications. `observed_products` are those that are more than a hint, as in a deployment file."""
+    running, secondary, installed = (_list_applications(signs, rank) for rank in (RUNS, SECONDARY, INSTALLED))
+    # A stated product selects among those that run. If it is none of them, the applications are still those that run.
+    is_observed_running = any(application & observed_products for application in running)
+    if is_observed_running or (observed_products and not running):
+        return {observed_products}
 
-        self._settled_fields = observed_fields | {hint.field for hint in hints if self._is_definite(hint)}
-        self._of_unused_services = _find_unused_services(found)
+    if running:
+        candidates = running
+    elif not secondary:
+        return installed
+    elif installed:
+        # The resources show only vsftpd, and PostgreSQL is installed. Neither is chosen: PostgreSQL may run outside the cluster.
+        candidates = secondary - {_WITHOUT_RULES}
+    else:
+        candidates = secondary
 
-    def observe(self, hint: Hint) -> list[Observation]:
-        """Return what a hint shows of this cluster."""
-        if hint.field == PRODUCT:
-            return self._observe_application(hint)
-        if not self._fits(hint) or self._gives_way(hint) or hint.source in self._of_unused_services:
-            return []
-        return [_as_observation(hint)._replace(seen_on=hint.seen_on)]
+    # "MySQL or MariaDB" is MariaDB if another sign of that rank shows only MariaDB, or else if only MariaDB is installed.
+    unambiguous = [application for application in candidates if len(application) == 1]
+    chosen = set()
+    for application in candidates - {_NO_APPLICATION}:
+        chosen.add(_narrow(application, unambiguous) or _narrow(application, installed) or application)
+    return chosen
 
-    def _observe_application(self, sign: Hint) -> list[Observation]:
-        has_certain_product = any(len(products) == 1 for products in self._applications)
-        if len(self._applications) < 2 and not has_certain_product:
-            return []
-        # A weaker sign is not cited beside the resource itself.
-        cited = self._products - self._running_products if sign.rank == SECONDARY else self._products
-        return [_as_observation(sign)._replace(value=name) for name in sign.applications if name in cited]
 
-    def _fits(self, hint: Hint) -> bool:
+def _list_applications(signs: Sequence[Hint], rank: int) -> set[_Application]:
+    return {frozenset(sign.applications) for sign in signs if sign.rank == rank}
+
+
+def _narrow(application: _Application, others: Iterable[_Application]) -> _Application:
+    return application & frozenset().union(*others)
+
+
+def _observe_signs(signs: Sequence[Hint], products: frozenset[object]) -> Iterator[tuple[Hint, list[Observation]]]:
+    """Yield each sign with an observation for each of the `products` that it shows."""
+    # If the resource agent `SAPHana` is there, a weaker sign such as a clone with that name is not cited beside it.
+    without_resource = products.difference(*_list_applications(signs, RUNS))
+    for sign in signs:
+        citable = without_resource if sign.rank == SECONDARY else products
+        yield sign, [_as_observation(sign)._replace(value=product) for product in sign.applications if product in citable]
+
+
+# Which of the other hints fit the cluster.
+
+
+class _Cluster(NamedTuple):
+    """What a hint is tried against: all products that the cluster may run, and the values of each field."""
+
+    products: frozenset[object]
+    values: Mapping[str, set[object]]
+
+    def fits(self, hint: Hint) -> bool:
         """Return whether the cluster has the facts and the application that a hint needs."""
         for field, allowed in hint.needs:
-            if field not in self._values or not self._values[field] <= set(allowed):
+            if field not in self.values or not self.values[field] <= set(allowed):
                 return False
         # With two applications, combining one's topology with the other's release would describe a system that does not exist.
-        return not hint.applications or (bool(self._products) and self._products <= set(hint.applications))
-
-    def _is_definite(self, hint: Hint) -> bool:
-        return hint.rank != INSTALLED and self._fits(hint)
-
-    def _gives_way(self, hint: Hint) -> bool:
-        """Return whether a hint only says what is installed, and a better source gives its field for the whole cluster."""
-        if hint.rank != INSTALLED or hint.overrules:
-            return False
-        is_about_cluster = hint.item is None
-        return is_about_cluster and hint.field in self._settled_fields
+        return not hint.applications or (bool(self.products) and self.products <= set(hint.applications))
 
 
-def _as_observation(hint: Hint) -> Observation:
-    return Observation(hint.field, hint.value, hint.source, hint.item, hint.written, hint.named_by)
+def _observe_other_hints(found: Findings, products: frozenset[object]) -> Iterator[tuple[Hint, list[Observation]]]:
+    """Yield each hint that is no sign, with its observation if it counts."""
+    strong_hints = [hint for hint in found.of(Hint) if hint.rank != INSTALLED]
+    cluster = _describe_cluster(found, products, strong_hints)
+    fields_with_better_source = {observation.field for observation in found.of(Observation)}
+    fields_with_better_source.update(hint.field for hint in strong_hints if cluster.fits(hint))
+    of_unused_services = _find_unused_services(found)
+
+    for hint in found.of(Hint):
+        if hint.field == PRODUCT:
+            continue
+        # A package's release gives way to that of the running server. For hints about one node, see `machine_conflicts.py`.
+        may_give_way = hint.rank == INSTALLED and hint.item is None and not hint.overrules
+        gives_way = may_give_way and hint.field in fields_with_better_source
+        if cluster.fits(hint) and not gives_way and hint.source not in of_unused_services:
+            yield hint, [_as_observation(hint)._replace(seen_on=hint.seen_on)]
+        else:
+            yield hint, []
+
+
+def _describe_cluster(found: Findings, products: frozenset[object], strong_hints: Sequence[Hint]) -> _Cluster:
+    """Return the cluster with the observed values and, for the other fields, those of the `strong_hints` that fit the observed ones.
+
+    One hint may need what another shows: the number of SBD disks is a hint that needs SBD to be in use, and some hints need that number
+    to be 0. There is only this one round, so longer chains are not followed.
+    """
+    observed: dict[str, set[object]] = {}
+    for observation in found.of(Observation):
+        observed.setdefault(observation.field, set()).add(observation.value)
+    if products:
+        observed[PRODUCT] = set(products)
+    as_observed = _Cluster(products, observed)
+
+    hinted: dict[str, set[object]] = {}
+    for hint in strong_hints:
+        if hint.field not in observed and as_observed.fits(hint):
+            hinted.setdefault(hint.field, set()).add(hint.value)
+    return _Cluster(products, observed | hinted)
 
 
 def _find_unused_services(found: Findings) -> set[Source]:
@@ -105,29 +158,5 @@ def _find_unused_services(found: Findings) -> set[Source]:
     return {hint.source for hint in found.about(SERVICE, Hint) if in_use != {hint.value}}
 
 
-def _choose_applications(signs: Sequence[Hint], stated: _Application) -> set[_Application]:
-    """Return the cluster's applications. `stated` are the products that were observed, and not only hinted at."""
-    running, secondary, installed = (_list_applications(signs, rank) for rank in (RUNS, SECONDARY, INSTALLED))
-    is_stated_running = any(application & stated for application in running)
-    if is_stated_running or (stated and not running):
-        return {stated}
-    if not running and not secondary:
-        return installed
-    if not running:
-        # If resources and packages disagree, neither is used: the installed application may run outside the cluster.
-        running = secondary - {frozenset({NO_RULES})} if installed else secondary
-
-    # A sign that fits several products is narrowed to those that certainly run, or else to those that are installed.
-    certain = [application for application in running if len(application) == 1]
-    chosen = set()
-    for application in filter(None, running):
-        chosen.add(_narrow(application, certain) or _narrow(application, installed) or application)
-    return chosen
-
-
-def _list_applications(signs: Sequence[Hint], rank: int) -> set[_Application]:
-    return {frozenset(sign.applications) for sign in signs if sign.rank == rank}
-
-
-def _narrow(application: _Application, others: Iterable[_Application]) -> _Application:
-    return application & frozenset().union(*others)
+def _as_observation(hint: Hint) -> Observation:
+    return Observation(hint.field, hint.value, hint.source, hint.item, hint.written, hint.named_by)

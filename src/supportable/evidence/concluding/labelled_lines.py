@@ -36,15 +36,16 @@ _AFTERTHOUGHT = re.compile(r"(?i)(?P<version>[0-9.]{1,20}) \((?:\w+ (?P=version)
 def read_labelled_lines(remarks: Sequence[Remark], shown: Deployment, unrecognised: Sequence[Unsettled]) -> list[Observation]:
     """Return what the lines add to the facts that are `shown`. A line that anything contradicts adds nothing."""
     lines = {remark.source: _read_line(remark) for remark in remarks if remark.is_labelled}
-    known = {*shown.facts, *(field for node in shown.nodes for field in node.facts)}
-    known.update(entry.field for entry in shown.unattributed)
-    known.update(entry.field for entry in unrecognised)
-    others = [*lines.values(), *shown.node_views(), *({entry.field: entry.value} for entry in shown.unattributed)]
+    fields_shown = {*shown.facts, *(field for node in shown.nodes for field in node.facts)}
+    fields_shown.update(entry.field for entry in shown.unattributed)
+    fields_shown.update(entry.field for entry in unrecognised)
+    # A line is compared with every line, with each node, and with each value whose node is not known.
+    all_values = [*lines.values(), *shown.node_views(), *({entry.field: entry.value} for entry in shown.unattributed)]
 
     stated: list[Observation] = []
     for source, values in lines.items():
-        if not any(_contradict(values, other) for other in others):
-            stated += _observe(values, source._replace(place=LABELLED_LINE), known)
+        if not any(_contradict(values, other) for other in all_values):
+            stated += _observe(values, source._replace(place=LABELLED_LINE), fields_shown)
     return stated if any(entry.field in (SYSTEM, RELEASE) for entry in stated) else []
 
 
@@ -63,7 +64,8 @@ def _read_line(remark: Remark) -> Values:
     if product and not _names_a_product(product):
         return {}
     parsed = read_text(f"{product} {value}".strip(), None, {}, typos=False)
-    if parsed.left or parsed.questions or ABSENT in parsed.fields.values():
+    unread_spans, ambiguities = parsed.left, parsed.questions
+    if unread_spans or ambiguities or ABSENT in parsed.fields.values():
         return {}
     return parsed.fields
 
@@ -77,13 +79,13 @@ def _contradict(one: Mapping[str, object], other: Mapping[str, object]) -> bool:
     return any(other.get(field, value) != value for field, value in one.items())
 
 
-def _observe(values: Values, source: Source, known: set[str]) -> list[Observation]:
-    """Return the values of one line that are about a subject which is not `known` yet."""
-    new_subjects = (_SUBJECTS.keys() & values.keys()) - known
+def _observe(values: Values, source: Source, fields_shown: set[str]) -> list[Observation]:
+    """Return the values of one line that are about a subject which is not among the `fields_shown`."""
+    new_subjects = (_SUBJECTS.keys() & values.keys()) - fields_shown
     prefixes = tuple(_SUBJECTS[subject] for subject in new_subjects)
     observations = []
     for field, value in values.items():
-        if field.startswith(prefixes) and field not in known:
+        if field.startswith(prefixes) and field not in fields_shown:
             item = THIS_MACHINE if field.startswith(NODES) else None
             observations.append(Observation(field, value, source, item))
     return observations

@@ -1,7 +1,9 @@
 """Joins a member to its host where a cluster calls it by another name, such as the Patroni member `postgresql0` on the host `db1`.
 
-A reader reports such a name as a `Hint` for the field `nodes`. The member is renamed to `db1` in all findings, so that the cluster's list
-and the host's own files describe one node and not two.
+The member is renamed to `db1` in all findings, so that the cluster's list and the host's own files describe one node and not two.
+
+A reader reports a member's name as the `value` of a `Hint` for the field `nodes`. The hint's `item` is the host, or `THIS_MACHINE` (an
+empty string) for the machine that the file is from. `patroni.yml` gives one such hint, and `corosync-quorumtool` one for each member.
 """
 
 from __future__ import annotations
@@ -19,36 +21,43 @@ from supportable.facts.field_names import NODES
 def with_member_names(found: Findings) -> Findings:
     """Resolve the hints that give a machine's name as a member: the member gets the machine's host name, if that is known."""
     if found.member_lists():
-        # Names that are only suggested give way to a complete list.
+        # The hints of `corosync-quorumtool` have the weakest rank, `INSTALLED`, and give way to a complete list.
         found = found.without(hint for hint in found.about(NODES, Hint) if hint.rank == INSTALLED)
     if not found.about(NODES, Hint):
         return found
-    hosts = _find_hosts_of_members(found)
-    return Findings(_rename(entry, hosts) for entry in found)
+    host_by_member = _find_hosts_of_members(found)
+    return Findings(_rename(entry, host_by_member) for entry in found)
 
 
 def _find_hosts_of_members(found: Findings) -> dict[str, str]:
     """Return the host name of each member that is to be renamed."""
-    hosts = {}
+    host_by_member = {}
     for hint in found.about(NODES, Hint):
-        hosts[str(hint.value)] = hint.item or found.machines_by_file.get(hint.source.file, THIS_MACHINE)
-    known_machines = {name for name, _ in found.about_named_nodes()} | {report.machine for report in found.of(Collected)}
-    listed = set(map(node_key, found.members()))
-    # Several members on one machine keep their names.
-    member_counts = Counter(filter(None, hosts.values()))
-    with_one_member = {host for host, count in member_counts.items() if count == 1}
-    unlisted = {host for host in known_machines & with_one_member if node_key(host) not in listed}
-    return {member: host for member, host in hosts.items() if host in unlisted}
+        host_by_member[str(hint.value)] = hint.item or found.machines_by_file.get(hint.source.file, THIS_MACHINE)
+    member_counts = Counter(host_by_member.values())
+    hosts_with_evidence = {name for name, _ in found.about_named_nodes()} | {report.machine for report in found.of(Collected)}
+    listed_keys = set(map(node_key, found.members()))
+
+    renamed = {}
+    for member, host in host_by_member.items():
+        if host == THIS_MACHINE or host not in hosts_with_evidence:
+            continue  # There is no second node with which to join the member.
+        if member_counts[host] > 1:
+            continue  # `postgresql0` and `postgresql1` are both on db1, and would become one.
+        if node_key(host) in listed_keys:
+            continue  # The cluster already has a member called db1.
+        renamed[member] = host
+    return renamed
 
 
-def _rename(entry: Found, hosts: Mapping[str, str]) -> Found:
+def _rename(entry: Found, host_by_member: Mapping[str, str]) -> Found:
     """Return a finding with the hosts' names. A hint at a member's name becomes the observation that there is such a node."""
     match entry:
         case Listed(listing="nodes"):
-            return entry._replace(names=tuple(hosts.get(name, name) for name in entry.names))
+            return entry._replace(names=tuple(host_by_member.get(name, name) for name in entry.names))
         case Hint(field="nodes") | Observation(field="nodes"):
-            name = hosts.get(str(entry.value), str(entry.value))
+            name = host_by_member.get(str(entry.value), str(entry.value))
             return Observation(NODES, name, entry.source, name)
-        case Observation(item=str(member)) if member in hosts:
-            return entry._replace(item=hosts[member])
+        case Observation(item=str(member)) if member in host_by_member:
+            return entry._replace(item=host_by_member[member])
     return entry

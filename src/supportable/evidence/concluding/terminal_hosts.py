@@ -80,7 +80,10 @@ def _find_unlisted_hosts(found: Findings, members: Sequence[str]) -> list[str]:
 
 
 def _can_pair(members: Sequence[str], hosts: Sequence[str], found: Findings) -> bool:
-    """Whether every pairing gives the same facts. Members that report the same fields as the hosts are other machines."""
+    """Whether it does not matter which member is which host: all members have the same facts, and no host has one of those fields.
+
+    Members that report the same fields as the hosts are other machines. Without `hosts`, this only asks whether the members are alike.
+    """
     facts: dict[str, dict[str, object]] = defaultdict(dict)
     for node, fact in _list_node_facts(found):
         facts[node_key(node)][fact.field] = fact.value

@@ -4,7 +4,8 @@ A *report* is the bundle or archive of one machine at one time, and an *item* is
 shared settings too. If Monday's report of db1 has fencing off and Friday's report of db2 has it on, the setting has changed: db1's finding
 is removed, so that the two do not disagree. What db1 shows of its own machine stays.
 
-The CIB is Pacemaker's configuration. Its *epoch* grows with each change.
+Each *scope* is compared separately: the items of Pacemaker, those of Corosync, and those of other cluster software. A *claim* is a finding
+without its source. The CIB is Pacemaker's configuration, and its *epoch* grows with each change.
 """
 
 from __future__ import annotations
@@ -28,10 +29,10 @@ def keep_newest_settings(reports: Sequence[Report]) -> None:
     running = [report for report in reports if _is_running(report)]
     for scope in (Scope.PACEMAKER, Scope.COROSYNC, Scope.OTHER_CLUSTER):
         for newest in _choose_newest(running, scope):
-            view = View(newest)
+            newest_view = View(newest)
             for report in reports:
                 if _are_peers(report, newest) and _is_behind(report, newest, scope):
-                    _remove_outdated(report, newest, view, scope)
+                    _remove_outdated(report, newest, newest_view, scope)
 
 
 def _is_running(report: Report) -> bool:
@@ -58,9 +59,11 @@ def _are_peers(one: Report, other: Report) -> bool:
     nodes = {node_key(one.record.machine), node_key(other.record.machine)}
     if len(nodes) == 1 or are_different(one.record.cluster, other.record.cluster):
         return False
-    first, second = (set(map(node_key, report.findings.members())) for report in (one, other))
-    are_apart = bool(first and second) and first.isdisjoint(second)
-    return nodes <= first | second and not are_apart
+    members, other_members = (set(map(node_key, report.findings.members())) for report in (one, other))
+    if members and other_members and members.isdisjoint(other_members):
+        return False
+    # One list is enough: if db1 lists db1 and db2, the report of db2 need not list any.
+    return nodes <= members | other_members
 
 
 def _is_behind(report: Report, newest: Report, scope: Scope) -> bool:
@@ -69,9 +72,10 @@ def _is_behind(report: Report, newest: Report, scope: Scope) -> bool:
         return _is_of_a_later_day(newest, report)
     if scope is Scope.PACEMAKER and _get_epoch(newest):
         if _get_epoch(report) > _get_epoch(newest) and not _is_of_a_later_day(newest, report):
-            # The cluster's own count of changes contradicts the clocks.
+            # On one day, db1 has epoch 12 at 09:00, and db2 has 10 at 10:00. The count of changes contradicts the clocks, so db1 stays.
             return False
         if _get_epoch(report) and not _is_running(report):
+            # A stopped node has only the CIB on its disk. That gives way to the running cluster's, even if it was collected later.
             return True
     return is_newer(newest.record, report.record)
 
@@ -85,29 +89,34 @@ def _get_epoch(report: Report) -> tuple[int, ...]:
     return max((item.epoch for item in report.items), default=())
 
 
-def _remove_outdated(report: Report, newest: Report, view: View, scope: Scope) -> None:
-    """Remove from `report` the settings of one scope that `newest`, of which `view` is the index, shows differently or no longer has."""
+def _remove_outdated(report: Report, newest: Report, newest_view: View, scope: Scope) -> None:
+    """Remove from `report` the settings of one scope that `newest` shows differently or no longer has."""
     members = set(map(node_key, newest.findings.members()))
-    differing: dict[int, Claim] = {}
-    for place, claim in _list_settings(report, scope).items():
-        if claim in view.claims or _names_a_member(claim, members):
+    # The claims that `newest` does not repeat, by their index in `report.found`.
+    unconfirmed: dict[int, Claim] = {}
+    for index, claim in _list_settings(report, scope).items():
+        if claim in newest_view.claims or _names_a_member(claim, members):
             continue
+        # If db1 has no quorum and db2 has it on the same day, the cluster may be split. Both findings stay.
         may_be_split = claim.point.field == _QUORUM and not _is_of_a_later_day(newest, report)
         if not may_be_split:
-            differing[place] = claim
+            unconfirmed[index] = claim
 
-    # If both have the same CIB, the output of a tool that only this node ran is not outdated: it only shows more of that CIB.
-    subjects = {report.item_at[report.found[place].source].subject for place in differing}
-    has_same_cib = scope is Scope.PACEMAKER and bool(_get_epoch(report)) and CIB in view.subjects - subjects
-    for place, claim in differing.items():
-        entry = report.found[place]
+    unconfirmed_subjects = {report.item_at[report.found[index].source].subject for index in unconfirmed}
+    both_have_cib = scope is Scope.PACEMAKER and bool(_get_epoch(report)) and CIB in newest_view.subjects
+    have_same_cib = both_have_cib and CIB not in unconfirmed_subjects
+    for index, claim in unconfirmed.items():
+        entry = report.found[index]
         item = report.item_at[entry.source]
-        if has_same_cib and item.subject not in view.subjects:
+        if have_same_cib and item.subject not in newest_view.subjects:
+            # Only this node ran `pcs status`, say. That is not outdated: it only shows more of the same CIB.
             continue
-        # A status may omit a member that is down. Pacemaker's configuration does not.
+        has_other_value = newest_view.settles(entry, claim.point)
+        # `newest` has the whole of the same output, without this finding. But outside Pacemaker, it may only omit a member that is down.
         may_be_omitted = scope is not Scope.PACEMAKER and claim.point.item in members
-        if (view.covers(item) and not may_be_omitted) or view.settles(entry, claim.point):
-            report.remove([place])
+        is_gone = newest_view.covers(item) and not may_be_omitted
+        if has_other_value or is_gone:
+            report.remove([index])
             if states_fact(entry) and report.record.use is ReportUse.WHOLE:
                 report.record = report.record._replace(use=ReportUse.WITHOUT_SETTINGS)
 
@@ -120,11 +129,11 @@ def _names_a_member(claim: Claim, members: set[str]) -> bool:
 
 
 def _list_settings(report: Report, scope: Scope) -> dict[int, Claim]:
-    """Return what the items of a scope show, except about the machine on which they were collected."""
+    """Return what the items of a scope show, except about their own machine, by the index in `report.found`."""
     settings = {}
-    for place, entry in report.found.items():
+    for index, entry in report.found.items():
         if _is_shared(entry) and report.item_at[entry.source].scope is scope:
-            settings[place] = make_claim(entry, report.record.machine)
+            settings[index] = make_claim(entry, report.record.machine)
     return settings
 
 

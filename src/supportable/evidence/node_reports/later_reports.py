@@ -40,23 +40,24 @@ def _list_current(deployment: Deployment) -> list[Collected]:
 
 def _match_names(new: Deployment, old: Deployment) -> dict[str, str]:
     """Return the earlier name of each new node that had another, by the key of its own."""
+    # `sos clean` numbers the hosts anew in each report: the new `host0` may be the earlier `host1`. Then the node ids decide.
     for model in _list_current(old):
         if stand_ins := match_stand_ins(_list_current(new)[0], model):
             return stand_ins
-    before, after = ({node_key(node.name): node.name for node in side.nodes} for side in (old, new))
-    unmatched = {key: name for key, name in before.items() if key not in after}
-    added = after.keys() - before.keys()
+    old_nodes, new_nodes = ({node_key(node.name): node.name for node in side.nodes} for side in (old, new))
+    only_in_old = {key: name for key, name in old_nodes.items() if key not in new_nodes}
+    only_in_new = new_nodes.keys() - old_nodes.keys()
     # Candidates as (later name, earlier name). The first that fits a node counts.
     pairs = list(_pair_names(new, old))
     pairs += [(later, earlier) for earlier, later in _pair_names(old, new)]
     if new.node_list.complete:
-        pairs += [(find_by_suffix(name, list(after.values())), name) for name in unmatched.values()]
+        pairs += [(find_by_suffix(name, list(new_nodes.values())), name) for name in only_in_old.values()]
 
     names = {}
     for later, earlier in pairs:
-        if node_key(later) in added and node_key(earlier) in unmatched:
-            added.remove(node_key(later))
-            names[node_key(later)] = unmatched.pop(node_key(earlier))
+        if node_key(later) in only_in_new and node_key(earlier) in only_in_old:
+            only_in_new.remove(node_key(later))
+            names[node_key(later)] = only_in_old.pop(node_key(earlier))
     return names
 
 

@@ -119,18 +119,18 @@ def replace_older(reports: Sequence[Report]) -> None:
 def _replace(older: Report, newer: Report) -> None:
     machine = older.record.machine or newer.record.machine
     view = View(newer, machine)
-    claims = {place: make_claim(entry, machine) for place, entry in older.found.items()}
-    outdated = set()  # The places of findings in `older.found`.
+    claims = {index: make_claim(entry, machine) for index, entry in older.found.items()}
+    outdated = set()  # The indices of findings in `older.found`.
     dependents: set[tuple[str, str | None]] = set()
-    for place, entry in older.found.items():
-        claim = claims[place]
+    for index, entry in older.found.items():
+        claim = claims[index]
         is_settled = view.settles(entry, claim.point)
         # Validations have dates of their own, and `evidence/concluding/validations.py` compares them.
         if (is_settled or view.covers(older.item_at[entry.source])) and type(entry) is not ValidationRun:
-            outdated.add(place)
+            outdated.add(index)
         if is_settled and type(entry) is Observation and claim not in view.claims:
             dependents.update(_list_dependents(claim.point, newer.record.machine or machine))
-    outdated.update(place for place, (point, _) in claims.items() if (point.field, point.item) in dependents)
+    outdated.update(index for index, (point, _) in claims.items() if (point.field, point.item) in dependents)
     older.remove(outdated - _find_unlisted_instances(older, view))
 
     use = ReportUse.PARTLY_REPLACED if any(map(states_fact, older.findings)) else ReportUse.REPLACED
@@ -138,17 +138,17 @@ def _replace(older: Report, newer: Report) -> None:
 
 
 def _find_unlisted_instances(older: Report, view: View) -> set[int]:
-    """Return the places of findings about several instances of SQL Server that the newer report does not list again.
+    """Return the indices of findings about several instances of SQL Server that the newer report does not list again.
 
     They stay, because the newer report may have only a log, which speaks for one instance.
     """
     marked = {}
-    for place, entry in older.found.items():
+    for index, entry in older.found.items():
         if type(entry) is Observation and entry.instance:
-            marked[place] = entry
+            marked[index] = entry
     if len({entry.instance for entry in marked.values()}) < 2:
         return set()
-    return {place for place, entry in marked.items() if not view.covers(older.item_at[entry.source])}
+    return {index for index, entry in marked.items() if not view.covers(older.item_at[entry.source])}
 
 
 def _list_dependents(changed: Point, machine: str) -> list[tuple[str, str | None]]:

@@ -20,7 +20,7 @@ from supportable.facts.fact import Collected, CollectedBy, Source
 class Report:
     """One machine at one time. The steps in `selecting.py` change it in place.
 
-    `record` says which machine and when. `found` has the findings that still count, by their *place*: the index among those of all files.
+    `record` says which machine and when. `found` has the findings that still count, by their index among those of all files.
     `items` are its files and sections, and `item_at` has the item of each finding's source.
     """
 
@@ -39,16 +39,16 @@ class Report:
         """Whether its archive was not read to the end."""
         return bool(self.record.losses)
 
-    def remove(self, places: Iterable[int]) -> None:
+    def remove(self, indices: Iterable[int]) -> None:
         """Let these findings count no longer."""
-        for place in places:
-            del self.found[place]
+        for index in indices:
+            del self.found[index]
 
     def rename(self, names: Mapping[str, str]) -> None:
         """Give the nodes new names, which are listed by the key of the old ones."""
         self.record = rename_record(self.record, names)
-        for place, entry in self.found.items():
-            self.found[place] = rename_nodes(entry, names)
+        for index, entry in self.found.items():
+            self.found[index] = rename_nodes(entry, names)
 
 
 def split_reports(found: Findings, items: Sequence[ReportItem], incomplete: Collection[str]) -> list[Report]:
@@ -65,9 +65,9 @@ def split_reports(found: Findings, items: Sequence[ReportItem], incomplete: Coll
             checked = item._replace(is_whole=item.is_whole and not is_partial and not report.is_damaged)
             report.items.append(checked)
             report.item_at.update(dict.fromkeys(item.sources, checked))
-    for place, entry in enumerate(found):
+    for index, entry in enumerate(found):
         if (report := by_file.get(entry.source.file)) and entry.source in report.item_at:
-            report.found[place] = entry
+            report.found[index] = entry
     return list(by_folder.values())
 
 

@@ -25,8 +25,8 @@ def select_findings(found: Findings, items: Sequence[ReportItem], incomplete: Co
     Loose files and what people wrote have no date, so they neither replace anything nor are replaced.
     """
     reports = split_reports(found, items, incomplete)
-    in_reports = {place for report in reports for place in report.found}
-    kept = {place: entry for place, entry in enumerate(found) if place not in in_reports}
+    in_reports = {index for report in reports for index in report.found}
+    kept = {index: entry for index, entry in enumerate(found) if index not in in_reports}
     # A log is of an instance, whose name need not be a node's.
     of_machines = [report for report in reports if report.record.kind is not CollectedBy.LOG]
 
@@ -40,7 +40,7 @@ def select_findings(found: Findings, items: Sequence[ReportItem], incomplete: Co
 
     for report in reports:
         kept.update(report.found)
-    return _with_records_of(reports, Findings(kept[place] for place in sorted(kept)))
+    return _with_records_of(reports, Findings(kept[index] for index in sorted(kept)))
 
 
 def _with_records_of(reports: Sequence[Report], found: Findings) -> Findings:

@@ -38,15 +38,15 @@ def files_of_each_system(found: Findings, files: Sequence[str]) -> list[set[str]
     if len(discovered) > 1:
         return [set(of_system) for of_system in discovered.values()]
     machines = _machines_by_file(found)
-    systems = _join_overlapping(list(machines.values()))
-    system_of = {machine: number for number, members in enumerate(systems) for machine in members}
+    machines_of_systems = _join_overlapping(list(machines.values()))
+    system_of = {machine: number for number, members in enumerate(machines_of_systems) for machine in members}
     # For each file and folder, the numbers of the systems that have a file in it.
     systems_below: dict[str, set[int]] = {}
     for file, file_machines in machines.items():
         system = system_of[min(file_machines)]  # All machines of one file are in the same system.
         for path in _with_folders(file):
             systems_below.setdefault(path, set()).add(system)
-    sorted_files: list[set[str]] = [set() for _ in systems]
+    sorted_files: list[set[str]] = [set() for _ in machines_of_systems]
     for file in files:
         nearest = next((systems_below[path] for path in _with_folders(file) if path in systems_below), set())
         if len(nearest) == 1:
@@ -61,11 +61,11 @@ def find_named_systems(files: FileFindings) -> list[set[str]]:
         if written.name:
             by_name.setdefault(written.name.casefold(), set()).add(file)
     found = files.findings
-    with_system = _find_files_with_system(found)
-    return _join_nodes_of_clusters([own for own in by_name.values() if not own.isdisjoint(with_system)], found)
+    files_with_os = _find_files_with_os(found)
+    return _join_nodes_of_clusters([group for group in by_name.values() if not group.isdisjoint(files_with_os)], found)
 
 
-def _find_files_with_system(found: Findings) -> set[str]:
+def _find_files_with_os(found: Findings) -> set[str]:
     """Return the files that state an operating system, also one that no pack knows."""
     return Findings([*found.about(SYSTEM, Observation), *found.about(SYSTEM, Interpretation), *found.about(SYSTEM, Unsettled)]).files()
 
@@ -74,18 +74,18 @@ def _join_nodes_of_clusters(groups: Sequence[set[str]], found: Findings) -> list
     """Join the groups of files that give the same `cluster.name` to different nodes."""
     clusters, machines = _clusters_by_file(found), _machines_by_file(found)
     systems: list[set[str]] = []
-    for own in groups:
-        nodes, names = _union_for(machines, own), _union_for(clusters, own)
-        if not nodes or not names:
-            systems.append(own)
+    for group in groups:
+        nodes, cluster_names = _union_for(machines, group), _union_for(clusters, group)
+        if not nodes or not cluster_names:
+            systems.append(group)
             continue
         for earlier in systems:
             earlier_nodes = _union_for(machines, earlier)
-            if earlier_nodes and nodes.isdisjoint(earlier_nodes) and names & _union_for(clusters, earlier):
-                earlier.update(own)
+            if earlier_nodes and nodes.isdisjoint(earlier_nodes) and cluster_names & _union_for(clusters, earlier):
+                earlier.update(group)
                 break
         else:
-            systems.append(own)
+            systems.append(group)
     return systems
 
 
@@ -97,18 +97,18 @@ class Separated(NamedTuple):
 
 
 def separate_contradicting(named: Sequence[set[str]], files: FileFindings) -> Separated:
-    """Return the `named` systems, except that deployment files which contradict each other become systems of their own."""
+    """Return the `named` systems (from step 1), except that deployment files which contradict each other become systems of their own."""
     described = _DeploymentFiles(files)
     all_files = [file for file, _ in (*files.read, *files.unread)]
     groups = add_other_files(named, files, all_files) if len(named) > 1 else [set(all_files)]
-    with_name: set[str] = set().union(*named)
+    files_with_name: set[str] = set().union(*named)
     separated = Separated([], [])
     for group in groups:
         if contradicting := described.find_contradicting(group):
             separated.systems.extend(_join_nodes_of_clusters([{file} for file in contradicting], files.findings))
             separated.split_groups.append(group)
-        elif own := group & with_name:
-            separated.systems.append(own)
+        elif named_in_group := group & files_with_name:
+            separated.systems.append(named_in_group)
     return separated
 
 
@@ -126,7 +126,7 @@ class _DeploymentFiles:
         for entry in found.of(Observation):
             if not entry.item and not entry.seen_on:
                 self._files_about_whole.add(entry.source.file)
-        self._designs = _files_by_design(found)
+        self._files_with_same_design = _files_by_design(found)
 
     def find_contradicting(self, group: set[str]) -> list[str]:
         """Return the deployment files among a system's files that contradict another."""
@@ -138,14 +138,19 @@ class _DeploymentFiles:
         return contradicting
 
     def _contradict(self, one: str, other: str, group: set[str]) -> bool:
+        """Return whether two deployment files describe two systems. In the examples, one states RHEL 8 and the other RHEL 9."""
         if not self._have_other_nodes(one, other):
+            # Both are about db1, or one names no node: two systems.
             return self._stated.differ(one, other)
+        # From here on, one is about db1 and the other about db2.
         if one in self._clusters and other in self._clusters:
-            # Different nodes under the same `cluster.name` are one system, whatever else the files state.
+            # Under the same `cluster.name` they are one system, whatever else they state.
             return self._clusters[one] != self._clusters[other] and self._stated.differ(one, other)
-        # A copy may have kept its deployment's name. So with the same name, the files may differ only about their own nodes.
+        # If both say `deployment: web`, the nodes of one cluster may differ: one system. But a copy may have kept the name, so they
+        # are still two if they differ in the application or a release of the whole system.
         has_same_name = self._names[one] == self._names[other] != DEFAULT_NAME
-        return self._stated.differ(one, other, nodes_may_differ=has_same_name or self._are_members({one, other}, group))
+        may_be_one_cluster = has_same_name or self._are_members({one, other}, group)
+        return self._stated.differ(one, other, nodes_may_differ=may_be_one_cluster)
 
     def _have_other_nodes(self, one: str, other: str) -> bool:
         return one in self._machines and other in self._machines and self._machines[one].isdisjoint(self._machines[other])
@@ -157,10 +162,12 @@ class _DeploymentFiles:
         which is about the whole system, lists those nodes or lists none.
         """
         nodes = _union_for(self._machines, pair)
-        if len(nodes) == len(pair) and any(pair <= design_files for design_files in self._designs):
+        if len(nodes) == len(pair) and any(pair <= alike for alike in self._files_with_same_design):
             return True
         about_whole = group & self._files_about_whole
-        return about_whole.isdisjoint(pair) and any(nodes <= self._machines.get(file, nodes) for file in about_whole)
+        if not about_whole.isdisjoint(pair):
+            return False
+        return any(file not in self._machines or nodes <= self._machines[file] for file in about_whole)
 
 
 def _files_by_design(found: Findings) -> list[set[str]]:
@@ -172,35 +179,52 @@ def _files_by_design(found: Findings) -> list[set[str]]:
     return list(files.values())
 
 
-def add_other_files(named: Sequence[set[str]], files: FileFindings, names: Sequence[str]) -> list[set[str]]:
-    """Give each other file to the only named system in its folder, or with its machines. Facts that fit none stand as their own system."""
-    systems = [set(own) for own in named]
-    systems_below: dict[str, set[int]] = {}
-    for number, own in enumerate(named):
-        for path in (path for file in own for path in _with_folders(file)):
-            systems_below.setdefault(path, set()).add(number)
-    unassigned: set[str] = set()
-    for file in names:
-        nearest = next(systems_below[path] for path in _with_folders(file) if path in systems_below)
-        if len(nearest) == 1:
-            systems[min(nearest)].add(file)
-        else:
-            unassigned.add(file)
-
-    # The folders did not decide about these files, so their machines do.
-    outputs = unassigned.difference(files.written)
-    groups = files_of_each_system(files.only(outputs).findings, sorted(outputs))
+def add_other_files(named: Sequence[set[str]], files: FileFindings, file_names: Sequence[str]) -> list[set[str]]:
+    """Return the files of each system, given the deployment files of the `named` ones. Files that fit none make further systems."""
+    systems, unassigned = _assign_by_folder(named, file_names)
     found = files.findings
-    with_facts = Findings(found.of(Observation)).files().union(files.written)
-    groups += [{file} for file in sorted(unassigned.difference(*groups) & with_facts)]
     machines = _machines_by_file(found)
-    for group in groups:
+    for group in _group_unassigned(unassigned, files, found):
+        # A `cib.xml` that lists db1 goes to the only system that has db1.
         sharing = [system for system in systems if _union_for(machines, system) & _union_for(machines, group)]
         if len(sharing) == 1:
             sharing[0].update(group)
         else:
             systems.append(group)
     return systems
+
+
+def _assign_by_folder(named: Sequence[set[str]], file_names: Sequence[str]) -> tuple[list[set[str]], set[str]]:
+    """Return the `named` systems with the files whose nearest folder has only that system, and the other files.
+
+    >>> systems, unassigned = _assign_by_folder([{"a/web.yaml"}, {"b/db.yaml"}], ["a/etc/os-release", "cib.xml"])
+    >>> sorted(systems[0]), unassigned
+    (['a/etc/os-release', 'a/web.yaml'], {'cib.xml'})
+    """
+    systems = [set(deployment_files) for deployment_files in named]
+    # For each file and folder, the numbers of the systems that have a file in it.
+    systems_below: dict[str, set[int]] = {}
+    for number, deployment_files in enumerate(named):
+        for file in deployment_files:
+            for path in _with_folders(file):
+                systems_below.setdefault(path, set()).add(number)
+    unassigned: set[str] = set()
+    for file in file_names:
+        nearest = next(systems_below[path] for path in _with_folders(file) if path in systems_below)
+        if len(nearest) == 1:
+            systems[min(nearest)].add(file)
+        else:
+            unassigned.add(file)
+    return systems, unassigned
+
+
+def _group_unassigned(unassigned: set[str], files: FileFindings, found: Findings) -> list[set[str]]:
+    """Group the output of programs by its machines. Each other file is a group of its own, or is left out if it has no facts."""
+    outputs = unassigned.difference(files.written)
+    groups = files_of_each_system(files.only(outputs).findings, sorted(outputs))
+    with_facts = Findings(found.of(Observation)).files().union(files.written)
+    ungrouped = unassigned.difference(*groups) & with_facts
+    return groups + [{file} for file in sorted(ungrouped)]
 
 
 def _union_for(by_file: Mapping[str, set[str]], files: set[str]) -> set[str]:
