@@ -77,9 +77,11 @@ def is_second_column(name: str, role: str, headers: Sequence[str]) -> bool:
 
 def _has_words(name: str, words: str) -> bool:
     """Whether a header has these words, or their plural. `vCenter` counts as two words."""
-    wanted, written = _fold_header(words), [word.lower() for word in header_words(name)]
-    runs = {"".join(written[first : first + length]) for first in range(len(written)) for length in (1, 2, 3)}
-    if wanted in runs or f"{wanted}s" in runs:
+    wanted = _fold_header(words)
+    in_header = [word.lower() for word in header_words(name)]
+    # Up to three neighbouring words, joined: `Old DB` gives `old`, `db` and `olddb`.
+    phrases = {"".join(in_header[first : first + length]) for first in range(len(in_header)) for length in (1, 2, 3)}
+    if wanted in phrases or f"{wanted}s" in phrases:
         return True
     # In `targetos`, only the known header shows where the word ends.
     folded = _fold_header(name)
@@ -93,8 +95,13 @@ def name_subject(name: str) -> str:
     ['DB2', 'ESXi', 'SQLServer', 'Exchange']
     """
     spaced = re.sub(r"[\W_]+", " ", name).strip()
-    # The `ver` of `Server` is no word of its own.
-    return re.sub(r"(?i) ?(major|full)? ?(version|(?<!ser)ver|release|build) ?(no|number|level|string)?$| \d+$", "", spaced)
+    ending = (
+        r"(?i) ?(major|full)? ?"
+        r"(version|(?<!ser)ver|release|build)"  # `DB2 Version`, but not the `ver` of `Server`
+        r" ?(no|number|level|string)?$"  # `DB2 Build Number`
+        r"| \d+$"  # `Database 2`
+    )
+    return re.sub(ending, "", spaced)
 
 
 def header_ends_with(name: str, ending: str) -> bool:

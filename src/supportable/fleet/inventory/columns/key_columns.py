@@ -109,7 +109,10 @@ def _is_data_row(row: Row, cluster: str, machine: str | None) -> bool:
 
 
 def _measure_blocks(cluster: str, rows: Sequence[Row]) -> Counter[str | None] | None:
-    """Return the number of rows of each cluster, if the inventory names each cluster in its first row only."""
+    """Return the number of rows of each cluster, if the inventory names each cluster in its first row only.
+
+    The cells `c1`, empty, `c2`, empty are two such blocks. Most blocks must have several rows, and no name may come twice.
+    """
     starts = [index for index, row in enumerate(rows) if row[cluster]]
     if starts[:1] != [0]:
         return None

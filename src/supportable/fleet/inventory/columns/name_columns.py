@@ -76,7 +76,11 @@ class Reading(NamedTuple):
         return [name for name in (self.column, self.more.get("or"), self.more.get("with"), self.more.get("exact"), self.minor) if name]
 
     def text(self, row: Row) -> str | None:
-        """Return the text that is read in a row."""
+        """Return the text that is read in a row.
+
+        >>> Reading("OS", {"with": "Major"}, minor="Minor").text({"OS": "RHEL", "Major": "8.0", "Minor": "6"})
+        'RHEL 8.6'
+        """
         name = row[self.column] or row.get(self.more.get("or", ""))
         if not name:
             return None
@@ -94,14 +98,16 @@ def best_readings(
     readings: dict[str, Reading] = {}
     for role, table in TABLES.items():
         reading = _best_reading(role, roles, tables[table], rows, headers)
-        if reading is not None:
-            if role == "system":
-                if roles.get("exact system"):
-                    reading = reading._replace(more={**reading.more, "exact": roles["exact system"][0]})
-                reading = _add_further_fields(reading, rows)
-            readings[role] = reading
-            roles = without_columns(roles, reading.columns)
-            headers = [header for header in headers if header not in reading.columns]
+        if reading is None:
+            continue
+        if role == "system":
+            if roles.get("exact system"):
+                reading = reading._replace(more={**reading.more, "exact": roles["exact system"][0]})
+            reading = _add_further_fields(reading, rows)
+        readings[role] = reading
+        # The next roles choose among the remaining columns.
+        roles = without_columns(roles, reading.columns)
+        headers = [header for header in headers if header not in reading.columns]
     return readings
 
 
@@ -137,6 +143,7 @@ def extra_readings(
     """Yield a role and a reading for each of these unused columns in which a cell names a release."""
     unused = [profile.name for profile in profiles]
     headers = [*unused, *(name for names in roles.values() for name in names)]
+    # The cells of these are not taken for software: a machine may be named after its database.
     with_other_role: set[str] = set()
     for role, names in roles.items():
         if role not in (*RELEASES, "product version", "notes"):
@@ -148,12 +155,15 @@ def extra_readings(
             if is_second_column(profile.name, role, headers):
                 continue  # Such as `Client OS` beside `OS`.
             table = tables[TABLES[role]]
+            # The header names the product: `2019` under `Exchange`.
             reading = _read_by_header(role, profile, table)
             if reading is None and profile.name not in with_other_role:
                 if profile.name in roles.get(role, ()):
+                    # The column has this role, but another was chosen for it: `Database` beside `Application`.
                     versions = [name for name in roles.get(f"{role} version", ()) if name in unused]
                     reading = _read_with_versions(role, profile, versions, table, rows)
                 elif any(is_numbered_name(text) and names_release(role, text, table) for text, _ in profile.values):
+                    # Only the cells show it: one `MySQL 5.7` among other texts.
                     reading = Reading(profile.name)
             if reading is not None:
                 yield role, reading
@@ -178,7 +188,7 @@ def _read_by_header(role: str, profile: ColumnProfile, table: NamesTable) -> Rea
         subject = name_of(PRODUCT, str(product))
         may_be_counts = all(text.isdigit() for text in versions)
         if not may_be_counts:
-            # Even a version that we do not know must be reported.
+            # `99.1` under `Exchange` is no count, so it must be reported although we know no such release.
             return Reading(profile.name, {"of": subject})
     elif subject.lower() in ("server", "servers"):
         return None  # `Server 2019` is a release, but this header is above names or counts.
@@ -223,17 +233,18 @@ def _best_reading(
         has_matching_header = candidate.column in matching_headers
         if not texts or not (recognised or has_matching_header):
             continue
-        releases = sum(count for count, meaning in recognised if RELEASES.get(role) in meaning)
-        names = sum(count for count, _ in recognised)
+        rows_with_release = sum(count for count, meaning in recognised if RELEASES.get(role) in meaning)
+        rows_recognised = sum(count for count, _ in recognised)
         # The architecture at the end of a kernel's version is no reason to append that version.
-        facts = sum(count * len(meaning.keys() - {"nodes.os.architecture"}) for count, meaning in recognised)
+        fact_count = sum(count * len(meaning.keys() - {"nodes.os.architecture"}) for count, meaning in recognised)
         weight = 2 if has_matching_header else 1
-        score = (weight * releases, weight * names, facts)
+        score = (weight * rows_with_release, weight * rows_recognised, fact_count)
         if score > best_score:
-            best = candidate._replace(unrecognised=_count_unrecognised(texts, table, main_fields), releases=releases)
+            best = candidate._replace(unrecognised=_count_unrecognised(texts, table, main_fields), releases=rows_with_release)
             best_score = score
     has_release_rows = best is not None and best.releases > 0
     if role in WITH_RELEASES and not has_release_rows:
+        # No column has names with releases, but one may have bare versions: `15.0` under `SQL Server Version`.
         return max(_version_only_readings(role, roles, table, rows, headers), key=lambda reading: reading.releases, default=best)
     return best
 
@@ -262,6 +273,7 @@ def _list_candidates(role: str, roles: Mapping[str, Sequence[str]], headers: Seq
         yield from (Reading(column, {"or": configured[0]}) for column in columns)
     else:
         yield from map(Reading, columns)
+    # `RHEL` under `OS`, with `8.6` under `OS Version`.
     for column in columns:
         for version in roles.get(f"{role} version", ()):
             if version != column:
@@ -279,12 +291,13 @@ def _list_candidates(role: str, roles: Mapping[str, Sequence[str]], headers: Seq
 def _list_major_and_minor_candidates(
     role: str, columns: Sequence[str], roles: Mapping[str, Sequence[str]], headers: Sequence[str]
 ) -> Iterator[Reading]:
+    """Yield the readings of a name whose version stands in two columns: `RHEL`, `8` and `6` under `OS`, `OS Major` and `OS Minor`."""
     for major, minor in major_and_minor_columns(headers):
         subject = subject_of(major, "major") or ""
-        is_own = owner_of(major, subject, roles, headers) == role
+        is_version_of_role = owner_of(major, subject, roles, headers) == role
         for column in columns:
-            fits = is_own or (subject and spellings(column)[0].startswith(subject))
-            if fits and column not in (major, minor):
+            belongs_to_column = is_version_of_role or (subject and spellings(column)[0].startswith(subject))
+            if belongs_to_column and column not in (major, minor):
                 yield Reading(column, {"with": major}, minor=minor)
 
 
@@ -322,12 +335,13 @@ def _version_only_readings(
     if not rows:
         return
     tool = tool_of(headers)
+    # The products to try for a header that names none, such as a plain `Version`.
     general_subjects = [tool.system] if role == "system" else [tool.product, *_products_of_instances(roles, table, rows)]
     for column in version_columns(headers):
         if column not in rows[0]:
-            continue
-        in_header = " ".join(header_words(column)[:-1])
-        subjects = [_find_product_name(in_header, table) if role == "product" else in_header]
+            continue  # The column was not sampled.
+        header_subject = " ".join(header_words(column)[:-1])  # `SQL Server` for `SQLServerVersion`
+        subjects = [_find_product_name(header_subject, table) if role == "product" else header_subject]
         is_plain_version = not subject_of(column, "version")
         if is_plain_version or column in roles.get(f"{role} version", ()):
             subjects += general_subjects

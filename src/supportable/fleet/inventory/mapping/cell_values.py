@@ -53,6 +53,9 @@ _SHARES_COLUMN_WITH = {SERVICE: "workload.topology", HYPERVISOR: VIRTUAL}
 class CellValue(NamedTuple):
     """The facts of a cell, `None` if it is not recognised. With `has_unread`, it states something that gave no fact.
 
+    In a column of operating systems, `RHEL 8.6` has only facts, `RHEL 8.6 hardened` has facts and an unread part, `Acme OS 3` has only
+    an unread part, and `n/a` has neither. Empty facts (`NOTHING`) mean that the cell is understood, and sets no field.
+
     `choices` describes what the unread part could mean, if it is ambiguous.
     """
 
@@ -60,8 +63,9 @@ class CellValue(NamedTuple):
     has_unread: bool = False
     choices: str = ""
     is_release_set: bool = False
-    """Whether it names several releases of an operating system by their numbers."""
+    """Whether it names several releases of an operating system by their numbers, as `Windows Server 2008/2012` does."""
     assumption: str = ""
+    """What was assumed to read it, which the answer must show."""
 
     @property
     def whole(self) -> Meaning | None:
@@ -99,7 +103,7 @@ def _read_cell(text: str, field: str, settable: tuple[str, ...], dates: str | No
         literal = own_value(definition, text, dates)
         return CellValue(None, has_unread=True) if literal is None else CellValue({field: literal})
     if field == SYSTEM and (server := _server_by_build(text)):
-        return CellValue({field: server})
+        return CellValue({field: server})  # `Windows NT Server 10.0.17763` is Windows Server 2019.
     if field in (PRODUCT, RELEASE):
         text = name_engine(text)
         if not text:
@@ -115,6 +119,7 @@ def _read_everyday_name(text: str, field: str, settable: tuple[str, ...]) -> Cel
     value = read_value(without_point(text.strip()) if FIELDS[field].kind == "integer" else text, field)
     neighbour = _SHARES_COLUMN_WITH.get(field, "")
     if value.unread and neighbour in settable and truth_of(text) is None:
+        # `AG` is no cluster software, but a topology. `yes` is not tried: under `Hypervisor`, it would read as "virtual".
         as_neighbour = read_value(text, neighbour)
         if not as_neighbour.unread:
             value = as_neighbour
@@ -123,19 +128,23 @@ def _read_everyday_name(text: str, field: str, settable: tuple[str, ...]) -> Cel
         if name in settable and (fact is not ABSENT or may_be_absent(name)):
             facts[name] = fact
 
+    # A column of applications cannot set the system in `SQL Server 2019 on RHEL 8`, so that part counts as unread.
     dropped_fields = value.stated.keys() - facts.keys() - _list_droppable_fields(value, facts, settable)
     has_unread = bool(value.unread) or bool(dropped_fields)
     choices = next((describe_choices(unread.meanings) for unread in value.unread if unread.meanings), "")
+    if _names_two_applications(facts):
+        return CellValue(None, has_unread=True)  # `MySQL MariaDB 10.5`
+
     # Recognising only the "64-bit" in `Photon OS (64-bit)` does not identify the system.
     lacks_identity = field in _IDENTIFYING and field not in facts
     is_unidentified = has_unread and (not value.stated or lacks_identity)
-    is_unidentified |= field == PRODUCT and _is_version_of_another(text, value)
-    if _names_two_applications(facts):
-        return CellValue(None, has_unread=True)
-    if value.has_typo or is_unidentified or not facts:
-        is_numbered = bool(choices) and len(value.unread) == 1 and any(map(str.isdigit, value.unread[0].words))
-        return CellValue(None, has_unread=True, choices=choices, is_release_set=is_numbered and field == SYSTEM)
-    return CellValue(facts, has_unread, choices, assumption=value.assumption)
+    is_other_product = field == PRODUCT and _is_version_of_another(text, value)
+    if facts and not (value.has_typo or is_unidentified or is_other_product):
+        return CellValue(facts, has_unread, choices, assumption=value.assumption)
+
+    # Both `Windows Server` and `Windows Server 2008/2012` have choices, but only the second names its releases.
+    has_numbered_choices = bool(choices) and len(value.unread) == 1 and any(map(str.isdigit, value.unread[0].words))
+    return CellValue(None, has_unread=True, choices=choices, is_release_set=has_numbered_choices and field == SYSTEM)
 
 
 def _list_droppable_fields(value: WrittenValue, facts: Meaning, settable: Collection[str]) -> set[str]:
@@ -219,9 +228,10 @@ def _is_build_of(build: str, release: object) -> bool:
 
 
 def _is_version_of_another(text: str, value: WrittenValue) -> bool:
-    """Whether an unknown name is followed by what looks like the release of a known product, as in `Acme Server 12c`."""
-    first = value.unread[0].words if value.unread else ""
-    return first[:1].isalpha() and text.startswith(first) and text.removeprefix(first).lstrip()[:1].isdigit()
+    """Whether an unknown name is followed by what looks like the release of a known product: `Acme 19c` is no Oracle Database."""
+    unknown_name = value.unread[0].words if value.unread else ""
+    begins_with_unknown_name = unknown_name[:1].isalpha() and text.startswith(unknown_name)
+    return begins_with_unknown_name and text.removeprefix(unknown_name).lstrip()[:1].isdigit()
 
 
 def may_be_absent(field: str) -> bool:
@@ -232,6 +242,7 @@ def may_be_absent(field: str) -> bool:
 
 @per_catalogue
 def _named_absences() -> frozenset[str]:
+    """Return the fields that some everyday name sets to `none`, directly or by implication."""
     names = all_names()
     implications = (pair for name in names for pair in name.implies)
     implied = {field for field, value in implications if value == "none"}
@@ -240,7 +251,10 @@ def _named_absences() -> frozenset[str]:
 
 @per_catalogue
 def implied_fields(field: str) -> frozenset[str]:
-    """Return the other fields, apart from versions, that a name for a value of this field can set too."""
+    """Return the other fields, apart from versions, that a name for a value of this field can set too.
+
+    The name of an application, for example, can imply `workload.topology`.
+    """
     return frozenset(other for other, value in _list_implications(field) if not value.startswith(SERIES))
 
 
@@ -252,7 +266,11 @@ def _list_implications(field: str) -> list[tuple[str, str]]:
 
 @per_catalogue
 def fields_stated_with(field: str) -> frozenset[str]:
-    """Return the other fields that a value of this field can state: its version, and those that people mean by the same key."""
+    """Return the other fields that a value of this field can state: its version, and those that people mean by the same key.
+
+    >>> sorted(fields_stated_with("nodes.hypervisor"))  # as in `VMware ESXi 7.0.3`
+    ['nodes.hypervisor_version']
+    """
     versions = {other for other, value in _list_implications(field) if value.startswith(SERIES)}
     others = {*versions, *FIELDS[field].or_else, f"{field}_version"}
     if field == VIRTUAL:

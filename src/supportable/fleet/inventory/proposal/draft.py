@@ -91,14 +91,17 @@ def draft_mapping(
     named_after_fields = [profile for profile in profiles if is_field_name(profile.name)]
     draft = _choose_layout([profile for profile in profiles if profile not in named_after_fields], tables, rows)
     key, roles, readings, lines = draft.key, draft.roles, draft.readings, draft.lines
+    # The columns that the layout has chosen, and those whose header is the name of a field.
     if key.machine:
         lines[key.machine] = Line("nodes.name")
     lines.update(lines_of_readings(readings, roles, tables, key.rows))
     lines.update(lines_of_fields(named_after_fields, key.rows))
+    # Columns that are recognised one by one: yes or no, extended support, and then any other field.
     lines.update(lines_of_flags(roles, rows, key.rows, ask_software=not key.groups_machines and "service" not in readings))
     lines.update(lines_of_purchases(draft.free, readings, key.rows))
     others = with_attributes(draft.others, draft.profiles, readings, roles)
     lines.update(lines_of_others(draft.free, others, lines, key.rows))
+
     has_cluster_name = any("cluster.name" in line.target for line in lines.values())
     if key.groups_machines and key.key[-1] in roles["cluster"] and not has_cluster_name:
         lines.setdefault(key.key[-1], _write_cluster_name_line(key.key[-1], rows))
@@ -107,6 +110,7 @@ def draft_mapping(
     else:
         lines.update(lines_of_host_versions(draft.free, tables[TABLES["platform"]], key.rows))
 
+    # Further columns that name releases, such as a second database.
     unused = draft.free
     if _is_export_of_hypervisor(draft.profiles):
         # Its other columns describe the hosts.
@@ -115,6 +119,7 @@ def draft_mapping(
     for role, reading in extra_readings(unused, roles, tables, rows):
         lines[reading.column] = line_of_extra(role, reading, key.rows)
         draft.taken.update(reading.columns)
+    # As a last resort, a column such as `SQL installed` shows the application without its release.
     has_application = any(TABLES["product"] in line.target or "workload." in line.target for line in lines.values())
     if not has_application:
         lines.update(lines_of_presence(draft.free, tables[TABLES["product"]]))
@@ -125,27 +130,28 @@ def _choose_layout(profiles: list[ColumnProfile], tables: Mapping[str, NamesTabl
     """Return a draft without lines: the columns that name the products, and those that group the rows."""
     headers = [profile.name for profile in profiles]
     # Most columns of a hypervisor's export describe the hosts, such as their cluster and management version.
-    others: dict[str, Proposal | None] = dict.fromkeys(headers)
+    proposals: dict[str, Proposal | None] = dict.fromkeys(headers)
     if not _is_export_of_hypervisor(profiles):
-        others = {profile.name: proposal_of(profile, tables) for profile in profiles}
-    roles, others, spread = _detect_numbered_nodes(roles_from_profiles(profiles, tables), others)
+        proposals = {profile.name: proposal_of(profile, tables) for profile in profiles}
+    roles, others, spread = _detect_numbered_nodes(roles_from_profiles(profiles, tables), proposals)
     readings = best_readings(roles, tables, rows, headers)
-    read = {column for reading in readings.values() for column in reading.columns}
+    software_columns = {column for reading in readings.values() for column in reading.columns}
 
+    # The software was chosen first, because a `Cluster` with unrelated operating systems is no failover cluster, and so no key.
     doubted = rejected_cluster_columns(roles, rows, _list_releases("system", readings, tables, rows), headers)
     roles["cluster"] = [column for column in roles.get("cluster", ()) if column not in doubted]
     key = proposed_key(roles, rows)
     if key is None:
         fullest = max((profile.filled for profile in profiles), default=0)
-        unread = [profile for profile in profiles if profile.name not in read]
-        key = _key_from_profiles(unread, roles, others, spread, fullest)
+        key_candidates = [profile for profile in profiles if profile.name not in software_columns]
+        key = _key_from_profiles(key_candidates, roles, others, spread, fullest)
     if spread:
         key = key._replace(rows="deployment")
 
     instance = _choose_instance_columns(key, roles, readings, rows, _list_releases("product", readings, tables, rows))
     labels = _choose_labels(roles, key, rows)
     node_count = next((column for column in roles.get("count", ()) if _holds_integers(column, profiles)), None)
-    taken = {*key.key, *labels, *instance, *read, *doubted}
+    taken = {*key.key, *labels, *instance, *software_columns, *doubted}
     if node_count is not None:
         taken.add(node_count)
     return MappingDraft(profiles, roles, readings, others, spread, key, doubted, instance, labels, node_count, lines={}, taken=taken)
@@ -209,11 +215,13 @@ def _choose_instance_columns(
     """Return the columns that distinguish instances: their name, or the product if one machine has several releases."""
     if key.machine is None or key.rows != "node" or "product" not in readings:
         return []
-    if roles.get("instance") or key.machine not in key.key:
-        return list(roles.get("instance", ())[:1])
+    if roles.get("instance"):
+        return list(roles["instance"][:1])  # A header such as `SQL Instance`.
+    if key.groups_machines:
+        return []  # Different releases in the rows of a cluster may be those of its nodes.
     if key.machine not in roles.get("machine", ()):
-        # The key was chosen because its values are unique.
-        return []
+        return []  # The key was chosen because its values are unique.
+    # If `db1` has one row for SQL Server 2016 and one for 2019, only the application's columns tell its instances apart.
     rows_per_machine = Counter(row[key.machine] for row in rows)
     installed = {(row[key.machine], release) for row, release in zip(rows, releases, strict=True) if release}
     releases_per_machine = Counter(machine for machine, _ in installed)
@@ -239,27 +247,29 @@ def _key_from_profiles(
     """
     with_values = [profile for profile in profiles if profile.values]
     usable = {profile.name: profile for profile in with_values if not is_flag(profile)}
-    named_hosts = [name for name, proposal in others.items() if _names_the_machine(proposal)]
-    hosts = [name for name in named_hosts if name in usable]
-    candidates = [name for name in usable if name not in hosts]
-    clusters = [name for name in roles.get("cluster", ()) if name in candidates]
-    unique = [name for name in candidates if _identifies_rows(usable[name], fullest)]
+    machine_columns = [name for name, proposal in others.items() if _names_the_machine(proposal) and name in usable]
+    candidates = [name for name in usable if name not in machine_columns]
+    cluster_columns = [name for name in roles.get("cluster", ()) if name in candidates]
+    unique_columns = [name for name in candidates if _identifies_rows(usable[name], fullest)]
     # Names make a better key than numbers and addresses.
-    unique.sort(key=lambda name: all(NO_NAME.fullmatch(text) for text, _ in usable[name].values))
-    key = next(iter((*clusters, *unique, *hosts)), None)
+    unique_columns.sort(key=lambda name: all(NO_NAME.fullmatch(text) for text, _ in usable[name].values))
+    key = next(iter((*cluster_columns, *unique_columns, *machine_columns)), None)
     if key is None:
         return KeyProposal("node", (ROW_NUMBER,), ROW_NUMBER, "no column identifies a system: the rows are numbered")
 
+    # What remains is whether a row is one machine or a whole deployment.
     other_proposals = [proposal for name, proposal in others.items() if name != key]
     has_facts = any(proposal is not None and proposal.is_certain for proposal in other_proposals)
-    shows_grouping = clusters or hosts or spread
+    shows_grouping = cluster_columns or machine_columns or spread
     rows_may_be_machines = roles.get("system") or roles.get("product") or not has_facts
     if rows_may_be_machines and not shows_grouping:
+        # `Thing, OS`: the unique cells of `Thing` are taken for the names of machines.
         return KeyProposal("node", (key,), key, "no cluster column found: each row is checked on its own")
     profile = usable[key]
     why = "one row per deployment" if profile.different == profile.filled else f"{profile.different} deployments in {profile.filled} rows"
-    if hosts and not spread:
-        return KeyProposal("node", (key,), hosts[0], why)
+    if machine_columns and not spread:
+        return KeyProposal("node", (key,), machine_columns[0], why)
+    # `Thing, Node 1, Node 2`, or `Thing, Quorum`, where no column has an operating system or an application.
     return KeyProposal("deployment", (key,), machine=None, why=why)
 
 

@@ -34,7 +34,8 @@ def select_extra_cells(
 ) -> Any:
     """Return the column with only the cells to use, and record the others in the tally under the `keys` of their rows.
 
-    `earlier` has the other columns' cells by field, as numbers that `codes` assigns to the values.
+    `earlier` has the other columns' cells by field, as numbers that `codes` assigns to the values. To record a name,
+    `tally.dispute` attaches it as an `unread_mark` to the row's key: the name of its cluster or machine.
     """
     import numpy
     import pyarrow.compute as pc
@@ -42,9 +43,11 @@ def select_extra_cells(
     texts = text_column(array)
     encoded = texts.fill_null("").dictionary_encode()
     positions = encoded.indices.to_numpy(zero_copy_only=False)
-    used = numpy.zeros(len(texts), bool)
+    is_used = numpy.zeros(len(texts), bool)
+    # Under a header such as `Software`, even a name that we do not know is taken for an application.
     lists_applications = not column.is_mixed and column.name in roles_of([column.name]).get("product", ())
-    counts = numpy.bincount(positions)
+    row_counts = numpy.bincount(positions)
+    # Each distinct text is read once. Its rows are those in which `positions` has its number.
     for number, text in enumerate(encoded.dictionary.to_pylist()):
         cell = column.read(text)
         facts = cell.facts or {}
@@ -52,31 +55,40 @@ def select_extra_cells(
         if lists_applications:
             for name in column.split(redact_with_accounts(text)):
                 if is_numbered_name(name) and column.meaning(name) is None:
-                    tally.undated(column.name, name, int(counts[number]))
+                    tally.undated(column.name, name, int(row_counts[number]))  # `Acme 3` is listed as having no end dates.
+
         names_release = SYSTEM in facts or RELEASE in facts
-        # In a column of one product's bare versions (`of`), any number is meant as a release.
+        # With `of: SQL Server`, even `2099` is meant as a release.
         is_bare_version = column.of is not None and text.startswith(tuple("123456789"))
         is_unknown_release = is_bare_version and not names_release
-        if not (names_release or is_unknown_release or has_releases(product)):
+        may_have_end_date = names_release or is_unknown_release or has_releases(product)
+        if not may_have_end_date:
             is_recognised_application = lists_applications and cell.facts is not None
             if is_recognised_application and is_numbered_name(text) and column.split(text) == [text]:
-                tally.undated(column.name, text, int(counts[number]))
+                tally.undated(column.name, text, int(row_counts[number]))  # `IIS 10` is listed too, if it is alone in its cell.
             if EDITION in earlier and product is not None and read_undated_product(text):
-                # SQL Server Express often just comes with a tool. Beside it, a role such as Hyper-V is the main application.
+                # `file server` is recorded only beside SQL Server Express, which often just comes with a tool and so ranks below it.
                 has_express = earlier[EDITION][0].codes == codes[EDITION].code(EXPRESS)
                 tally.dispute(unread_mark(PRODUCT, text), keys.filter(has_express & (positions == number)).to_pylist())
             continue
+
         rows = numpy.flatnonzero(positions == number)
         differs, repeats = _compare_with_earlier(facts, rows, earlier, codes)
         # Words around a release, as in "moved from X", may deny that it is running.
-        left_out = differs | (~repeats & (cell.has_unread or is_unknown_release))
-        used[rows[~left_out & ~repeats]] = names_release
-        further = [name for name in column.list_further(text) if read_application(name)]
-        if left_out.any():
-            _keep_names([with_subject(column.of, column.split(text)[0]), *further], column, tally, keys.take(rows[left_out]))
-        # Only the first of the cell's releases repeats another column.
-        _keep_names(further, column, tally, keys.take(rows[repeats & ~left_out]))
-    return pc.if_else(used, texts, None)
+        is_unclear = cell.has_unread or is_unknown_release
+        # Each row has one of three outcomes. For the cell `SQL Server 2016`, the other columns gave:
+        is_only_recorded = differs | (~repeats & is_unclear)  # SQL Server 2019
+        is_duplicate = repeats & ~is_only_recorded  # SQL Server 2016
+        fills_gap = ~repeats & ~is_only_recorded  # no application
+
+        is_used[rows[fills_gap]] = names_release
+        further_releases = [name for name in column.list_further(text) if read_application(name)]
+        if is_only_recorded.any():
+            main_name = with_subject(column.of, column.split(text)[0])
+            _record_names([main_name, *further_releases], column, tally, keys.take(rows[is_only_recorded]))
+        # In `SQL Server 2016; MySQL 8.0`, only the main program was compared, so the other is no duplicate.
+        _record_names(further_releases, column, tally, keys.take(rows[is_duplicate]))
+    return pc.if_else(is_used, texts, None)
 
 
 def _compare_with_earlier(
@@ -94,7 +106,7 @@ def _compare_with_earlier(
     return differs, repeats
 
 
-def _keep_names(names: Sequence[str], column: Column, tally: Tally, keys: Any) -> None:
+def _record_names(names: Sequence[str], column: Column, tally: Tally, keys: Any) -> None:
     """Record the names for the systems with these keys, and report as not checked those that cannot be judged."""
     if not len(keys):
         return

@@ -55,20 +55,20 @@ class NodeRows:
         import numpy
         import pyarrow
 
-        fleet, seen = self.fleet, 0
+        fleet, rows_before = self.fleet, 0
         node_columns = [column for column in fleet.mapping.columns if column.listing == NODES]
         for raw, keys in fleet.read_batches():
             rows = len(keys)
             cells = fleet.cells_of(list(fleet.mapping.columns), raw.columns, raw.place, keys) | fleet.labels_of(raw.columns)
-            exists = numpy.zeros(rows, bool)
+            is_node = numpy.zeros(rows, bool)
             for column in node_columns:
-                exists |= non_empty(raw.columns.column(raw.columns.schema.get_field_index(column.name)))
-            whole, number = fleet.completeness(NODES, raw.columns, raw.place)
-            arrays = [keys, pyarrow.array(numpy.arange(seen, seen + rows)), pyarrow.array(exists), pyarrow.array(whole)]
-            arrays.append(pyarrow.array(numpy.full(rows, UNKNOWN) if number is None else number))
+                is_node |= non_empty(raw.columns.column(raw.columns.schema.get_field_index(column.name)))
+            flag_codes, count_codes = fleet.completeness(NODES, raw.columns, raw.place)
+            arrays = [keys, pyarrow.array(numpy.arange(rows_before, rows_before + rows)), pyarrow.array(is_node), pyarrow.array(flag_codes)]
+            arrays.append(pyarrow.array(numpy.full(rows, UNKNOWN) if count_codes is None else count_codes))
             for field in self._fields:
                 arrays += self._encode_field(field, cells.get(field), rows)
-            seen += rows
+            rows_before += rows
             yield pyarrow.RecordBatch.from_arrays(arrays, schema=self.schema)
 
     def _encode_field(self, field: str, cells: Cells | None, rows: int) -> list[Any]:
@@ -94,28 +94,33 @@ class NodeRows:
         if table is None or not table.num_rows:
             return
         fleet, tally = self.fleet, self.fleet.tally
-        keys = table.column("k").combine_chunks()
-        starts = find_run_starts(keys)
-        runs = numpy.repeat(numpy.arange(len(starts)), numpy.diff([*starts, len(keys)]))
+        row_keys = table.column("k").combine_chunks()
+        starts = find_run_starts(row_keys)
+        runs = numpy.repeat(numpy.arange(len(starts)), numpy.diff([*starts, len(row_keys)]))
         cells = {field: self._decode_field(table, field) for field in self._fields}
-        keys = keys.take(starts)
-        cells |= clear_side_cells(fleet, cells, starts=starts, runs=runs, keys=keys)
-        versions = NodeVersions(fleet, cells, starts, keys)
+        run_keys = row_keys.take(starts)
+
+        # Merging makes a field unknown where rows differ, so two harmless differences are taken out first:
+        # a row for IIS beside one for SQL Server, and nodes with different versions of one application.
+        cells |= clear_side_cells(fleet, cells, starts=starts, runs=runs, keys=run_keys)
+        versions = NodeVersions(fleet, cells, starts, run_keys)
         if versions.differ and NODES in fleet.mapping.listings:
             cells |= versions.move(runs, _number_machines(cells.get(f"{NODES}.{NAME_OF_ITEM}"), runs))
-        cluster_cells = {field: merged_runs(field, cells[field], starts, tally, keys) for field in [*self._labels, *self._cluster_fields]}
+        cluster_cells = {
+            field: merged_runs(field, cells[field], starts, tally, run_keys) for field in [*self._labels, *self._cluster_fields]
+        }
 
         is_node = _get_column(table, "x")
         node_rows = numpy.flatnonzero(is_node)
-        node_fields = {*self._node_fields, *OF_CLUSTER}
+        node_fields = {*self._node_fields, *OF_CLUSTER}  # `OF_CLUSTER` has the fields that `versions.move` adds.
         node_cells = {field: cells[field].take(node_rows) for field in cells if field in node_fields}
-        node_cells, runs_of_nodes = self._merge_repeated_nodes(node_cells, runs[is_node], keys)
+        node_cells, runs_of_nodes = self._merge_repeated_nodes(node_cells, runs[is_node], run_keys)
         node_counts = numpy.bincount(runs_of_nodes, minlength=len(starts))
         listings: list[tuple[str, Any]] = []
         if NODES in fleet.mapping.listings:
             offsets = numpy.concatenate([[0], numpy.cumsum(node_counts)])
             listings = fleet.builder.build_listing(NODES, node_cells, offsets, self._find_complete(table, starts, node_counts))
-        yield fleet.builder.build_batch(keys, cluster_cells, listings)
+        yield fleet.builder.build_batch(run_keys, cluster_cells, listings)
 
     def _find_complete(self, table: Any, starts: Any, node_counts: Any) -> Any:
         """Return a mask of the deployments whose nodes are known to be all listed."""
@@ -131,6 +136,7 @@ class NodeRows:
             complete = numpy.zeros(len(starts), bool)
         count_codes = merged_runs("the number of nodes", Cells(_get_column(table, "number")), starts, tally).codes
         if (count_codes != UNKNOWN).any():
+            # A stated number of nodes that matches counts even if rows were lost. The code of a number is that number plus `VALUES_FROM`.
             complete = complete | (node_counts == count_codes - VALUES_FROM)
         return complete
 
@@ -141,33 +147,39 @@ class NodeRows:
             return Cells(None, table.column(f"t{number}").combine_chunks(), absent if absent is not None and absent.any() else None)
         return Cells(_get_column(table, f"c{number}").astype("int64"))
 
-    def _merge_repeated_nodes(self, own: dict[str, Cells], runs_of_nodes: Any, keys: Any) -> tuple[dict[str, Cells], Any]:
-        """Merge the rows that name the same node of a deployment. Return each node's cells and run, in order of first appearance."""
+    def _merge_repeated_nodes(self, row_cells: dict[str, Cells], runs: Any, run_keys: Any) -> tuple[dict[str, Cells], Any]:
+        """Merge the rows that name the same node of a deployment. Return each node's cells and run, in order of first appearance.
+
+        The rows `a1`, `a2`, `A1` become the nodes `a1` and `a2`.
+        """
         import numpy
 
-        name = f"{NODES}.{NAME_OF_ITEM}"
-        if name not in own or not len(runs_of_nodes):
-            return own, runs_of_nodes
-        machines = _number_machines(own[name], runs_of_nodes)
-        _, first, counts = numpy.unique(machines, return_index=True, return_counts=True)
-        if (counts == 1).all():
-            return own, runs_of_nodes
-        order = numpy.argsort(machines, kind="stable")
-        starts = numpy.concatenate([[0], numpy.cumsum(counts)[:-1]])
-        original_order = numpy.argsort(first, kind="stable")
-        for at in numpy.flatnonzero(counts > 1):
-            row = int(first[at])
-            self.fleet.tally.duplicate(keys[int(runs_of_nodes[row])].as_py(), int(counts[at]), own[name].texts[row].as_py())
-        mark_disputed_releases(self.fleet, own, machines, keys.take(runs_of_nodes))
-        merged = {}
-        for field, cells in own.items():
+        name_field = f"{NODES}.{NAME_OF_ITEM}"
+        if name_field not in row_cells or not len(runs):
+            return row_cells, runs
+        names, tally = row_cells[name_field], self.fleet.tally
+        machines = _number_machines(names, runs)
+        # Both have one entry for each machine, sorted by its number.
+        _, first_rows, row_counts = numpy.unique(machines, return_index=True, return_counts=True)
+        if (row_counts == 1).all():
+            return row_cells, runs
+        for repeated in numpy.flatnonzero(row_counts > 1):
+            row = int(first_rows[repeated])
+            tally.duplicate(run_keys[int(runs[row])].as_py(), int(row_counts[repeated]), names.texts[row].as_py())
+        mark_disputed_releases(self.fleet, row_cells, machines, run_keys.take(runs))
+
+        # Bring each machine's rows together, merge them like the rows of a cluster, and put the machines back in order.
+        rows_by_machine = numpy.argsort(machines, kind="stable")
+        machine_starts = numpy.concatenate([[0], numpy.cumsum(row_counts)[:-1]])
+        original_order = numpy.argsort(first_rows, kind="stable")
+        node_cells = {}
+        for field, cells in row_cells.items():
             if is_name_of_item(field):
-                merged[field] = cells.take(first[original_order])
+                node_cells[field] = cells.take(first_rows[original_order])  # The first spelling is used.
             else:
-                merged[field] = merged_runs(field, cells.take(order), starts, self.fleet.tally, keys.take(runs_of_nodes[first])).take(
-                    original_order
-                )
-        return merged, runs_of_nodes[first[original_order]]
+                merged = merged_runs(field, cells.take(rows_by_machine), machine_starts, tally, run_keys.take(runs[first_rows]))
+                node_cells[field] = merged.take(original_order)
+        return node_cells, runs[first_rows[original_order]]
 
 
 def _number_machines(names: Cells | None, runs_of_nodes: Any) -> Any:
@@ -179,22 +191,23 @@ def _number_machines(names: Cells | None, runs_of_nodes: Any) -> Any:
     import pyarrow.compute as pc
 
     # A row without a name is a node of its own.
-    own_numbers = -1 - numpy.arange(len(runs_of_nodes))
+    unique_numbers = -1 - numpy.arange(len(runs_of_nodes))
     if names is None:
-        return own_numbers
+        return unique_numbers
     folded = pc.utf8_lower(names.texts)
     hosts = pc.list_element(pc.split_pattern(folded, ".", max_splits=1), 0)
     # An IP address is not cut at its first dot.
     hosts = pc.if_else(pc.match_substring_regex(folded, r"^[\d.:]+$"), folded, hosts)
     by_host, by_name = _number_in_runs(hosts, runs_of_nodes), _number_in_runs(folded, runs_of_nodes)
 
-    is_full = pc.not_equal(folded, hosts).fill_null(False).to_numpy(zero_copy_only=False)
-    _, first_of_name = numpy.unique(by_name[is_full], return_index=True)
-    named_hosts, full_names = numpy.unique(by_host[is_full][first_of_name], return_counts=True)
-    has_namesake = numpy.isin(by_host, named_hosts[full_names > 1])
+    # Count the different full names of each host. With `a1.east` and `a1.west`, only the whole name identifies a node.
+    has_domain = pc.not_equal(folded, hosts).fill_null(False).to_numpy(zero_copy_only=False)
+    _, one_row_per_name = numpy.unique(by_name[has_domain], return_index=True)
+    hosts_with_domain, domain_counts = numpy.unique(by_host[has_domain][one_row_per_name], return_counts=True)
+    has_namesake = numpy.isin(by_host, hosts_with_domain[domain_counts > 1])
     # Odd and even numbers keep the two ways of numbering apart.
     numbers = numpy.where(has_namesake, 2 * by_name + 1, 2 * by_host)
-    return numpy.where(folded.is_null().to_numpy(zero_copy_only=False), own_numbers, numbers)
+    return numpy.where(folded.is_null().to_numpy(zero_copy_only=False), unique_numbers, numbers)
 
 
 def _number_in_runs(texts: Any, runs_of_nodes: Any) -> Any:

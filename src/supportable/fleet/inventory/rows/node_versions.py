@@ -5,7 +5,8 @@ field (`ON_NODE` has the pairs). If both rows are about `a1`, no field can hold 
 marks on the cluster's key.
 
 The rows are sorted, and those of one cluster form a *run*. `starts` has the first row of each run, `runs` the run of each row, and
-`machines` a number for each row that is equal for the rows of one machine.
+`machines` a number for each row that is equal for the rows of one machine. A mask over runs becomes one over rows by `mask[runs]`.
+The way back, "any row of the run", is `logical_or.reduceat(mask, starts)`.
 """
 
 from __future__ import annotations
@@ -22,7 +23,10 @@ from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.rows import INSTANCE_FIELDS, disputed_mark, mark_versions
 
 _NOT_SHARED = {APPLICATION_EXTENDED_SUPPORT: RELEASE, SERVICE_PACK: VERSION}
-"""A row with its own release has not bought what another row has, and a row's own build shows its service pack."""
+"""An empty cell normally takes the value of the cluster's other rows. For these fields it does not, if its row has the second field.
+
+If `a1` has a release with ESU and `a2` only a release, then only `a1` has ESU. And a row's own build shows its service pack.
+"""
 
 
 class NodeVersions:
@@ -30,48 +34,60 @@ class NodeVersions:
 
     def __init__(self, fleet: MappedRows, cells: Mapping[str, Cells], starts: Any, keys: Any) -> None:
         self._fleet, self._cells, self._starts, self._keys = fleet, cells, starts, keys
-        self._differing = {field: self._find_differing(field) for field in ON_NODE if field in cells}
+        self._differing_runs = {field: self._find_differing(field) for field in ON_NODE if field in cells}
         for field, beside in _NOT_SHARED.items():
             if field in cells and beside in cells:
-                self._differing[field] |= self._find_gaps(field, beside)
+                self._differing_runs[field] |= self._find_gaps(field, beside)
 
     @property
     def differ(self) -> bool:
         """Whether the rows of any deployment differ."""
-        return any(runs.any() for runs in self._differing.values())
+        return any(runs.any() for runs in self._differing_runs.values())
 
     def move(self, runs: Any, machines: Any) -> dict[str, Cells]:
         """Return the changed cells of the cluster and its nodes. Differing values that cannot move stay, and so become unknown."""
         import numpy
 
-        of_one_product = ~self._find_differing(PRODUCT)[runs]
+        # All masks here are over rows. A cluster whose rows name different products moves nothing.
+        has_one_product = ~self._find_differing(PRODUCT)[runs]
+        should_move = {field: differing[runs] & has_one_product for field, differing in self._differing_runs.items()}
+        # It is unclear what a node has if its own rows disagree, or if the row is about an Express instance on the side.
         is_express = self._find_express(runs)
-        # By field: the rows whose value should move to their node, and those for which it is unclear what the node has.
-        leaving = {field: differing[runs] & of_one_product for field, differing in self._differing.items()}
-        unsure = {field: _find_conflicts(field, self._cells[field], machines) | is_express for field in leaving}
+        is_unclear = {field: _find_conflicts(field, self._cells[field], machines) | is_express for field in should_move}
         # A service pack means nothing without its release, so finer fields move along.
-        for field in leaving:
-            for finer in leaving.keys() & list_finer_fields(field):
-                leaving[finer] |= leaving[field]
-                unsure[finer] |= unsure[field]
+        for field in should_move:
+            for finer in should_move.keys() & list_finer_fields(field):
+                should_move[finer] |= should_move[field]
+                is_unclear[finer] |= is_unclear[field]
 
         changed = {}
-        for field, rows in leaving.items():
-            own = only_where(self._cells[field], rows & ~unsure[field])
-            stated = self._cells.get(ON_NODE[field])
-            changed[ON_NODE[field]] = own if stated is None else filled_from(stated, own)
-            is_disputed = numpy.logical_or.reduceat(unsure[field], self._starts)[runs]
-            changed[field] = only_where(self._cells[field], ~rows | is_disputed)
-        if RELEASE in leaving:
-            has_several = numpy.logical_or.reduceat(unsure[RELEASE] | ~of_one_product, self._starts) & self._differing[RELEASE]
-            if SERVICE_PACK in self._cells:
-                # SAP HANA 2.0 SPS 06 and SPS 08 on one machine are two instances of one release.
-                conflicts = _find_conflicts(SERVICE_PACK, self._cells[SERVICE_PACK], machines)
-                has_several |= numpy.logical_or.reduceat(conflicts, self._starts)
-            self._mark_versions(has_several, runs, machines)
+        for field, is_moving in should_move.items():
+            node_field = ON_NODE[field]
+            moved = only_where(self._cells[field], is_moving & ~is_unclear[field])
+            # A column that is mapped to the node's field comes first.
+            mapped = self._cells.get(node_field)
+            changed[node_field] = moved if mapped is None else filled_from(mapped, moved)
+            # With one unclear row, the cluster's field keeps all its values, so that merging the rows reports their disagreement.
+            is_in_unclear_run = numpy.logical_or.reduceat(is_unclear[field], self._starts)[runs]
+            changed[field] = only_where(self._cells[field], ~is_moving | is_in_unclear_run)
+        if RELEASE in should_move:
+            unmoved_runs = self._find_unmoved_versions(is_unclear[RELEASE] | ~has_one_product, machines)
+            self._mark_versions(unmoved_runs, runs, machines)
         return changed
 
+    def _find_unmoved_versions(self, cannot_move: Any, machines: Any) -> Any:
+        """Return a mask of the runs with several versions that no field can hold, given the rows whose release cannot move."""
+        import numpy
+
+        unmoved_runs = numpy.logical_or.reduceat(cannot_move, self._starts) & self._differing_runs[RELEASE]
+        if SERVICE_PACK in self._cells:
+            # SAP HANA 2.0 SPS 06 and SPS 08 on one machine are two instances of one release.
+            conflicts = _find_conflicts(SERVICE_PACK, self._cells[SERVICE_PACK], machines)
+            unmoved_runs |= numpy.logical_or.reduceat(conflicts, self._starts)
+        return unmoved_runs
+
     def _find_differing(self, field: str) -> Any:
+        """Return a mask of the runs whose rows have different values for a field."""
         import numpy
 
         if field not in self._cells:
@@ -82,9 +98,9 @@ class NodeVersions:
         """Return the runs in which one row states a field, and another states only the field `beside` it."""
         import numpy
 
-        stated = stated_rows(self._cells[field])
-        lacking = ~stated & stated_rows(self._cells[beside])
-        return numpy.logical_or.reduceat(stated, self._starts) & numpy.logical_or.reduceat(lacking, self._starts)
+        has_field = stated_rows(self._cells[field])
+        has_only_beside = ~has_field & stated_rows(self._cells[beside])
+        return numpy.logical_or.reduceat(has_field, self._starts) & numpy.logical_or.reduceat(has_only_beside, self._starts)
 
     def _find_express(self, runs: Any) -> Any:
         """Return the rows with SQL Server Express in a cluster that also has rows without it."""
@@ -122,6 +138,7 @@ def mark_disputed_releases(fleet: MappedRows, cells: Mapping[str, Cells], machin
 
 
 def _list_values(fleet: MappedRows, field: str, cells: Cells, rows: Any) -> list[Any]:
+    """Return the cells of these rows as Python values, and not as codes."""
     (_, values), *_ = fleet.builder.build_field(field, cells.take(rows), len(rows))
     return list(values.to_pylist())
 

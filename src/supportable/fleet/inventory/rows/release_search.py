@@ -36,32 +36,42 @@ from supportable.language.moves import remove_former_systems
 from supportable.redaction.text import redact_with_accounts
 
 _SOFTWARE = {PRODUCT, RELEASE, SYSTEM, HYPERVISOR, "cluster.witness.os.release"}
-_VERSION = r"^[vV]?(?P<version>\d+(?:\.\d+)+|\d{1,4}[gci]?\b)"  # `8.0.36`, `v11`, `19c`
-_VERSION_IN_JSON = r'^[\[{].*"(version|release)" ?:'
+_VERSION = (
+    r"^[vV]?(?P<version>"
+    r"\d+(?:\.\d+)+"  # `8.0.36`
+    r"|\d{1,4}[gci]?\b)"  # `v11`, `19c`
+)
+_VERSION_IN_JSON = r'^[\[{].*"(version|release)" ?:'  # `{"name": "MySQL", "version": "5.7"}`
 _REMEMBERED_AT_MOST = 100_000
 
 
 class ReleaseSearch:
-    """Searches the rows of one inventory, and records what it finds in a tally."""
+    """Searches the rows of one inventory, and records what it finds in a tally.
+
+    The inventory calls `choose_columns` to learn what to read besides the mapped columns. Each batch then goes to `take`.
+    Throughout, `name` is the header of a searched column, and a `Column` is an entry of the mapping.
+    """
 
     def __init__(self, inventory: Inventory, mapping: InventoryMapping, tally: Tally) -> None:
         self._inventory, self._mapping, self._tally = inventory, mapping, tally
         self.has_found_plain_release = False
+        """Whether a piece of any cell was nothing but a release."""
         self._headers = list(inventory.columns())
         self._roles = roles_of(self._headers)
-        is_named = any(mapping.key[-1] in self._roles.get(role, ()) for role in ("machine", "cluster"))
-        self._guessed_key = mapping.key[-1] if mapping.is_proposed and not is_named else None
-        """In a sheet without a column of names, any column of different cells may have become the key, also `Role`."""
+        key_has_known_header = any(mapping.key[-1] in self._roles.get(role, ()) for role in ("machine", "cluster"))
+        self._guessed_key = mapping.key[-1] if mapping.is_proposed and not key_has_known_header else None
+        """A key that was proposed only because its cells are unique, such as `Role`. Unlike other keys, it is searched."""
         self._software_columns = [column for column in mapping.columns if _SOFTWARE.intersection(column.settable)]
         self._search_cached = lru_cache(_REMEMBERED_AT_MOST)(self._search_cell)
         self._read_cached = lru_cache(_REMEMBERED_AT_MOST)(self._read_cell)
 
     def choose_columns(self, headers: Sequence[str]) -> list[str]:
-        """Return the columns of a file that are searched. Those that only complete a mapped one are searched with it."""
+        """Return the columns of a file that are searched. A mapped column of software is among them: its cells may say more."""
         mapping = self._mapping
         exempt = [*mapping.ignored, *mapping.key, *(column.name for column in mapping.columns if column.plain)]
         exempt = [name for name in exempt if name != self._guessed_key]
         for column in mapping.columns:
+            # These only complete the mapped column.
             exempt += filter(None, (column.minor_column, column.fallback_column, column.exact_column))
         configured = self._roles.get("configured system", [])
         # The guest type in a virtual machine's settings adds nothing to a column with the real operating system.
@@ -83,13 +93,13 @@ class ReleaseSearch:
         import pyarrow
         import pyarrow.compute as pc
 
-        texts = dict(self._list_columns(cells, table))
-        if not texts:
+        texts_by_header = dict(self._list_columns(cells, table))
+        if not texts_by_header:
             return
         # One call for all columns compiles the expression only once.
-        every_cell = pyarrow.concat_arrays([column.cast(pyarrow.large_string()) for column in texts.values()])
+        every_cell = pyarrow.concat_arrays([column.cast(pyarrow.large_string()) for column in texts_by_header.values()])
         is_candidate = pc.match_substring_regex(every_cell, f"{write_release_filter()}|{_VERSION_IN_JSON}")
-        for number, (name, column) in enumerate(texts.items()):
+        for number, (name, column) in enumerate(texts_by_header.items()):
             rows = pc.indices_nonzero(is_candidate.slice(number * len(keys), len(keys)))
             if len(rows):
                 self._take_column(name, text_column(column.take(rows)), table.take(rows), keys.take(rows))
@@ -101,21 +111,24 @@ class ReleaseSearch:
         import pyarrow.compute as pc
 
         mapped = {column_called(column.name, cells.schema.names): column for column in self._software_columns}
-        versions = {column_called(column.version_column or "", cells.schema.names) for column in self._software_columns}
-        previous = None
+        version_columns = {column_called(column.version_column or "", cells.schema.names) for column in self._software_columns}
+        texts_on_the_left = None
         for name in cells.schema.names:
             texts = self._convert_to_text(name, cells.column(name))
             if name in mapped:
+                # As the mapping reads it: with its column of versions appended, which is therefore not searched by itself.
                 yield name, text_column(list_texts(mapped[name], table))
-            elif texts is not None and name not in versions:
+            elif texts is not None and name not in version_columns:
                 is_version = pc.match_substring_regex(texts, _VERSION) if subject_of(name, "version") is not None else None
                 if may_be_numbered(name_subject(name)):
+                    # `11.1` under `DB2 Version` becomes `DB2 11.1`.
                     yield name, pc.replace_substring_regex(texts, r"^\s*([vV]?\d)", f"{name_subject(name)} \\1")
-                elif is_version is not None and previous is not None:
-                    yield name, pc.if_else(is_version, concatenated(previous, texts), texts)
+                elif is_version is not None and texts_on_the_left is not None:
+                    # `MySQL` under `Tool`, and `5.7` under `Tool Version`, become `MySQL 5.7`.
+                    yield name, pc.if_else(is_version, concatenated(texts_on_the_left, texts), texts)
                 else:
                     yield name.removeprefix(AS_TEXT), texts
-            previous = texts if name not in mapped else None
+            texts_on_the_left = texts if name not in mapped else None
 
     def _convert_to_text(self, name: str, column: Any) -> Any:
         """Return a column as text, a nested one as JSON; `None` if it holds neither, such as dates."""
@@ -130,13 +143,14 @@ class ReleaseSearch:
             column = column.combine_chunks()
             connection.close()
         elif types.is_integer(kind) or types.is_floating(kind) or types.is_decimal(kind):
+            # A number can be a release only below the name of a product, such as `DB2`.
             return text_column(column) if may_be_numbered(name_subject(name)) else None
         elif not (types.is_string(kind) or types.is_large_string(kind)):
             return None
         texts = column.cast(pyarrow.string())
         for listing in self._mapping.lists:
             if column_called(listing.name, [name.removeprefix(AS_TEXT)]) == name.removeprefix(AS_TEXT):
-                # The members that the mapping reads gave their facts.
+                # The mapping reads this column as a list of JSON objects. Blank out the members that it reads, and search the rest.
                 members = "|".join(re.escape(member.name) for member in listing.columns)
                 texts = pc.replace_substring_regex(texts, rf'"({members})" *: *"[^"\\]*"', '"": null')
         return texts
@@ -150,48 +164,56 @@ class ReleaseSearch:
         rows = pc.is_in(texts, pyarrow.array(with_release, texts.type))
         if not rows.true_count:
             return
-        stated = self._list_stated(table.filter(rows))
-        for text, key, values in zip(texts.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), stated, strict=True):
-            new = [found for found in self._search_cached(name, text) if not found.is_among(values)]
+        facts_by_row = self._list_mapped_facts(table.filter(rows))
+        for text, key, row_facts in zip(texts.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), facts_by_row, strict=True):
+            mentions = [found for found in self._search_cached(name, text) if not found.is_among(row_facts)]
             if name in self._roles.get("notes", ()):
-                is_one_release = len(new) == 1 and new[0].is_alone and len(split_list(text)) == 1
+                # The note `MySQL 5.7` counts like any cell. `MySQL 5.7 for the shop` is only quoted.
+                is_one_release = len(mentions) == 1 and mentions[0].is_alone and len(split_list(text)) == 1
                 if not is_one_release:
-                    self._quote_note(name, text, new, key)
+                    self._quote_note(name, text, mentions, key)
                     continue
-            for found in new:
+            for found in mentions:
                 self._tally.dispute(mention_mark(found.name, name, is_alone=found.is_alone), [key])
                 self._tally.found_in.setdefault(name, found.name)
                 self.has_found_plain_release |= found.is_alone
 
     def _search_cell(self, name: str, text: str) -> list[Found]:
         """Return the releases in a cell of the column `name`, without those that the mapping already reads from it or explains."""
-        own = [column for column in self._mapping.columns if column_called(column.name, [name]) == name]
-        if any(column.has_own_meaning(text) for column in own):
+        # 1. Cut out what needs no search: the names that the user explained in the mapping, and what a note calls former.
+        mapped_as = [column for column in self._mapping.columns if column_called(column.name, [name]) == name]
+        if any(column.has_own_meaning(text) for column in mapped_as):
             return []
-        unread = text
-        if own:
+        to_search = text
+        if mapped_as:
             pieces = split_list(redact_with_accounts(text))
-            for column in own:
+            for column in mapped_as:
                 pieces = [piece for piece in pieces if not column.has_own_meaning(piece)]
-            unread = "; ".join(pieces)
+            to_search = "; ".join(pieces)
         if name in self._roles.get("notes", ()):
-            unread = remove_former_systems(unread)
-        releases = [found for found in search_cell(unread) if not is_second_column(name, find_role(found), self._headers)]
+            to_search = remove_former_systems(to_search)
+
+        # 2. Search, and drop what may not run on this machine, such as the system under `Client OS` if there is also `OS`.
+        mentions = [found for found in search_cell(to_search) if not is_second_column(name, find_role(found), self._headers)]
         if is_untitled(name) or name == self._guessed_key:
-            # Nothing says that `Oracle12c` is no password, and no host.
-            releases = [found for found in releases if " " in found.name]
-        for column in own:
+            # Without a telling header, one word such as `Oracle12c` may be a password or the name of a host.
+            mentions = [found for found in mentions if " " in found.name]
+
+        # 3. Drop what is reported anyway. A mapped column reports each cell that it cannot read, unless it is told to pass over them.
+        for column in mapped_as:
             if column in self._software_columns and not (column.is_extra or column.ignore_others):
-                # What such a column cannot read, such as `AIX 7.2`, is reported anyway. Only a further, definite release adds to that.
-                definite = [found for found in releases if len(found.releases) == 1]
-                releases = [found for found in definite if found.is_alone]
+                # Only an unambiguous release that stands by itself adds to that report, and in a column of systems no other system.
+                unambiguous = [found for found in mentions if len(found.releases) == 1]
+                mentions = [found for found in unambiguous if found.is_alone]
                 if column.main_field == SYSTEM:
-                    releases = [found for found in releases if SYSTEM not in found.releases[0]]
-        values: set[tuple[str, object]] = set()
+                    mentions = [found for found in mentions if SYSTEM not in found.releases[0]]
+
+        # 4. Drop what the mapping reads from this very cell.
+        cell_facts: set[tuple[str, object]] = set()
         for number, column in enumerate(self._software_columns):
-            if column in own:
-                values |= self._read_cached(number, text)
-        return [found for found in releases if not found.is_among(values)]
+            if column in mapped_as:
+                cell_facts |= self._read_cached(number, text)
+        return [found for found in mentions if not found.is_among(cell_facts)]
 
     def _read_cell(self, number: int, text: str | None) -> frozenset[tuple[str, object]]:
         """Return the fields and values that a cell gives in the column `_software_columns[number]`, also for further applications."""
@@ -199,8 +221,8 @@ class ReleaseSearch:
         programs = [column.meaning(text or ""), *map(read_application, column.list_further(text or ""))]
         return frozenset(fact for facts in filter(None, programs) for fact in facts.items())
 
-    def _list_stated(self, table: Any) -> Iterator[set[tuple[str, object]]]:
-        """Yield for each row what its mapped cells give."""
+    def _list_mapped_facts(self, table: Any) -> Iterator[set[tuple[str, object]]]:
+        """Yield for each row the fields and values that its mapped cells of software give, and those that hold for the whole fleet."""
         columns = [text_column(list_texts(column, table)).to_pylist() for column in self._software_columns]
         for row in range(table.num_rows):
             yield set(self._mapping.everywhere.items()).union(
@@ -213,6 +235,7 @@ class ReleaseSearch:
         releases = [mention for mention in definite if find_role(mention) != "platform"]
         if releases:
             shown = " ".join(redact_with_accounts(text).split())[:SHOWN_AT_MOST]
+            # If the release is not in the shortened note, it is quoted instead.
             shown = shown if releases[0].name in shown else releases[0].name
             self._tally.noted.add(name, shown, [each.name for each in releases], key)
 
@@ -225,7 +248,7 @@ class ReleaseSearch:
                 yield name, HYPERVISOR
 
     def _doubt_versions(self, name: str, field: str, column: Any, table: Any, keys: Any) -> None:
-        """Mark the rows in which no cell says what a version is of."""
+        """Mark the rows in which no cell says what a version is of: `15.0` under `DB Version`, but no application."""
         import pyarrow.compute as pc
 
         versions = pc.struct_field(pc.extract_regex(text_column(column), _VERSION), "version")
@@ -235,8 +258,9 @@ class ReleaseSearch:
                 if PRODUCT in mapped.fields and not mapped.of:
                     # A row that names an application, even an unknown one, is reported by that name.
                     rows = pc.and_(rows, text_column(table.column(mapped.name)).is_null())
-        stated = self._list_stated(table.filter(rows))
-        for version, key, values in zip(versions.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), stated, strict=True):
-            if not any(known == field and isinstance(value, str) for known, value in values):
+        facts_by_row = self._list_mapped_facts(table.filter(rows))
+        for version, key, row_facts in zip(versions.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), facts_by_row, strict=True):
+            names_software = any(row_field == field and isinstance(value, str) for row_field, value in row_facts)
+            if not names_software:
                 self._tally.dispute(mention_mark(version, name, is_alone=False), [key])
                 self._tally.nameless_versions.setdefault(name, "products" if field == PRODUCT else "hypervisors")

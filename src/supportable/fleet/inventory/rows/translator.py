@@ -71,32 +71,37 @@ class Translator:
         return self._translate_distinct(array)
 
     def _reset_cache(self) -> None:
-        """Empty the cache. Each text has one entry, at the same index in `_values` and in each list of `_table` and `_absent`."""
+        """Empty the cache. It is a table with one entry for each text, of which `_readings` and the lists by field are the columns.
+
+        Entry 0 is the empty cell.
+        """
         fields = self.column.settable
-        self._entries: dict[str, int] = {"": 0}
-        self._values = [CellValue({})]
-        self._main: dict[str, str] = {}
-        self._further: dict[str, list[str]] = {}
-        """For each cell that lists programs, the main one and the others."""
-        self._table: dict[str, list[Any]] = {field: [None if stored_as_text(field) else UNKNOWN] for field in fields}
+        self._entry_of_text: dict[str, int] = {"": 0}
+        self._readings = [CellValue({})]
+        self._main_program: dict[str, str] = {}
+        self._further_programs: dict[str, list[str]] = {}
+        """Only cells that list programs are in these two. `IIS 10; SharePoint Server 2019` has SharePoint as its main one."""
+        self._values_by_field: dict[str, list[Any]] = {field: [None if stored_as_text(field) else UNKNOWN] for field in fields}
         """By field, each entry's text or code."""
-        self._absent: dict[str, list[bool]] = {field: [False] for field in fields if stored_as_text(field)}
+        self._absent_by_field: dict[str, list[bool]] = {field: [False] for field in fields if stored_as_text(field)}
         """Only for the fields that are stored as text: whether each entry says that there is none."""
 
     def _look_up(self, text: str) -> int:
         """Return the index of a text in the cache, reading it first if it is new."""
-        entry = self._entries.get(text)
+        entry = self._entry_of_text.get(text)
         if entry is not None:
             return entry
         cell = self.column.read(text)
-        entry = self._entries[text] = len(self._values)
-        self._values.append(cell)
-        if (main := self.column.split(text)[0]) != text:
-            self._main[text], self._further[text] = main, self.column.list_further(text)
-        for field, entries in self._table.items():
+        entry = self._entry_of_text[text] = len(self._readings)
+        self._readings.append(cell)
+        main = self.column.split(text)[0]
+        if main != text:
+            self._main_program[text] = main
+            self._further_programs[text] = self.column.list_further(text)
+        for field, entries in self._values_by_field.items():
             value = (cell.facts or {}).get(field)
-            if field in self._absent:
-                self._absent[field].append(value is ABSENT)
+            if field in self._absent_by_field:
+                self._absent_by_field[field].append(value is ABSENT)
                 entries.append(None if value is None or isinstance(value, Absence) else _redacted_if_text(field, str(value)))
             else:
                 entries.append(UNKNOWN if value is None else self._codes[field].code(value))
@@ -108,45 +113,52 @@ class Translator:
 
         encoded = encoded_column(array)
         texts = distinct_texts(encoded.dictionary)
-        if len(self._values) + len(texts) > _REMEMBERED_AT_MOST:
+        if len(self._readings) + len(texts) > _REMEMBERED_AT_MOST:
             self._reset_cache()
         # Empty cells point to one more text at the end.
-        entry_of_text = numpy.fromiter((self._look_up(text) for text in [*texts, ""]), numpy.int64, len(texts) + 1)
+        batch_entries = numpy.fromiter((self._look_up(text) for text in [*texts, ""]), numpy.int64, len(texts) + 1)
         positions = encoded.indices.fill_null(len(texts)).to_numpy(zero_copy_only=False)
-        at = entry_of_text[positions]
+        entry_of_row = batch_entries[positions]
         cells = {}
-        for field, entries in self._table.items():
-            if field in self._absent:
-                absent = numpy.asarray(self._absent[field])[at]
-                cells[field] = Cells(None, pyarrow.array(entries, pyarrow.string()).take(at), absent if absent.any() else None)
+        for field, entries in self._values_by_field.items():
+            if field in self._absent_by_field:
+                absent = numpy.asarray(self._absent_by_field[field])[entry_of_row]
+                row_texts = pyarrow.array(entries, pyarrow.string()).take(entry_of_row)
+                cells[field] = Cells(None, row_texts, absent if absent.any() else None)
             else:
-                cells[field] = Cells(numpy.asarray(entries, numpy.int64)[at])
+                cells[field] = Cells(numpy.asarray(entries, numpy.int64)[entry_of_row])
         roles: tuple[tuple[str, Any], ...] = ()
-        if PRODUCT in self._table:
+        if PRODUCT in self._values_by_field:
             self._count_other_software(texts, positions)
             roles = tuple(self._find_roles(texts, positions))
         return Translated(cells, tuple(self._find_doubts(texts, positions)), roles)
 
     def _find_roles(self, texts: list[str], positions: Any) -> Iterator[tuple[str, Any]]:
-        """Yield each role of an operating system with its rows. What the mapping itself calls `other` is accepted on any system."""
+        """Yield each role of an operating system, such as `IIS 10`, with its rows, so that `foreign_roles.py` can doubt it on Linux.
+
+        A role reads as the product `other`. A name that the mapping itself translates is accepted on any system.
+        """
         import numpy
 
         if self.column.ignore_others:
             return
         for number, text in enumerate(texts):
-            is_other = (self._values[self._entries[text]].whole or {}).get(PRODUCT) == OTHER
-            main = [self._main.get(text, text)] if is_other else []
-            for name in (*main, *self._further.get(text, ())):
+            is_other = (self._readings[self._entry_of_text[text]].whole or {}).get(PRODUCT) == OTHER
+            main = [self._main_program.get(text, text)] if is_other else []
+            for name in (*main, *self._further_programs.get(text, ())):
                 if is_system_role(name) and fold(name) not in self.column.translations:
                     yield " ".join(name.split()), numpy.flatnonzero(positions == number)
 
     def _count_other_software(self, texts: list[str], positions: Any) -> None:
-        """Count the names with a version that the mapping calls `other`. As facts, they would multiply the configurations."""
+        """Count for the report the names with a version that read as the product `other`: `Acme 3`, if the mapping says so.
+
+        They are not stored as facts, because that would multiply the distinct configurations to judge.
+        """
         import numpy
 
         for text, rows in zip(texts, numpy.bincount(positions, minlength=len(texts)).tolist(), strict=False):
-            name = " ".join(self._main.get(text, text).split())
-            is_other = (self._values[self._entries[text]].whole or {}).get(PRODUCT) == OTHER
+            name = " ".join(self._main_program.get(text, text).split())
+            is_other = (self._readings[self._entry_of_text[text]].whole or {}).get(PRODUCT) == OTHER
             if not rows or not is_other:
                 continue
             if is_numbered_name(name) and not is_system_role(name):
@@ -156,13 +168,14 @@ class Translator:
         """Count the texts that were not understood, and yield their doubts, each with the numbers of its rows."""
         import numpy
 
-        cells = [self._values[self._entries[text]] for text in texts]
+        cells = [self._readings[self._entry_of_text[text]] for text in texts]
         doubtful = []
         for number, cell in enumerate(cells):
-            if cell.whole is None or cell.assumption or texts[number] in self._further:
+            if cell.whole is None or cell.assumption or texts[number] in self._further_programs:
                 doubtful.append(number)
         if not doubtful:
             return
+        # One sort finds the rows of all texts: those of text `n` lie between `starts[n]` and `starts[n + 1]`.
         by_text = numpy.argsort(positions, kind="stable")
         starts = numpy.searchsorted(positions[by_text], numpy.arange(len(texts) + 1))
         for number in doubtful:
@@ -171,26 +184,26 @@ class Translator:
             if not len(rows):
                 continue
             text = texts[number]
-            marks = [*self._mark_further(text, len(rows)), *self._mark_main(self._main.get(text, text), cells[number], len(rows))]
+            marks = [*self._mark_further(text, len(rows)), *self._mark_main(self._main_program.get(text, text), cells[number], len(rows))]
             yield from ((mark, rows) for mark in marks)
 
-    def _mark_further(self, text: str, rows: int) -> Iterator[str]:
+    def _mark_further(self, text: str, row_count: int) -> Iterator[str]:
         """Yield a mark for each further program. The answer judges a release, and names any other as not checked."""
-        # A password may have a separator in it.
+        # Redact before splitting: a password with a separator in it would otherwise leave a piece that looks like a program.
         redacted = redact_with_accounts(text)
-        names = self._further.get(text, []) if redacted == text else self.column.list_further(redacted)
-        unknown = [name for name in names if self.column.meaning(name) is None]
-        recognised = [name for name in names if name not in unknown]
-        known = [name for name in recognised if not is_system_role(name)]
+        names = self._further_programs.get(text, []) if redacted == text else self.column.list_further(redacted)
+        unrecognised = [name for name in names if self.column.meaning(name) is None]
+        recognised = [name for name in names if name not in unrecognised]
+        applications = [name for name in recognised if not is_system_role(name)]  # `_find_roles` takes the roles.
         if self.column.is_extra:
-            unknown = []  # `extra_columns.py` lists these.
-        for name in unknown:
-            self._tally.unknown(self.column.name, name, rows)
-        for name in (*known, *shortened(unknown, _UNKNOWN_NAMED)):
+            unrecognised = []  # `extra_columns.py` lists these.
+        for name in unrecognised:
+            self._tally.unknown(self.column.name, name, row_count)
+        for name in (*applications, *shortened(unrecognised, _UNKNOWN_NAMED)):
             yield unread_mark(PRODUCT, name[:SHOWN_AT_MOST])
 
-    def _mark_main(self, text: str, cell: CellValue, rows: int) -> Iterator[str]:
-        """Yield the doubts for a cell's main name, and count it in the tally, with its number of `rows`, if it was not fully understood."""
+    def _mark_main(self, text: str, cell: CellValue, row_count: int) -> Iterator[str]:
+        """Yield the doubts for a cell's main name, and count its rows in the tally if it was not fully understood."""
         column, text = self.column, " ".join(text.split())
         if cell.assumption:
             yield assumed_mark(cell.assumption)
@@ -199,21 +212,25 @@ class Translator:
         if cell.facts is None and SYSTEM in column.fields:
             system = uncovered_system(text)
             if system:
+                # `Windows 11 Pro` has no policy here, but is no unknown name that the user could explain.
                 yield uncovered_mark(system)
                 return
-        if cell.has_unread:
+        if cell.has_unread:  # A placeholder such as `n/a` has no facts either, but nothing to quote.
             mark = unread_mark(column.main_field, redact_with_accounts(text)[:SHOWN_AT_MOST], cell.choices)
             if cell.is_release_set:
                 self._tally.release_sets.add(mark)
             yield mark
         if cell.facts is not None:
-            self._tally.unknown(column.name, text, rows)
-            self._tally.partly_read[column.name] += rows
+            # `RHEL 8.6 hardened` gave its release, so no field is in doubt.
+            self._tally.unknown(column.name, text, row_count)
+            self._tally.partly_read[column.name] += row_count
             return
-        if cell.is_release_set:
+
+        # The cell gave no fact at all.
+        if cell.is_release_set:  # `Windows Server 2016 or later`
             self._tally.note(f"some values in `{column.name}` name several releases: state the installed one for an exact result")
         else:
-            self._tally.unknown(column.name, text, rows)
+            self._tally.unknown(column.name, text, row_count)
         if column.field is not None and column.field.kind == "date" and is_ambiguous(text):
             self._tally.note(f"`{column.name}` has ambiguous dates: write `dates: DD/MM/YYYY` or `dates: MM/DD/YYYY` in the mapping")
         yield from _list_doubted_fields(column, cell)
