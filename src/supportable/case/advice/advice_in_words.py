@@ -44,31 +44,39 @@ def meant_in_mail(
 ) -> tuple[Component | str, Doubts]:
     """Return the one product that a mail's demand names, or "", and what the user has to confirm.
 
+    The product is a `Component` if the demand has its name, and otherwise the id of a product or of a kind.
     `has_system` is whether the user described the system. If not, its products come from the mail itself, perhaps from its footer.
     """
     demanded = _keep_third_parties(mail.demanded, reading, question, packs, issuer)
-    is_removal = mail.proposed_demand in (Demand.REMOVE, Demand.REMOVE_BEFORE_HELP)
-    is_clear = len(demanded) == 1 and not mail.unknown
-    if is_clear and is_removal and HYPERVISOR in demanded[0].kinds:
-        is_clear = False  # In a demand for removal, a hypervisor's name says where the product runs.
+    target = _find_clear_target(mail, demanded)
     candidates = demanded or _keep_third_parties(mail.components, reading, question, packs, issuer)
-    doubts = Doubts(product=not is_clear, vendor=mail.has_sender and not issuer, named=candidates, unknown=mail.unknown)
+    doubts = Doubts(product=target is None, vendor=mail.has_sender and not issuer, named=candidates, unknown=mail.unknown)
 
-    # The demand names no product, at most a kind, but the user's system has only one that fits.
     in_system = _keep_third_parties(components_of(reading.deployment), reading, question, packs, issuer)
-    is_general = not demanded[0].product if demanded else mail.leaves_product_open
+    names_no_product = not demanded[0].product if demanded else mail.leaves_product_open
     has_one_product = has_system and len(in_system) == 1
-    if is_general and has_one_product and not mail.unknown and _can_only_mean(in_system[0], candidates):
+    if names_no_product and has_one_product and not mail.unknown and _can_only_mean(in_system[0], candidates):
+        # "Please remove the software" or "... your antivirus software", and CrowdStrike is the system's only third-party product.
         return in_system[0].id, doubts._replace(product=False)
-    if not is_clear:
-        return "", doubts
-    target = demanded[0]
+    if target is None:
+        return "", doubts  # "Please uninstall CrowdStrike and Veeam."
     if target.product:
-        return target, doubts
-    # The demand names only a kind. If the system has named products of that kind, the user has to say which is meant.
+        return target, doubts  # "Please uninstall CrowdStrike."
+
+    # The demand names only a kind: "Please uninstall your antivirus software."
     if any(other.product and target.id in other.kinds for other in components_of(reading.deployment)):
-        return "", doubts._replace(product=True, named=())
-    return target.id, doubts
+        return "", doubts._replace(product=True, named=())  # The system has CrowdStrike and Veeam, so the user chooses among these.
+    return target.id, doubts  # The system names no antivirus product, so the advice is about the kind.
+
+
+def _find_clear_target(mail: MailFacts, demanded: Sequence[Component]) -> Component | None:
+    """Return the one product or kind that a mail's demand is about, or `None` if the demand leaves a doubt."""
+    if len(demanded) != 1 or mail.unknown:
+        return None
+    is_removal = mail.proposed_demand in (Demand.REMOVE, Demand.REMOVE_BEFORE_HELP)
+    if is_removal and HYPERVISOR in demanded[0].kinds:
+        return None  # In a demand for removal, a hypervisor's name says where the product runs.
+    return demanded[0]
 
 
 def _can_only_mean(only: Component, named: Sequence[Component]) -> bool:
@@ -87,10 +95,13 @@ def _keep_third_parties(
     named: Sequence[Component], reading: Reading, question: PolicyQuery, packs: Sequence[Compiled], issuer: str
 ) -> tuple[Component, ...]:
     """Return those products that the vendor of the case does not make itself."""
-    vendor = select_policy(reading.deployment, question, issuer, packs)[0].issuer if named else ""
+    if not named:
+        return ()
+    policy, _ = select_policy(reading.deployment, question, issuer, packs)
     third_parties = []
     for component in named:
-        present = components_of(with_components(reading, [component]).deployment, vendor)
+        # Add the product to the system, and see whether it is then among the components that are third-party for this vendor.
+        present = components_of(with_components(reading, [component]).deployment, policy.issuer)
         if any(_stands_for(component, other) for other in present):
             third_parties.append(component)
     return tuple(third_parties)

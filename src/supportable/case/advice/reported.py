@@ -65,6 +65,7 @@ def read_report(text: str, question: PolicyQuery, packs: Sequence[Compiled], iss
     component = component_meant(system.named, reading, question, packs, issuer)
     if for_table:
         reading = _keep_unread_of(description, reading)
+        # "... with CrowdStrike and Veeam. Microsoft told us to uninstall Veeam." gives the table for Veeam.
         component = component or component_meant(components_named(without_own_test(support_words)), reading, question, packs, issuer)
     elif not needs_reply and not component:
         # With neither a demand nor its product, the whole text may be a description after all.
@@ -74,7 +75,10 @@ def read_report(text: str, question: PolicyQuery, packs: Sequence[Compiled], iss
 
 
 def _without_other_design(text: str, description: str) -> str:
-    """Blank out the designs of a cluster that need other cluster software than the text names. They are support's lab, or its proposal."""
+    """Blank out each design of a cluster that needs other cluster software than the text names, unless it is in the description.
+
+    In "Exchange 2019 on LifeKeeper. Microsoft told us to reproduce it on a DAG.", the DAG is support's lab and not the user's system.
+    """
     mentions = mentions_in(text).mentions
     named_services = {mention.fields[SERVICE] for mention in mentions if SERVICE in mention.fields}
     if not named_services:
@@ -88,7 +92,10 @@ def _without_other_design(text: str, description: str) -> str:
 
 
 def _read_system(text: str, description: str, question: PolicyQuery) -> AskedSystem:
-    """Read the whole text, unless that loses a part of the description. Support also speaks of labs and of other releases."""
+    """Read the whole text, unless that loses a part of the description.
+
+    Support also speaks of labs and of other releases: "... told us to reproduce it on SQL Server 2019" is no fact of SQL Server 2022.
+    """
     by_description = None
     with suppress(UsageError):
         by_description = AskedSystem(reading_of_words(description, question), description, components_named(text), is_read_whole=False)
@@ -116,6 +123,7 @@ def _find_speaker(support_words: str, reading: Reading, question: PolicyQuery, p
     """Return the vendor that speaks, unless it makes the third-party cluster software or has no policy for the system."""
     vendor = vendor_in(support_words)
     makers = [issuer_called(other.maker) for other in components_of(reading.deployment) if other.id == CLUSTER_SERVICE.id]
+    # "Exchange 2019 on LifeKeeper. SIOS says that it is not their problem." does not make it a case with SIOS.
     if vendor in makers and is_third_party_cluster(reading.deployment):
         return ""
     if vendor:

@@ -1,7 +1,8 @@
 """Settles which product is meant where the description of a system names only its maker.
 
-Such a description gives a placeholder component ("MAKER software"). If the maker also sells cluster software, it stays open whether the
-system uses that, and the deployment has an "unsettled" record with the facts that might hold. Advice needs the very product.
+"SQL Server 2022 AG on Windows Server 2022 with SIOS" may mean DataKeeper, or the cluster software LifeKeeper. The system then has a
+placeholder component, "SIOS software", and an "unsettled" record, whose `might` has the facts that would hold with LifeKeeper.
+Advice needs the very product, so the user has to name it.
 """
 
 from __future__ import annotations
@@ -24,21 +25,23 @@ def settle_maker(reading: Reading, given: Component | str, doubts: Doubts) -> tu
     If the user gave no product, or only the maker again, return "" for it, and doubts that offer the maker's products to choose from.
     """
     deployment = reading.deployment
+    given_name = given if isinstance(given, str) else given.product
     for placeholder in components_of(deployment):
-        products = list_products_meant(placeholder)
-        possible_facts = [product.fact for product in products if product.fact]
+        makers_products = list_products_meant(placeholder)
+        possible_facts = [product.fact for product in makers_products if product.fact]
         open_records = [record for record in list_unsettled(deployment) if dict(record.might) in possible_facts]
         if not open_records:
-            continue
-        name = given if isinstance(given, str) else given.product
-        if not given or name_key(name) == name_key(placeholder.maker):
-            candidates = [of_product(product).component for product in products]
+            continue  # This is no placeholder, or no fact of the system depends on which product it stands for.
+        if not given or name_key(given_name) == name_key(placeholder.maker):
+            # No `--component`, or `--component SIOS`.
+            candidates = [of_product(product).component for product in makers_products]
             return reading, "", doubts._replace(product=True, named=(*doubts.named, *candidates))
-        for product in products:
-            if is_called(of_product(product).component, name):
+        for product in makers_products:
+            if is_called(of_product(product).component, given_name):
+                # `--component LifeKeeper`: the placeholder and its records go. `find_subject` adds the product if it is still missing.
                 other_records = tuple(record for record in deployment.unsettled if record not in open_records)
                 settled = without_component(deployment, placeholder)._replace(unsettled=other_records)
                 if SERVICE in product.fact:
-                    settled = with_answers(settled, {SERVICE: product.name})
+                    settled = with_answers(settled, {SERVICE: product.name})  # The product is the cluster software.
                 return reading._replace(deployment=settled), given, doubts
     return reading, given, doubts

@@ -144,16 +144,20 @@ def _object_to_burden(party_duties: Sequence[DutyStatus], act: str, component: C
     permits = [duty for duty in party_duties if is_permission(duty, act)]
     if any(permit.truth is TRUE for permit in permits):
         return []
-    # A procedure for another vendor's product does not settle which of its own releases a vendor supports.
+    # The steps of the complete procedure, if there is one. It is about another vendor's product, so it says nothing on whether support
+    # may ask for an update of its own.
     procedure = []
     if act != UPDATE:
         procedure = [duty for duty in party_duties if duty.is_step_of_procedure]
+
+    # A permission that is not in effect counts against the action only if the vendor means it as "only if".
     unmet_permits = []
     for permit in permits:
         if permit in procedure:
+            # A complete procedure lists all cases: KB 810986 allows a request for removal after failed efforts, and so not before.
             unmet_permits.append(permit)
         elif conditions := _unmet_conditions(permit, act):
-            # Judge it by the vendor's conditions alone, whatever the stage of the case.
+            # Another document says "may ... if ...". Only those conditions count, and not the stage of the case (`STAGES`).
             unmet_permits.append(permit._replace(truth=all_of(truth for _, truth in conditions), lacking=conditions))
         elif permit.truth is UNKNOWN and not procedure:
             return []  # This rule may allow the action.
@@ -162,18 +166,22 @@ def _object_to_burden(party_duties: Sequence[DutyStatus], act: str, component: C
         return _object_by_unmet_permits(unmet_permits, inferred_permits, act)
     if procedure:
         return _object_to_missing_step(procedure, act, component)
-    return []
+    return []  # Without a complete procedure, the vendor's silence is no objection.
 
 
 def _object_by_unmet_permits(unmet: Sequence[DutyStatus], inferred: Sequence[DutyStatus], act: str) -> list[Objection]:
-    """Cite the permissions that are not in effect. Those that we only `inferred` are never cited, but can soften the objection."""
+    """Cite the permissions that are not in effect.
+
+    Those that we only `inferred` are never cited. But if one of them may hold, the action is only "not shown to be allowed".
+    """
     # One permission is enough, so the action is against the policy only if all are ruled out.
     are_all_ruled_out = all(permit.truth is FALSE for permit in (*unmet, *inferred))
     kind = AGAINST if are_all_ruled_out else NOT_SHOWN
-    # The permission for a stronger action (to request removal, where support only suggests it) is cited only where no other is left.
+    # The permission for a stronger action (to request removal, where support only suggests it) is cited too, unless a permission
+    # for this very action may still be in effect.
     on_this_act = [permit for permit in unmet if permit.clause.act == act]
-    is_one_left = any(permit.truth is not FALSE for permit in on_this_act)
-    cited = on_this_act if is_one_left else unmet
+    may_own_permit_hold = any(permit.truth is not FALSE for permit in on_this_act)
+    cited = on_this_act if may_own_permit_hold else unmet
     return [_make_objection(kind, permit, act, _why_not_in_effect(permit)) for permit in cited]
 
 

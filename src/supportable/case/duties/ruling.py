@@ -110,6 +110,20 @@ class _Permissions(NamedTuple):
     in_effect: list[DutyStatus]
 
 
+class _Refusal(NamedTuple):
+    """What counts only for an action that refuses another, as "refuse-help" refuses to help. The defaults change no ruling."""
+
+    promises: Sequence[DutyStatus] = ()
+    """The steps of a complete procedure that promise what is refused."""
+    is_allowed: bool = False
+    """Whether nothing is owed, so that the refusal needs no permission."""
+    doubt: Moot | None = None
+    """Why it is neither a breach nor a plain yes."""
+
+
+_NOTHING_TO_ADD = _Refusal()
+
+
 def ruling_on(duties: Sequence[Duty], state: State, act: str, component: Component, party: str = PROVIDER) -> Ruling:
     """Rule on an action of a party, by default the vendor's support. `state` is the state before the action."""
     if act in WITH_OTHER_VENDOR:
@@ -119,39 +133,36 @@ def ruling_on(duties: Sequence[Duty], state: State, act: str, component: Compone
     permissions = _find_permissions(statuses, party_duties, act, party)
     objections = find_objections(party_duties, state, act, component)
     disclaimers = _find_disclaimers(party_duties, act)
+    refusal = _assess_refusal(duties, party_duties, state, act, has_objections=bool(objections))
 
-    # An action may be the refusal of another one, as "refuse-help" is of helping. Then promises of that other action count.
-    refused_act = ACTS[act].denies if act in ACTS else ""
-    promises = [duty for duty in party_duties if duty.clause.act == refused_act and duty.clause.modality in BINDING_MODALITIES]
-    procedure_promises = [duty for duty in promises if duty.is_step_of_procedure]
-    have_promises_lapsed = bool(procedure_promises) and all(duty.truth is not TRUE for duty in promises)
-    is_unrelated_issue = state.related == "no"
-    may_refuse = have_promises_lapsed or (refused_act == HELP and is_unrelated_issue)
-    doubt = None
-    if refused_act == HELP and procedure_promises and not is_unrelated_issue:
-        doubt = _find_doubt_about_stopping(duties, party_duties, state, is_help_owed=bool(objections))
-
-    if doubt:
-        allowed, deciding = Allowed.DEPENDS, procedure_promises
+    # The examples are for a current Exchange on Veritas Cluster Server.
+    deciding: Sequence[DutyStatus]
+    if refusal.doubt:
+        # "refuse-help" after support blamed the component, although the issue also appears without it.
+        allowed, deciding = Allowed.DEPENDS, refusal.promises
         objections = ()  # A doubt is our own judgement, so nobody is accused of a breach.
     elif objections:
+        # "request-removal" in a new case.
         allowed, deciding = _rule_by_objections(objections, party_duties, permissions.express)
     elif disclaimers:
+        # "act-as-primary-liaison": support may do so, but the customer cannot expect it.
         allowed, deciding = Allowed.YES, disclaimers
-    elif may_refuse and not permissions.in_effect:
-        allowed, deciding = Allowed.YES, procedure_promises
+    elif refusal.is_allowed and not permissions.in_effect:
+        # "refuse-help" for an issue that is not related to Exchange.
+        allowed, deciding = Allowed.YES, refusal.promises
     else:
+        # "request-removal" after failed efforts and a reason to suspect the component.
         allowed, deciding = _rule_by_permissions(permissions)
 
+    # A demand that has no point any more, such as the removal of what is already removed, gets no plain yes.
     moot = None
     if party == PROVIDER:
-        moot = doubt or _find_moot(duties, state, act, component)
+        moot = refusal.doubt or _find_moot(duties, state, act, component)
     if moot and allowed is Allowed.YES:
         allowed = Allowed.DEPENDS
     permits = () if objections or moot else tuple(permissions.in_effect)
     is_burden = act in ACTS and ACTS[act].burdens
-    is_permitted = bool(permissions.in_effect) or may_refuse
-    has_rule = is_permitted or bool(objections or doubt)
+    has_rule = bool(permissions.in_effect or objections or refusal.is_allowed or refusal.doubt)
     return Ruling(
         act=act,
         allowed=allowed,
@@ -162,6 +173,26 @@ def ruling_on(duties: Sequence[Duty], state: State, act: str, component: Compone
         has_reason=_has_reason(state, permissions.in_effect),
         has_no_rule=is_burden and not has_rule,
     )
+
+
+def _assess_refusal(
+    duties: Sequence[Duty], party_duties: Sequence[DutyStatus], state: State, act: str, *, has_objections: bool
+) -> _Refusal:
+    """Compare a refusal with the promises of what it refuses."""
+    refused_act = ACTS[act].denies if act in ACTS else ""
+    if not refused_act:
+        return _NOTHING_TO_ADD
+    promises = [duty for duty in party_duties if duty.clause.act == refused_act and duty.clause.modality in BINDING_MODALITIES]
+    procedure_promises = [duty for duty in promises if duty.is_step_of_procedure]
+    if refused_act == HELP and state.related == "no":
+        return _Refusal(procedure_promises, is_allowed=True)  # The issue is not related to the vendor's product.
+    if not procedure_promises:
+        return _NOTHING_TO_ADD  # Outside a complete procedure, the end of a promise is no permission to refuse.
+    have_promises_lapsed = all(duty.truth is not TRUE for duty in promises)
+    doubt = None
+    if refused_act == HELP:
+        doubt = _find_doubt_about_stopping(duties, party_duties, state, is_help_owed=has_objections)
+    return _Refusal(procedure_promises, is_allowed=have_promises_lapsed, doubt=doubt)
 
 
 def _find_permissions(statuses: Sequence[DutyStatus], party_duties: Sequence[DutyStatus], act: str, party: str) -> _Permissions:
@@ -262,7 +293,7 @@ def _find_moot(duties: Sequence[Duty], state: State, act: str, component: Compon
     kind = kind_of(act)
     if not kind:
         return None
-    is_request = kind != REFERRAL
+    is_request = kind != REFERRAL  # For a removal, or for a test without the component.
     is_referral_to_maker = act == component.referral
     if is_request and state.removal == "done":
         return Moot.REMOVED

@@ -1,7 +1,7 @@
 """Writes the letters with which the customer acts: declining a removal, engaging the other vendor, and returning from it.
 
-The provider (`self.vendor`) is the vendor whose support has the case. The component (`self.own`) is a third party's product, whose maker
-is the other vendor. If the provider asks to remove it, `Decline` answers "We have decided to keep ... in place".
+The provider (`self.vendor`) is the vendor whose support has the case. The component (`self.component`) is a third party's product, whose
+maker is the other vendor. If the provider asks to remove it, `Decline` answers "We have decided to keep ... in place".
 `customer_occasions.py` says when each letter is due, and `Draft` has the shared parts.
 """
 
@@ -22,24 +22,26 @@ class Decline(Reply):
     """Tells the provider that the component stays, and accepts what the policy lets follow."""
 
     def title(self) -> str:
-        return self.own.fill("we will keep {component}")
+        return self.component.fill("we will keep {component}")
 
     def body(self) -> Iterator[Part]:
         yield self.events()
         declined = self.find_action(CUSTOMER, "decline-removal")
         reason = self.quoted(declined.body["text"]) if declined else ""
-        yield paragraph(f"We have decided to keep {self.own.name} in place{reason}.", "If a less drastic step remains, please tell us.")
+        yield paragraph(
+            f"We have decided to keep {self.component.name} in place{reason}.", "If a less drastic step remains, please tell us."
+        )
         yield from self.citation()
         may_refer = self.rule is not None and kind_of(self.rule.clause.act) == REFERRAL
         condition = "If you refer us" if may_refer else "If you cannot continue"
-        yield paragraph(f"{condition}, please send us your findings, so that we can pass them on to {self.own.vendor}.")
+        yield paragraph(f"{condition}, please send us your findings, so that we can pass them on to {self.component.vendor}.")
 
 
 class Engage(Draft):
     """Opens a case with the component's vendor, who has not heard of the issue yet."""
 
     def parties(self) -> tuple[str, str]:
-        return f"{self.own.maker} Support".strip(), ""
+        return f"{self.component.maker} Support".strip(), ""
 
     def heading(self) -> str:
         reference = f" ({self.vendor} ticket {self.ticket})" if self.ticket else ""
@@ -52,18 +54,18 @@ class Engage(Draft):
         ticket = f" (ticket {self.ticket})" if self.ticket else ""
         referral = f"On {day_of(self.due.done.when)} {self.vendor} referred us to you." if self.due.done else ""
         yield paragraph(self._describe_system(), f"We reported an issue to {self.vendor}{ticket}{self.quoted(self.case.issue)}.", referral)
-        findings = (*list(self._list_findings())[: self.room.reasons], *self.appearances().values())
+        findings = (*list(self._list_findings())[: self.limits.reasons], *self.appearances().values())
         if findings:
             yield Part(findings, is_list=len(findings) > 1)
         is_removed = self.case.ledger.state.removal == "done"
         yield paragraph(
             "Please open a case, send us its number, and tell us which logs you need. The attached packet has the details.",
-            f"We have removed {self.own.name}; please tell us how to restore it safely." if is_removed else "",
+            f"We have removed {self.component.name}; please tell us how to restore it safely." if is_removed else "",
         )
         yield from self.citation()
 
     def _name_product(self) -> str:
-        return f"{self.own.name} {self.name(find_version(self.case.deployment, self.due.component))}".strip()
+        return f"{self.component.name} {self.name(find_version(self.case.deployment, self.due.component))}".strip()
 
     def _describe_system(self) -> str:
         provider = issuer_name(self.case.opening["issuer"])
@@ -74,22 +76,22 @@ class Engage(Draft):
 
     def _list_findings(self) -> Iterator[str]:
         """Yield what was tried and found. Grounds, the provider's reasons for a demand, are reported as its words and not as facts."""
-        ledger, name = self.case.ledger, self.own.name
+        ledger, name = self.case.ledger, self.component.name
         state = ledger.state
         efforts = {event.body["first"]: event.body for event in self.log if event.body.get("what") == "effort"}
         failed_steps = [self.quoted(effort["effort"], "") for effort in efforts.values() if effort["outcome"] == "not-resolved"]
         named_steps = list(filter(None, failed_steps))
         if named_steps:
-            more = ", and earlier steps" if len(failed_steps) > self.room.reasons else ""
-            yield f"Tried without success: {', '.join(named_steps[-self.room.reasons :])}{more}."
+            more = ", and earlier steps" if len(failed_steps) > self.limits.reasons else ""
+            yield f"Tried without success: {', '.join(named_steps[-self.limits.reasons :])}{more}."
         ground_reports = [event for event in self.log if event.body.get("grounds")]
         all_grounds = [ground for event in ground_reports for ground in event.body["grounds"]]
         grounds = dict.fromkeys(ground for ground in all_grounds if ground != "removal-declined")
         if grounds:
-            yield f"{self.vendor} told us that {describe_grounds(grounds, self.own)}."
+            yield f"{self.vendor} told us that {describe_grounds(grounds, self.component)}."
         cause_event = next((event for event in self.log if event.number == ledger.shown.get("attribution")), None)
         if cause_event and cause_event not in ground_reports and state.attribution in ("suspected", "shown"):
-            finder = {PROVIDER: self.vendor, CUSTOMER: "We", self.own.party: "You"}.get(cause_event.body["by"], "Another vendor")
+            finder = {PROVIDER: self.vendor, CUSTOMER: "We", self.component.party: "You"}.get(cause_event.body["by"], "Another vendor")
             finding = f"concluded that {name} is" if state.attribution == "shown" else f"found that {name} may be"
             yield f"{finder} {finding} the cause{self.quoted(cause_event.body.get('basis', ''))}."
         if state.reproduction == "not-reproduced" and "not-reproduced" not in grounds:
@@ -102,10 +104,10 @@ class Return(Draft):
     """Asks the provider for assistance with a vendor that declined the case. The customer remains the liaison."""
 
     def title(self) -> str:
-        return self.own.fill("request for assistance with {maker}")
+        return self.component.fill("request for assistance with {maker}")
 
     def body(self) -> Iterator[Part]:
-        rejection, replied, maker = self.due.done, self.case.ledger.replied, self.own.vendor
+        rejection, replied, maker = self.due.done, self.case.ledger.replied, self.component.vendor
         assert rejection is not None and replied is not None
         engaged = self.find_action(CUSTOMER, "engage-vendor")
         number = self.name(replied.number or (engaged.body["text"] if engaged else ""))

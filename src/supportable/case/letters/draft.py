@@ -26,12 +26,16 @@ from supportable.verdict.words import cited
 
 
 class Limits(NamedTuple):
-    """The limits of one draft: words per free text, words per name, number of findings, and words per text from the pack."""
+    """How long the parts of one draft may be."""
 
     text: int
+    """The words of a typed text, such as the issue."""
     name: int
+    """The words of a name."""
     reasons: int
+    """The number of findings, or of unmet conditions."""
     policy: int = 80
+    """The words of a rule, or of a document's title."""
 
 
 def day_of(moment: str) -> str:
@@ -45,25 +49,25 @@ def paragraph(*sentences: str) -> Part:
 
 
 class Draft(ABC):
-    """One attempt at a letter within given limits."""
+    """One attempt at a letter within given limits. `vendor` is the provider's name, and `log` has the events for the letter's component."""
 
-    def __init__(self, case: CaseFile, due: Due, room: Limits) -> None:
-        self.case, self.due, self.room = case, due, room
+    def __init__(self, case: CaseFile, due: Due, limits: Limits) -> None:
+        self.case, self.due, self.limits = case, due, limits
         self.vendor = first_words(issuer_name(case.opening["issuer"]), 4)
         self.log = [event for event in effective_events(case.log) if is_about(event, case)]
         opened_at = case.opening.get("when", case.log[0].at)
-        # Event 1 opens the case.
+        # Event 1 opens the case. `case advise --open` then records the demand as event 2, with the same time.
         second_events = [event for event in self.log if event.number == 2]
         began_with_demand = any(event.is_demand and event.when <= opened_at for event in second_events)
         self.opened = "" if began_with_demand else day_of(opened_at)
         """The day on which the issue was reported. It is "" for a case that began with support's demand, because that day is unknown."""
         self.ticket = self.name(case.ledger.about.ticket)
-        self.own = due.component._replace(product=self.name(due.component.product), maker=self.name(due.component.maker))
-        """The component with its own maker, and with shortened names."""
+        self.component = due.component._replace(product=self.name(due.component.product), maker=self.name(due.component.maker))
+        """The component, with shortened names."""
         refers_elsewhere = kind_of(due.act) == REFERRAL and due.act != due.component.referral
         referral_target = self.name(f"the {due.act.removeprefix('refer-to-').replace('-', ' ')}")
-        self.component = self.own._replace(maker=referral_target) if refers_elsewhere else self.own
-        """Like `own`, but if support refers to someone else, such as "the hardware vendor", that party stands in for the maker."""
+        self.component_in_act = self.component._replace(maker=referral_target) if refers_elsewhere else self.component
+        """The same, for describing support's action. In a referral to someone else, such as "the hardware vendor", that is its maker."""
         self.rule = due.rule if due.rule is not None and due.rule.is_quoted else None
         """The duty to cite. A rule that we only inferred from the vendor's text ("our reading") is never cited."""
 
@@ -99,16 +103,16 @@ class Draft(ABC):
 
     def name(self, text: str) -> str:
         """Shorten a name. Return "" if it was erased from the log."""
-        return "" if text == REMOVED_TEXT else first_words(text, self.room.name)
+        return "" if text == REMOVED_TEXT else first_words(text, self.limits.name)
 
     def quoted(self, text: str, before: str = ": ", after: str = "") -> str:
         """Quote typed text. Return "" if it is empty or was erased."""
-        words = "" if text == REMOVED_TEXT else first_words(text, self.room.text).rstrip(".")
+        words = "" if text == REMOVED_TEXT else first_words(text, self.limits.text).rstrip(".")
         return f"{before}“{words}”{after}" if words else ""
 
     def reported(self, who: str) -> str:
         """Return the first sentence: the issue and the component, with its vendor unless the product name includes it."""
-        component = self.own
+        component = self.component
         maker = f" (made by {component.maker})" if component.maker and component.maker.casefold() not in component.name.casefold() else ""
         where = f" on a system that uses {component.name}{maker}" if component.product or component.maker else ""
         start = f"On {self.opened} {who}" if self.opened else who.capitalize()
@@ -117,9 +121,9 @@ class Draft(ABC):
     def appearances(self) -> dict[int, str]:
         """Return, by event number, sentences on where else the issue appeared. No letter omits them, however short it must be."""
         ledger = self.case.ledger
-        name, state = self.own.name, ledger.state
+        name, state = self.component.name, ledger.state
         in_lab = "The issue also appeared in a fully supported environment"
-        if state.without == "appears" and self.is_without_in_lab():
+        if state.without == "appears" and self.was_tested_in_lab():
             return {ledger.shown["without"]: f"{in_lab}, without {name}."}
         sentences = {}
         if state.without == "appears":
@@ -128,8 +132,8 @@ class Draft(ABC):
             sentences[ledger.shown["reproduction"]] = f"{in_lab}."
         return sentences
 
-    def is_without_in_lab(self) -> bool:
-        """Whether the result without the component comes from a trial."""
+    def was_tested_in_lab(self) -> bool:
+        """Whether the test without the component was a trial in a lab (`case trial`), and not just a `record CASE reproduction`."""
         ledger = self.case.ledger
         return any(attempt.number == ledger.shown.get("without") for attempt in ledger.attempts)
 
@@ -139,16 +143,16 @@ class Draft(ABC):
             return None
         document = pack.document(self.rule.clause.citation.document)
         quotation = cited(self.rule.clause, pack).quote
-        return Source(first_words(document.title, self.room.policy), address_of(document), first_words(quotation, 15), self.rule.replaced)
+        return Source(first_words(document.title, self.limits.policy), address_of(document), first_words(quotation, 15), self.rule.replaced)
 
     def citation(self) -> Iterator[Part]:
         """Yield the rule as a sentence with the vendor's own words, or marked as our reading."""
         if self.rule is None and self.due.rule is not None and self.due.rule.clause.our_reading:
-            action = act_words(self.due.act, self.component)
+            action = act_words(self.due.act, self.component_in_act)
             yield paragraph(f"That {self.vendor} may {action} here is our reading of its support policy, not a quoted rule.")
         if self.rule is None or (source := self.source()) is None:
             return
-        says = first_words(self.own.fill(self.rule.clause.says), self.room.policy).rstrip(".")
+        says = first_words(self.component.fill(self.rule.clause.says), self.limits.policy).rstrip(".")
         quotation = source.quotation.rstrip(".")
         subject = f"its support policy, {self.vendor}"
         if self.rule.clause.party != PROVIDER:
@@ -183,13 +187,13 @@ class Reply(Draft):
         what = TITLES.get(kind_of(self.due.act), "decision not to help" if self.refused else "request")
         if self.due.act == CONDITION:
             what = "condition that we remove {component}"
-        return f"your {self.component.fill(what)}"
+        return f"your {self.component_in_act.fill(what)}"
 
     def events(self) -> Part:
         """Return the first paragraph: the issue, and what the provider did."""
         event = self.due.done
         assert event is not None
-        action = what_support_did(self.due.act, self.component)
+        action = what_support_did(self.due.act, self.component_in_act)
         when = "The same day" if day_of(event.when) == self.opened else f"On {day_of(event.when)}"
         return paragraph(
             self.reported("we"), f"{when} you {action}{self.quoted(event.body['text'], ' (', ')')}.", *self.appearances().values()

@@ -9,12 +9,12 @@ names, free text and history until it has fewer than `MAX_WORDS` words.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
 
 from supportable.case.duties.actions import CUSTOMER, HELP, REFERRAL, REMOVAL, REPRODUCTION
 from supportable.case.duties.objections import AGAINST, NOT_PROVIDED, NOT_SHOWN, is_permission
-from supportable.case.duties.rules import OPPOSITES, STAGES
+from supportable.case.duties.rules import OPPOSITES, STAGES, DutyStatus
 from supportable.case.letters.customer_letters import Decline, Engage, Return
 from supportable.case.letters.customer_occasions import DECLINE, ENGAGE, RETURN, find_referral_if_kept
 from supportable.case.letters.draft import Draft, Limits, Reply, day_of, paragraph
@@ -64,9 +64,9 @@ class _Questions(Reply):
     def body(self) -> Iterator[Part]:
         yield self.events()
         ruling = self.case.ruling_on(self.due.act)
-        yield paragraph(self.own.fill(f"According to our records, {ruling.moot}.") if ruling.is_questionable else "", COOPERATION)
-        questions = questions_about(self.due.act, self.component)
-        doubts = (self.own.fill("Which findings still point to {component}?"), "Can troubleshooting continue with you?")
+        yield paragraph(self.component.fill(f"According to our records, {ruling.moot}.") if ruling.is_questionable else "", COOPERATION)
+        questions = questions_about(self.due.act, self.component_in_act)
+        doubts = (self.component.fill("Which findings still point to {component}?"), "Can troubleshooting continue with you?")
         yield Part(doubts if ruling.is_questionable else questions, is_list=True)
 
 
@@ -85,37 +85,44 @@ class _Objection(Reply):
         """Say why the action is not allowed, or ask whether the conditions that would allow it are met."""
         rule, finding = self.due.rule, self.due.finding
         if finding == NOT_PROVIDED or rule is None:
+            # Support asked for a test without the component, and its procedure has no such step.
             return f"Your {self.noun} is not provided for in the {self.vendor} documents that we know of."
-        not_shown = f"your {self.noun} is not shown to be allowed."
-        if not is_permission(rule, self.due.act):
-            if finding == NOT_SHOWN:
-                return f"Until it is clear whether this applies here, {not_shown}"
-            return f"Your {self.noun} is against that policy."
-        # Conditions that only name a stage of the case are left out. A breach rests on those that are known to be false.
-        conditions = [(name, truth) for name, truth in rule.lacking if name not in STAGES]
-        unmet = [name for name, truth in conditions if finding == NOT_SHOWN or truth is FALSE]
-        lacking = [self.own.fill(CASE_CONDITIONS[name]) for name in unmet[: self.room.reasons]]
+        if is_permission(rule, self.due.act):
+            return self._state_unmet_conditions(rule)
+        # The rule is a prohibition or a promise, such as "removal is not a precondition".
+        if finding == NOT_SHOWN:
+            return f"Until it is clear whether this applies here, your {self.noun} is not shown to be allowed."
+        return f"Your {self.noun} is against that policy."
+
+    def _state_unmet_conditions(self, permission: DutyStatus) -> str:
+        """Ask whether the conditions of a permission are met, or name one that the record contradicts."""
         if self.due.asks_about_test(self.case):
             return f"We note that {self._describe_test_result()}. {self._describe_doubt_about_test()}"
-        if finding == NOT_SHOWN:
+        if self.due.finding == NOT_SHOWN:
+            # Support asked for the removal, and no failed efforts are recorded.
             result = self._describe_test_result()
             preface = f"We note that {result}. " if result else ""
-            return preface + self._ask_about(lacking)
-        reason = self.own.fill(OPPOSITES[unmet[0]]) if lacking else "its conditions are not met"
-        return f"According to our records, {reason}."
+            return preface + self._ask_about(permission.unmet[: self.limits.reasons])
+        # A breach: support asked for the removal after the component was ruled out. `STAGES` are no conditions of the vendor's.
+        contradicted = [name for name, truth in permission.lacking if truth is FALSE and name not in STAGES]
+        if contradicted and self.limits.reasons:
+            return f"According to our records, {self.component.fill(OPPOSITES[contradicted[0]])}."
+        return "According to our records, its conditions are not met."
 
-    def _ask_about(self, lacking: list[str]) -> str:
+    def _ask_about(self, condition_names: Sequence[str]) -> str:
         """Ask whether conditions are met. "You did not say" needs a record that support gave no grounds for its demand."""
         assert self.due.done is not None
-        answers = [event.body["grounds"] for event in self.log if event.body.get("demand") == self.due.done.number]
-        if len(lacking) == 1 and answers and not any(answers):
-            return f"You did not say that {lacking[0]}."
-        return f"Is it the case that {', and that '.join(lacking) or 'this applies here'}?"
+        conditions = [self.component.fill(CASE_CONDITIONS[name]) for name in condition_names]
+        recorded_grounds = [event.body["grounds"] for event in self.log if event.body.get("demand") == self.due.done.number]
+        gave_no_grounds = bool(recorded_grounds) and not any(recorded_grounds)  # `record CASE grounds none` stores an empty list.
+        if len(conditions) == 1 and gave_no_grounds:
+            return f"You did not say that {conditions[0]}."
+        return f"Is it the case that {', and that '.join(conditions) or 'this applies here'}?"
 
     def _describe_test_result(self) -> str:
         """Return the recorded result that speaks for the provider, or ""."""
         if self.case.ledger.state.without == "gone":
-            return f"the issue did not appear without {self.own.name}"
+            return f"the issue did not appear without {self.component.name}"
         return "the issue did not appear in a test" if self.case.has_unqualified_result else ""
 
     def _describe_doubt_about_test(self) -> str:
@@ -131,7 +138,7 @@ class _Objection(Reply):
         if not self.refused:
             wanted = f"withdraw the {self.noun} and continue troubleshooting"
         else:
-            wanted = "resume troubleshooting" if self.refused == HELP else self.component.fill("assist us in working with {maker}")
+            wanted = "resume troubleshooting" if self.refused == HELP else self.component_in_act.fill("assist us in working with {maker}")
         if self.due.finding == AGAINST and self.case.has_ended:
             return f"Our release is outside its regular support period. If you take the case, please {wanted}."
         if self.due.finding == AGAINST:
@@ -151,7 +158,7 @@ class _Request(Draft):
     """The engineer's letter: a referral, or a request for removal or reproduction, with its reasons."""
 
     def title(self) -> str:
-        return self.component.fill(self.due.title_template)
+        return self.component_in_act.fill(self.due.title_template)
 
     def body(self) -> Iterator[Part]:
         days, reported = self._group_findings_by_day(), self.reported("you")
@@ -161,7 +168,7 @@ class _Request(Draft):
         else:
             yield paragraph(reported, *(self._with_day(day, text) for day, text in days))
         request = "We are referring you to {maker}." if self.due.kind == REFERRAL else _REQUESTS.get(self.due.act, _REMOVE)
-        yield paragraph(*map(self.component.fill, (request, *self._list_next_steps())))
+        yield paragraph(*map(self.component_in_act.fill, (request, *self._list_next_steps())))
         yield from self.citation()
 
     def _with_day(self, day: str, sentence: str) -> str:
@@ -173,7 +180,7 @@ class _Request(Draft):
         """Return each day on which something was found out about the cause, with the sentences that say what."""
         log = self.log
         findings: dict[int, str] = {}
-        for number, text in list(self._list_findings({event.number: event for event in log}))[: self.room.reasons]:
+        for number, text in list(self._list_findings({event.number: event for event in log}))[: self.limits.reasons]:
             # One entry of grounds can report several findings.
             findings[number] = f"{findings.get(number, '')} {text}".lstrip()
         findings |= self.appearances()
@@ -186,12 +193,13 @@ class _Request(Draft):
 
         In the state, `attribution` is whether the component is the cause, and `without` is the result of a test without it.
         """
-        ledger, name = self.case.ledger, self.own.name
+        ledger, name = self.case.ledger, self.component.name
         state, event_number = ledger.state, ledger.shown
         if state.attribution in ("suspected", "shown"):
             belief = f"We concluded that {name} is the cause" if state.attribution == "shown" else f"We found that {name} may be the cause"
             yield event_number["attribution"], f"{belief}{self.quoted(events[event_number['attribution']].body.get('basis', ''))}."
-        is_same_test = state.reproduction == "not-reproduced" and self.is_without_in_lab()
+        # One trial in a lab without the component gives both of the next findings. It is reported once.
+        is_same_test = state.reproduction == "not-reproduced" and self.was_tested_in_lab()
         if state.without == "gone" and not is_same_test:
             yield event_number["without"], f"The issue did not appear without {name}."
         if state.reproduction == "not-reproduced":
@@ -201,6 +209,7 @@ class _Request(Draft):
         if "known_issue" in event_number:
             yield event_number["known_issue"], f"We {'recognised' if state.known_issue else 'did not recognise'} it as a known issue."
         if state.efforts == "failed" and "grounds" in events[event_number["efforts"]].body:
+            # Only `record CASE grounds efforts-failed` says so, which names no step.
             yield event_number["efforts"], "Less drastic efforts did not resolve the issue."
         elif state.efforts == "failed":
             last = next(event for event in reversed(events.values()) if event.body.get("what") == "effort")
@@ -223,6 +232,7 @@ class _Request(Draft):
             is_request = self.due.act != "suggest-removal"
             may_refer = is_request and find_referral_if_kept(self.case) is not None
             consequence = "you keep it, we may have to refer you to {maker}."
+            # `CONDITION` is the action of making the removal a condition for help. The policy may forbid it now, or allow it.
             if ("must-not", CONDITION) in in_force:
                 yield "Removal is not a condition for our support" + (f", but if {consequence}" if may_refer else ".")
             elif may_refer and ("may", CONDITION) in in_force:

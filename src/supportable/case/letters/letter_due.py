@@ -46,7 +46,8 @@ TITLES = {
 class Due(NamedTuple):
     """A letter that is due about the provider's `act`.
 
-    `done` is the event that records the action, `rule` is the duty to cite, and `finding` is the kind of objection, if any.
+    `done` is the event that records the action, and `rule` is the duty to cite. Only an objection has a `finding`: `AGAINST` (the policy),
+    `NOT_SHOWN` (to be allowed) or `NOT_PROVIDED` (for); see `Objection.kind`.
     """
 
     kind: str
@@ -71,7 +72,10 @@ class Due(NamedTuple):
         return self.done is None and self.kind in KINDS_OF_DEMAND
 
     def asks_about_test(self, case: CaseFile) -> bool:
-        """Whether the letter asks about a test without the issue, because it is not known whether that test meets the policy."""
+        """Whether the letter asks about a test in which the issue did not appear, because that test may not meet the policy.
+
+        Support refers the customer after such a test, but its rule needs a fully supported environment, and none is recorded.
+        """
         lacks_test = self.finding == NOT_SHOWN and self.rule is not None and NOT_REPRODUCED in dict(self.rule.lacking)
         return lacks_test and case.about(self.component).has_unqualified_result
 
@@ -103,37 +107,51 @@ def letters_due(case: CaseFile, wanted: str = "") -> tuple[Due, ...]:
     if case.ledger.state.end in ("resolved", "withdrawn"):
         return ()
     log = effective_events(case.log)
-    place = {event.number: number for number, event in enumerate(log, 1)}
-    requests = (due for view in (case, *case.component_views()) for due in _find_engineers_letters(view, log, wanted))
-    letters = [*_find_objections(case, log), *_find_questions(case, log), *requests]
+    letters = [*_find_objections(case, log), *_find_questions(case, log)]
+    for component_case in (case, *case.component_views()):
+        letters += _find_engineers_letters(component_case, log, wanted)
+    _sort_latest_first(letters, log)
 
-    def age(due: Due) -> tuple[int, int]:
-        if due.done:
-            return -place[due.done.number], 0
-        # Among actions that are allowed but not recorded, the one with the most conditions became available last.
-        if due.rule and due.rule.clause.act == due.act:
-            return 0, -len(due.rule.clause.when)
-        return 0, 1
+    customers_letters = _list_customers_letters(case, log, wanted)
+    if _do_customers_letters_lead(case, log, letters):
+        letters = [*customers_letters, *letters]
+    else:
+        letters = [*letters, *customers_letters]
 
-    letters.sort(key=age)
-    letters = _add_customers_letters(letters, case, log, wanted)
     first_of_kind: dict[tuple[str, str], Due] = {}
     for due in letters:
         first_of_kind.setdefault((due.kind, due.component.id), due)
     return tuple(first_of_kind.values())
 
 
-def _add_customers_letters(letters: list[Due], case: CaseFile, log: list[DatedEvent], wanted: str) -> list[Due]:
-    """Add the letters with which the customer declines a removal, engages the other vendor, or returns from it."""
-    customers_letters = []
-    for occasion in find_occasions(case, [event for event in log if is_about(event, case)], wanted):
-        customers_letters.append(Due(occasion.kind, case.component, occasion.act, occasion.rule, occasion.done))
-    # Grounds are the reasons that support gave for a demand. If the log reports any, the customer's letters come first.
-    is_kept_by_customer = any(event.body.get("what") == "grounds" for event in log)
-    has_old_objection = bool(letters) and letters[0].kind == OBJECTION and letters[0].done != log[-1]
-    if is_kept_by_customer or has_old_objection or case.ledger.awaits_return:
-        return [*customers_letters, *letters]
-    return [*letters, *customers_letters]
+def _sort_latest_first(letters: list[Due], log: list[DatedEvent]) -> None:
+    position_of_event = {event.number: position for position, event in enumerate(log)}
+
+    def rank(due: Due) -> tuple[int, int]:
+        if due.done:
+            return 0, -position_of_event[due.done.number]
+        if due.rule and due.rule.clause.act == due.act:
+            # Allowed, but not recorded. The action with the most conditions became available last.
+            return 1, -len(due.rule.clause.when)
+        return 2, 0  # Allowed only by a rule on another action, as a suggestion to remove is by the rule on a request.
+
+    letters.sort(key=rank)
+
+
+def _list_customers_letters(case: CaseFile, log: list[DatedEvent], wanted: str) -> list[Due]:
+    """Return the letters with which the customer declines a removal, engages the other vendor, or returns from it."""
+    occasions = find_occasions(case, [event for event in log if is_about(event, case)], wanted)
+    return [Due(occasion.kind, case.component, occasion.act, occasion.rule, occasion.done) for occasion in occasions]
+
+
+def _do_customers_letters_lead(case: CaseFile, log: list[DatedEvent], other_letters: list[Due]) -> bool:
+    """Whether the letters with which the customer acts come before the others, which are sorted."""
+    if case.ledger.awaits_return:
+        return True  # The other vendor declined the case.
+    if any(event.body.get("what") == "grounds" for event in log):
+        return True  # `record CASE grounds` reports the reasons that support gave, so it is the customer who keeps this log.
+    # The first letter would object to an action, but the case has moved on since.
+    return bool(other_letters) and other_letters[0].kind == OBJECTION and other_letters[0].done != log[-1]
 
 
 def is_about(event: DatedEvent, case: CaseFile) -> bool:
@@ -173,22 +191,26 @@ def _find_objections(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[Du
 
 def _find_questions(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[Due]:
     """Yield the customer's reply to each open demand that the findings speak against, or that no rule of the vendor states."""
-    doubts = {action.number: action for action in whole_case.in_doubt()}
+    in_doubt_by_event = {action.number: action for action in whole_case.in_doubt()}
     for position, event in enumerate(log):
         if not event.is_demand:
             continue
-        doubt = doubts.get(event.number)
-        if doubt:
-            case = whole_case.about(doubt.component)
+        # `doubt_then` judges the demand at its time: it was questionable, or had no rule. `ruling_now` judges it by the whole log.
+        doubt_then = in_doubt_by_event.get(event.number)
+        if doubt_then:
+            case = whole_case.about(doubt_then.component)
         else:
             case = whole_case.about(components.component_of(event.kind, event.body) or whole_case.component)
-        ruling = case.ruling_on(event.body["act"])
-        is_still_questionable = doubt is not None and doubt.ruling.is_questionable and ruling.is_questionable
-        has_no_stated_rule = (doubt is not None and ruling.has_no_rule) or _is_only_our_reading(ruling)
+        ruling_now = case.ruling_on(event.body["act"])
         later_events = log[position + 1 :]
-        stays_questioned = is_still_questionable and not _is_withdrawn(ruling.act, later_events)
-        if stays_questioned or (has_no_stated_rule and _is_unanswered(case, ruling, later_events)):
-            yield Due(kind=QUESTIONS, component=case.component, act=ruling.act, rule=None, done=event)
+
+        # Support asks to remove CrowdStrike, although the issue also appeared without it.
+        is_still_questionable = doubt_then is not None and doubt_then.ruling.is_questionable and ruling_now.is_questionable
+        stays_questioned = is_still_questionable and not _is_withdrawn(ruling_now.act, later_events)
+        # Support makes the removal of CrowdStrike a condition for help, and Microsoft's rules for SQL Server are silent on that.
+        has_no_stated_rule = (doubt_then is not None and ruling_now.has_no_rule) or _is_only_our_reading(ruling_now)
+        if stays_questioned or (has_no_stated_rule and _is_unanswered(case, ruling_now, later_events)):
+            yield Due(kind=QUESTIONS, component=case.component, act=ruling_now.act, rule=None, done=event)
 
 
 def _is_only_our_reading(ruling: Ruling) -> bool:
@@ -207,9 +229,10 @@ def _is_unanswered(case: CaseFile, ruling: Ruling, later_events: list[DatedEvent
         return case.ledger.state.is_open and not any(event.kind == "judged" for event in later_events)
     if ACTS[ruling.act].denies == HELP:
         return not _is_withdrawn(ruling.act, later_events)
-    # Without a named component, the letter would ask about a product that nobody mentioned.
-    if not kind_of(ruling.act) or case.component == CLUSTER_SERVICE:
-        return False
+    if not kind_of(ruling.act):
+        return False  # Of the other demands, only a referral, a removal and a test without the component get questions.
+    if case.component == CLUSTER_SERVICE:
+        return False  # This is the nameless placeholder. The letter would ask about a product that nobody mentioned.
     return not ruling.moot and not _was_declined(case, ruling.act)
 
 
@@ -233,8 +256,9 @@ def _is_providers_action(event: DatedEvent) -> bool:
 def _was_declined(case: CaseFile, act: str) -> bool:
     """Whether the customer declined a removal, or the other vendor a referral. Its letter is then written only if asked for by kind."""
     ledger = case.ledger
-    is_sent_back = ledger.replied is not None and ledger.replied.answer == "rejected" and ledger.came_back
-    return {REFERRAL: is_sent_back, REMOVAL: ledger.state.removal == "declined"}.get(kind_of(act), False)
+    if kind_of(act) == REFERRAL:
+        return ledger.replied is not None and ledger.replied.answer == "rejected" and ledger.came_back
+    return kind_of(act) == REMOVAL and ledger.state.removal == "declined"
 
 
 def _list_demands(case: CaseFile) -> list[str]:

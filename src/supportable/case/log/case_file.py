@@ -93,7 +93,10 @@ class CaseFile(NamedTuple):
 
     @property
     def has_unqualified_result(self) -> bool:
-        """Whether the issue stayed away in a test that does not yet count as one in a fully supported environment."""
+        """Whether the issue stayed away in a test that does not yet count as one in a fully supported environment.
+
+        That is so after `record CASE reproduction not-appeared`, which names no lab, or while a lab's trials decide nothing.
+        """
         ledger = self.ledger
         labs = {name for name, environment in ledger.environments.items() if environment.role == "reference"}
         lab_outcomes = {attempt.outcome for attempt in ledger.attempts if attempt.environment in labs}

@@ -5,6 +5,7 @@ removed a suspected product, for example, `follow_test_without` asks whether the
 
 The ledger sums up the log for one component (a third party's product). Its `state.attribution` says whether that is the cause: unrelated,
 unknown, suspected, or shown (believed). `state.without` is the result of a test without it, and an effort is a troubleshooting step.
+`ledger.shown` has the number of the event that last set each field of the state, and `ledger.is_later` compares two of these.
 `duties` has the policy's rules for every stage of a case, and `now` those that are in effect at this stage.
 """
 
@@ -33,11 +34,12 @@ def describe_appearance_elsewhere(ledger: Ledger, duties: Sequence[Duty]) -> str
 
 def ask_if_ruled_out(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
     """Ask for the provider's conclusion after the issue appeared without the component."""
-    field = find_appearance_elsewhere(ledger.state, duties)
-    if not field or ledger.state.attribution == "unrelated":
+    test_field = find_appearance_elsewhere(ledger.state, duties)
+    if not test_field or ledger.state.attribution == "unrelated":
         return None
+    # `test_field` names the lab's result first. The order may also be: that result, a conclusion, and then a test without the component.
     has_newer_test = ledger.state.without == "appears" and ledger.is_later("without", than="attribution")
-    if ledger.is_later("attribution", than=field) and not has_newer_test:
+    if ledger.is_later("attribution", than=test_field) and not has_newer_test:
         return None  # The provider has already drawn its conclusion.
     finding = describe_appearance_elsewhere(ledger, duties)
     return propose_attribution(f"{finding}: is it ruled out?", "unrelated", finding)
@@ -46,8 +48,9 @@ def ask_if_ruled_out(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
 def follow_test_without(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> Proposal | None:
     """Ask for the result of a test without the component, or for the conclusion if the issue stayed away."""
     state, name = ledger.state, ledger.component.name
-    is_untried = state.removal == "done" and all(ledger.is_later("removal", than=field) for field in ("without", "efforts"))
-    if state.without == "requested" or is_untried:
+    # The component was removed, and neither a test nor an effort was recorded since.
+    is_removal_untested = state.removal == "done" and all(ledger.is_later("removal", than=field) for field in ("without", "efforts"))
+    if state.without == "requested" or is_removal_untested:
         return Proposal(CUSTOMER, f"does the issue still appear without {name}?", ("record", "reproduction", "not-appeared"))
     has_conclusion = state.attribution == "shown" or ledger.is_later("attribution", than="without")
     if state.without != "gone" or has_conclusion:
@@ -70,6 +73,7 @@ def follow_trials(ledger: Ledger, causes: Sequence[str]) -> Proposal | None:
     finding = f"the trials point to {describe_causes(causes)}"
     if SERVICE in causes and ledger.component.id == CLUSTER_SERVICE.id:
         return propose_attribution(f"{finding}: do you believe it is the cause?", "shown", finding)
+    # The trials point to something else, such as a driver, and nothing was tried since.
     if ledger.shown.get("efforts", 0) < last_trial:
         return propose_effort(f"{finding}: does changing it help?")
     return None
@@ -100,18 +104,21 @@ def restore_if_ruled_out(ledger: Ledger, now: Sequence[DutyStatus]) -> Proposal 
     if any(duty.clause.act == "restore-component" for duty in now):
         return step
     if all(ledger.is_later("efforts", than=field) for field in ("attribution", "removal")):
-        return None
+        return None  # Troubleshooting has gone on without the component.
     go_on = ProposedOption("if troubleshooting continues without it", propose_effort("").command)
     return step._replace(words=f"{step.words}, which was ruled out (our advice)", options=(ProposedOption("", step.command), go_on))
 
 
 def make_allowed_request(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> Proposal | None:
-    """Return a request to the customer, or joint work with the other vendor, that the policy now allows."""
+    """Return the first of these that the policy now allows: a removal, a test without the component, a referral, contact with its vendor.
+
+    All but the referral need a finding, with its basis, that the component is or may be the cause.
+    """
     state, component = ledger.state, ledger.component
     referral = refer(ledger, duties, now)
     if not state.basis or state.attribution not in ("suspected", "shown"):
         return referral
-    if state.removal == state.without == "none":
+    if state.removal == state.without == "none":  # Neither was asked for or done yet.
         if find_permits(ledger, duties, "request-removal"):
             return propose_act(PROVIDER, "request-removal", component, f"removal of {component.name} may be requested now")
         for request in REPRODUCTION_REQUESTS:
@@ -155,7 +162,7 @@ def _ask_for_cause(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
     state, component = ledger.state, ledger.component
     if find_appearance_elsewhere(ledger.state, duties):
         return None
-    is_named = component != CLUSTER_SERVICE
+    is_named = component != CLUSTER_SERVICE  # A case without a named product has this nameless placeholder.
     applicable = _list_applicable(duties, state)
     component_acts = {"request-removal", component.referral, "engage-vendor", WORK_TOGETHER, *REPRODUCTION_REQUESTS}
     has_rule_on_component = any(duty.clause.act in component_acts for duty in applicable)

@@ -86,6 +86,9 @@ class LedgerBuilder:
 
     Most attributes become the field of `Ledger` with the same name, and are described there. `state` lacks the result of the trials, which
     `state_now` adds.
+
+    `take` notes in `shown` which event changed each field of the state. Handlers also set `shown` themselves where an entry counts
+    although it changes nothing, such as a second failed effort.
     """
 
     def __init__(self, opening: Event, component: Component = CLUSTER_SERVICE) -> None:
@@ -169,9 +172,11 @@ class LedgerBuilder:
         """Drop the findings that closed the case: the fix did not last, and the issue is back even if the component is gone."""
         state = self.state
         self.efforts = {first: "not-resolved" if outcome == "resolved" else outcome for first, outcome in self.efforts.items()}
+        # The issue stayed away without the component, but now it is back. So that test no longer counts.
         if state.without == "gone" and (state.end == "resolved" or state.removal == "done"):
             self.trials_without_component = _TrialSeries()
             state = state._replace(without="none")
+        # The component was blamed and removed, and the issue came back without it. So the cause is unknown again.
         if (state.end, state.removal, state.attribution) == ("resolved", "done", "shown"):
             state = state._replace(attribution="unknown", basis=False)
         self.state = state._replace(is_open=True, end="", efforts=_sum_up_efforts(self.efforts.values()))
@@ -189,6 +194,7 @@ class LedgerBuilder:
             self.requests[event.number] = self._make_information_request(reply, event.body["text"])
         self.replied = self.replies[party] = reply
         self.came_back = answer == "rejected"
+        # If support contacted the vendor itself, the customer has no rejection to bring back to support.
         is_providers_contact = (PROVIDER, WORK_TOGETHER) in self.state.done and (CUSTOMER, "engage-vendor") not in self.state.done
         self.awaits_return = self.came_back and party == self.component.party and not is_providers_contact
         self.state = self.state._replace(vendor=True)
@@ -277,14 +283,14 @@ class LedgerBuilder:
 
     def _update_environment(self, environment: Environment) -> Environment:
         """Store the latest description of an environment, revise its earlier trials accordingly, and return what was stored."""
-        # The first part of each lack is the id of the component that it matters for.
+        # `lacks` has the policy's unmet requirements for a lab, each beginning with a component's id. Keep those for this component.
         environment = environment._replace(lacks=tuple(lack for lack in environment.lacks if self.component.has_id(lack[0])))
         before = self.environments.get(environment.name)
         if before is not None and before.digest != environment.digest:
             # A lab that did not count was described again. Its earlier trials may have run on something else.
             self.attempts = [attempt for attempt in self.attempts if attempt.environment != before.name]
         elif before is not None:
-            # Vouching for an environment covers all its trials, earlier and later.
+            # The same lab again. If a person vouches that it is fully supported, that covers all its trials, earlier and later.
             environment = environment._replace(vouched=environment.vouched or before.vouched)
             has_become_reference = environment.is_reference and not before.is_reference
             if has_become_reference and (environment.vouched or environment.apart_from_end):

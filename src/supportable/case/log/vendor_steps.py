@@ -28,9 +28,11 @@ def end_case(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) 
         closing = propose_closing("resolved", "the issue is resolved")
         if not _is_resolved_by_removal(ledger) or _is_engaged(ledger):
             return closing
+        # The issue went with the component, and its vendor has not heard of it.
         engage = engage_vendor(ledger)
         words = f"the removal resolved the issue, but {engage.words}; or close the case"
         return engage._replace(words=words, other_command=closing.command)
+    # Otherwise the case ends only if support gives no help, and no other vendor is involved. A case that came back forgets a refusal.
     is_refused = not ledger.came_back and bool({(PROVIDER, "refuse-help"), (PROVIDER, "end-help")} & state.done)
     gets_no_help = is_refused or state.related == "no"
     if not gets_no_help or state.vendor:
@@ -112,7 +114,10 @@ def _meet_open_duty(state: State, now: Sequence[DutyStatus]) -> Proposal | None:
 
 
 def work_with_vendor(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> Proposal | None:
-    """Return the step while another vendor has the case, or is to get it."""
+    """Return the step while another vendor has the case, or is to get it.
+
+    `vendor` is that party. It is usually the component's vendor, but may be another, such as the hardware vendor.
+    """
     state, replied, component = ledger.state, ledger.replied, ledger.component
     vendor = _find_involved_vendor(ledger)
     if not vendor:
@@ -121,14 +126,17 @@ def work_with_vendor(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyS
     is_joint_work = (PROVIDER, WORK_TOGETHER) in state.done and not is_referred
     engage = engage_vendor(ledger)
     if vendor == component.party and not _is_engaged(ledger) and not is_joint_work:
-        return engage
+        return engage  # Support referred the customer, for example, who has not contacted the vendor yet.
     if is_referred and (replied is None or replied.answer == "accepted"):
+        # Referred: the case can be closed once no duty is open, such as support's to assist with the vendor.
         open_duty = _meet_open_duty(state, now)
         if open_duty and open_duty.command == engage.command:
+            # The vendor has accepted, but no entry says that the customer engaged it.
             return Proposal(PROVIDER, f"{component.vendor} has the case: is the customer in contact with them?", engage.command)
         step = open_duty or propose_closing("referred", f"{component.vendor} has taken over")
         return offer_reply(step, component, accepts=False) if vendor == component.party else step
     if replied is None or replied.answer != "accepted":
+        # The customer engaged the vendor without a referral, for example, and has no answer yet.
         step = Proposal(vendor, "confirm whether it accepts the case", ("reply", vendor, "accepted", "--number", "NUMBER"))
         return offer_reply(step, component, accepts=False) if vendor == component.party else step
     # The vendor has accepted the case, but the provider has not referred the customer to it.
@@ -155,7 +163,10 @@ def _find_involved_vendor(ledger: Ledger) -> str:
 
 
 def find_permits(ledger: Ledger, duties: Sequence[Duty], act: str, party: str = PROVIDER) -> list[DutyStatus]:
-    """Return the rules that allow an action at this stage of the case, if it is worth proposing and was not taken yet."""
+    """Return the rules that allow an action at this stage of the case, if it is worth proposing and was not taken yet.
+
+    A rule without `when` and `until` holds at every stage, and does not count.
+    """
     ruling = ruling_on(duties, ledger.state, act, ledger.component, party)
     if not ruling.has_reason:
         return []  # It is allowed from the start, and nothing recorded speaks for it yet.
@@ -171,7 +182,7 @@ def refer(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> 
     if permit is None:
         return None
     if permit.clause.act != component.referral:
-        return propose_act(PROVIDER, permit.clause.act, component)
+        return propose_act(PROVIDER, permit.clause.act, component)  # To another vendor than the component's.
     verb = "may be" if permit.clause.modality == "may" else "is to be"
     reading = "" if permit.is_quoted else "as we read the policy, "
     step = Proposal(PROVIDER, f"{reading}the customer {verb} referred to {component.vendor} now", ("refer",))
