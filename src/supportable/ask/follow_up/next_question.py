@@ -286,7 +286,7 @@ def _depends_on_node_count(answer: Answer, judgement: Judgement) -> bool:
 
 
 def fields_left(answer: Answer, judgement: Judgement) -> list[OpenQuestion]:
-    """Return only the text and the field of each of `questions_left`, which takes far less work."""
+    """Return only the text and the field of the answer's own open questions. That takes far less work than `questions_left`."""
     return [
         OpenQuestion(_choose_text(question, field), (field,), "")
         for question, field in _remaining_questions(answer, _find_known_values(judgement), {})

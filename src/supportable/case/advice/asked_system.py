@@ -68,7 +68,7 @@ def read_beside_demand(words: str, question: PolicyQuery) -> AskedSystem:
     named, description = components_named(words), system_named(words)
     reading = reading_of_words(without_demand(words), question)
     by_names = reading_of_words(description, question)
-    # "Disable the agent" would be read as a system without that agent. If a named product gets lost so, only the names count.
+    # "Disable the CrowdStrike agent" would be read as a system without that agent. If a product gets lost so, only the names count.
     present = {component.id for component in components_of(reading.deployment)}
     is_read_whole = all(component.id in present for component in named)
     if not is_read_whole:

@@ -4,7 +4,8 @@ In a column for `cluster.service`, the text `WSFC` gives `{"cluster.service": "m
 with two exceptions for exports:
 
 - Spelling is not corrected.
-- Words such as `None` or `n/a` mean "not filled in". But `None` means no in a yes/no column and in a column of extended support.
+- Words such as `None` or `n/a` mean "not filled in", except in a column of free text such as `hardware.model`, which keeps them.
+  `None` means no in a yes/no column and in a column of extended support.
 """
 
 from __future__ import annotations

@@ -17,7 +17,7 @@ def list_programs(text: str, read: Callable[[str], CellValue]) -> list[str]:
     pieces = [piece for piece in dict.fromkeys(split_list(text)) if not is_placeholder(piece)]
     if len(pieces) < 2:
         return [text]
-    # One name may contain a comma. But `SQL Server 2019, SharePoint 2019`, read as one name, would lose a program.
+    # One name may contain a comma, so a text that is fully understood stays whole, unless it lists several releases.
     if read(text).whole and not split_applications(text):
         return [text]
 

@@ -6,8 +6,8 @@ The line `cluster_sw: cluster.service` under `columns` becomes a `Column`, which
 - A *topic* is something that a system uses, such as `uses.antivirus`.
 - The *normal form* is the table that results, with one row per deployment (`fleet/rows.py`).
 
-Unrecognised text is never guessed or treated as absent. `None`, `null` and `n/a` have no meaning unless the mapping gives them one;
-`none` in lower case says that there is no such thing, as in a deployment file.
+Unrecognised text is never guessed or treated as absent. `None`, `null` and `n/a` usually have no meaning unless the mapping gives one.
+`none` in lower case says that there is no such thing, but not in a column with a name table. A column of free text keeps all these words.
 """
 
 from __future__ import annotations

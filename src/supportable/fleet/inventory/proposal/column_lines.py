@@ -8,7 +8,7 @@
 - `readings`: for each of these four roles, the column that was chosen, and how to read it.
 - `row_kind`: `node` or `deployment`. If a row is a whole deployment, a column about nodes needs `item: all`, for all its nodes.
 
-Two columns are never mapped to one fact, because any disagreement would make it unknown.
+These functions avoid mapping two columns to one fact, because any disagreement would make it unknown.
 """
 
 from __future__ import annotations

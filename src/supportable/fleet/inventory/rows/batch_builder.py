@@ -1,6 +1,6 @@
 """Build the Arrow batches of the *normal form*: the table with one row per deployment (a cluster or machine) that `fleet/rows.py` defines.
 
-What goes in are `Cells`, the values of one field for all rows. A mapping for the name and the system of each node gives the columns
+What goes in are `Cells`, the values of one field for all rows. A mapping for the name and the system of each node gives columns such as
 `key`, `nodes` (a list of structs, one per node) and `nodes|complete` (whether no node is missing). Such a list is called a *listing*.
 A field that can be known to be absent has a second column, such as `cluster.service|absent`.
 """

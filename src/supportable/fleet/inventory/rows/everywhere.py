@@ -1,8 +1,8 @@
 """Apply a mapping's `everywhere`: facts for the whole fleet, which fill in what the inventory does not say.
 
-With `everywhere: {cluster.service: WSFC}`, a cluster whose cell for the software is empty gets WSFC. One whose cell was not recognised,
-or whose rows disagree, stays unknown. To tell these cases apart, a marker column such as `cluster.service|mentioned` is filled wherever
-a cell says anything about the field. Only virtual machines get a hypervisor.
+With `everywhere: {cluster.service: WSFC}`, a Windows cluster whose cell for the software is empty gets WSFC. One whose cell was not
+recognised, or whose rows disagree, stays unknown. To tell these cases apart, a marker column such as `cluster.service|mentioned` is filled
+wherever a cell says anything about the field. If the mapping can set `nodes.virtual`, only machines known to be virtual get a hypervisor.
 """
 
 from __future__ import annotations

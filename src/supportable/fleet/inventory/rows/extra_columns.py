@@ -2,11 +2,12 @@
 
 A row has fields for only one system and one application, so each cell is compared with what the other columns gave:
 
-- If they gave no release, the cell's release is used: `SQL Server 2016` becomes the row's application.
+- If they gave no release and no other product, the cell's release is used: `SQL Server 2016` becomes the row's application.
 - If they gave the same, the cell is dropped.
-- If they gave another, the cell is kept by its name in the tally, where the report and the answers find it. An application is then
+- Otherwise the cell is kept by its name in the tally, where the report and the answers find it. An application is then
   judged as a further one. A second operating system is reported as not checked, and so is an application without its release.
-- A name that no vendor policy here knows is only listed in the report, and changes no status.
+- A name that no vendor policy here knows changes no status. The report lists it only if it has a digit, and the header is a known one
+  for applications: `Software` is, but `Other software` is not.
 """
 
 from __future__ import annotations

@@ -6,7 +6,7 @@ The mapping's `without_key` chooses what happens to such a machine:
 - `above`: an empty cell gets the cluster of the row above. A machine that still has none is checked on its own.
 - `left-out`: its row is skipped.
 
-A row without a machine is a title or a total, and belongs to no cluster.
+A row without a machine may be a title or a total, so none of this applies to it: it keeps its own cell for the cluster.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Give a cluster one name where its rows spell it in different letter case: `SQL01` and `sql01` both become `SQL01`.
 
-Rows of different owners are never brought together, because two customers may each have a cluster of that name.
+Spellings are compared only within one owner, because two customers may each have a cluster of that name.
 """
 
 from __future__ import annotations

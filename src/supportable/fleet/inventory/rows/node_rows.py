@@ -4,7 +4,8 @@ The rows `c1, a1`, `c2, b1` and `c1, a2` (cluster, machine) become `c1` with the
 `NodeRows.batches` encodes the rows, `grouping.py` sorts them by key (the cluster), and `NodeRows.deployments` merges them.
 
 After sorting, the rows with one key form a *run*. For the keys `c1, c1, c2`, `starts` is `[0, 2]`, the first row of each run, and `runs`
-is `[0, 0, 1]`, the run of each row. A fact on which the rows of a run disagree is unknown. Only the application's version may differ.
+is `[0, 0, 1]`, the run of each row.
+A fact about the cluster on which the rows of a run disagree is unknown. Of these facts, only the application's version may differ.
 """
 
 from __future__ import annotations
