@@ -3,6 +3,7 @@
 In go the document's baseline (the hashes of its text at the last review, see `baselines`), its current paragraphs, and the quotations
 that rules take from it. Out come the items to review:
 
+>>> from supportable.authoring.sources.baselines import baseline_of
 >>> from supportable.authoring.sources.paragraphs import paragraphs
 >>> baseline = baseline_of(paragraphs("Welcome. NFS is supported."), [])
 >>> [item.lines for item in items_to_review(baseline, paragraphs("Welcome. NFS is not supported."), [])]
