@@ -48,12 +48,15 @@ class _DatedTable(NamedTuple):
 
     matrix: Matrix
     dates: Sequence[str]
+    """The dates, sorted, on which a row may begin or stop to count, or its end becomes soon."""
     rules: frozenset[tuple[int, ...]]
     """For each rule that uses the table, its preconditions, as numbers from `DueDates._number_of`."""
     has_topics: bool
     """Whether the pack has rules for topics: things that a system uses, such as BitLocker."""
     in_requirement: bool
+    """Whether a rule that can fail (a requirement) uses the table."""
     is_life_cycle: bool
+    """Whether its rows say until when releases are supported."""
 
 
 class _TableView(NamedTuple):
@@ -134,23 +137,27 @@ def _distinct_cells(matrix: Matrix, deployment: Deployment) -> set[_Cells]:
 
 
 def _view_table(matrix: Matrix, values: _Cells, *, can_fail: bool) -> _TableView:
-    """Return what a table says about some values. `can_fail` is whether a rule can fail by the table."""
+    """Return what a table, as it is on one date, says about some values. `can_fail` is whether a rule can fail by the table.
+
+    `_find_change` only compares these views between dates. Of a row that the values contradict, the view has as little as possible, so
+    that the end of another release seldom makes this deployment due. An empty cell (`None`) matches any value.
+    """
     matching, of_other_rows = [], set[Hashable]()
     for has_lapsed, rows in ((False, matrix.rows), (True, matrix.ended)):
         for row in rows:
             cells = [(cell, value) for cell, value in zip(row.cells, values, strict=True) if cell is not None]
-            differing = []
+            contradicted_fields = []
             for cell, value in cells:
                 if value is not None and holds(cell, value) is Truth.FALSE:
-                    differing.append(cell.field)
-            if not differing:
+                    contradicted_fields.append(cell.field)
+            if not contradicted_fields:
                 matching.append((has_lapsed, row))
             elif not has_lapsed:
                 # A value that is unknown now may be assumed later.
                 of_other_rows.update((row.listed, cell) for cell, value in cells if value is None)
                 if can_fail:
                     # The text of a problem mentions the columns that differ.
-                    of_other_rows.update((row.listed, field) for field in differing)
+                    of_other_rows.update((row.listed, field) for field in contradicted_fields)
     return _TableView(matching, of_other_rows)
 
 
@@ -166,15 +173,16 @@ class DueDates:
     def __init__(self, packs: Iterable[Pack]) -> None:
         self._numbers: dict[Condition, int] = {}
         self._tables: list[_DatedTable] = []
-        common = {stale_from(day) for day in source_dates().values()}
+        common_dates = {stale_from(day) for day in source_dates().values()}
         for pack in packs:
-            common.update(_dates_in(pack._replace(matrices=())))
-            common.update(_warning_days(pack))
+            # Without its tables, a pack has only the dates of its documents and rules.
+            common_dates.update(_dates_in(pack._replace(matrices=())))
+            common_dates.update(_warning_days(pack))
             for dated in self._dated_tables(pack):
                 self._tables.append(dated)
                 # Notes and fixes change after a planned end, before the row expires.
-                common.update(add_days(row.planned_end, 1) for row in dated.matrix.rows if row.planned_end)
-        self._common_dates = sorted(common)
+                common_dates.update(add_days(row.planned_end, 1) for row in dated.matrix.rows if row.planned_end)
+        self._common_dates = sorted(common_dates)
         self._conditions = list(self._numbers)
         self._next_change = lru_cache(maxsize=4096)(self._find_change)
 
@@ -189,6 +197,7 @@ class DueDates:
         for matrix in matrices:
             clauses = clauses_by_table[matrix.id]
             is_life_cycle = pack.life_cycle or any(clause.life_cycle for clause in clauses)
+            # A pack with nothing but this table gives the table's own dates.
             dates = _dates_in(pack._replace(documents=(), clauses=(), matrices=(matrix,)))
             if is_life_cycle:
                 dates = sorted({*dates, *_soon_from(matrix.rows)})
@@ -216,6 +225,8 @@ class DueDates:
         def can_hold(condition_number: int) -> bool:
             return evaluate(self._conditions[condition_number], deployment, {}).truth is not Truth.FALSE
 
+        # A table brings the date forward if it passes three tests: it has an earlier date at all; what it says about this deployment
+        # changes earlier; and a rule that uses it can apply to this deployment.
         for table_number, dated in enumerate(self._tables):
             if _first_after(dated.dates, day) >= due:
                 continue

@@ -369,6 +369,7 @@ class Renewal:
             has_succeeded = source in finished and error is None
             # A full disk or a busy database may pass, so the fleet is tried again. A wrong mapping will not.
             is_temporary_failure = refusal is not None and refusal.status == 503
+            # The job is done, or its result is no longer wanted: for example, a newer export has arrived, or the fleet was deleted.
             if wanted.get(source) != job.basis or has_succeeded:
                 job.progress.cancelled = True
                 del self._jobs[source]

@@ -196,20 +196,22 @@ def is_same(old: Knowledge, new: Knowledge) -> bool:
 
 def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledge:
     """Return the current state without the step that led from `before` to `after`."""
-    state, old, new = _take_apart(now), _take_apart(before), _take_apart(after)
-    if state == new:
+    current, old, new = _take_apart(now), _take_apart(before), _take_apart(after)
+    # No later step has changed anything.
+    if current == new:
         return before
     for key in {**old, **new}:
         step_changed_it = old.get(key) != new.get(key)
-        if step_changed_it and new.get(key) == state.get(key):
-            state[key] = old.get(key)
-    undone = _put_together({key: value for key, value in state.items() if value is not None}, now)
+        if step_changed_it and new.get(key) == current.get(key):
+            current[key] = old.get(key)
+    undone = _put_together({key: value for key, value in current.items() if value is not None}, now)
 
-    # The records of reports (`collected`) and the disputes are not parts of a `_State`.
+    # The records of reports (`collected`) and the disputes are not parts of a `_State`. Those from before the step are added back, and
+    # the records of archives that could not be read to their end (`losses`) stay only if they were there before it, or came later.
     with_losses = [record for record in after.reading.deployment.collected if record.losses]
-    kept = [record for record in now.reading.deployment.collected if record not in with_losses]
+    remaining_records = [record for record in now.reading.deployment.collected if record not in with_losses]
     undone = undone._replace(disputes=now.disputes + before.disputes)
-    return with_collected(undone, (*kept, *before.reading.deployment.collected))
+    return with_collected(undone, (*remaining_records, *before.reading.deployment.collected))
 
 
 def _take_apart(known: Knowledge) -> _State:
@@ -241,6 +243,7 @@ def _put_together(state: _State, like: Knowledge) -> Knowledge:
     items: dict[str, dict[str, dict[str, Fact]]] = {name: {} for name in members("listing")}
     for key, value in state.items():
         if key[0] in ("item", "of item"):
+            # The key is (kind, listing, item) for an item, which only creates it. For a fact, the field follows as `key[3]`.
             items.setdefault(key[1], {}).setdefault(key[2], {}).update(dict.fromkeys(key[3:], value))
     listings = {
         name: state.get(("listing", name), Listing())._replace(items=tuple(item_of(item, facts) for item, facts in owned.items()))

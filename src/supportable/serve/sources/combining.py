@@ -11,7 +11,7 @@ follows:
 
 Most other public functions remove some facts from a source, so that another source shows through. None changes its arguments.
 They work on a `Knowledge`, whose facts are in `.reading.deployment`. A *listing* is a list in there, such as "nodes"; an *item* is
-one member.
+one member. `Listing(items)` makes a *partial* list: it cites no source, and does not claim that there are no other items.
 """
 
 from __future__ import annotations
@@ -56,15 +56,15 @@ def combined(known: Knowledge, live: Live) -> Knowledge:
     """Return what people added to `known`, on top of the live sources."""
     by_people = own_part(known)
     if not any(live):
-        stated = by_people.reading.deployment
-        return with_deployment(by_people, derived_again(stated)._replace(words=stated.words, collected=stated.collected))
-    below = _without_cleared(_merge_live_sources(live), known)
-    if below.reading.deployment.facts or len(below.reading.deployment.nodes) > 1:
+        own_facts = by_people.reading.deployment
+        return with_deployment(by_people, derived_again(own_facts)._replace(words=own_facts.words, collected=own_facts.collected))
+    live_facts = _without_cleared(_merge_live_sources(live), known)
+    if live_facts.reading.deployment.facts or len(live_facts.reading.deployment.nodes) > 1:
         # The live sources show more than one machine's own facts, so "no cluster" is assumed no longer.
         by_people = with_deployment(by_people, without_assumed(by_people.reading.deployment))
     # A node that people only counted takes the name that a source gives it.
-    by_people = with_deployment(by_people, matched(by_people.reading.deployment, below.reading.deployment, fewer=True))
-    return on_top(by_people, below)
+    by_people = with_deployment(by_people, matched(by_people.reading.deployment, live_facts.reading.deployment, fewer=True))
+    return on_top(by_people, live_facts)
 
 
 def on_top(upper: Knowledge, lower: Knowledge) -> Knowledge:
@@ -86,18 +86,18 @@ def giving_way(known: Knowledge, newer: Deployment) -> Knowledge:
     old, newer = separate_versions(matched(known.reading.deployment, newer, fewer=True), newer)
     newer_facts = _facts_by_item(newer)
 
-    def kept(facts: _Facts, listing: str, item: str) -> _Facts:
+    def without_outdated(facts: _Facts, listing: str, item: str) -> _Facts:
         outdated = outdated_by(facts, newer_facts.get((listing, item), {}))
         return {field: fact for field, fact in facts.items() if field not in outdated}
 
     restated = stated_fields(newer)
-    left = with_chosen_facts(old, kept)
-    listings = {name: Listing(listing.items) if newer.listing(name).sources else listing for name, listing in left.listings.items()}
+    remaining = with_chosen_facts(old, without_outdated)
+    listings = {name: Listing(listing.items) if newer.listing(name).sources else listing for name, listing in remaining.listings.items()}
     phrases = tuple(phrase for phrase in words_left(old, restated) if restated.isdisjoint(dict(phrase.fields)))
     unattributed = tuple(observation for observation in old.unattributed if observation.field not in restated)
-    left = left._replace(listings=listings, words=phrases, unattributed=unattributed)
-    unknown = tuple(field for field in known.marked_unknown if field not in restated)
-    return with_deployment(known, left)._replace(marked_unknown=unknown)
+    remaining = remaining._replace(listings=listings, words=phrases, unattributed=unattributed)
+    still_marked_unknown = tuple(field for field in known.marked_unknown if field not in restated)
+    return with_deployment(known, remaining)._replace(marked_unknown=still_marked_unknown)
 
 
 def changed_part(old: Deployment, new: Deployment) -> Deployment:
@@ -144,8 +144,8 @@ def with_deleted_cleared(old: Knowledge, edited: Knowledge) -> Knowledge:
 def without_nodes(known: Knowledge, nodes: Collection[str]) -> Knowledge:
     """Return facts without some nodes, given by their host names."""
     deployment = known.reading.deployment
-    left = [node for node in deployment.nodes if item_key("nodes", node.name) not in nodes]
-    return with_deployment(known, deployment.with_nodes(left)) if nodes else known
+    remaining = [node for node in deployment.nodes if item_key("nodes", node.name) not in nodes]
+    return with_deployment(known, deployment.with_nodes(remaining)) if nodes else known
 
 
 def only_nodes_of(known: Knowledge, other: Deployment) -> Knowledge:
@@ -167,15 +167,16 @@ def _drop_facts(old: Deployment, is_gone: Callable[[Source], bool]) -> Deploymen
     def are_gone(sources: Sequence[Source]) -> bool:
         return bool(sources) and all(map(is_gone, sources))
 
-    def kept(facts: _Facts, *_: str) -> _Facts:
+    def with_a_source_left(facts: _Facts, *_: str) -> _Facts:
         return {field: fact for field, fact in facts.items() if not are_gone(fact.sources)}
 
-    left = with_chosen_facts(old, kept)
+    remaining = with_chosen_facts(old, with_a_source_left)
     listings = {}
-    for name, listing in left.listings.items():
+    for name, listing in remaining.listings.items():
         if listing.sources and not are_gone(listing.sources):
             listings[name] = listing
             continue
+        # The list has no source (any more). It becomes partial, with the items that still have a fact.
         only_named: set[str] = set()
         if not listing.sources:
             # An item that a partial list only names cites nothing, so it stays.
@@ -183,7 +184,7 @@ def _drop_facts(old: Deployment, is_gone: Callable[[Source], bool]) -> Deploymen
         items = tuple(item for item in listing.items if item.facts or item.name in only_named)
         if items:
             listings[name] = Listing(items)
-    return left._replace(listings=listings)
+    return remaining._replace(listings=listings)
 
 
 def _drop_records(old: Deployment, is_gone: Callable[[Source], bool]) -> Deployment:
@@ -215,6 +216,7 @@ def every_fact(deployment: Deployment) -> Iterator[tuple[tuple[str, str, str], F
 
 
 def _merge_live_sources(live: Live) -> Knowledge:
+    """Return the facts of all rows and reports as one source. Rows give way to current reports, but not to overdue ones."""
     reports = [*live.reports, *live.overdue_reports]
     nodes = {}
     for source in (*live.rows, *reports):
@@ -241,19 +243,20 @@ def _as_part_of(row: Knowledge, nodes: tuple[Item, ...]) -> Knowledge:
 
 def _without_reported_facts(row: Knowledge, reported: Deployment) -> Knowledge:
     """Return a row without the facts that reports state, and without the nodes that their complete list lacks."""
-    left = giving_way(row, reported)
-    return only_nodes_of(left, reported) if reported.node_list.complete else left
+    remaining = giving_way(row, reported)
+    return only_nodes_of(remaining, reported) if reported.node_list.complete else remaining
 
 
-def _without_cleared(below: Knowledge, known: Knowledge) -> Knowledge:
+def _without_cleared(live_facts: Knowledge, known: Knowledge) -> Knowledge:
     """Return live facts without those that somebody has set to "not known"."""
     present = _facts_by_item(known.reading.deployment)
 
-    def kept(facts: _Facts, listing: str, item: str) -> _Facts:
+    def without_marked_unknown(facts: _Facts, listing: str, item: str) -> _Facts:
+        # A mark names only a field. It applies to the items that lack that field in `known`, so another node keeps its value.
         cleared = set(known.marked_unknown).difference(present.get((listing, item), {}))
         return {field: fact for field, fact in facts.items() if field not in cleared}
 
-    return with_deployment(below, with_chosen_facts(below.reading.deployment, kept))
+    return with_deployment(live_facts, with_chosen_facts(live_facts.reading.deployment, without_marked_unknown))
 
 
 def _with_files_of(known: Knowledge, other: Knowledge) -> Knowledge:

@@ -42,12 +42,12 @@ def enter_at(moment: str, *, is_dated: bool) -> Entered:
 
 def list_entered(deployment: Deployment) -> set[tuple[str, Fact]]:
     """Return the fields and facts that people entered. Inferred facts and remarks are left out, because any evidence replaces them."""
-    implied = {words.source for words in deployment.words if words.implied}
+    implied_sources = {words.source for words in deployment.words if words.implied}
     entered = set()
     for (_, _, field), fact in every_fact(without_assumed(deployment)):
         for source in fact.sources:
-            gives_way = source in implied or source.place in (LABELLED_LINE, REMARK)
-            if not (gives_way or is_live(source) or _find_reports(source, deployment)):
+            is_inferred_or_remark = source in implied_sources or source.place in (LABELLED_LINE, REMARK)
+            if not (is_inferred_or_remark or is_live(source) or _find_reports(source, deployment)):
                 entered.add((field, fact))
     return entered
 
@@ -63,42 +63,45 @@ def _find_reports(source: Source, deployment: Deployment) -> list[Collected]:
 def weigh(sent: Deployment, stored: Deployment, times: EntryTimes) -> Weighed:
     """Give both sides the fact that counts, wherever one has it from a report and the other from a person."""
     just_now = enter_at(clock.now(), is_dated=False)
-    entered_now, entered_before = list_entered(sent), list_entered(stored)
+    entered_in_sent, entered_in_stored = list_entered(sent), list_entered(stored)
     stored_facts = dict(every_fact(stored))
-    results: dict[_Place, Fact] = {}
+    winners: dict[_Place, Fact] = {}
     disputes = []
-    for place, new in every_fact(sent):
+    for place, sent_fact in every_fact(sent):
         _, _, field = place
-        old = stored_facts.get(place)
-        if old is None:
+        stored_fact = stored_facts.get(place)
+        if stored_fact is None:
             continue
-        if (field, new) not in entered_now and (field, old) in entered_before:
-            result = _choose(field, old, times.get((field, old), just_now), reported=new, within=sent)
-        elif (field, new) in entered_now and not isinstance(old, Unknown):
-            result = _choose(field, new, times.get((field, new), just_now), reported=old, within=stored)
+        if (field, sent_fact) not in entered_in_sent and (field, stored_fact) in entered_in_stored:
+            # The stored fact is a person's, and the new one may be a report's.
+            result = _choose(field, stored_fact, times.get((field, stored_fact), just_now), reported=sent_fact, within=sent)
+        elif (field, sent_fact) in entered_in_sent and not isinstance(stored_fact, Unknown):
+            # The reverse: the new fact is a person's, and the stored one may be a report's.
+            result = _choose(field, sent_fact, times.get((field, sent_fact), just_now), reported=stored_fact, within=stored)
         else:
             continue
         if isinstance(result, Dispute):
             disputes.append(result)
-            results[place] = fact_of(result)
-        elif result is not None and result != new:
-            results[place] = result
-    if not results:
+            # Two observations with different values make an unknown fact.
+            winners[place] = fact_of(result)
+        elif result is not None and result != sent_fact:
+            winners[place] = result
+    if not winners:
         return Weighed(sent, stored)
-    return Weighed(_apply(results, sent), _apply(results, stored), tuple(disputes))
+    return Weighed(_apply(winners, sent), _apply(winners, stored), tuple(disputes))
 
 
 def give_way_to_report(known: Knowledge, reported: Deployment, times: EntryTimes) -> Knowledge:
     """Return what people added, without what a node's report replaces."""
     weighed = weigh(reported, matched(known.reading.deployment, reported, fewer=True), times)
     # Where an entered fact won, `weigh` has copied it to the report's side. It must not replace itself.
-    kept = list_entered(weighed.sent) - list_entered(reported)
+    entered_winners = list_entered(weighed.sent) - list_entered(reported)
 
-    def choose(facts: Mapping[str, Fact], *_: str) -> Mapping[str, Fact]:
-        return {field: fact for field, fact in facts.items() if (field, fact) not in kept}
+    def without_entered_winners(facts: Mapping[str, Fact], *_: str) -> Mapping[str, Fact]:
+        return {field: fact for field, fact in facts.items() if (field, fact) not in entered_winners}
 
     known = known._replace(disputes=known.disputes + weighed.disputes)
-    return giving_way(with_deployment(known, weighed.stored), with_chosen_facts(weighed.sent, choose))
+    return giving_way(with_deployment(known, weighed.stored), with_chosen_facts(weighed.sent, without_entered_winners))
 
 
 def _choose(field: str, entered: Fact, time: Entered, *, reported: Fact, within: Deployment) -> Fact | Dispute | None:
@@ -114,18 +117,21 @@ def _choose(field: str, entered: Fact, time: Entered, *, reported: Fact, within:
     if all(is_newer(time, report) for report in reports.values()):
         return entered
 
-    # Neither is certainly newer.
+    # Neither is certainly newer: for example, a file was uploaded today, and the report is from last week.
     if isinstance(entered, Unknown):
+        # The report fills a gap, but does not settle a disagreement.
         return entered if entered.disputed else reported
     if isinstance(reported, Unknown):
         return reported
     by_people, by_reports = _list_observations(field, entered), _list_observations(field, reported._replace(sources=tuple(reports)))
-    both = fact_of([*by_people, *by_reports])
-    if isinstance(both, Unknown):
+    merged_fact = fact_of([*by_people, *by_reports])
+    if isinstance(merged_fact, Unknown):
+        # The file says RHEL 8, and the report RHEL 9.
         return Dispute(by_people[0], by_reports[0])
-    # A node's report stays beneath what people entered, so it need not be cited to count later.
-    is_confirmed = both == entered._replace(sources=both.sources)
-    return entered if is_confirmed and any(map(is_live, reports)) else both
+    # The values agree, so the fact can cite both sources. But a report that a node sent itself (a *live* one) is stored separately, and
+    # counts again if the entered fact goes. If it adds nothing, the entered fact stays as it is.
+    is_confirmed = merged_fact == entered._replace(sources=merged_fact.sources)
+    return entered if is_confirmed and any(map(is_live, reports)) else merged_fact
 
 
 def _list_observations(field: str, fact: Fact) -> list[Observation]:

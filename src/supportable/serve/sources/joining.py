@@ -5,7 +5,8 @@ has a row for the cluster "web", and somebody uploaded its files too, joining ma
 show one system. Only a deployment can have several sources, so a row that gets a second source is saved as one first.
 
 Each joined row or deployment is a *part* (`Joined`). Rows and the reports that nodes send are the *live* sources. What people added
-lies on top of them: see `combining.py`.
+lies on top of them: see `combining.py`. In the code, `readings` loads and saves deployments, `stored` is one as it was loaded, and `known`
+is a set of facts with their sources. `with_live` puts the given facts on top of a deployment's present live sources.
 """
 
 from __future__ import annotations
@@ -52,6 +53,7 @@ def _make_part(readings: Readings, row: Named, deployment: str, step: int) -> Jo
 
 def save_row(readings: Readings, row: Named, *, how: How = How.JOINED) -> SavedDeployment:
     """Make a deployment whose source is a row."""
+    # The deployment has no id yet, and the join will be step 1 of its history.
     part = _make_part(readings, row, "", 1)
     name = " ".join(row.name.split()) or row.fleet
     if readings.is_name_taken(name):
@@ -59,6 +61,7 @@ def save_row(readings: Readings, row: Named, *, how: How = How.JOINED) -> SavedD
     owner = "" if row.owner == NO_OWNER else row.owner
     new = readings.create(readings.free_name(name), owner, joined_knowledge(part), origin=row.id)
     joined.add(readings.database, readings.tenant, part._replace(deployment=new.id))
+    # What somebody said is not this row is not its deployment either.
     for other in joined.kept_apart_from(readings.database, readings.tenant, row.id):
         joined.keep_apart(readings.database, readings.tenant, system_of(readings.tenant, new.id), other)
     return readings.write(with_live(readings, new, new.known), how=how)
@@ -80,23 +83,28 @@ def join_deployment(readings: Readings, deployment: str, other: str) -> SavedDep
     What people added to either side gives way to the other side's newer reports. Of the rest, the side that people changed last wins.
     """
     database, tenant = readings.database, readings.tenant
-    stored, added = readings.load(deployment), readings.load(other)
-    times = date_entries(readings, deployment, other)
-    own_side = _give_way_to_reports(readings, stored.known, other, times)
-    added_side = _give_way_to_reports(readings, added.known, deployment, times)
+    stored, stored_other = readings.load(deployment), readings.load(other)
+    entry_times = date_entries(readings, deployment, other)
+    # 1. Each side loses what the other side's node reports replace.
+    own_side = _give_way_to_reports(readings, stored.known, other, entry_times)
+    other_side = _give_way_to_reports(readings, stored_other.known, deployment, entry_times)
+    # 2. The side that people changed last is `upper`, and wins where both have a value. In a tie, that is `other`.
     if _find_last_addition(readings, deployment) <= _find_last_addition(readings, other):
-        lower, upper = own_side, added_side
+        lower, upper = own_side, other_side
     else:
-        lower, upper = added_side, own_side
-    # Neither side may hide the other's nodes, or keep a fact marked as unknown that the other states.
+        lower, upper = other_side, own_side
+    # 3. Even so, an older report on the upper side does not replace a newer one below. And neither side may hide the other's nodes, or
+    # keep a fact marked as unknown that the other states.
     upper = combining.making_room(set_older_aside(upper, lower), lower.reading.deployment)
     lower = combining.making_room(lower, upper.reading.deployment)
+    # 4. Only what people added is merged here; `with_live` adds the live sources at the end. Where an uploaded report meets an entered
+    # fact, `weigh` decides by their dates, and returns the upper side as `sent` and the lower as `stored`.
     upper, lower = combining.own_part(upper), combining.own_part(lower)
-    weighed = weigh(upper.reading.deployment, lower.reading.deployment, times)
+    weighed = weigh(upper.reading.deployment, lower.reading.deployment, entry_times)
     by_people = combining.on_top(combining.with_deployment(upper, weighed.sent), combining.with_deployment(lower, weighed.stored))
     by_people = by_people._replace(disputes=by_people.disputes + weighed.disputes)
 
-    # The part records which live sources have moved, so that `split` can move them back.
+    # 5. The live sources of `other` move over. The part records which, so that `split` can move them back.
     moved = _sources_of(readings, other)
     _move(readings, moved, of=other, to=deployment)
     system, owner = system_of(tenant, other), listed_owner(sources.deployment(database, tenant, other).owner)
@@ -116,6 +124,7 @@ def _give_way_to_reports(readings: Readings, known: Knowledge, deployment: str, 
 def _find_last_addition(readings: Readings, deployment: str) -> str:
     """Return when somebody last uploaded or stated something."""
     steps = readings.database.rows("SELECT at, how FROM readings WHERE tenant = ? AND deployment = ?", readings.tenant, deployment)
+    # `How` has only the steps of live sources, joins and splits. Any other, such as "uploaded" or "corrected", is a person's.
     return max((at for at, how in steps if how not in tuple(How)), default="")
 
 
@@ -128,6 +137,7 @@ def _move(readings: Readings, moved: _Moved, *, of: str, to: str) -> None:
     reports.move(readings.database, readings.tenant, moved.nodes, of=of, to=to)
     for part in joined.parts_of(readings.database, readings.tenant, of):
         if part.system in moved.systems:
+            # `step` was a number in the old deployment's history. With 0, a later `split` undoes no step of the new one.
             joined.add(readings.database, readings.tenant, part._replace(deployment=to, step=0))
 
 
@@ -162,10 +172,12 @@ def split_reports(readings: Readings, deployment: str) -> SavedDeployment:
     name = readings.free_name(name_for(known.reading.deployment))
     new = readings.create(name, sources.deployment(database, tenant, deployment).owner, known)
     reports.move(database, tenant, reports.of_deployment(database, tenant, deployment), of=deployment, to=new.id)
+    # A join moves reports but not tokens, so a node's token may still name a deployment that was joined into this one.
     for reporting in (deployment, *(part.name for part in joined.parts_of(database, tenant, deployment) if not part.fleet)):
         reports.move_tokens(database, tenant, of=reporting, to=new.id)
     joined.keep_apart(database, tenant, system_of(tenant, new.id), system_of(tenant, deployment))
     readings.write(new, how=How.SPLIT)
+    # Each report's step is undone, except one that created the deployment: there is no state before step 1.
     query = "SELECT number FROM readings WHERE tenant = ? AND deployment = ? AND how = ? AND number > 1"
     return _write_rest(readings, stored, [number for (number,) in database.rows(query, tenant, deployment, How.REPORTED.value)])
 
@@ -197,6 +209,7 @@ def join_waiting(readings: Readings, system: str) -> None:
     if partner.deployment:
         join_row(readings, partner.deployment, row)
     elif readings.total() < _AUTOMATIC_DEPLOYMENTS_MAX:
+        # The partner is a row of another fleet, so it is saved as a deployment first.
         join_row(readings, save_row(readings, partner).id, row)
 
 
@@ -205,5 +218,6 @@ def with_waiting_rows(readings: Readings, stored: SavedDeployment) -> SavedDeplo
     database, tenant = readings.database, readings.tenant
     rows = joined.waiting_with_nodes_of(database, tenant, system_of(tenant, stored.id))
     for row in rows:
+        # Without a person, the history shows the join as the server's own.
         join_waiting(readings._replace(person=""), row)
     return readings.load(stored.id) if rows else stored

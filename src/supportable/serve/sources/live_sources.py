@@ -71,6 +71,7 @@ def with_live(readings: Readings, stored: SavedDeployment, known: Knowledge) -> 
 def refresh(readings: Readings, stored: SavedDeployment, known: Knowledge, *, how: How, by: str = "") -> SavedDeployment:
     """Write a reading after a live source has changed, unless every fact still has the same value from the same sources."""
     new = with_live(readings, stored, known)
+    # A deployment counts as lost until a later step follows, so a source that returns is recorded even with the same facts.
     had_lost_its_sources = bool(joined.lost_at(readings.database, readings.tenant, stored.id))
     if had_lost_its_sources or _is_worth_a_reading(stored.known, new.known):
         return readings.write(new, how=how, by=by)
@@ -130,19 +131,21 @@ def follow_rows(readings: Readings, deployment: str) -> None:
     changed, detached = [], []
     reassigned = False
     for part in rows:
-        now = current_row(readings, part)
-        if now is not None and now.missing:
+        latest = current_row(readings, part)
+        if latest is not None and latest.missing:
             renamed = _find_renamed_row(readings, part)
             if renamed:
                 joined.remove(database, tenant, part.system)
-                now = renamed
-        if now is None or now.owner not in (owner, NO_OWNER) or _is_another_cluster(readings, part, now):
+                latest = renamed
+        # The fleet was deleted, the row belongs to another owner, or its key now stands for other machines.
+        if latest is None or latest.owner not in (owner, NO_OWNER) or _is_another_cluster(readings, part, latest):
             joined.remove(database, tenant, part.system)
             detached.append(part)
-            reassigned |= now is not None and now.owner != part.owner
-        elif (now.system, now.facts, now.owner, now.missing) != (part.system, part.facts, part.owner, part.missing):
-            joined.add(database, tenant, now)
-            known = _drop_replaced_facts(known, part, now)
+            reassigned |= latest is not None and latest.owner != part.owner
+        elif (latest.system, latest.facts, latest.owner, latest.missing) != (part.system, part.facts, part.owner, part.missing):
+            # The row has changed, was renamed, has left the export, or is back in it.
+            joined.add(database, tenant, latest)
+            known = _drop_replaced_facts(known, part, latest)
             changed.append(part)
     if not (changed or detached):
         return
@@ -218,9 +221,13 @@ def remove_report(readings: Readings, stored: SavedDeployment, node: str) -> Non
 
 
 def _drop_replaced_facts(known: Knowledge, before: Joined, after: Joined) -> Knowledge:
-    """Return facts without what people added about things that an export has now changed."""
+    """Return facts without what people added about things that an export has now changed.
+
+    If the row's release changes from `before` to `after`, a release that somebody had entered goes, and so does a node that the row lost.
+    """
     if before.facts == NOT_TAKEN_OVER:
-        # Earlier versions copied the row, and its facts are known by the key that they cite.
+        # Earlier versions copied the row into the deployment as if a person had entered it. That copy would hide the live row, so it is
+        # removed. Its facts cite the row's key, in an export of any file name.
         copied = row_source("", before.name)
         without_copy = combining.without_sources(known, lambda source: source._replace(file="") == copied)
         read = tuple((file, reader) for file, reader in without_copy.reading.read if reader != "export")
@@ -231,7 +238,7 @@ def _drop_replaced_facts(known: Knowledge, before: Joined, after: Joined) -> Kno
 
 
 def _is_used_by_people(readings: Readings, deployment: str) -> bool:
-    """Whether a deployment is more than the server's own combination of rows."""
+    """Whether a person has written a step of a deployment's history, or a support case or a token refers to it."""
     query = """
         SELECT 1 FROM readings WHERE tenant = ? AND deployment = ? AND how != ? AND person != ''
         UNION ALL SELECT 1 FROM case_systems WHERE tenant = ? AND deployment = ?

@@ -3,6 +3,8 @@
 Suppose that web1 was in a cluster with web2, and now reports that it is in the cluster "db" with db1. A node's own word moves
 nothing, so web1 only claims a move. Once a report of db1 lists web1 too, it has moved.
 
+A report that still fits the old cluster, such as one with a new cluster name or one more node, is no move.
+
 An `Identity` is the name of the cluster and the nodes that a source gives. A *deployment* is a saved cluster, and only those of the
 node's owner are looked at.
 """
@@ -56,36 +58,45 @@ class _Comparison(NamedTuple):
 
 
 def placement_of(readings: Readings, stored: SavedDeployment, node: str, sent: Identity) -> Placement:
-    """Return where a node belongs that has reported for a deployment so far, and now names the cluster and nodes of `sent`."""
-    reported = _load_reported_identities(readings, stored.id)
-    previous = reported.pop(node, None)
+    """Return where a node belongs. So far it has reported for the deployment `stored`; `sent` has the names in its new report.
+
+    In the examples here and below, the node is web1, and `stored` is the cluster "web" of web1 and web2, which both report.
+    """
+    peer_reports = _load_reported_identities(readings, stored.id)
+    previous_report = peer_reports.pop(node, None)
     if not names_cluster(node, sent):
-        # A stopped cluster looks the same, so only the other sources can tell that the node has left.
-        is_left_out = bool(reported) and not any(node in identity.nodes for identity in reported.values())
-        if is_left_out and not _is_kept_by_others(readings, stored, node):
+        # The report shows only web1, and no cluster. A stopped cluster looks the same, so web1 has left only if the last report of
+        # web2 does not list it either.
+        is_left_out = bool(peer_reports) and not any(node in identity.nodes for identity in peer_reports.values())
+        if is_left_out and not _is_member_by_other_source(readings, stored, node):
             return Placement(Membership.MOVED)
         return Placement(Membership.STAYS)
-    if previous == sent:
+    if previous_report == sent:
         return Placement(Membership.STAYS)
-    comparison = _compare(identity_of(stored.known.reading.deployment), previous, reported, node, sent)
+    comparison = _compare(identity_of(stored.known.reading.deployment), previous_report, peer_reports, node, sent)
     owner = _find_owner(readings, stored.id)
     target = _find_target(readings, stored.id, owner, sent, comparison)
+    # "shop" with web1 and web2 is the old cluster under a new name.
     if not (target or _has_left(comparison)):
         return Placement(Membership.STAYS)
 
-    # The report is about another cluster. A node that it lists confirms this by listing the reporter in turn.
-    claims = _load_claims(readings, owner)
+    # The report is about another cluster: "db" with web1 and db1. That is confirmed if db1 lists web1 in turn, either in its last report
+    # to the target, or in a report that waits for a move itself.
+    waiting_claims = _load_claims(readings, owner)
     reported_in_target = _load_reported_identities(readings, target) if target else {}
-    witnesses = [identity for other, identity in (reported_in_target | claims).items() if other in comparison.listed]
+    witnesses = [identity for other, identity in (reported_in_target | waiting_claims).items() if other in comparison.listed]
     is_confirmed = any(node in identity.nodes and likeness(sent, identity) for identity in witnesses)
     if target:
         # If a machine with this name already reports to the target, it keeps its place.
         has_moved = is_confirmed and node not in reported_in_target
         return Placement(Membership.MOVED if has_moved else Membership.CLAIMS_MOVE, target)
+    # "web" with web1 and web9, which confirms it and has no deployment: the cluster is the same, with other members.
     if is_confirmed and comparison.same_name:
         return Placement(Membership.STAYS)
-    # A node that is now on its own has no witness. It has moved once no node of its old cluster lists it any more.
-    is_released = bool(reported) and not any(node in claims.get(other, identity).nodes for other, identity in reported.items())
+    # "solo" with only web1 has no witness. The node has moved once web2 does not list it any more.
+    is_released = bool(peer_reports) and not any(
+        node in waiting_claims.get(other, identity).nodes for other, identity in peer_reports.items()
+    )
     is_alone = is_released and not comparison.listed
     return Placement(Membership.MOVED if is_confirmed or is_alone else Membership.CLAIMS_MOVE)
 
@@ -95,18 +106,21 @@ def names_cluster(node: str, sent: Identity) -> bool:
     return bool(sent.cluster or sent.complete or sent.nodes.keys() - {node})
 
 
-def _compare(whole: Identity, previous: Identity | None, others: Mapping[str, Identity], node: str, sent: Identity) -> _Comparison:
-    """Compare `sent` with the `whole` deployment, the node's `previous` report, and the reports of the `others`."""
-    identities = filter(None, (whole, previous, *others.values()))
-    earlier = [identity for identity in identities if identity.configured]
-    known_names = {identity.cluster.casefold() for identity in earlier if identity.cluster}
-    same_name = sent.cluster.casefold() in known_names
+def _compare(
+    old_cluster: Identity, previous: Identity | None, peer_reports: Mapping[str, Identity], node: str, sent: Identity
+) -> _Comparison:
+    """Compare `sent` with the deployment as a whole, the node's `previous` report, and the reports of the other nodes."""
+    identities = filter(None, (old_cluster, previous, *peer_reports.values()))
+    # An inventory may call the cluster something else, so only a name from its own configuration counts.
+    with_configured_name = [identity for identity in identities if identity.configured]
+    old_names = {identity.cluster.casefold() for identity in with_configured_name if identity.cluster}
+    same_name = sent.cluster.casefold() in old_names
     return _Comparison(
         listed=sent.nodes.keys() - {node},
-        members=whole.nodes.keys() - {node},
-        reporters=set(others),
+        members=old_cluster.nodes.keys() - {node},
+        reporters=set(peer_reports),
         same_name=same_name,
-        other_name=bool(sent.cluster and known_names) and not same_name,
+        other_name=bool(sent.cluster and old_names) and not same_name,
     )
 
 
@@ -114,40 +128,48 @@ def _has_left(comparison: _Comparison) -> bool:
     """Whether a report is about another cluster, and not about the same one with another name or some other nodes."""
     drops_reporter = bool(comparison.reporters - comparison.listed)
     if comparison.kept:
+        # It shares a member, so it takes both signs. "db" with web1 and an old member web3, but without web2, has left.
         return comparison.other_name and drops_reporter
     if comparison.same_name:
-        # Many clusters keep the name that their installer proposes.
+        # Many clusters keep the name that their installer proposes, so "web" with web1 and db1 has left. "web" with only web1 has not.
         return bool(comparison.listed) and drops_reporter
     if not comparison.members:
+        # The node was on its own, so there was no cluster to leave.
         return False
+    # Neither a member nor the name ties the report to the old cluster, so any one sign is enough.
     return bool(comparison.listed) or comparison.other_name or drops_reporter
 
 
 def _find_target(readings: Readings, deployment: str, owner: str, sent: Identity, comparison: _Comparison) -> str:
     """Return the owner's other deployment that a report fits better than its own, or an empty string."""
-    elsewhere = comparison.listed - comparison.reporters
+    # A listed node that reports to the old deployment, such as web2, points to no other one.
+    listed_non_reporters = comparison.listed - comparison.reporters
     rank_by_deployment = {}
-    for system in names.having(readings.database, readings.tenant, names.NODE, elsewhere, owner=owner):
-        other = system.identity
-        is_cluster = bool(other.cluster) or len(other.nodes) > 1
+    for system in names.having(readings.database, readings.tenant, names.NODE, listed_non_reporters, owner=owner):
+        candidate = system.identity
+        is_cluster = bool(candidate.cluster) or len(candidate.nodes) > 1
+        # A target is never a fleet's row, a single machine, or a deployment that is joined into another.
         if system.deployment in ("", deployment) or not is_cluster or joined.of_system(readings.database, readings.tenant, system.id):
             continue
-        alike, shared = likeness(sent, other), len(elsewhere & other.nodes.keys())
-        if alike is None or has_other_domains(sent, other):
+        alike, shared_count = likeness(sent, candidate), len(listed_non_reporters & candidate.nodes.keys())
+        if alike is None or has_other_domains(sent, candidate):
             continue
-        has_reporter = not elsewhere.isdisjoint(reports.of_deployment(readings.database, readings.tenant, system.deployment))
-        fits_at_least_as_well = comparison.other_name or shared >= len(comparison.kept)
+        has_listed_reporter = not listed_non_reporters.isdisjoint(
+            reports.of_deployment(readings.database, readings.tenant, system.deployment)
+        )
+        fits_at_least_as_well = comparison.other_name or shared_count >= len(comparison.kept)
         drops_member = bool(comparison.members - comparison.listed)
-        has_moved_on = not comparison.members or drops_member or comparison.other_name
-        if not (has_moved_on and fits_at_least_as_well and alike.certain):
+        # "web" with web1, web2 and db1 has only gained a node, even if db1 is in another deployment too.
+        is_more_than_growth = not comparison.members or drops_member or comparison.other_name
+        if not (is_more_than_growth and fits_at_least_as_well and alike.certain):
             continue
-        if has_reporter or _has_left(comparison):
-            rank_by_deployment[system.deployment] = (has_reporter, shared)
+        if has_listed_reporter or _has_left(comparison):
+            rank_by_deployment[system.deployment] = (has_listed_reporter, shared_count)
     # Best is a deployment to which a listed node reports, and then the one with most of the listed nodes.
     return max(rank_by_deployment, key=rank_by_deployment.__getitem__, default="")
 
 
-def _is_kept_by_others(readings: Readings, stored: SavedDeployment, node: str) -> bool:
+def _is_member_by_other_source(readings: Readings, stored: SavedDeployment, node: str) -> bool:
     """Whether a node is in a deployment because of an export, a join or an upload."""
     if node not in node_names(stored.known.reading.deployment):
         return False

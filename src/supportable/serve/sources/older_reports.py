@@ -4,7 +4,9 @@ Suppose that today's report of node1 is stored, and somebody uploads last month'
 report outdates what it shows of node1, and of the settings that all nodes share. The rest counts, such as the operating system of
 node2.
 
-A report's *record* (`Collected`) has its machine and date, and `holds` its files. `entered_facts.py` deals with other sources.
+Throughout, `sent` is the evidence that has just arrived, and `stored` what the deployment has. A sent report is *overtaken* if a stored one
+is newer, of whichever machine. A report's *record* (`Collected`) has its machine and date, `holds` its files, and says in `use` how much
+of it counts. A fact *cites* the files that it came from. `entered_facts.py` deals with sources that are no reports.
 """
 
 from __future__ import annotations
@@ -37,24 +39,28 @@ def set_older_aside(sent: Knowledge, stored: Knowledge) -> Knowledge:
     overtaken = [report for report in compared if report.newer and report.record.use is not ReportUse.OUTSIDE]
     if not overtaken:
         return sent
-    kept = _drop_outdated(sent, stored.reading.deployment, overtaken)
-    cited = [source for _, fact in every_fact(kept.reading.deployment) for source in fact.sources]
+    remaining = _drop_outdated(sent, stored.reading.deployment, overtaken)
+    still_cited = [source for _, fact in every_fact(remaining.reading.deployment) for source in fact.sources]
     contradicted_sources = list(_find_contradicted(sent.reading.deployment, stored.reading.deployment))
 
     updated_records = {}
     for report in overtaken:
         record = report.record
-        if report.has_newer_of_machine and _cites(cited, [record]):
+        if report.has_newer_of_machine and _cites(still_cited, [record]):
+            # The machine has a newer report, but some fact is only in this one.
             updated_records[record] = record._replace(use=ReportUse.PARTLY_REPLACED, remedies=())
         elif report.has_newer_of_machine:
-            kept = without_sources(kept, report.holds)
+            # No fact is left of it, so its files are dropped too.
+            remaining = without_sources(remaining, report.holds)
             updated_records[record] = record._replace(use=ReportUse.REPLACED, remedies=())
         elif record.use is ReportUse.WHOLE and any(map(report.may_be_outdated, contradicted_sources)):
+            # It is its machine's newest report, but the cluster's shared settings are stored with other values.
             updated_records[record] = record._replace(use=ReportUse.WITHOUT_SETTINGS)
         if record in updated_records and any(newer.folder == record.folder for newer in report.newer):
-            # The last record of a folder counts, and that must stay the newer one.
+            # Both reports were uploaded under one folder name, and the last record of a folder counts. So the older record gets its date
+            # as a folder in front.
             updated_records[record] = updated_records[record]._replace(source=Source(f"{record.date}/{record.source.file}"))
-    return with_collected(kept, (updated_records.get(record, record) for record in sent.reading.deployment.collected))
+    return with_collected(remaining, (updated_records.get(record, record) for record in sent.reading.deployment.collected))
 
 
 def current_part(report: reports.Report, stored: Knowledge) -> Deployment:
@@ -79,12 +85,14 @@ class _Overtaken:
         self.newer = [other for other in current if is_newer(other, record)]
         self.has_newer_of_machine = any(map(self._is_of_machine, self.newer))
         items = _list_items(record, sent) if self.newer else []
+        # The files about the whole cluster, such as Pacemaker's configuration. Any node's report can outdate them.
         self._shared_files = {item.file for item in items if item.scope is not Scope.MACHINE}
         self.covered_files: set[str] = set()
         for other in self.newer:
             view = _view_of(other, stored)
             for item in filter(view.covers, items):
-                # On the same day, a tool that only one node ran shows more of the cluster, and nothing older.
+                # A newer report of the same machine outdates any file that it covers. That of another machine outdates only files about
+                # the cluster, and only from a later day: on the same day, a tool that only one node ran shows more, and nothing older.
                 if self._is_of_machine(other) or (item.scope is not Scope.MACHINE and other.date > record.date):
                     self.covered_files.add(item.file)
 
@@ -105,7 +113,7 @@ class _Overtaken:
 
 
 def _list_items(record: Collected, known: Knowledge) -> list[ReportItem]:
-    """Describe the files of a report by their readers, because their content is not stored."""
+    """Return what each file of a report is about. Its content is not stored, so this goes by the readers (parsers) that read it."""
     items = []
     for file, readers in known.reading.read:
         if record.holds(file):
@@ -114,6 +122,7 @@ def _list_items(record: Collected, known: Knowledge) -> list[ReportItem]:
 
 
 def _view_of(record: Collected, known: Knowledge) -> View:
+    """Return what a stored report shows, so that `View.covers` can tell whether it has all that an older file has."""
     report = Report(record)
     report.items = _list_items(record, known)
     return View(report)
@@ -121,54 +130,62 @@ def _view_of(record: Collected, known: Knowledge) -> View:
 
 def _drop_outdated(sent: Knowledge, stored: Deployment, overtaken: Sequence[_Overtaken]) -> Knowledge:
     """Remove what newer reports outdate: facts of nodes, facts of the cluster, items of lists, and last whole files."""
-    new = sent.reading.deployment
+    sent_deployment = sent.reading.deployment
     stored_nodes = {node_key(node.name): node.facts for node in stored.nodes}
     nodes = []
-    for node in new.nodes:
+    for node in sent_deployment.nodes:
         name = node_key(node.name)
         stored_facts = stored_nodes.get(name, {})
         # What a machine's own report says of it is outdated only by a newer report of that same machine.
         replaceable = [report for report in overtaken if not report.is_newest_of(name)]
-        own = _find_outdated(node.facts, stored_facts, replaceable)
-        shared = _find_outdated(node.facts, stored_facts, overtaken).intersection(FROM_ANY_MEMBER)
-        nodes.append(node.without(own | shared))
-    outdated = _find_outdated(new.facts, stored.facts, overtaken)
-    kept = new.with_own_facts({field: fact for field, fact in new.facts.items() if field not in outdated})
-    kept = kept.with_nodes(nodes)
+        outdated_own = _find_outdated(node.facts, stored_facts, replaceable)
+        # The exception: the cluster's configuration says whether a node is fenced, so any node's newer report outdates that.
+        outdated_shared = _find_outdated(node.facts, stored_facts, overtaken).intersection(FROM_ANY_MEMBER)
+        nodes.append(node.without(outdated_own | outdated_shared))
+    outdated = _find_outdated(sent_deployment.facts, stored.facts, overtaken)
+    remaining = sent_deployment.with_own_facts({field: fact for field, fact in sent_deployment.facts.items() if field not in outdated})
+    remaining = remaining.with_nodes(nodes)
 
-    for name, listing in kept.listings.items():
-        older = _find_only_sources(listing.sources, overtaken)
-        if any(_cites(stored.listing(name).sources, report.newer) for report in older):
-            members = {item_key(name, item.name) for item in stored.listing(name).items}
-            remaining = tuple(item for item in listing.items if item_key(name, item.name) in members)
-            kept = kept.with_listing(name, Listing(remaining))
+    # If a list comes only from older reports, and a newer one gave the stored list, the items that the stored list lacks are dropped.
+    # So last month's list does not bring back a node that has left. What remains is no longer a complete list.
+    for name, listing in remaining.listings.items():
+        older_reports = _find_overtaken_behind(listing.sources, overtaken)
+        if any(_cites(stored.listing(name).sources, report.newer) for report in older_reports):
+            stored_members = {item_key(name, item.name) for item in stored.listing(name).items}
+            confirmed_items = tuple(item for item in listing.items if item_key(name, item.name) in stored_members)
+            remaining = remaining.with_listing(name, Listing(confirmed_items))
 
     replaced_files: set[str] = set()
     for report in overtaken:
         if report.has_newer_of_machine:
             replaced_files |= report.covered_files
-    remaining_facts = sent._replace(reading=sent.reading._replace(deployment=kept))
+    remaining_facts = sent._replace(reading=sent.reading._replace(deployment=remaining))
     return without_sources(remaining_facts, lambda source: source.file in replaced_files)
 
 
 def _find_outdated(sent: Mapping[str, Fact], stored: Mapping[str, Fact], overtaken: Sequence[_Overtaken]) -> set[str]:
     """Return the fields of a cluster or a node that a newer report states, or would have shown."""
-    restated_by_report = {}
+    restated_fields_by_report = {}
     for report in overtaken:
         newer_facts = {field: fact for field, fact in stored.items() if _cites(fact.sources, report.newer)}
-        restated_by_report[report] = outdated_by(sent, newer_facts)
+        restated_fields_by_report[report] = outdated_by(sent, newer_facts)
     outdated = set()
     for field, fact in sent.items():
-        for report in _find_only_sources(fact.sources, overtaken):
-            if field in restated_by_report[report] or all(
+        for report in _find_overtaken_behind(fact.sources, overtaken):
+            # Either a newer report states the field (or changes one that it depends on), or it has the same kinds of file as those that
+            # the fact came from, and would have shown it.
+            if field in restated_fields_by_report[report] or all(
                 source.file in report.covered_files for source in filter(report.holds, fact.sources)
             ):
                 outdated.add(field)
     return outdated
 
 
-def _find_only_sources(sources: Sequence[Source], overtaken: Sequence[_Overtaken]) -> list[_Overtaken]:
-    """Return the reports in which these sources may be outdated; none if other evidence is among them."""
+def _find_overtaken_behind(sources: Sequence[Source], overtaken: Sequence[_Overtaken]) -> list[_Overtaken]:
+    """Return the overtaken reports in which the sources of a fact or list may be outdated.
+
+    Return none if one of the sources is in no overtaken report, because that evidence still supports the fact.
+    """
     if not all(any(report.holds(source) for report in overtaken) for source in sources):
         return []
     return [report for report in overtaken if any(map(report.may_be_outdated, sources))]

@@ -118,21 +118,22 @@ def store_answers(
     """Replace the systems of a source, in the caller's transaction. Only rows that differ are written."""
     tenant = source.tenant
     answer_ids = [_answer_id(source, summary) for summary in summaries]
-    new = {
+    new_systems = {
         system_id(source, key): StoredSystem(answer_ids[answer], name, listed_owner(owner), facts, identity_to_json(identity))
         for key, name, owner, answer, facts, identity in systems
     }
-    used_ids = {row.answer for row in new.values()}
+    used_ids = {row.answer for row in new_systems.values()}
     new_answers = {answer: summary for answer, summary in zip(answer_ids, summaries, strict=True) if answer in used_ids}
-    due = _advance_due(how.due, new_answers.values(), basis.day)
+    due = _bring_due_forward(how.due, new_answers.values(), basis.day)
 
     database.begin()
     old_basis = basis_of(database, source)
     _store_source(database, source, basis, notes, due)
-    old_answers, old = _load_answers(database, source), _load_systems(database, source)
+    old_answers, old_systems = _load_answers(database, source), _load_systems(database, source)
     if source.deployment:
         acceptances.take_over(database, tenant, system_id(source, ""), deployment=source.deployment)
-    if old == new:
+    # With the same systems and answers, nothing else is to be written, unless the new date has moved an answer to "Ends soon".
+    if old_systems == new_systems:
         if old_basis is None:
             return
         if not any(has_come_to_end_soon(summary, old_basis.day, basis.day) for summary in new_answers.values()):
@@ -140,15 +141,15 @@ def store_answers(
 
     # Systems refer to answers, so new answers are added first and old ones are deleted last.
     _add_answers(database, source, {answer: summary for answer, summary in new_answers.items() if answer not in old_answers})
-    _store_systems(database, source, old, new)
-    _store_counts(database, tenant, old.values(), new.values())
+    _store_systems(database, source, old_systems, new_systems)
+    _store_counts(database, tenant, old_systems.values(), new_systems.values())
     unused = ((tenant, answer) for answer in old_answers if answer not in new_answers)
     database.write_each("DELETE FROM answers WHERE tenant = ? AND id = ?", unused)
     if source.fleet or joined.of_system(database, tenant, system_id(source, "")):
         joined.count_hidden(database, tenant)
 
     run = how.run or new_run()
-    differences = list_differences(old_basis, basis, old=old, new=new, summaries=old_answers | new_answers)
+    differences = list_differences(old_basis, basis, old=old_systems, new=new_systems, summaries=old_answers | new_answers)
     has_same_facts = False
     if old_basis:
         record_changes(database, source, run, differences)
@@ -156,7 +157,7 @@ def store_answers(
         if has_same_facts and old_basis.policy != basis.policy:
             # An accepted risk names its problem by its text, which a policy may reword.
             # The summaries in `differences` would not do here: they no longer show whether a date has moved.
-            pairs = {(old[system].answer, row.answer) for system, row in new.items() if system in old}
+            pairs = {(old_systems[system].answer, row.answer) for system, row in new_systems.items() if system in old_systems}
             reworded = {texts for was, now in pairs for texts in list_reworded(old_answers[was], new_answers[now])}
             acceptances.follow_wording(database, tenant, sorted(reworded))
     if how.notify and tenant == LOCAL:
@@ -189,7 +190,7 @@ def _load_systems(database: Database, source: Source) -> SystemsById:
     return {row[0]: StoredSystem(*row[1:]) for row in database.each(query, source.tenant, source.id)}
 
 
-def _advance_due(due: str, summaries: Iterable[Summary], day: str) -> str:
+def _bring_due_forward(due: str, summaries: Iterable[Summary], day: str) -> str:
     """Return the date on which a source is judged again: `due`, or the earlier day on which an answer moves to "Ends soon"."""
     return min([due, *(summary.find_soon_day(day) for summary in summaries)])
 
@@ -199,7 +200,7 @@ def confirm_answer(database: Database, source: Source, basis: Basis, summary: Su
     old_basis = basis_of(database, source)
     if old_basis and has_come_to_end_soon(summary, old_basis.day, basis.day):
         return False
-    due = _advance_due(due, [summary], basis.day)
+    due = _bring_due_forward(due, [summary], basis.day)
     statement = """
         UPDATE sources SET day = ?, policy = ?, due = ? WHERE tenant = ? AND id = ? AND facts = ? AND EXISTS (
             SELECT 1 FROM deployments d CROSS JOIN readings r CROSS JOIN systems s

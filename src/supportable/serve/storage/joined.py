@@ -48,7 +48,7 @@ class Joined(NamedTuple):
 def add(database: Database, tenant: str, part: Joined) -> None:
     """Hide a system behind a deployment, or update what is stored about it."""
     if of_system(database, tenant, part.system) is None:
-        _adjust_kept(database, tenant, part.system, 1)
+        _adjust_joined_count(database, tenant, part.system, 1)
     statement = """
         INSERT INTO joined_systems (tenant, system, deployment, fleet, name, owner, facts, export, seen_at, step, missing)
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, system) DO UPDATE SET deployment = excluded.deployment,
@@ -61,10 +61,10 @@ def add(database: Database, tenant: str, part: Joined) -> None:
 def remove(database: Database, tenant: str, system: str) -> None:
     """List a system by itself again, if it is joined."""
     if database.write("DELETE FROM joined_systems WHERE tenant = ? AND system = ?", tenant, system):
-        _adjust_kept(database, tenant, system, -1)
+        _adjust_joined_count(database, tenant, system, -1)
 
 
-def _adjust_kept(database: Database, tenant: str, system: str, change: int) -> None:
+def _adjust_joined_count(database: Database, tenant: str, system: str, change: int) -> None:
     """Add 1 or -1 to the number of joined systems that have this system's answer."""
     for owner, answer in database.rows("SELECT owner, answer FROM systems WHERE tenant = ? AND id = ?", tenant, system):
         database.write("UPDATE answers SET kept = kept + ? WHERE tenant = ? AND id = ?", change, tenant, answer)

@@ -1,9 +1,10 @@
 """The tables of the console (the web server), as the steps that build them. SQLite and PostgreSQL are built from the same steps.
 
-A *deployment* is one saved cluster, and its *readings* are the versions of its facts. A *fleet* is an uploaded inventory of many systems.
-`keys.py`, `replies.py` and `answers.py` describe their own tables, and the `schema_...` modules those of the later steps.
+Steps use the column types TEXT, INTEGER, REAL and BLOB, and no generated ids. Every row of data starts with its tenant. A released step
+never changes, so the columns whose names say little are explained in comments. The `schema_...` modules have the later steps.
 
-Steps use the column types TEXT, INTEGER, REAL and BLOB, and no generated ids. Every row of data starts with its tenant.
+A *deployment* is one saved cluster or machine. A *fleet* is an uploaded inventory with many, one in each row. A *system* is either a
+deployment or such a row. A `digest` is a SHA-256, and `at` is a time.
 """
 
 from __future__ import annotations
@@ -35,6 +36,25 @@ _SCHEMA_4 = [
 ]
 
 STEPS: list[str] = [
+    # Schema 1: what people have saved.
+    #
+    # keys         Sign-in links, browser sessions and tokens (`keys.py`).
+    #   may        What the key allows, such as "read", "write" or "send".
+    # deployments
+    #   number     The number of its latest reading.
+    # readings     The history of a deployment: one row for each change, numbered from 1.
+    #   how        The kind of change, such as "uploaded", "corrected" or "reported".
+    #   known      All facts after the change, as JSON (`knowledge.py`). `digest` is of this text.
+    # fleets
+    #   mapping    The YAML that says what each column of the inventory means.
+    #   looks      What the inventory looks like, as JSON: sample values of each column, and the proposed mapping.
+    # fleet_files
+    #   role       "export" for the inventory itself, or "clusters" for a second file that lists the clusters.
+    # replies      The first reply to each `Idempotency-Key` (`replies.py`).
+    #   asked      The digest of the request.
+    #   status     The HTTP status; NULL if the request was started and has no reply yet.
+    # handed_out   The log of downloads from support cases.
+    #   what       The download in words, such as "export of the whole case".
     """
     CREATE TABLE settings (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL);
     CREATE TABLE keys (
@@ -68,7 +88,28 @@ STEPS: list[str] = [
     );
     CREATE INDEX handed_out_by_case ON handed_out (tenant, case_id);
     """,
-    # Each system with its current answer; answers.py describes these tables. The server fills them when it starts.
+    # Schema 2: each system with its current answer, which says whether it is supported (`answers.py`).
+    # The server fills these tables when it starts.
+    #
+    # deployments
+    #   origin       The id of the fleet's row from which it was saved, or empty.
+    # sources        One row for each fleet and each deployment, with what its answers were computed from.
+    #   facts, mapping, policy   Digests of these inputs, and not the inputs themselves.
+    #   day          The date for which the answers hold.
+    #   notes        Remarks from reading a fleet, such as skipped rows, as JSON.
+    # answers        One row for all systems of a source that have the same answer. `answer_owners` has the two counts by owner.
+    #   systems      How many systems have the answer.
+    #   kept         How many of those are joined into a deployment, which lists show in their place (`joined.py`).
+    # answer_terms   The values by which filters find an answer.
+    #   kind, term   Such as "product" and "RHEL".
+    #   day          The date, if the kind is "end" (of support); otherwise empty.
+    # systems
+    #   folded       `name.casefold()`, cut to a length that can be indexed, for sorting and searching.
+    #   facts        The fleet's row as JSON; empty for a deployment.
+    # changes        The record of answers that became worse or better, are new or gone (`changes.py`).
+    #   run          The id of the judging that found the change.
+    #   cause, why   The input that changed, such as "policy"; and a sentence about the change in the answer.
+    # plan_lines     The systems that each line of a plan links to. No longer written: see `schema_overview.py`.
     """
     ALTER TABLE deployments ADD COLUMN owner TEXT NOT NULL DEFAULT '';
     ALTER TABLE deployments ADD COLUMN origin TEXT NOT NULL DEFAULT '';

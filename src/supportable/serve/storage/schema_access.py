@@ -1,8 +1,18 @@
-"""The tables of people, the audit log and reporting nodes (schema 3).
+"""The tables of people, the audit log and reporting nodes (schema 3). A *deployment* is one saved cluster or machine.
 
-`keys.account` is the id of a person, and empty for keys that the operator made on the command line. `keys.deployment` is the id of the
-deployment that a `send` token reports to; until the first report creates that deployment it is empty, and `keys.new_deployment` has its
-name. `case_systems.owner` is the owner of the deployment, and outlives it.
+people             Those who have signed in through an identity provider.
+  account          The provider's permanent id of the person.
+  member_of        Their groups, as a JSON list.
+keys
+  account          The person's account; empty for keys that the operator made on the command line.
+  owner            The team or customer to whose systems a token is limited, if any.
+  deployment       The id of the deployment that a `send` token reports to; empty until the first report creates it.
+  new_deployment   The name with which that report creates it.
+audit_log          See `Entry` in `access/audit.py`.
+case_systems       The deployment that each support case is about.
+  owner            The deployment's owner. It stays when the deployment is deleted.
+node_reports       The last report of each node: the evidence that it collected and sent itself.
+  heard_at         When it arrived. `collected_at` is when the node made it.
 """
 
 ACCESS_TABLES = """

@@ -1,13 +1,29 @@
-"""The tables that let one cluster be listed once, although it is both a row of a fleet (an inventory) and a saved deployment (schema 4).
+"""The tables for finding duplicate systems and joining them (schema 4).
 
-`system_names` has the host names of each system's nodes (kind `node`) and the name of its cluster (kind `cluster`), in lower case.
-`systems.names` has the same as JSON, with the domains; it is empty until a system of an earlier schema is judged again.
+The cluster "web" can be stored twice: as a row of a *fleet* (an uploaded inventory), and as a saved *deployment* to which its nodes send
+reports. The host names of the nodes show that both are the same. The row is then *joined* into the deployment: the deployment uses the
+row's facts too, and lists show only the deployment. Two deployments can be joined in the same way.
 
-`joined_systems` has the systems that a deployment stands for in lists: rows of a `fleet`, and other deployments. For a row, `facts` and
-`export` are what the deployment last took over. `waiting_joins` has the rows with a certain match, and `kept_apart` the pairs
-that somebody split or declined, in both orders. `node_reports.known` has the facts of a node's last report.
+    systems.names    The names of the cluster and its nodes, with their domains, as JSON. Empty until the system is judged again.
+    system_names     The index for finding duplicates: each host name (`kind` "node") and cluster name ("cluster"), in lower case.
+    waiting_joins    The rows that certainly duplicate another system, and that the background thread has yet to join.
+    kept_apart       The pairs of systems that somebody split or declined to join. Each pair is stored in both orders.
+    joined_systems   One row for each `system` that is joined into a `deployment`.
+      fleet, name    The row's fleet and name. For a joined deployment, `fleet` is empty and `name` is its id.
+      facts          The row as the deployment last copied it, as JSON. For a joined deployment, what the join moved, for a later split.
+      export         The name of the inventory file from which the row was copied.
+      seen_at        When an inventory with the row last arrived.
+      step           The number of the reading (the entry in the deployment's history) that joined it; 0 if it came from another deployment.
+      missing        1 while the fleet's latest inventory lacks the row. Its facts are then not used.
+    node_reports
+      known          The facts of the node's last report, as JSON. Empty for a report from before this schema, and if they were discarded.
+      overdue        1 if the node has been silent for too long. Its report then no longer outranks a row.
+    sources
+      seen_at        When a report or an inventory last arrived for this fleet or deployment.
+      seen_by        "report", "export" (an inventory), or "lost" if the last of them is gone. Both are empty if nothing is expected.
 
-`sources.seen_at` is when a report or an export last arrived, and `seen_by` says which; both are empty if nothing is expected to arrive.
+The INSERT and the UPDATEs convert existing data. The INSERT joins each row into a deployment that was saved from it, with `'{}'` as
+`facts` for "not copied yet" (`joined.NOT_TAKEN_OVER`).
 """
 
 IDENTITY_TABLES = """

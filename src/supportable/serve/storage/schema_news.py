@@ -1,10 +1,18 @@
 """The tables of accepted risks, held exports and changes that are not announced yet (schema 4).
 
-`acceptances` has the decisions to live with a problem until a day. `system` is empty if one is for all systems with the problem, and
-`owner` if it is for those of all owners. `deployment` is set only so that the row is deleted with that deployment.
-
-`held_exports` has the upload of a fleet's inventory that looked wrong and waits for confirmation, at most one for a fleet. `held_files`
-has its files, unless they could not be opened at all. `unsettled` has the changes, and is described in `notify/settling.py`.
+acceptances       The decisions to live with a problem `until` a day (`acceptances.py`).
+  problem         Its text, without the names of nodes. `status` is what the problem meant when it was accepted.
+  system, owner   Empty for all systems with the problem, and for those of all owners.
+  deployment      Set only so that the row is deleted with that deployment.
+  end_announced   1 once its expiry has been picked up for notifications.
+held_exports      A new upload of a fleet's inventory that looked wrong and waits for confirmation; at most one for a fleet (`held.py`).
+  reason          Why it is held, such as "smaller". `message` says so in words.
+  looks           What the inventory looks like, as JSON, as in `fleets.looks`.
+held_files        Its files, unless they could not be opened at all.
+unsettled         The systems whose answer has changed, while the notification waits for further changes (`notify/settling.py`).
+  since           When the wait began.
+  summary, owner  The answer (as JSON) and the owner from before these changes.
+  causes          What has caused the latest changes, as JSON.
 """
 
 NEWS_TABLES = """

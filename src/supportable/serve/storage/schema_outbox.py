@@ -1,6 +1,15 @@
-"""The tables of notifications (schema 3); see `notify/__init__.py`.
+"""The tables of notifications (schema 3). An *event* is something that happened; it becomes *messages* (`notify/__init__.py`).
 
-`sources.due` is the first date on which the answers of a source can change. It is empty when they must be judged again at once.
+sources.due        The first date on which the answers of a fleet or deployment can change; empty if they must be judged at once.
+outbox_events      The events, each as JSON in `event`.
+  stage            "held" until a daily pass ends, "ready" to become messages, or "digest" while it waits for the weekly digest.
+outbox             The messages: mails and calls of webhooks.
+  audience         Why it may go to its `target`: the owners that it covers, or the person whose address that is, as JSON.
+  state            "pending", "sent" or "failed".
+  next_at          The time of the next attempt while it is pending, and otherwise of the last one.
+outbox_marks       Notes that keep an event from being found twice, such as how far the log of a support case has been read.
+outbox_reminders   The last reminder of each end of support.
+  day, days        The date of the end, and which reminder it was: that of 180, 90 or 30 days before.
 """
 
 OUTBOX_TABLES = """

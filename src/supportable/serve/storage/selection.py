@@ -66,7 +66,9 @@ class Selection(NamedTuple):
     names_no_node: bool = False
     """Whether it is known that no node has the common name, so that only the index of the systems' own names is read."""
     every_row: bool = False
+    """Whether to include the systems that are joined into a deployment."""
     risk: str = ""
+    """The text of a problem without the names of nodes, as an acceptance has it."""
     accepted: str = ""
     """`yes` for only the systems whose problems are all accepted risks, `no` to leave these out."""
     group: str = ""
@@ -77,6 +79,7 @@ class Selection(NamedTuple):
     is_long: bool = False
     """Whether many systems match, so that a page is found sooner by following an index than by sorting them. It selects nothing."""
     has_next_end: bool | None = None
+    """Whether the answer has a coming end of support; `None` for either. `_list_by_group` splits the group Act now by it."""
 
     @property
     def includes_saved_rows(self) -> bool:
@@ -321,14 +324,18 @@ def counted(chosen: Selection, *, by_owner: bool = False) -> tuple[str, Where, s
     if chosen.name or _reads_systems_first(chosen):
         return *_select_systems(chosen), "1"
     if chosen.owners is None and not by_owner:
-        tables, where, counts = "answers a", _answer_conditions(chosen), "a"
+        tables, where, table_with_counts = "answers a", _answer_conditions(chosen), "a"
     else:
         where = _answer_conditions(chosen).add("s.tenant = a.tenant AND s.answer = a.id").among("s.owner", chosen.owners)
-        tables, counts = "answers a CROSS JOIN answer_owners s", "s"
+        tables, table_with_counts = "answers a CROSS JOIN answer_owners s", "s"
     if chosen.includes_saved_rows:
-        return tables, where, f"{counts}.systems"
+        return tables, where, f"{table_with_counts}.systems"
     # The column `kept` counts the systems that are joined into a deployment.
-    return tables, where.add(f"{counts}.systems > {counts}.kept"), f"{counts}.systems - {counts}.kept"
+    return (
+        tables,
+        where.add(f"{table_with_counts}.systems > {table_with_counts}.kept"),
+        f"{table_with_counts}.systems - {table_with_counts}.kept",
+    )
 
 
 def _make_tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
