@@ -6,6 +6,14 @@ so a row has a worst and a best level on each *side* of the comparison; that pai
 A clause is responsible if the level that it allows on one side is lower than both the level that it allows on the other side and the row's
 level there. So if a row falls from full to unsupported, each clause that has begun to fail is responsible. If a row stays unsupported, none
 is by this test. Where the test finds none, the clauses that definitely apply on one side only are named.
+
+For example, a revision raises the required service pack from 1 to 2 (or else limited), and makes missing fencing unsupported instead of
+limited:
+
+    row                                before             after                  responsible
+    service pack 1, fencing            full               limited                service pack
+    service pack 2, fencing unknown    limited or full    unsupported or full    fencing
+    service pack 0, no fencing         limited            unsupported            fencing; the other clause allows limited on both sides
 """
 
 from __future__ import annotations
@@ -59,10 +67,12 @@ class SideRows(NamedTuple):
 
 def side_of(moment_tables: MomentTables, moment: int, masks: Masks, there: NDArray[np.bool_] | None = None) -> SideRows:
     """Return one side of a comparison."""
-    chosen = moment_tables.moments[moment]
-    ends = level_range_at(chosen, masks)
-    here = np.ones(len(ends.best), bool) if there is None else there
-    return SideRows(masks=masks, clauses=chosen.clauses, ends=ends, there=here, states=np.where(here, states_of(ends), np.uint8(ABSENT)))
+    at_moment = moment_tables.moments[moment]
+    ends = level_range_at(at_moment, masks)
+    row_exists = np.ones(len(ends.best), bool) if there is None else there
+    return SideRows(
+        masks=masks, clauses=at_moment.clauses, ends=ends, there=row_exists, states=np.where(row_exists, states_of(ends), np.uint8(ABSENT))
+    )
 
 
 def select_rows(side: SideRows, rows: NDArray[np.intp]) -> SideRows:
@@ -83,10 +93,12 @@ class ResponsibleClauses:
 
     def __init__(self, moment_tables: MomentTables) -> None:
         tables, pack = moment_tables.tables, moment_tables.joined.pack
+        # A clause has a bit for each of its versions, so an id can occur twice here, but only once in `names`.
         clause_ids = [moment_tables.joined.clauses[place] for place in tables.order]
         self.names = tuple(dict.fromkeys(moment_tables.joined.clauses))
+        # For each bit, the level that the clause allows if it fails. Ranks count the other way: rank 0 is full.
         self.caps = np.array([2 - pack.tier_rank(pack.clauses[place].caps or "") for place in tables.order], np.int8)
-        # A 1 where the clause of a bit (row) has an id (column). It is multiplied with flags.
+        # A 1 where the clause of a bit (row) has an id (column). `_by_clause_id` multiplies flags by it to merge the versions.
         self.by_name = np.zeros((len(clause_ids), len(self.names)), np.float32)
         self.by_name[np.arange(len(clause_ids)), [self.names.index(clause_id) for clause_id in clause_ids]] = 1
 
@@ -94,11 +106,13 @@ class ResponsibleClauses:
         """Return, for each row and each of `names`, whether the clause is responsible for the change. The row must be on both sides."""
         failed_before, may_fail_before = self._find_clauses_against(before)
         failed_after, may_fail_after = self._find_clauses_against(after)
+        # The best level depends on the clauses that failed, and the worst on all that may fail.
         responsible = self._explain_move(before.ends.best, after.ends.best, failed_before, failed_after)
         responsible |= self._explain_move(before.ends.worst, after.ends.worst, may_fail_before, may_fail_after)
         applies_before, applies_after = [
             self._by_clause_id(_unpack_flags(side.masks.surely, side.clauses, len(self.caps))) for side in (before, after)
         ]
+        # Where no clause moved a level, name those that began or ceased to apply.
         unexplained = ~responsible.any(axis=1)
         responsible[unexplained] = (applies_before ^ applies_after)[unexplained]
         responsible[~(before.there & after.there)] = False
@@ -123,11 +137,13 @@ class ResponsibleClauses:
         failed, unknown, harmless = (
             _unpack_flags(words, side.clauses, len(self.caps)) for words in (side.masks.failed, side.masks.unknown, side.masks.harmless)
         )
+        # As in `level_range_at`, a harmless clause (one that holds if it applies) counts only while no requirement definitely applies.
         return failed, failed | unknown | (harmless & ~side.ends.applies[:, None])
 
     def _find_allowed_levels(self, flags: NDArray[np.bool_]) -> NDArray[np.int8]:
         """Return the level that each clause allows for each row, given the clauses that count against it."""
         levels = np.full((len(flags), len(self.names)), _NO_CAP, np.int8)
+        # Unsupported is written last, so that it wins if two bits with the same id count against a row.
         for level in (1, 0):
             levels[self._by_clause_id(flags & (self.caps == level))] = level
         return levels
@@ -140,5 +156,5 @@ class ResponsibleClauses:
 
 def _unpack_flags(words: Words, clauses: Words, bits: int) -> NDArray[np.bool_]:
     """Unpack a mask into one flag for each row and bit, leaving out the bits that are not in `clauses`."""
-    here = np.ascontiguousarray((words & clauses[:, None]).T)
-    return np.unpackbits(here.view(np.uint8), axis=1, bitorder="little")[:, :bits].view(np.bool_)
+    words_by_row = np.ascontiguousarray((words & clauses[:, None]).T)
+    return np.unpackbits(words_by_row.view(np.uint8), axis=1, bitorder="little")[:, :bits].view(np.bool_)

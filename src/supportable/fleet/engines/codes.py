@@ -23,7 +23,9 @@ from supportable.policy.engine.classes import UNKNOWN_CLASS, Classes
 
 Codes = NDArray[Any]
 _MEMO_MAX = 1 << 17
+"""The most texts whose codes a `Coder` caches before it starts afresh."""
 _TABLE_MAX = 1 << 16
+"""The widest range of integers that gets a table. Beyond it, each value is searched among the bounds."""
 _TYPE_IN_WORDS = {"integer": "whole numbers", "boolean": "true or false"}
 
 
@@ -76,6 +78,9 @@ class Coder:
 
     `table` is a shortcut. For integers, it has the code of each value from `table_start` on, if the bounds that rules test are close enough
     together. For names and texts, it has the code of each of `texts`. Versions and dates have none.
+
+    For "at least 2", the table is [1, 1, 2], for the values 0, 1 and 2. A value outside it gets the code at the nearer end, so 9 gets 2.
+    For "at least 100,000", it is [1, 2] and starts at 99,999.
     """
 
     def __init__(self, classes: Classes) -> None:
@@ -86,11 +91,11 @@ class Coder:
         self.table_start = 0
         self.table: Codes | None = None
         if self.kind == "integer":
-            # For each bound, the first integer that is not below it.
-            self.bounds = [bound + equal for bound, equal, _ in classes.below]
+            # The first integer after each range of a class: "below 2" gives 2, and "2 or below" gives 3.
+            self.bounds = [bound + includes_bound for bound, includes_bound, _ in classes.below]
             low, high = (self.bounds[0] - 1, self.bounds[-1]) if self.bounds else (0, 0)
             if high - low < _TABLE_MAX and abs(low) < 1 << 62:
-                # Almost every policy has a single class below zero, so the table can start at zero.
+                # A table that starts at zero is indexed by the values as they are, which saves a subtraction.
                 self.table_start = 0 if low >= 0 and high < _TABLE_MAX else low
                 self.table = self._search_bounds(np.arange(self.table_start, high + 1))
         elif self.kind not in ("boolean", "version", "date"):
@@ -100,17 +105,17 @@ class Coder:
 
     def codes(self, array: Any, absent: Any = None) -> Codes:
         """Return the codes of a column; `absent` is its column of Booleans, if there is one."""
-        flags = flags_of(absent, f"{self.classes.field}|absent")
+        is_absent = flags_of(absent, f"{self.classes.field}|absent")
         if pa.types.is_dictionary(array.type) and array.dictionary.null_count:
             # Arrow does not count a NULL among a dictionary's values as a NULL of the column.
             array = array.dictionary_decode()
         valid = valid_of(array)
         codes = np.zeros(len(array), self.type) if pa.types.is_null(array.type) else self._encode_values(array)
         if valid is not None:
-            # `UNKNOWN_CLASS` is 0.
+            # Multiplying in place by 0 or 1 gives each NULL the code 0, which is `UNKNOWN_CLASS`.
             np.multiply(codes, valid, codes)
-            if flags is not None:
-                codes[flags > valid] = self.classes.absent  # Flagged as absent, and NULL.
+            if is_absent is not None:
+                codes[is_absent > valid] = self.classes.absent  # Flagged as absent, and NULL.
         return codes
 
     def _encode_values(self, array: Any) -> Codes:
@@ -129,6 +134,7 @@ class Coder:
         if not pa.types.is_integer(array.type):
             raise _wrong_type(self.classes.field, array.type, self.kind)
         if pa.types.is_uint64(array.type):
+            # Without the cap, a value of 2 ** 63 or more would turn negative.
             values = np.minimum(_raw_values(array, np.uint64), np.uint64(2**63 - 1)).astype(np.int64)
         else:
             values = _raw_values(array, np.dtype(str(array.type))).astype(np.int64, copy=False)
@@ -140,10 +146,12 @@ class Coder:
         return self._search_bounds(values)
 
     def _search_bounds(self, values: NDArray[np.int64]) -> Codes:
+        """Return the code of each integer by binary search. Those beyond the last bound are in the class `other`."""
         below = [number for _, _, number in self.classes.below]
         return np.array([*below, self.classes.other], self.type).take(np.searchsorted(np.array(self.bounds, np.int64), values, "right"))
 
     def _encode_texts(self, array: Any) -> Codes:
+        """Look plain texts up in `table` if there is one. Otherwise classify each distinct value once."""
         if not pa.types.is_dictionary(array.type):
             if not (pa.types.is_string(array.type) or pa.types.is_large_string(array.type) or pa.types.is_string_view(array.type)):
                 raise _wrong_type(self.classes.field, array.type, self.kind)
@@ -155,13 +163,14 @@ class Coder:
         return table.take(_raw_values(indices, np.dtype(str(indices.type))).astype(np.intp), mode="clip")
 
     def _look_up_texts(self, array: Any) -> Codes:
+        """Return the code of each cell that is among `texts`, and `other` for the rest."""
         assert self.table is not None
         if not len(self.texts):
             return np.full(len(array), self.classes.other, self.type)
-        places = pc.index_in(array, value_set=self.texts.cast(array.type))
-        codes = self.table.take(_raw_values(places, np.int32), mode="clip")
-        named = valid_of(places)
-        return codes if named is None else np.where(named.view(np.bool_), codes, self.type(self.classes.other))
+        text_indices = pc.index_in(array, value_set=self.texts.cast(array.type))
+        codes = self.table.take(_raw_values(text_indices, np.int32), mode="clip")
+        is_named = valid_of(text_indices)
+        return codes if is_named is None else np.where(is_named.view(np.bool_), codes, self.type(self.classes.other))
 
     def _code_of(self, value: Value) -> int:
         if not isinstance(value, str):
@@ -179,6 +188,9 @@ class Identities:
 
     Equal values get equal numbers; 0 is unknown and 1 is absent. Versions are compared by their order key, so all texts without a version
     are equal. The numbers are valid within one array only.
+
+    >>> Identities("nodes.os.release").numbers(pa.array(["rhel-9", None, "rhel-8", "rhel-9"])).tolist()
+    [2, 0, 3, 2]
     """
 
     def __init__(self, field: str) -> None:

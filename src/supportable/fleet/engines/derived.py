@@ -53,6 +53,7 @@ def with_derived(batch: Any, topics: Iterable[str] = ()) -> Any:
         _dispute_clashes(rows.nodes)
     _name_upgraded_layers(rows)
     _apply_rules(rows)
+    # A release that was taken over from the nodes may meet the conditions of further rules.
     if _add_agreed_levels(rows):
         _apply_rules(rows)
     mark_unused(whole, topics)
@@ -104,39 +105,42 @@ def _name_upgraded_layers(rows: Rows) -> None:
     """Where a row states a rolling upgrade but not of what, name the layer in which its nodes differ, such as the operating system."""
     if ROLLING not in rows.whole.columns:
         return
-    following = rows.whole.test(ROLLING, Is(ROLLING, FOLLOWING_NODES))
-    wholes = rows.whole.list_values(LEVELS_ON_NODE, following)
-    nodes = iter(rows.nodes.list_values(_UPGRADED, rows.spread(NODE_BUILD, following)) if rows.nodes else ())
-    counts = np.diff(rows.offsets)[following]
+    names_no_layer = rows.whole.test(ROLLING, Is(ROLLING, FOLLOWING_NODES))
+    deployment_values = rows.whole.list_values(LEVELS_ON_NODE, names_no_layer)
+    node_values = iter(rows.nodes.list_values(_UPGRADED, rows.spread(NODE_BUILD, names_no_layer)) if rows.nodes else ())
+    node_counts = np.diff(rows.offsets)[names_no_layer]
+    # One list for each row that names no layer. `node_values` has the nodes of these rows end to end, and each row takes its own.
     layers: list[list[object]] = []
-    for whole, count in zip(wholes, counts, strict=True):
-        layers.append([*list_differing_layers(whole, list(islice(nodes, count)))])
+    for values, count in zip(deployment_values, node_counts, strict=True):
+        layers.append([*list_differing_layers(values, list(islice(node_values, count)))])
     for rule in list_signs_of_layers():
-        held = reduce(np.logical_and, [rows.some(field, test) for field, test in rule.when if field != ROLLING], following)
-        for row in np.flatnonzero(held[following]):
+        held = reduce(np.logical_and, [rows.some(field, test) for field, test in rule.when if field != ROLLING], names_no_layer)
+        for row in np.flatnonzero(held[names_no_layer]):
             layers[row].append(rule.value)
-    rows.whole.replace(ROLLING, list(map(choose_value, layers)), following)
+    rows.whole.replace(ROLLING, list(map(choose_value, layers)), names_no_layer)
 
 
 def _add_agreed_levels(rows: Rows) -> bool:
     """Give each row with a complete list of nodes the application's release and updates that all its nodes name.
 
     The release comes first. Where the nodes do not all agree on a field that one of them states, the later fields are not taken over.
+
+    Two nodes with SQL Server 2019 and cumulative update 5 give the row both facts. If one has 2017 instead, it gets neither.
     """
     complete = flags_of(rows.whole.columns.get(complete_column(NODES)), complete_column(NODES))
     if rows.nodes is None or complete is None:
         return False
-    has_added, are_alike = False, complete.view(np.bool_)
+    has_added, agree_so_far = False, complete.view(np.bool_)
     for field, node_field in LEVELS_ON_NODE.items():
         column = rows.nodes.columns.get(node_field)
         if column is None or (column.null_count == len(column) and field in rows.whole.columns):
             continue
-        agreed = pa.nulls(rows.whole.rows, pa.string() if field == RELEASE else pa.int64())
+        agreed_values = pa.nulls(rows.whole.rows, pa.string() if field == RELEASE else pa.int64())
         for value in column.unique().drop_null().to_pylist():
-            agreed = pc.if_else(pa.array(rows.every(node_field, Is(node_field, (value,)))), value, agreed)
-        agree = as_flags(agreed.is_valid())
-        has_added |= rows.whole.add(field, agreed, are_alike & agree)
-        are_alike = are_alike & (agree | ~rows.some(node_field, Present(node_field)))
+            agreed_values = pc.if_else(pa.array(rows.every(node_field, Is(node_field, (value,)))), value, agreed_values)
+        nodes_agree = as_flags(agreed_values.is_valid())
+        has_added |= rows.whole.add(field, agreed_values, agree_so_far & nodes_agree)
+        agree_so_far = agree_so_far & (nodes_agree | ~rows.some(node_field, Present(node_field)))
     return has_added
 
 
@@ -195,6 +199,8 @@ def _look_up(rule: Rule, lookup: BuildLookup, rows: Rows, waiting: NDArray[np.bo
 
     Builds are visited oldest first, and a row stops waiting at the first that it has. A node's build does not count if the application's
     own version is an older one of the same release: such a row gets no value.
+
+    Nodes with the builds 15.0.4043.16 (cumulative update 5) and 15.0.4073.23 of SQL Server give the row the update 5.
     """
     # The column must exist even if no row gets a value.
     has_added = rows.whole.add(rule.field, True if rule.field == PREVIEW else 0, np.zeros_like(waiting))
@@ -202,17 +208,18 @@ def _look_up(rule: Rule, lookup: BuildLookup, rows: Rows, waiting: NDArray[np.bo
     if build_columns is None or not waiting.any():
         return has_added
     _, in_range = rule.when[-1]
-    stated = build_columns.columns[lookup.field].unique().drop_null().to_pylist()
-    builds = sorted((build for build in stated if fits(in_range, {lookup.field: build})), key=numbers_of)
+    distinct_builds = build_columns.columns[lookup.field].unique().drop_null().to_pylist()
+    builds = sorted((build for build in distinct_builds if fits(in_range, {lookup.field: build})), key=numbers_of)
     versions = rows.whole.columns.get(VERSION, pa.nulls(0)).unique().drop_null().to_pylist() if lookup.field == NODE_BUILD else []
 
     def value_and_older_versions(build: str) -> tuple[int | None, tuple[str, ...]]:
         return lookup.value(rule.field, build), tuple(version for version in versions if lookup.gives_way(build, version))
 
-    for (value, older), similar_builds in groupby(builds, key=value_and_older_versions):
+    # Neighbouring builds with the same outcome are tested together.
+    for (value, older_versions), similar_builds in groupby(builds, key=value_and_older_versions):
         has_build = rows.some(lookup.field, Is(lookup.field, tuple(similar_builds)))
-        if older:
-            waiting = waiting & ~rows.some(VERSION, Is(VERSION, older))
+        if older_versions:
+            waiting = waiting & ~rows.some(VERSION, Is(VERSION, older_versions))
         if value is not None:
             has_added |= rows.whole.add(rule.field, value, waiting & has_build)
         waiting = waiting & ~has_build

@@ -33,7 +33,8 @@ class _Listing:
         listed = items_of(columns, rows, name)
         total = int(listed.counts.sum())
         empty = (listed.counts == 0) & (listed.complete == 0)
-        # Each empty listing gets one placeholder item, whose values are all NULL.
+        # A list without items that is not known to be complete gets one placeholder item, whose values are all NULL.
+        # With the counts 2, 0, 1, the new counts are 2, 1, 1, and `sources` (each item's old index) is 0, 1, NULL, 2.
         counts = np.where(empty, 1, listed.counts)
         ends = np.cumsum(counts)
         places = np.zeros(int(counts.sum()), np.int64)
@@ -82,23 +83,24 @@ class Rows:
 
     def filled(self, rows: NDArray[np.intp], field: str = "", value: Value | Absence = ABSENT) -> Any:
         """Return the batch of these rows with the field filled in. If `field` names a listing, that is marked as complete instead."""
-        chosen = pa.array(rows)
-        whole = {name: array.take(chosen) for name, array in self.whole.items()}
+        row_indices = pa.array(rows)
+        whole = {name: array.take(row_indices) for name, array in self.whole.items()}
         if field in FIELDS and FIELDS[field].listing is None:
             _fill(whole, field, value, len(rows))
         for name, listed in self.listed.items():
             starts = np.cumsum(listed.counts) - listed.counts
             counts = listed.counts[rows]
             offsets = np.concatenate(([0], np.cumsum(counts)))
-            places = np.arange(offsets[-1]) + np.repeat(starts[rows] - offsets[:-1], counts)
-            items = {column: array.take(pa.array(places)) for column, array in listed.columns.items()}
+            # The indices of the chosen rows' items. With the counts 2, 1, 3 and the rows 0 and 2, they are 0, 1, 3, 4, 5.
+            item_indices = np.arange(offsets[-1]) + np.repeat(starts[rows] - offsets[:-1], counts)
+            items = {column: array.take(pa.array(item_indices)) for column, array in listed.columns.items()}
             if field in FIELDS and FIELDS[field].listing == name:
-                _fill(items, field, value, len(places))
+                _fill(items, field, value, len(item_indices))
             complete = listed.complete[rows] if field != name else np.ones(len(rows), bool)
             if items:
                 structs = pa.StructArray.from_arrays(list(items.values()), list(items))
             else:
-                structs = pa.array([{}] * len(places), pa.struct([]))
+                structs = pa.array([{}] * len(item_indices), pa.struct([]))
             whole[name] = pa.ListArray.from_arrays(pa.array(offsets.astype(np.int32)), structs)
             whole[complete_column(name)] = pa.array(complete)
         return pa.record_batch(whole)

@@ -14,6 +14,14 @@ is known by that step's index. This module only plans the steps and fills the ta
 3. Each group gets a table. For every combination of its codes, it has two bits for each formula: "its parts in this group are not false"
    and "they are true". The bitwise "and" of a row's entries in all groups gives the truth of every formula.
 
+For example, let bit 0 be "service pack at least 2, and fencing is enabled", and bit 1 "fencing is enabled". The two inputs have three codes
+each and share one group, so its table has 9 entries, and a row's index is 3 * the code of the service pack + the code of fencing:
+
+    service pack    fencing         index    not false    true
+    1 (code 1)      enabled (2)     5        0b10         0b10    bit 0 is false, bit 1 true
+    4 (code 2)      unknown (0)     6        0b11         0b00    both are unknown
+    4 (code 2)      enabled (2)     8        0b11         0b11    both are true
+
 A *listing* is a list in a deployment, such as its nodes. A *matrix* is a vendor's table of supported combinations.
 """
 
@@ -76,7 +84,10 @@ class AboveCodes(NamedTuple):
 
 
 class SizeCodes(NamedTuple):
-    """The size of a listing: twice the position of its item count among `bounds`, plus one if the listing is complete."""
+    """The size of a listing: twice the position of its item count among `bounds`, plus one if the listing is complete.
+
+    With the bounds (2, 3), the codes 0 and 1 mean fewer than 2 items, 2 and 3 exactly 2, and 4 and 5 at least 3.
+    """
 
     listing: str
     bounds: tuple[int, ...]
@@ -149,7 +160,11 @@ class Formula(NamedTuple):
 
 
 def formula_of(condition: Condition, either_way: bool = True) -> Formula:
-    """Return the condition as an "and" of parts, or its opposite where that has more parts (and `either_way` allows it)."""
+    """Return the condition as an "and" of parts, or its opposite where that has more parts (and `either_way` allows it).
+
+    "A and not B" has the parts (A, True) and (B, False). "A or B" would be a single part that reads the inputs of both, so it becomes
+    the negated formula with the parts (A, False) and (B, False), which can go into different groups.
+    """
     straight, opposite = tuple(_conjuncts(condition, True)), tuple(_conjuncts(condition, False))
     if either_way and len(straight) == 1 and len(opposite) > 1:
         return Formula(opposite, True)
@@ -179,7 +194,7 @@ class Scope:
     """Collects the inputs that conditions read: those on the deployment, or on the items of a listing (`above` is then the deployment's).
 
     `slots` maps each "every" or "some" condition to its listing and to its bit in that listing's words. `counts` has the numbers with which
-    each listing's length is compared.
+    each listing's length is compared. A *leaf* is a condition whose truth follows from one input, such as "service pack at least 2".
 
     Asking what a condition reads (`field`, `leaf`, `reads`) adds the steps for those inputs. After `derive`, the condition reads only its
     new input.
@@ -206,9 +221,9 @@ class Scope:
 
     def _add_input(self, step: Step, size: int) -> int:
         """Return the index of the input that a step computes, with `size` codes. An equal step is reused, unless it is a table."""
-        new = len(self.steps)
+        next_index = len(self.steps)
         # Named tuples of different types compare equal if their values do, so the type is part of the key.
-        step_index = new if isinstance(step, TableCodes) else self._index_by_step.setdefault((type(step), step), new)
+        step_index = next_index if isinstance(step, TableCodes) else self._index_by_step.setdefault((type(step), step), next_index)
         if step_index == len(self.steps):
             self.steps.append(step)
             self.sizes.append(size)
@@ -222,7 +237,10 @@ class Scope:
         return self._add_input(FieldCodes(name), size)
 
     def leaf(self, condition: Condition) -> tuple[int, Truths] | None:
-        """Return the single input that determines a condition and the truth for each code, or `None` for a compound condition."""
+        """Return the single input that determines a condition and the truth for each code, or `None` for a compound condition.
+
+        If "service pack at least 2" is the only test of its field, its truths are [1, 0, 2]: unknown, false and true.
+        """
         if condition not in self._leaves:
             self._leaves[condition] = self._find_leaf(condition)
         return self._leaves[condition]
@@ -237,10 +255,11 @@ class Scope:
                 return self._add_input(OddCodes(listing), 3), _IDENTITY if parity == "odd" else 2 - _IDENTITY
             case Count(listing, operator, bound):
                 bounds = self.counts[listing]
-                truths = np.array([_truth_of_count(operator, bound, place, bounds) for place in range(2 * (len(bounds) + 1))], np.uint8)
+                truths = np.array([_truth_of_count(operator, bound, code, bounds) for code in range(2 * (len(bounds) + 1))], np.uint8)
                 return self._add_input(SizeCodes(listing, bounds), len(truths)), truths
             case Every() | Some():
                 listing, slot = self.slots[condition]
+                # The slot of "some node is virtual" holds "every node is not virtual", so its truth is inverted.
                 truths = _IDENTITY if isinstance(condition, Every) else 2 - _IDENTITY
                 return self._add_input(SlotCodes(listing, slot), 3), truths
             case Always() | All() | Any() | Not() | InMatrix():
@@ -314,7 +333,11 @@ class Scope:
         return np.minimum(listed, 2 - ruled_out)
 
     def derive(self, condition: Condition) -> None:
-        """Turn the condition into a separate input."""
+        """Turn the condition into a leaf, by adding an input whose codes are its three truths.
+
+        It then adds only a factor of 3 to the size of its group, however many inputs it read before. That takes one table if they have
+        at most `DERIVED_MAX` combinations; a larger condition is taken apart.
+        """
         if self.leaf(condition) is not None:
             return
         inputs = tuple(sorted(self.reads(condition)))
@@ -330,7 +353,7 @@ class Scope:
             assert isinstance(condition, All | Any)
             step_index = self._derive_in_batches(condition)
         self._leaves[condition] = (step_index, _IDENTITY)
-        self._reads.clear()
+        self._reads.clear()  # Each condition that contains this one now reads other inputs.
 
     def _derived_leaf(self, condition: Condition) -> tuple[int, Truths]:
         leaf = self.leaf(condition)
@@ -343,9 +366,9 @@ class Scope:
         for part in condition.parts:
             if len(self.reads(part)) > 1 and self.size(self.reads(part)) > DERIVED_MAX:
                 self.derive(part)
-            together = [*batches[-1], part] if batches else []
-            if together and self.size(frozenset[int]().union(*map(self.reads, together))) <= DERIVED_MAX:
-                batches[-1] = together
+            extended_batch = [*batches[-1], part] if batches else []
+            if extended_batch and self.size(frozenset[int]().union(*map(self.reads, extended_batch))) <= DERIVED_MAX:
+                batches[-1] = extended_batch
             else:
                 batches.append([part])
         inputs = []
@@ -359,9 +382,10 @@ class Scope:
     def _derive_large_matrix(self, matrix: Matrix, inputs: tuple[int, ...]) -> int:
         """Return the input for a matrix of which the dense table would be too large: "a row lists it" and "no row rules it out"."""
         listed = self._derive_any_row([row for row in matrix.rows if row.listed], inputs)
-        out = self._derive_any_row([row for row in matrix.rows if not row.listed], inputs)
-        rows, columns = np.meshgrid(np.maximum(_IDENTITY, int(matrix.unlisted)), 2 - _IDENTITY, indexing="ij")
-        return self._add_input(TableCodes((listed, out), (3, 1), np.minimum(rows, columns).ravel()), 3)
+        ruled_out = self._derive_any_row([row for row in matrix.rows if not row.listed], inputs)
+        # The formula of `_matrix_truths`, for the 3 * 3 combinations of these two truths.
+        is_listed, is_not_ruled_out = np.meshgrid(np.maximum(_IDENTITY, int(matrix.unlisted)), 2 - _IDENTITY, indexing="ij")
+        return self._add_input(TableCodes((listed, ruled_out), (3, 1), np.minimum(is_listed, is_not_ruled_out).ravel()), 3)
 
     def _derive_any_row(self, rows: list[Row], inputs: tuple[int, ...]) -> int:
         """Return the input for "any of these rows of a matrix matches", read column by column.
@@ -372,93 +396,111 @@ class Scope:
         """
         if not rows:
             return self._add_input(TableCodes(inputs[:1], (1,), np.zeros(self.sizes[inputs[0]], np.uint8)), 3)
+        # `states` has a line of bytes for each distinct state, with four rows of the matrix to a byte.
         states = np.full((1, (len(rows) + 3) // 4), 255, np.uint8)  # At first, every row is true.
-        before = None  # The input that holds the state after the previous column.
+        state_input = None  # The input that holds the state after the previous column.
         for column in inputs:
             size = self.sizes[column]
             cells = self._cell_bits(rows, column, size)
-            reached = (states[:, None, :] & cells[None, :, :]).reshape(-1, states.shape[1])
-            as_bytes = reached.view(np.dtype((np.void, reached.shape[1])))
-            distinct_states, numbers = np.unique(as_bytes, return_inverse=True)
+            # One line for each pair of a state and a code, at the index `state * size + code`.
+            next_states = (states[:, None, :] & cells[None, :, :]).reshape(-1, states.shape[1])
+            # View each line as a single value, so that `unique` compares whole states.
+            as_bytes = next_states.view(np.dtype((np.void, next_states.shape[1])))
+            distinct_states, state_numbers = np.unique(as_bytes, return_inverse=True)
             if len(distinct_states) > STATES_MAX and len(rows) > 8:
                 halves = rows[: len(rows) // 2], rows[len(rows) // 2 :]
                 return self._add_input(JoinCodes(tuple(self._derive_any_row(half, inputs) for half in halves), least=False), 3)
             states = distinct_states.view(np.uint8).reshape(len(distinct_states), states.shape[1])
-            read, strides = ((column,), (1,)) if before is None else ((before, column), (size, 1))
-            before = self._add_input(TableCodes(read, strides, numbers.reshape(-1).astype(smallest_type(len(states)))), len(states))
-        assert before is not None
+            step_inputs, strides = ((column,), (1,)) if state_input is None else ((state_input, column), (size, 1))
+            state_input = self._add_input(
+                TableCodes(step_inputs, strides, state_numbers.reshape(-1).astype(smallest_type(len(states)))), len(states)
+            )
+        assert state_input is not None
+        # The truth of a final state: 1 if any row is not false (the even bits), plus 1 if any is true (the odd bits).
         flags = np.unpackbits(states, axis=1)[:, : 2 * len(rows)]
         truths = flags[:, 0::2].max(axis=1, initial=0) + flags[:, 1::2].max(axis=1, initial=0)
-        return self._add_input(TableCodes((before,), (1,), truths.astype(np.uint8)), 3)
+        return self._add_input(TableCodes((state_input,), (1,), truths.astype(np.uint8)), 3)
 
     def _cell_bits(self, rows: list[Row], column: int, size: int) -> NDArray[np.uint8]:
         """Return the truth of one column's cells for each of its codes, as two bits per row: not false, and true."""
         flags = np.ones((size, 2 * len(rows)), np.uint8)
-        for at, row in enumerate(rows):
+        for row_index, row in enumerate(rows):
             for cell in row.cells:
                 leaf = self.leaf(cell) if cell is not None else None
                 if leaf is None:
                     continue
                 source, truths = leaf
                 if source == column:
-                    flags[:, 2 * at] &= truths != CODE_FALSE
-                    flags[:, 2 * at + 1] &= truths == CODE_TRUE
+                    flags[:, 2 * row_index] &= truths != CODE_FALSE
+                    flags[:, 2 * row_index + 1] &= truths == CODE_TRUE
         return np.packbits(flags, axis=1)
 
 
-def _truth_of_count(operator: str, bound: int, place: int, bounds: tuple[int, ...]) -> int:
-    """Return the truth of a condition such as "at least 2 nodes" for the code `place` of `SizeCodes`."""
-    at, complete = divmod(place, 2)
-    number = bounds[at - 1] if at else -1
-    now = compare(operator, number, bound)
+def _truth_of_count(operator: str, bound: int, code: int, bounds: tuple[int, ...]) -> int:
+    """Return the truth of a condition such as "at least 2 nodes" for a code of `SizeCodes`.
+
+    Fewer than 2 nodes (the codes 0 and 1) make it false only if the list is complete:
+
+    >>> [_truth_of_count("at_least", 2, code, (2, 3)) for code in range(6)]
+    [1, 0, 2, 2, 2, 2]
+    """
+    bounds_reached, complete = divmod(code, 2)
+    # All counts with this code compare alike, so any will do; -1 stands for those below the first bound.
+    sample_count = bounds[bounds_reached - 1] if bounds_reached else -1
+    holds_as_listed = compare(operator, sample_count, bound)
     # An incomplete list may have any number of further items.
-    later = now if complete else compare(operator, bound + 1, bound)
-    if now is not later:
+    holds_with_more = holds_as_listed if complete else compare(operator, bound + 1, bound)
+    if holds_as_listed is not holds_with_more:
         return CODE_UNKNOWN
-    return CODE_TRUE if now else CODE_FALSE
+    return CODE_TRUE if holds_as_listed else CODE_FALSE
 
 
 def layer_of(scope: Scope, formulas: Mapping[int, Formula], words: int) -> Layer:
     """Return the tables of formulas by the number of their bit; `words` is how many 64-bit words hold all bits."""
     parts = list(dict.fromkeys(part for formula in formulas.values() for part, _ in formula.parts))
-    limit = min(GROUP_MAX, max(GROUP_MIN, GROUP_BYTES // (16 * words)))
-    clusters = _find_clusters(scope, parts, limit)
-    groups = _pack_groups(scope, clusters, limit)
-    group_of_input = {source: number for number, group in enumerate(groups) for source in group}
+    # An entry takes 16 bytes for each word: 8 for "not false" and 8 for "true".
+    combinations_max = min(GROUP_MAX, max(GROUP_MIN, GROUP_BYTES // (16 * words)))
+    clusters = _find_clusters(scope, parts, combinations_max)
+    groups = _pack_groups(scope, clusters, combinations_max)
+    group_of_input = {source: group_index for group_index, group in enumerate(groups) for source in group}
     # The parts by group, and then by their formula's bit. Those that read no input are under `None`.
     by_group: dict[int | None, dict[int, list[tuple[Condition, bool]]]] = {}
     for bit, formula in formulas.items():
         for part, wanted in formula.parts:
             reads = scope.reads(part)
-            number = group_of_input[next(iter(reads))] if reads else None
-            by_group.setdefault(number, {}).setdefault(bit, []).append((part, wanted))
+            group_index = group_of_input[next(iter(reads))] if reads else None
+            by_group.setdefault(group_index, {}).setdefault(bit, []).append((part, wanted))
     constant = _fill_group_table(scope, by_group.pop(None, {}), (), words)[0]
     group_tables = [
-        Group(inputs, scope.strides(inputs), _fill_group_table(scope, by_group.get(number, {}), inputs, words))
-        for number, inputs in enumerate(groups)
+        Group(inputs, scope.strides(inputs), _fill_group_table(scope, by_group.get(group_index, {}), inputs, words))
+        for group_index, inputs in enumerate(groups)
     ]
     return Layer(steps=tuple(scope.steps), sizes=tuple(scope.sizes), groups=tuple(group_tables), words=words, constant=constant)
 
 
 def _find_clusters(scope: Scope, parts: list[Condition], limit: int) -> list[frozenset[int]]:
-    """Return the sets of inputs that must share a group. A part that would make its set too large becomes an input."""
-    clusters: dict[int, frozenset[int]] = {}
+    """Return the sets of inputs that must share a group. A part that would make its set too large becomes an input.
+
+    If one part reads the inputs 0 and 1, another 1 and 2, and a third only 3, the clusters are {0, 1, 2} and {3}. If 0, 1 and 2 have more
+    than `limit` combinations, one of the first two parts is derived, and its new input is a cluster of its own.
+    """
+    cluster_of_input: dict[int, frozenset[int]] = {}
     # Smallest first: each part that fits saves one step per row.
     for part in sorted(parts, key=lambda part: scope.size(scope.reads(part))):
         reads = scope.reads(part)
-        merged = reads.union(*(clusters.get(source, frozenset((source,))) for source in reads))
+        merged = reads.union(*(cluster_of_input.get(source, frozenset((source,))) for source in reads))
         if len(reads) > 1 and scope.size(merged) > limit:
             scope.derive(part)
             merged = scope.reads(part)
         if len(reads) == 1 and scope.size(reads) > limit:
             merged = reads
-        clusters.update(dict.fromkeys(merged, merged))
+        cluster_of_input.update(dict.fromkeys(merged, merged))
     # Deriving a part can also derive a subcondition of an earlier part, which then reads different inputs.
     for part in parts:
         reads = scope.reads(part)
-        if reads and not reads <= clusters.get(min(reads), frozenset()):
+        if reads and not reads <= cluster_of_input.get(min(reads), frozenset()):
             return _find_clusters(scope, parts, limit)
-    return list(dict.fromkeys(clusters.values()))
+    return list(dict.fromkeys(cluster_of_input.values()))
 
 
 def _pack_groups(scope: Scope, clusters: list[frozenset[int]], limit: int) -> list[tuple[int, ...]]:
@@ -480,6 +522,7 @@ def _fill_group_table(
     """Return the "not false" and the "true" words for every combination of the codes of `inputs`. All bits start as 1."""
     size = scope.size(inputs)
     tables: dict[tuple[Condition, bool], Truths] = {}
+    # The axes: not false or true, the byte within the words, and the combination of codes.
     octets = np.full((2, 8 * words, size), 0xFF, np.uint8)
     for bit, parts in by_bit.items():
         for part, wanted in parts:
@@ -487,6 +530,7 @@ def _fill_group_table(
                 table = scope.table(part, inputs)
                 tables[part, wanted] = table if wanted else 2 - table
         truth = reduce(np.minimum, (tables[part] for part in parts))
+        # Clear the "not false" bit where the formula is false, and the "true" bit where it is not true.
         mask = np.uint8(1 << bit % 8)
         octets[0, bit // 8] ^= (truth == CODE_FALSE) * mask
         octets[1, bit // 8] ^= (truth != CODE_TRUE) * mask

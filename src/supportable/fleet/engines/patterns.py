@@ -7,6 +7,8 @@ set of rows that the clauses cannot tell apart.
 A pattern is a string of bytes. It says which *open* clauses could still lower the level, the class of each fact that they read
 (`codes.py`), and the number and order of the items in each *listing*, such as the nodes. Item names are not part of it, and are restored at
 the end.
+
+For example, two clusters that differ only in their service pack share a pattern if the only open clause is the one on fencing.
 """
 
 from __future__ import annotations
@@ -118,50 +120,59 @@ class UndecidedPatterns:
     def note(self, batch: Any, masks: Masks, ends: LevelRange) -> NDArray[np.int32]:
         """Count the undecided rows of a batch, and return each row's pattern number, `DECIDED` or `NOT_STORED`."""
         pattern_numbers = np.full(batch.num_rows, DECIDED, np.int32)
-        rows = np.flatnonzero(ends.covered & ~ends.decided)
-        if not len(rows):
+        undecided_rows = np.flatnonzero(ends.covered & ~ends.decided)
+        if not len(undecided_rows):
             return pattern_numbers
         # The examples of all patterns stay in memory, and Spark sends them to the driver, so they hold only what is read.
-        chosen = batch.select([name for name in batch.schema.names if name in self.columns]).take(pa.array(rows))
-        new: list[int] = []
-        for at, (open_, pattern) in enumerate(self._patterns(chosen, self._flag_open_clauses(masks, ends, rows))):
+        undecided = batch.select([name for name in batch.schema.names if name in self.columns]).take(pa.array(undecided_rows))
+        first_of_new_patterns: list[int] = []
+        for at, (open_clauses, pattern) in enumerate(self._make_patterns(undecided, self._flag_open_clauses(masks, ends, undecided_rows))):
             number = self.numbers.get(pattern)
             if number is None and len(self.counts) < PATTERNS_AT_MOST:
                 number = self.numbers[pattern] = len(self.counts)
                 self.counts.append(0)
-                self.open.append(open_)
-                new.append(at)
+                self.open.append(open_clauses)
+                first_of_new_patterns.append(at)
             if number is None:
                 self.beyond += 1
             else:
                 self.counts[number] += 1
-            pattern_numbers[rows[at]] = NOT_STORED if number is None else number
-        if new:
-            self._examples.append(chosen.take(pa.array(new)))
+            pattern_numbers[undecided_rows[at]] = NOT_STORED if number is None else number
+        if first_of_new_patterns:
+            self._examples.append(undecided.take(pa.array(first_of_new_patterns)))
         return pattern_numbers
 
     def _flag_open_clauses(self, masks: Masks, ends: LevelRange, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
-        """Return a flag per row and clause: the clause is open and could lower the level, or could be the first that applies."""
+        """Return, for each of these rows and each clause, whether the clause is open.
+
+        If a requirement definitely applies to the row, an unknown clause is open if it could lower the row's best level. So for a row that
+        is limited at best, a clause that would also make it limited is not. If none definitely applies, every unknown or harmless clause
+        is open, because it could be the first that applies.
+        """
         applies = ends.applies[rows, None]
-        words = np.where(ends.applies, masks.unknown, masks.unknown | masks.harmless)[:, rows]
-        flags = np.unpackbits(np.ascontiguousarray(words.T).view(np.uint8), axis=1, bitorder="little")[:, : len(self.caps)]
+        unsettled_words = np.where(ends.applies, masks.unknown, masks.unknown | masks.harmless)[:, rows]
+        flags = np.unpackbits(np.ascontiguousarray(unsettled_words.T).view(np.uint8), axis=1, bitorder="little")[:, : len(self.caps)]
         could_lower = self.caps[None, :] < ends.best[rows, None]
         return flags & (~applies | could_lower).astype(np.uint8)
 
-    def _patterns(self, batch: Any, flags: NDArray[np.uint8]) -> list[tuple[bytes, bytes]]:
-        """Return each row's open clauses and its pattern."""
+    def _make_patterns(self, batch: Any, flags: NDArray[np.uint8]) -> list[tuple[bytes, bytes]]:
+        """Return each row's packed flags of open clauses, and its pattern.
+
+        The pattern joins those flags, the codes of the deployment's fields that the open clauses read, and for each listing that they
+        read, its size (`b"2,1"` is two items in a complete list) and the codes of its items.
+        """
         count = batch.num_rows
         columns = {name: batch.column(name) for name in batch.schema.names}
-        whole = _stacked(_codes(columns, self.whole, count), count)
-        listed = {listing: self._item_codes(columns, listing, count) for listing in self.listings}
+        deployment_codes = _stack_codes(_encode_fields(columns, self.whole, count), count)
+        codes_by_listing = {listing: self._item_codes(columns, listing, count) for listing in self.listings}
         patterns = []
-        for at, open_ in enumerate(np.packbits(flags, axis=1)):
-            open_clauses = open_.tobytes()
-            read = self._inputs_by_open.get(open_clauses) or self._note_inputs(open_clauses, flags[at])
-            parts = [open_clauses, whole[at, read.whole].tobytes()]
-            for listing in read.listings:
-                codes, starts, sizes = listed[listing]
-                parts += [sizes[at], codes[starts[at] : starts[at + 1], read.items[listing]].tobytes()]
+        for at, packed_flags in enumerate(np.packbits(flags, axis=1)):
+            open_clauses = packed_flags.tobytes()
+            inputs = self._inputs_by_open.get(open_clauses) or self._note_inputs(open_clauses, flags[at])
+            parts = [open_clauses, deployment_codes[at, inputs.whole].tobytes()]
+            for listing in inputs.listings:
+                codes, starts, sizes = codes_by_listing[listing]
+                parts += [sizes[at], codes[starts[at] : starts[at + 1], inputs.items[listing]].tobytes()]
             patterns.append((open_clauses, b"\0".join(parts)))
         return patterns
 
@@ -172,25 +183,26 @@ class UndecidedPatterns:
         def indices_read(columns: Iterable[str]) -> tuple[int, ...]:
             return tuple(at for at, field in enumerate(columns) if field in fields)
 
-        items = {listing: indices_read([*self.items[listing], *self._same_of(listing)]) for listing in self.listings}
+        # The columns are in the order of `_item_codes`: the classes, and then the identities for `same`.
+        items = {listing: indices_read([*self.items[listing], *self._list_same_fields(listing)]) for listing in self.listings}
         listings = tuple(listing for listing in self.listings if listing in fields or items[listing])
         self._inputs_by_open[open_clauses] = _Inputs(fields=fields, whole=indices_read(self.whole), items=items, listings=listings)
         return self._inputs_by_open[open_clauses]
 
-    def _same_of(self, listing: str) -> list[str]:
+    def _list_same_fields(self, listing: str) -> list[str]:
         return [field for field in self.same if FIELDS[field].listing == listing]
 
     def _item_codes(self, columns: Mapping[str, Any], listing: str, count: int) -> tuple[NDArray[np.uint32], list[int], list[bytes]]:
         """Return the codes of all items, each row's offset into them, and each row's item count and completeness."""
         items = items_of(columns, count, listing)
         total = int(items.counts.sum())
-        codes = _codes(items.columns, self.items[listing], total)
-        for field in self._same_of(listing):
+        codes = _encode_fields(items.columns, self.items[listing], total)
+        for field in self._list_same_fields(listing):
             array = items.columns.get(field, pa.nulls(total))
             identities = Identities(field).numbers(array, items.columns.get(absent_column(field)))
             codes.append(renumber_within_rows(identities, items.counts))
         sizes = [f"{number},{complete}".encode() for number, complete in zip(items.counts.tolist(), items.complete.tolist(), strict=True)]
-        return _stacked(codes, total), [0, *np.cumsum(items.counts).tolist()], sizes
+        return _stack_codes(codes, total), [0, *np.cumsum(items.counts).tolist()], sizes
 
     def rows(self) -> Any:
         """Return one row of each pattern, by its number, as a table."""
@@ -215,30 +227,36 @@ class UndecidedPatterns:
     def alone(self) -> SingleDecidingFields:
         """Count the rows that each field would decide by itself if it were known for every item, whatever its value.
 
-        For a listing, the fact is that it is complete. Each value that clauses can distinguish is tried on all patterns at once.
+        Fencing counts for a pattern only if its example is settled with each value that clauses can distinguish, such as true and false.
+        Each value is tried on all patterns at once, and those that it leaves unsettled drop out. For a listing, the fact is that it is
+        complete.
         """
         rows_by_field: Counter[str] = Counter()
         if not self.counts:
             return SingleDecidingFields(rows_by_field, 0)
-        rows, counts = Rows(self.rows(), self.listings, self.fields), np.array(self.counts)
+        examples, rows_by_pattern = Rows(self.rows(), self.listings, self.fields), np.array(self.counts)
+        # A cache of compiled clauses, which the searches of all patterns share.
         remainders: Remainders = {}
-        is_settled = self._decided_rows_test(rows)
-        # A single unknown node can already decide a clause about every node.
-        still_open = ~is_settled(rows.filled(np.arange(len(counts))))
+        is_settled = self._make_settled_test(examples)
+        # Without a field, `filled` only gives an unknown item to each listing that has no known ones. That alone can decide a clause
+        # about every node, and such a pattern is credited to no field.
+        still_open = ~is_settled(examples.filled(np.arange(len(rows_by_pattern))))
         for field in (*self.fields, *self.listings):
             reads_field = np.array([field in self._inputs_by_open[open_].fields for open_ in self.open], bool)
-            candidates = np.flatnonzero(reads_field & still_open & rows.unknown(field))
+            candidate_patterns = np.flatnonzero(reads_field & still_open & examples.unknown(field))
             for value in self.domain((field, None)):
-                if len(candidates):
-                    candidates = candidates[is_settled(rows.filled(candidates, field, value))]
+                if len(candidate_patterns):
+                    candidate_patterns = candidate_patterns[is_settled(examples.filled(candidate_patterns, field, value))]
             if field in LISTINGS or FIELDS[field].listing is not None:
-                # So far all items were given the same value; the search varies them individually.
-                candidates = np.array([number for number in candidates.tolist() if self._decides(number, field, remainders)], np.intp)
-            if len(candidates):
-                rows_by_field[field] += int(counts[candidates].sum())
-        return SingleDecidingFields(rows_by_field, int(counts.sum()))
+                # So far all items were given the same value; the slow search also tries nodes that differ from each other.
+                candidate_patterns = np.array(
+                    [number for number in candidate_patterns.tolist() if self._decides(number, field, remainders)], np.intp
+                )
+            if len(candidate_patterns):
+                rows_by_field[field] += int(rows_by_pattern[candidate_patterns].sum())
+        return SingleDecidingFields(rows_by_field, int(rows_by_pattern.sum()))
 
-    def _decided_rows_test(self, rows: Rows) -> Callable[[Any], NDArray[np.bool_]]:
+    def _make_settled_test(self, rows: Rows) -> Callable[[Any], NDArray[np.bool_]]:
         """Return a test for the rows that need no further facts, as in `verdict/undecided.py`.
 
         No fact settles an ambiguous clause, such as a table that says nothing about a release. So the clauses are read both leniently and
@@ -250,27 +268,28 @@ class UndecidedPatterns:
             pack = compiled.pack
             requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
             ambiguous = ambiguous_facts(requirements, pack.matrices, rows.values, rows.any_empty)
-            both = read_both_ways(requirements, pack.matrices, ambiguous)
-            lenient.append(pack._replace(clauses=(*both.alike, *both.lenient), matrices=both.matrices))
-            strict.append(pack._replace(clauses=(*both.alike, *both.strict), matrices=both.matrices))
+            clause_readings = read_both_ways(requirements, pack.matrices, ambiguous)
+            lenient.append(pack._replace(clauses=(*clause_readings.alike, *clause_readings.lenient), matrices=clause_readings.matrices))
+            strict.append(pack._replace(clauses=(*clause_readings.alike, *clause_readings.strict), matrices=clause_readings.matrices))
+        # If the two readings differ, they are compiled as two moments of one pack, so that a batch is evaluated only once.
         readings = self.moment_tables
         if lenient != strict:
             readings = compile_moments(join(self.moment_tables.joined.pack.issuer, (lenient, strict)))
-        judge = self.engine(readings)
+        compute_masks = self.engine(readings)
 
         def is_settled(batch: Any) -> NDArray[np.bool_]:
-            masks = judge(batch)
+            masks = compute_masks(batch)
             ranges = [level_range_at(moment, masks) for moment in readings.moments]
-            settled: NDArray[np.bool_] = np.logical_and.reduce([ends.decided | ~ends.covered for ends in ranges])
+            settled: NDArray[np.bool_] = np.logical_and.reduce([levels.decided | ~levels.covered for levels in ranges])
             return settled
 
         return is_settled
 
     def _decides(self, number: int, field: str, remainders: Remainders) -> bool:
-        deployment = deployment_of_row(self._row(number))
+        deployment = deployment_of_row(self._find_example(number))
         return search_for(deployment, self.packs, remainders).decides_alone(field)
 
-    def _row(self, number: int) -> dict[str, Any]:
+    def _find_example(self, number: int) -> dict[str, Any]:
         for part in self._examples:
             if number < part.num_rows:
                 row: dict[str, Any] = part.slice(number, 1).to_pylist()[0]
@@ -280,16 +299,16 @@ class UndecidedPatterns:
 
     def search(self, at_most: int) -> dict[int, Slots]:
         """Find deciding facts for the `at_most` most frequent patterns; each can take a few tenths of a second."""
-        names = list(self.numbers)
+        patterns = list(self.numbers)
         # Break ties by pattern, so that the choice does not depend on row order.
-        order = sorted(range(len(names)), key=lambda number: (-self.counts[number], names[number]))[:at_most]
+        most_frequent = sorted(range(len(patterns)), key=lambda number: (-self.counts[number], patterns[number]))[:at_most]
         remainders: Remainders = {}
-        slots_by_pattern = {number: self._find_slots(number, remainders) for number in order}
+        slots_by_pattern = {number: self._find_slots(number, remainders) for number in most_frequent}
         return {number: slots for number, slots in slots_by_pattern.items() if slots is not None}
 
     def _find_slots(self, number: int, remainders: Remainders) -> Slots | None:
         """Return the facts that decide one pattern, or `None` if the search takes too long."""
-        row = self._row(number)
+        row = self._find_example(number)
         names_by_listing = item_names(row, self.listings)
         search = search_for(deployment_of_row(row), self.packs, remainders)
         search.tests_at_most = TESTS_AT_MOST
@@ -334,14 +353,14 @@ def _coders_of(listing: str | None, coders: Mapping[str, Coder]) -> dict[str, Co
     return {name: coder for name, coder in coders.items() if FIELDS[name].listing == listing}
 
 
-def _codes(columns: Mapping[str, Any], coders: Mapping[str, Coder], count: int) -> list[NDArray[Any]]:
+def _encode_fields(columns: Mapping[str, Any], coders: Mapping[str, Coder], count: int) -> list[NDArray[Any]]:
     return [
         coder.codes(columns[name] if name in columns else pa.nulls(count), columns.get(absent_column(name)))
         for name, coder in coders.items()
     ]
 
 
-def _stacked(codes: Sequence[NDArray[Any]], count: int) -> NDArray[np.uint32]:
+def _stack_codes(codes: Sequence[NDArray[Any]], count: int) -> NDArray[np.uint32]:
     return np.stack(codes, axis=1).astype(np.uint32) if codes else np.zeros((count, 0), np.uint32)
 
 

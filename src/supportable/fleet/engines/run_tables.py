@@ -46,7 +46,14 @@ class ItemLayer(NamedTuple):
 
 
 class Items(NamedTuple):
-    """The items of one listing in a batch: their columns, how many each row has, where they start, and which lists are complete."""
+    """The items of one listing in a batch: their columns, how many each row has, and which lists are complete (1) or not (0).
+
+    The items of all rows lie end to end in `columns`. NumPy's `reduceat` can combine each row's items, but not those of an empty row:
+
+    >>> items = Items({}, counts=np.array([2, 0, 3]), complete=np.ones(3, np.uint8))
+    >>> items.filled.tolist(), items.starts.tolist()
+    ([0, 2], [0, 2])
+    """
 
     columns: Mapping[str, Any]
     counts: NDArray[np.int64]
@@ -64,7 +71,10 @@ class Items(NamedTuple):
 
 
 class Run:
-    """The evaluation of one batch. Call `words` once: it fills `codes` step by step, and later steps read the earlier codes."""
+    """The evaluation of one batch. Call `words` once: it fills `codes` step by step, and later steps read the earlier codes.
+
+    `codes` has an array for each input of the deployment's layer, and `below` the layer for the items of each listing.
+    """
 
     def __init__(self, columns: Mapping[str, Any], rows: int, coders: Mapping[str, Coder], below: Mapping[str, ItemLayer]) -> None:
         self.columns = columns
@@ -80,25 +90,25 @@ class Run:
         for step in layer.steps:
             match step:
                 case FieldCodes(field):
-                    step_codes = self._field(field, self.columns, self.rows)
+                    step_codes = self._encode_field(field, self.columns, self.rows)
                 case SizeCodes(listing, bounds):
                     items = self.items(listing)
-                    place = np.searchsorted(np.array(bounds), items.counts, "right").astype(np.uint8)
-                    step_codes = place * np.uint8(2) + items.complete
+                    bounds_reached = np.searchsorted(np.array(bounds), items.counts, "right").astype(np.uint8)
+                    step_codes = bounds_reached * np.uint8(2) + items.complete
                 case OddCodes(listing):
                     items = self.items(listing)
                     # 2 (true) if odd, 0 (false) if even, and 1 (unknown) if the list is incomplete.
                     step_codes = np.where(items.complete, items.counts % 2 * 2, 1).astype(np.uint8)
                 case SameCodes(field):
-                    step_codes = self._same(field)
+                    step_codes = self._truth_of_same(field)
                 case SlotCodes(listing, slot):
-                    step_codes = self._slot(listing, slot)
+                    step_codes = self._truth_of_slot(listing, slot)
                 case _:
                     step_codes = _run_step(step, self.codes, self.rows)
             self.codes.append(step_codes)
         return _look_up_words(layer, self.codes, self.rows)
 
-    def _field(self, field: str, columns: Mapping[str, Any], rows: int) -> Codes:
+    def _encode_field(self, field: str, columns: Mapping[str, Any], rows: int) -> Codes:
         coder = self.coders[field]
         array = columns.get(field)
         return coder.codes(pa.nulls(rows) if array is None else array, columns.get(absent_column(field)))
@@ -109,10 +119,10 @@ class Run:
             self._items[listing] = items_of(self.columns, self.rows, listing)
         return self._items[listing]
 
-    def _slot(self, listing: str, slot: int) -> Codes:
+    def _truth_of_slot(self, listing: str, slot: int) -> Codes:
         """Return the truth (0 false, 1 unknown, 2 true) of one "every" condition on a listing for each row."""
         if listing not in self._bits_by_listing:
-            words = self._item_words(listing)
+            words = self._combine_items(listing)
             # Transpose to one row per byte: first the "not false" bits, then the "true" bits.
             octets = np.ascontiguousarray(words.view(np.uint8).reshape(self.rows, words.shape[1] * 8).T)
             self._bits_by_listing[listing] = octets[: len(octets) // 2], octets[len(octets) // 2 :]
@@ -121,51 +131,65 @@ class Run:
         codes: Codes = ((not_false[byte] >> bit) & 1) + ((true[byte] >> bit) & 1)
         return codes
 
-    def _item_words(self, listing: str) -> Words:
-        """Return each row's words: the conjunction over its items, adjusted for incomplete and empty lists."""
+    def _combine_items(self, listing: str) -> Words:
+        """Return each row's words: the conjunction over its items, adjusted for incomplete and empty lists.
+
+        For "every node is virtual":
+
+            nodes                complete list    incomplete list
+            virtual, virtual     true             unknown
+            virtual, physical    false            false
+            none                 `if_empty`       unknown
+        """
         layer, if_empty = self.below[listing]
         items = self.items(listing)
-        count = int(items.counts.sum())
-        codes: list[Codes] = []
+        item_count = int(items.counts.sum())
+        item_codes: list[Codes] = []
         for step in layer.steps:
             match step:
                 case FieldCodes(field):
-                    codes.append(self._field(field, items.columns, count))
+                    item_codes.append(self._encode_field(field, items.columns, item_count))
                 case AboveCodes(above):
-                    codes.append(np.repeat(self.codes[above], items.counts))
+                    # A condition on nodes may also read a field of the deployment. Each node gets its deployment's code.
+                    item_codes.append(np.repeat(self.codes[above], items.counts))
                 case _:
-                    codes.append(_run_step(step, codes, count))
-        item_words = _look_up_words(layer, codes, count)
+                    item_codes.append(_run_step(step, item_codes, item_count))
+        item_words = _look_up_words(layer, item_codes, item_count)
         row_words = np.empty((self.rows, 2 * layer.words), np.uint64)
         row_words[:] = if_empty
-        if count:
+        if item_count:
             starts = items.starts
             for word in range(2 * layer.words):
                 row_words[items.filled, word] = np.bitwise_and.reduceat(np.ascontiguousarray(item_words[:, word]), starts)
-        partial = items.complete == 0
+        is_incomplete = items.complete == 0
         # An unlisted item could be anything, so nothing is true, and for an empty list nothing is false either.
-        row_words[partial, layer.words :] = 0
-        row_words[partial & (items.counts == 0), : layer.words] = ~np.uint64(0)
+        row_words[is_incomplete, layer.words :] = 0
+        row_words[is_incomplete & (items.counts == 0), : layer.words] = ~np.uint64(0)
         return row_words
 
-    def _same(self, field: str) -> Codes:
-        """Return the truth (0 false, 1 unknown, 2 true) of "all items have the same value in this field" for each row."""
+    def _truth_of_same(self, field: str) -> Codes:
+        """Return the truth (0 false, 1 unknown, 2 true) of "all items have the same value in this field" for each row.
+
+        Two known values that differ make it false. Otherwise it is true if the list is complete and no value is unknown. A complete list
+        of a single node is true even if that node's value is unknown.
+        """
         items = self.items(FIELDS[field].listing or "")
         array = items.columns.get(field)
         total = int(items.counts.sum())
         numbers = Identities(field).numbers(pa.nulls(total) if array is None else array, items.columns.get(absent_column(field)))
-        differ, unknown = np.zeros(self.rows, np.bool_), np.zeros(self.rows, np.bool_)
+        differ, has_unknown = np.zeros(self.rows, np.bool_), np.zeros(self.rows, np.bool_)
         if total:
             filled, starts = items.filled, items.starts
+            # Unknown is 0, so a row's greatest number is a known value if it has any. The others are compared with that one.
             greatest = np.maximum.reduceat(numbers, starts)
             is_unknown = numbers == 0
             is_not_greatest = np.repeat(greatest, items.counts[filled]) != numbers
             # Two bits per item (1: it differs, 2: it is unknown), combined over each row's items in one pass.
-            marks = (is_not_greatest & ~is_unknown).view(np.uint8) | (is_unknown.view(np.uint8) << 1)
-            joined = np.bitwise_or.reduceat(marks, starts)
-            differ[filled], unknown[filled] = (joined & 1) == 1, joined >= 2
+            item_bits = (is_not_greatest & ~is_unknown).view(np.uint8) | (is_unknown.view(np.uint8) << 1)
+            row_bits = np.bitwise_or.reduceat(item_bits, starts)
+            differ[filled], has_unknown[filled] = (row_bits & 1) == 1, row_bits >= 2
         complete = items.complete == 1
-        true = complete & (~unknown | (items.counts < 2))
+        true = complete & (~has_unknown | (items.counts < 2))
         return np.where(differ, np.uint8(0), np.where(true, np.uint8(2), np.uint8(1)))
 
 
@@ -185,7 +209,7 @@ def items_of(columns: Mapping[str, Any], rows: int, listing: str) -> Items:
     offsets = array.offsets.to_numpy()
     counts = np.diff(offsets).astype(np.int64)
     valid = valid_of(array)
-    counts = counts if valid is None else counts * valid
+    counts = counts if valid is None else counts * valid  # A NULL list may span items, which `flatten` leaves out.
     structs = array.flatten()
     if not pa.types.is_struct(structs.type):
         return Items({}, counts, complete)
@@ -196,7 +220,7 @@ def items_of(columns: Mapping[str, Any], rows: int, listing: str) -> Items:
 def _run_step(step: Any, codes: list[Codes], rows: int) -> Codes:
     """Run a step that reads only the codes of earlier steps."""
     match step:
-        case TableCodes((), _, table):
+        case TableCodes((), _, table):  # A constant: without inputs, the table has one entry.
             return np.repeat(table, rows)
         case TableCodes(inputs, strides, table):
             return table.take(_table_indices(inputs, strides, codes, slice(None), len(table)), mode="clip")
@@ -210,12 +234,12 @@ def _run_step(step: Any, codes: list[Codes], rows: int) -> Codes:
 
 def _table_indices(inputs: tuple[int, ...], strides: tuple[int, ...], codes: list[Codes], rows: slice, size: int) -> NDArray[np.intp]:
     """Return each row's index in a table of `size` entries: the sum of each input's code times its stride."""
-    kind = np.uint16 if size <= 1 << 16 else np.intp
+    index_type = np.uint16 if size <= 1 << 16 else np.intp
     indices: NDArray[Any] | None = None
     for source, stride in zip(inputs, strides, strict=True):
-        term = codes[source][rows].astype(kind)
+        term = codes[source][rows].astype(index_type)
         if stride != 1:
-            np.multiply(term, kind(stride), term)
+            np.multiply(term, index_type(stride), term)
         indices = term if indices is None else np.add(indices, term, indices)
     assert indices is not None
     return indices.astype(np.intp)

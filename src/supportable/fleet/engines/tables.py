@@ -15,6 +15,9 @@ A *mask* has a bit for each clause, in 64-bit *words*. Bits follow the order of 
 differs from pack order. `outcomes_of` and `clause_ids` expand the masks. A *rank* says how far a failed requirement lowers the vendor's
 grade of support, its *tier*: 0 is the best tier, and higher is worse.
 
+For example, a pack requires service pack 2 (or else rank 1) and fencing (or else rank 2). The worse rank comes first, so fencing has bit 0.
+A row with service pack 1 that says nothing about fencing gets `failed` 0b10 and `unknown` 0b01.
+
 Facts become class codes, and conditions become tables over the codes (`lookup.py`, `run_tables.py`). The result is exact in three-valued
 logic. It is tested against the compiled and the reference evaluator, and calls neither.
 """
@@ -75,7 +78,9 @@ class Tables(NamedTuple):
     judged: Words
     """The clauses that have `requires`."""
     ranks: tuple[tuple[int, Words], ...]
+    """Each rank with the requirements of that rank or a worse one; in the example above, (1, 0b11) and (2, 0b01)."""
     requirements: Words
+    """The clauses of the kind `requirement`."""
     used: Words
     """The bits that stand for a clause at all; the last word may have spare ones."""
 
@@ -84,12 +89,12 @@ def compile_tables(pack: Pack) -> Tables:
     """Return the tables of a pack that type-checks."""
     order = _in_bit_order(pack)
     clauses = [pack.clauses[index] for index in order]
-    top, below = _compile_scopes(pack, clauses)
+    deployment_scope, item_layers = _compile_scopes(pack, clauses)
     words = max(1, (len(clauses) + 63) // 64)
     judged = [bit for bit, clause in enumerate(clauses) if clause.requires is not None]
-    judged_words = (judged[-1] + 64) // 64 if judged else 0
+    judged_words = (judged[-1] + 64) // 64 if judged else 0  # The words up to the last of these bits.
     formulas = _assign_formulas(clauses, words)
-    layer = layer_of(top, formulas, words + judged_words)
+    layer = layer_of(deployment_scope, formulas, words + judged_words)
     requirements = [bit for bit, clause in enumerate(clauses) if clause.kind == "requirement"]
     negated = [bit for bit, formula in formulas.items() if formula.negated]
     return Tables(
@@ -97,9 +102,9 @@ def compile_tables(pack: Pack) -> Tables:
         clauses=tuple(clause.id for clause in clauses),
         order=tuple(order),
         columns=_columns(pack),
-        classes=top.classes,
+        classes=deployment_scope.classes,
         layer=layer,
-        below=below,
+        below=item_layers,
         words=words,
         judged_words=judged_words,
         negated=mask_of(negated, words + judged_words),
@@ -113,12 +118,12 @@ def compile_tables(pack: Pack) -> Tables:
 def _compile_scopes(pack: Pack, clauses: Sequence[Clause]) -> tuple[Scope, dict[str, ItemLayer]]:
     """Return the scope of conditions on the whole deployment, and the tables for the items of each listing."""
     matrices = {matrix.id: matrix for matrix in pack.matrices}
-    read = list(dict.fromkeys(condition for clause in clauses for condition in conditions_read(clause, pack.matrices)))
-    classes = classes_read(read, matrices)
-    slots = _assign_slots(read)
-    top = Scope(classes, matrices, slots=slots, counts=_list_count_bounds(read))
+    conditions = list(dict.fromkeys(condition for clause in clauses for condition in conditions_read(clause, pack.matrices)))
+    classes = classes_read(conditions, matrices)
+    slots = _assign_slots(conditions)
+    deployment_scope = Scope(classes, matrices, slots=slots, counts=_list_count_bounds(conditions))
     listings = dict.fromkeys(listing for listing, _ in slots.values())
-    return top, {listing: _compile_item_layer(listing, slots, classes, matrices, top) for listing in listings}
+    return deployment_scope, {listing: _compile_item_layer(listing, slots, classes, matrices, deployment_scope) for listing in listings}
 
 
 def _assign_formulas(clauses: Sequence[Clause], words: int) -> dict[int, Formula]:
@@ -139,7 +144,10 @@ def _mask_ranks(pack: Pack, clauses: Sequence[Clause], words: int) -> tuple[tupl
 
 
 def _in_bit_order(pack: Pack) -> list[int]:
-    """Order requirements first, lowest cap first, then recommendations, so that `requires` needs few words."""
+    """Return the indices of the requirements, worst rank first, then of the recommendations, and then of all other clauses.
+
+    Only the first two kinds have `requires`, so its bits fit in few words.
+    """
     kinds = {"requirement": 0, "recommendation": 1}
 
     def kind_and_rank(index: int) -> tuple[int, int]:
@@ -160,21 +168,25 @@ def mask_of(bits: Iterable[int], words: int) -> Words:
     return np.packbits(flags, bitorder="little").view(np.uint64)
 
 
-def _assign_slots(read: list[Condition]) -> dict[Condition, tuple[str, int]]:
+def _assign_slots(conditions: list[Condition]) -> dict[Condition, tuple[str, int]]:
     """Return the bit of every condition on a listing among the words of its listing."""
     slots: dict[Condition, tuple[str, int]] = {}
-    numbers: dict[str, int] = {}
-    for condition in read:
+    next_slot: dict[str, int] = {}
+    for condition in conditions:
         if isinstance(condition, Every | Some):
-            slots[condition] = condition.listing, numbers.setdefault(condition.listing, 0)
-            numbers[condition.listing] += 1
+            slots[condition] = condition.listing, next_slot.setdefault(condition.listing, 0)
+            next_slot[condition.listing] += 1
     return slots
 
 
-def _list_count_bounds(read: list[Condition]) -> dict[str, tuple[int, ...]]:
-    """Return the item counts at which a condition such as "at least 2 nodes" can change its truth, for each listing."""
+def _list_count_bounds(conditions: list[Condition]) -> dict[str, tuple[int, ...]]:
+    """Return the item counts at which a condition such as "at least 2 nodes" can change its truth, for each listing.
+
+    >>> _list_count_bounds([Count("nodes", "at_least", 2)])
+    {'nodes': (2, 3)}
+    """
     bounds: dict[str, set[int]] = {}
-    for condition in read:
+    for condition in conditions:
         if isinstance(condition, Count) and condition.operator in OPERATORS:
             bounds.setdefault(condition.listing, set()).update((condition.bound, condition.bound + 1))
     return {listing: tuple(sorted(numbers)) for listing, numbers in bounds.items()}
@@ -196,6 +208,7 @@ def _compile_item_layer(
             case Some(_, part):
                 formulas[slot], if_empty[slot] = formula_of(Not(part), either_way=False), Truth.TRUE
     words = (len(formulas) + 63) // 64
+    # The words of a list that is complete and empty, which has no items from which to compute them.
     not_false = mask_of((slot for slot, truth in if_empty.items() if truth is not Truth.FALSE), words)
     true = mask_of((slot for slot, truth in if_empty.items() if truth is Truth.TRUE), words)
     return ItemLayer(layer_of(scope, formulas, words), np.concatenate([not_false, true]))
@@ -256,37 +269,42 @@ def mask_column(mask: str, word: int) -> str:
 
 
 def _to_masks(tables: Tables, row_words: Words) -> Masks:
-    """Combine the truths of `applies` and `requires` into outcomes, by the table at the top of this file."""
-    total, words = tables.words + tables.judged_words, tables.words
+    """Combine the truths of `applies` and `requires` into outcomes, by the table at the top of this file.
+
+    Each row of `row_words` has four sections: `applies` is not false, `requires` is not false, `applies` is true, `requires` is true.
+    """
+    true_offset, words = tables.words + tables.judged_words, tables.words
     rows = len(row_words)
-    applies, failed, unknown, harmless, absent = (np.zeros((words, rows), np.uint64) for _ in Masks._fields)
+    applying_requirements, failed, unknown, harmless, absent = (np.zeros((words, rows), np.uint64) for _ in Masks._fields)
     for word in range(words):
-        may_apply, surely = _truth_bits(tables, row_words, word, total)
+        may_apply, surely_applies = _truth_bits(tables, row_words, word, true_offset)
         np.bitwise_and(~may_apply, tables.used[word], out=absent[word])
-        is_open = may_apply & ~surely
+        # A clause is open if `applies` is unknown, or (below) if it applies and `requires` is unknown. It is then harmless or unknown.
+        is_open = may_apply & ~surely_applies
         if word < tables.judged_words:
-            may_hold, holds = _truth_bits(tables, row_words, words + word, total)
-            np.bitwise_and(surely, ~may_hold, out=failed[word])
+            may_hold, holds = _truth_bits(tables, row_words, words + word, true_offset)
+            np.bitwise_and(surely_applies, ~may_hold, out=failed[word])
             np.bitwise_and(is_open & holds, tables.judged[word], out=harmless[word])
-            is_open |= surely & may_hold & ~holds
+            is_open |= surely_applies & may_hold & ~holds
         np.bitwise_and(is_open, ~harmless[word], out=unknown[word])
-        np.bitwise_and(surely, tables.requirements[word], out=applies[word])
-    return Masks(surely=applies, failed=failed, unknown=unknown, harmless=harmless, absent=absent)
+        np.bitwise_and(surely_applies, tables.requirements[word], out=applying_requirements[word])
+    return Masks(surely=applying_requirements, failed=failed, unknown=unknown, harmless=harmless, absent=absent)
 
 
 def _result_columns(tables: Tables, masks: Masks) -> Iterator[NDArray[Anything]]:
     """Yield the columns of the result after the key."""
     worst = masks.failed | masks.unknown
     yield np.logical_or.reduce(masks.surely, axis=0)
+    # The ranks `best`, `worst` and `worst_literal`.
     for mask in (masks.failed, worst, worst | masks.harmless):
         yield highest(tables.ranks, mask)
     for result_mask in (masks.failed, masks.unknown, masks.harmless, masks.absent):
         yield from result_mask
 
 
-def _truth_bits(tables: Tables, row_words: Words, word: int, total: int) -> tuple[Words, Words]:
+def _truth_bits(tables: Tables, row_words: Words, word: int, true_offset: int) -> tuple[Words, Words]:
     """Return the "not false" and "true" bits of one word, inverting the formulas that were stored negated."""
-    not_false, true = np.ascontiguousarray(row_words[:, word]), np.ascontiguousarray(row_words[:, total + word])
+    not_false, true = np.ascontiguousarray(row_words[:, word]), np.ascontiguousarray(row_words[:, true_offset + word])
     negated_bits = tables.negated[word]
     if not negated_bits:
         return not_false, true

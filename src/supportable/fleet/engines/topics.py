@@ -42,12 +42,16 @@ def mark_unused(whole: Columns, more: Iterable[str]) -> None:
 
 
 def _add_fields(definition: Definition, rows: Rows) -> None:
-    """Apply one topic: first dispute what contradicts it, then fill the fields of the other rows."""
+    """Apply one topic: first dispute what contradicts it, then fill the fields of the other rows.
+
+    `uses.jbod` means that `workload.databases_without_raid` is true. A row with only the topic gets the field, true or false alike. If the
+    topic is true and the field false, or the reverse, both become unknown. A *case* is a set of values from which the topic follows.
+    """
     topic, whole = definition.topic, rows.whole
     used = whole.test(topic, topic_test(topic))
     denied = (whole.known(topic) | whole.absent(topic)) & ~used
     rows_by_case = [_has_all(case, rows) for case in definition.cases]
-    only_stated = used & ~rows.any_of(rows_by_case)
+    used_without_case = used & ~rows.any_of(rows_by_case)
 
     # Each entry is a test for the cells to dispute, and the rows in which to do so.
     contradictions = []
@@ -56,7 +60,7 @@ def _add_fields(definition: Definition, rows: Rows) -> None:
         contradictions.append((case[-1].test, denied & has_case))
     for setting in definition.says:
         # The row states the topic, but a field says the opposite, on every node if it is a field of nodes.
-        contradictions.append((setting.contradiction, only_stated & rows.every(setting.field, setting.contradiction)))
+        contradictions.append((setting.contradiction, used_without_case & rows.every(setting.field, setting.contradiction)))
     for test, where in contradictions:
         columns = rows.of(test.field)
         if columns is not None:
@@ -67,7 +71,7 @@ def _add_fields(definition: Definition, rows: Rows) -> None:
     for setting in definition.denies:
         _fill_setting(setting, denied & ~contradicted, rows)
     for setting in definition.says:
-        _fill_setting(setting, only_stated & ~contradicted & ~rows.some(setting.field, setting.test), rows)
+        _fill_setting(setting, used_without_case & ~contradicted & ~rows.some(setting.field, setting.test), rows)
 
 
 def _has_all(settings: Settings, rows: Rows) -> Flags:

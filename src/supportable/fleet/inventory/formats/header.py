@@ -51,15 +51,18 @@ class Header(NamedTuple):
         """
         names = unique_names(self.names)
         if self.first_row is not None:
+            # `srv01,RHEL 7` is data, but the mapping reads the column `srv01`: the names are `srv01` and `column 2`.
             cells = self.first_row.name_columns(mapped)
-            called = {column_called(name, cells) for name in mapped}
-            return [cell if cell in called else name for cell, name in zip(cells, names, strict=True)]
+            mapped_cells = {column_called(name, cells) for name in mapped}
+            return [cell if cell in mapped_cells else name for cell, name in zip(cells, names, strict=True)]
         if self.has_numbered_titles:
             return _name_by_position(names, mapped)
+        # With `OS` above `Name` and `Version`, a mapping that reads `OS` gets the column that would be called `OS Name`.
+        # A header of one row has no upper names.
         upper_names = unique_names(self.upper)
-        missing = {column_called(name, upper_names) for name in mapped if column_called(name, names) not in names}
+        mapped_by_upper_name = {column_called(name, upper_names) for name in mapped if column_called(name, names) not in names}
         for place, name in enumerate(upper_names):
-            if name in missing and is_secret_column(name) == is_secret_column(names[place]):
+            if name in mapped_by_upper_name and is_secret_column(name) == is_secret_column(names[place]):
                 names[place] = name
         return names
 
@@ -82,8 +85,8 @@ def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:
     if header is None:
         return None
     unreadable = [record for record in first if record.wrong is not None]
-    cells, *below = (_split(record, header.delimiter) for record in readable if record.line > header.above)
-    first_row = FirstRow(cells, below)
+    first_cells, *rows_below = (_split(record, header.delimiter) for record in readable if record.line > header.above)
+    first_row = FirstRow(first_cells, rows_below)
     if _is_data(header, first_row, unreadable):
         return _make_missing_header(header, readable, unreadable)
     return header._replace(has_numbered_titles=not header.upper and bool(first_row.find_numbered_titles()))
@@ -92,6 +95,7 @@ def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:
 def _make_missing_header(first_row: Header, readable: Sequence[Record], unreadable: Sequence[Record]) -> Header:
     """Return a header without names or lines, for a table whose supposed header `first_row` turned out to be data."""
     delimiter = first_row.delimiter
+    # Short lines above the first full row are rows too, such as `srv00`, unless they are captions, such as `Our servers`.
     rows = []
     for record in readable:
         is_title = record.line <= first_row.above and is_caption(_split(record, delimiter))
@@ -117,11 +121,17 @@ def _rate_header(header: Header) -> tuple[bool, int, int]:
 
 
 def _is_data(header: Header, row: FirstRow, unreadable: Sequence[Record]) -> bool:
-    """Whether what stands in the place of the header is a row of data."""
+    """Whether what stands in the place of the header is a row of data.
+
+    The first test that fits decides. A first row that fits none, such as `alpha,Ulm` above `beta,Bonn`, is a header.
+    """
+    # `Server,RHEL 7` above `srv02,RHEL 8` is data despite `Server`, unless another column of releases has a title such as `OS`.
     if row.has_release_like_those_below() and not row.has_title_above_releases():
         return True
+    # A header of two rows, or `Server,OS`.
     if header.upper or row.has_known_title():
         return False
+    # If the line just above cannot be read, it may have been the header. Otherwise shapes decide: `srv01,Ulm` above `srv02,Bonn`.
     follows_lost_header = any(record.line == header.above for record in unreadable)
     return follows_lost_header or row.resembles_rows_below()
 
@@ -166,9 +176,11 @@ def _fit_to_width_of(names: list[str], rows: Sequence[Sequence[str]]) -> list[st
     widths = Counter(len(row) for row in rows)
     width = max(widths, key=lambda width: (widths[width], width), default=len(names))
     if width < len(names):
+        # `Server,OS,` above rows of two cells loses its empty end. `Server,OS,Notes` stays.
         return names if any(names[width:]) else names[:width]
-    beyond = any(cell for row in rows for cell in row[len(names) :])
-    return names if beyond else names + [""] * (width - len(names))
+    # `Server,OS` above `a,b,` gains an unnamed column. Above `a,b,c` it does not, and that row has too many cells.
+    has_values_beyond_header = any(cell for row in rows for cell in row[len(names) :])
+    return names if has_values_beyond_header else names + [""] * (width - len(names))
 
 
 def unique_names(names: Sequence[str]) -> list[str]:

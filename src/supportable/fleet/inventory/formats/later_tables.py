@@ -41,13 +41,15 @@ class LaterTables:
     def clean_row(self, row: Sequence[Any]) -> list[Any]:
         """Return a row without the secrets that the last further header names."""
         texts = [str(cell).strip() for cell in row]
+        # A further header starts a new table. The main header, if it is repeated, has no new titles and so ends the emptying.
         if texts == list(self._headers.values()) or _is_header_with_secret(texts):
-            other_headers = [place for place, text in enumerate(texts) if text != self._headers.get(place)]
-            self.secret = {place for place in other_headers if is_secret_column(texts[place])}
+            places_of_new_titles = [place for place, text in enumerate(texts) if text != self._headers.get(place)]
+            self.secret = {place for place in places_of_new_titles if is_secret_column(texts[place])}
             self._width = len(row)
             # The further header would be read as a system.
             return [""] * len(row) if self.secret else list(row)
         # An unquoted delimiter moves a secret, or a part of it, to the right, and a lost one moves it to the left.
+        # Below `Login,Password`, the row `bob,s3,cr` becomes `bob,,`, and the row `s3` is emptied.
         surplus = len(row) - self._width
         shifts = range(min(surplus, 0), max(surplus, 0) + 1)
         hidden = {place + shift for place in self.secret for shift in shifts}
@@ -82,6 +84,10 @@ def _has_secret_word(text: str) -> bool:
 
 
 def _is_header_with_secret(texts: Sequence[str]) -> bool:
+    """Whether a row has the title of a secret beside that of an account or a system.
+
+    `Login,Password` and `Server,Password` are such headers. `db1,Password` and `Reset,Password` are not.
+    """
     if not _has_secret_word(" ".join(texts)):
         return False
     # A row of data may say `Password` too, but has a release, an address or a numbered name.

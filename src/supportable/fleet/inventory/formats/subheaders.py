@@ -62,7 +62,11 @@ def _find_groups(upper: Sequence[str], lower: Sequence[str]) -> dict[int, str]:
 
 
 def _name_column(group: str, name: str, *, is_unique: bool) -> str:
-    """Return the lower title alone if it is clear without its group, or else both."""
+    """Return the lower title alone if it is clear without its group, or else both.
+
+    `Software` above `Operating system` gives `Operating system`, and `General` above `Name` gives `Name`. `OS` above `Version` or `Name`
+    gives `OS Version` or `OS Name`.
+    """
     if is_secret_column(group) or is_secret_column(name):
         return f"{group} ({name})"  # Either part then marks the column as secret.
     both = f"{group} {name}"

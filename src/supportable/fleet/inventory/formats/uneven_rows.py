@@ -33,20 +33,25 @@ class UnevenRows:
         if not self._deciding:
             # Without a mapping (the user's description of the columns), nothing says that the surplus cells are unused.
             return None if surplus > 0 else fitted
+        # A short row lacks the columns from here on, and in a long one the last column takes the surplus. None of them may decide:
+        # under `Server,Notes,OS`, the line `db1,RHEL 8` is ambiguous.
         first_differing = min(len(cells), self._width - 1)
         if any(place >= first_differing for place in self._deciding) or self._has_moved_release(cells, surplus):
             return None
         return fitted
 
     def _has_moved_release(self, cells: Sequence[str], surplus: int) -> bool:
-        """Whether a release stands outside the deciding columns, so that the row may differ before its end."""
+        """Whether a release stands outside the deciding columns, so that the row may differ before its end.
+
+        Under `Server,OS,Notes`, the line `db1,db2,RHEL 8,old` has its extra delimiter in `Server`, and not in `Notes`.
+        """
         shifts = range(min(surplus, 0), max(surplus, 0) + 1)
-        beside = {place + shift for place in self._deciding for shift in shifts}
+        shifted_deciding = {place + shift for place in self._deciding for shift in shifts}
         for place, cell in enumerate(cells):
             if place in self._deciding:
                 continue
             # Further from a deciding column, single words are mostly identifiers, and too many to look up.
-            is_worth_looking_up = place in beside or " " in cell
+            is_worth_looking_up = place in shifted_deciding or " " in cell
             if is_worth_looking_up and self._names_release(cell.strip()):
                 return True
         return False
