@@ -31,7 +31,7 @@ _DATE = re.compile(r"\b(?P<key>from|until|as_of|day): *[\"']?(?P<day>\d{4}-\d\d-
 _KEY = re.compile(r"[\s-]*(\w+):")  # - id:
 _MESSAGE = re.compile(r"\b(?:fix|failed|provided):")  # The keys whose text a user reads.
 _YEAR = re.compile(r"\b20\d\d\b")
-_EXAMPLE_KEYS = ("as_of", "day")
+_EXAMPLE_KEYS = ("as_of", "day")  # The day on which an example or a case is checked.
 
 
 class Copy(NamedTuple):
@@ -71,6 +71,7 @@ def copies_in(files: Sequence[tuple[str, str]], releases: Sequence[DatedRelease]
     `files` has the name and the text of each file. Each copy comes with the name of its file.
     """
     ends = list(_list_ends(releases))
+    # The day after an end counts too: the `from` of whatever follows it is a copy as well.
     ends_by_day: dict[str, list[_End]] = {}
     for end in ends:
         for day in (end.day, next_date(end.day)):
@@ -83,19 +84,35 @@ def copies_in(files: Sequence[tuple[str, str]], releases: Sequence[DatedRelease]
     for file, text in files:
         if OWN_DATES in text:
             continue
-        item = ""  # The YAML list item that the line is in (a row, rule or example), up to this line.
-        in_message = False
-        for number, line in enumerate(text.split("\n"), 1):
-            if line.lstrip().startswith("#"):
-                continue
-            item = line if line.lstrip().startswith("- ") else f"{item} {line}"
-            # A message goes on until the next key.
-            in_message = bool(_MESSAGE.search(line)) or (in_message and not _KEY.match(line))
-            copies = list(_copies_in_values(line, item, ends_by_day, cited_documents))
-            if in_message:
+        for number, line, list_item, is_message in _lines_in_context(text):
+            copies = list(_copies_in_values(line, list_item, ends_by_day, cited_documents))
+            if is_message:
                 copies += _copies_in_message(line, ends, cited_documents)
             for written, reference in copies:
                 yield file, Copy(number, written, reference)
+
+
+def _lines_in_context(text: str) -> Iterator[tuple[int, str, str, bool]]:
+    """Yield each line but the comments: its number, its text, its list item so far, and whether it is part of a message.
+
+    The list item (a row, rule or example) is needed because a release may be named some lines above its date:
+
+        - id: a
+          nodes.os.release: windows-server-2022
+          until: "2031-10-14"
+    """
+    list_item = ""
+    is_message = False
+    for number, line in enumerate(text.split("\n"), 1):
+        if line.lstrip().startswith("#"):
+            continue
+        list_item = line if line.lstrip().startswith("- ") else f"{list_item} {line}"
+        # A message such as `fix: >-` goes on until the next key.
+        if _MESSAGE.search(line):
+            is_message = True
+        elif is_message and _KEY.match(line):
+            is_message = False
+        yield number, line, list_item, is_message
 
 
 def _list_ends(releases: Sequence[DatedRelease]) -> Iterator[_End]:
@@ -107,18 +124,22 @@ def _list_ends(releases: Sequence[DatedRelease]) -> Iterator[_End]:
                 yield _End(release, name, current_day)
 
 
-def _copies_in_values(line: str, item: str, ends_by_day: dict[str, list[_End]], cited_documents: set[str]) -> Iterator[tuple[str, str]]:
+def _copies_in_values(
+    line: str, list_item: str, ends_by_day: dict[str, list[_End]], cited_documents: set[str]
+) -> Iterator[tuple[str, str]]:
     """Yield each copied date that is the value of a key such as `until`, with its reference."""
     for match in _DATE.finditer(line):
         day = match["day"]
         ends = ends_by_day.get(day, [])
         if match["key"] in _EXAMPLE_KEYS:
-            # An entry keeps its history, so an example about what was known then, or about the past, stays true when a date moves.
-            if "known:" in item:
+            # An example with `known: "2026-10-01"` sees the dates as they were then, so it stays true when one moves.
+            if "known:" in list_item:
                 continue
+            # So does one about an end that had already passed when the release's dates were last compared with their source.
             future_ends = [end for end in ends if end.day > end.release.as_of]
             ends = [end for end in future_ends if end.document in cited_documents]
-        named_ends = [end for end in ends if _is_named(end.release, item, cited_documents)]
+        # Many life cycles end on the same day: the end of Windows Server 2022 is no copy in a row about `rhel-9`.
+        named_ends = [end for end in ends if _is_named(end.release, list_item, cited_documents)]
         if named_ends:
             yield day, named_ends[0].reference(day)
 
@@ -129,47 +150,61 @@ def _copies_in_message(line: str, ends: Sequence[_End], cited_documents: set[str
     references: dict[str, str] = {}
     for end in (end for end in ends if end.day[:4] in years):
         in_words = day_in_words(end.day)
-        spellings = [end.day, in_words]
+        spellings = [end.day, in_words]  # "2031-10-14", "14 October 2031"
         if _is_named(end.release, line, cited_documents):
             month_and_year = in_words.partition(" ")[2]
             spellings.append(month_and_year)
         for written in spellings:
-            # Not directly after a quote, and not the tail of another date: "October 2031" in "1 October 2031".
+            # Skip a quoted value, as in `until: "2031-10-14"`, and the tail of another date: "October 2031" in "1 October 2031".
             if re.search(rf"(?<![\d\"'])(?<!\d ){written}", line):
                 references.setdefault(written, end.reference(end.day))
     yield from references.items()
 
 
-def _is_named(release: DatedRelease, line: str, cited_documents: set[str]) -> bool:
-    """Whether a line has the id of a release (`rhel-9`), or its number (`9`)."""
-    number = ".".join(map(str, numbers_in(str(release.value))[:2])).removesuffix(".0")
-    names = [str(release.value)] if FIELDS[release.field].kind == "name" else []
-    # A number that is no year could mean anything, so it counts only in a pack that cites the release's document.
+def _is_named(release: DatedRelease, text: str, cited_documents: set[str]) -> bool:
+    """Whether a text has the id of a release (`rhel-9`), or its number (`9`)."""
+    release_id = str(release.value)
+    names = [release_id] if FIELDS[release.field].kind == "name" else []
+    major_and_minor = numbers_in(release_id)[:2]
+    number = ".".join(map(str, major_and_minor)).removesuffix(".0")
+    # "2022" names a release anywhere. "9" could mean anything, so it counts only in a pack that cites the release's document.
     if number and (_YEAR.fullmatch(number) or release.documents[0] in cited_documents):
         names.append(number)
-    return any(re.search(rf"(?<![\w.-]){re.escape(name)}(?![\d-])", line) for name in names)
+    # The name must not be part of a longer one, or of a date: "2022" in "2022-10-11".
+    return any(re.search(rf"(?<![\w.-]){re.escape(name)}(?![\d-])", text) for name in names)
 
 
 def unread_release_flaws(releases: Sequence[DatedRelease], packs: Sequence[Pack], severity: str) -> Iterator[Flaw]:
     """Yield a flaw for each of these releases that has end dates, if no rule that can apply to it reads its row in a table."""
-    # The clauses that read each table row, by the row's id and end date.
-    readers: dict[tuple[str, str | None], list[Clause]] = {}
+    clauses_by_row = _index_clauses_by_row(packs)
+    for release in releases:
+        if not release.ends:
+            continue
+        reading_clauses: list[Clause] = []
+        for history in release.ends.values():
+            current_day = history[-1].until
+            reading_clauses += clauses_by_row.get((release.row, current_day), ())
+        # Either no table has the release, or the rules that read it apply only to other releases.
+        if all(_leaves_out(clause, release) for clause in reading_clauses):
+            message = f"no rule reads the end dates of `{release.row}` from `{release.documents[0]}`"
+            hint = "take them into a table with `rows_from`, and let its rule apply to the release"
+            yield Flaw(severity, "dates not read", message, hint)
+
+
+def _index_clauses_by_row(packs: Sequence[Pack]) -> dict[tuple[str, str | None], list[Clause]]:
+    """Return the clauses that read each table row, by the row's id and end date. An id such as `9` is not unique by itself."""
+    clauses_by_row: dict[tuple[str, str | None], list[Clause]] = {}
     for pack in packs:
         tables = {matrix.id: matrix for matrix in pack.matrices}
         for clause in pack.clauses:
-            for row in (row for name in matrices_read(clause) for row in tables[name].rows):
-                readers.setdefault((row.id, row.planned_end or row.dates.until), []).append(clause)
-    for release in releases:
-        clauses = [clause for history in release.ends.values() for clause in readers.get((release.row, history[-1].until), ())]
-        if release.ends and all(_leaves_out(clause, release) for clause in clauses):
-            message = f"no rule reads the end dates of `{release.row}` from `{release.documents[0]}`"
-            yield Flaw(
-                severity, "dates not read", message, "take them into a table with `rows_from`, and let its rule apply to the release"
-            )
+            for table_id in matrices_read(clause):
+                for row in tables[table_id].rows:
+                    clauses_by_row.setdefault((row.id, row.planned_end or row.dates.until), []).append(clause)
+    return clauses_by_row
 
 
 def _leaves_out(clause: Clause, release: DatedRelease) -> bool:
-    """Whether a rule is limited to some releases, and this is none of them."""
+    """Whether a rule is limited to some releases, and this is none of them. A comparison under `not` is not taken as a limit."""
     comparisons: list[Is | Order] = []
     negated_parts: list[Condition] = []
     for part in walk(clause.applies):

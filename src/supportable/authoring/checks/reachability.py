@@ -50,20 +50,21 @@ def reachability_of(packs: Sequence[Pack], day: str, limit: int = WAYS_MAX) -> R
     one_applies = Any(tuple(clause.applies for clause in clauses))
     applicability = WitnessQuery([one_applies], matrices)
     best_tier = WitnessQuery([one_applies, *map(not_failed, clauses)], matrices)
+    # The starts that cannot reach the best tier, with the clauses that block them. Each group becomes one flaw.
     groups: dict[tuple[object, ...], tuple[list[Start], list[Clause]]] = {}
     unfinished: list[str] = []
     looked_at = 0
     for start in starts(requirements):
         if applicability.ask(start, limit, smallest=False).witness is None:
-            continue
+            continue  # The vendor is silent on this value.
         looked_at += 1
         search = best_tier.ask(start, limit, smallest=False)
         if search.witness is not None:
-            continue
-        if not search.whole:
+            continue  # Some deployment with this value gets the best tier.
+        if not search.whole:  # The search reached its limit, and proves nothing.
             unfinished.append(in_words(start))
             continue
-        # Condition 0 of the query is `one_applies`; the clauses follow.
+        # `against` numbers the conditions that ruled out some attempt. Condition 0 is `one_applies`; the clauses follow.
         suspects = [clauses[number - 1] for number in search.against if number]
         blockers = _reduce_blockers(suspects, [one_applies], matrices, start, limit)
         # Values of the same fields with the same blockers make one flaw, but releases only within their product.

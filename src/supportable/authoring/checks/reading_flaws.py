@@ -2,8 +2,9 @@
 
 - `old_revisions`: one pack read a page as of 2020, and another cites its text of 2025.
 - `old_packs`: a pack has the revision 2025-12-30, but a document in it was retrieved on 2025-12-31.
-- `wide_tables` and `tables_without_releases`: a row allows SQL Server on Windows Server 2019 without naming a release, and so would
-  also allow a release that came out after the document.
+- `wide_tables`: a row allows SQL Server on Windows Server 2019 with an empty cell for the release, and so would also allow a release
+  that came out after the document.
+- `tables_without_releases`: a table of the systems on which a product runs has no column for the product's release at all.
 
 Each yields its flaws with the id of their pack. `severity` says, by pack id, whether they are errors or notes.
 """
@@ -78,37 +79,45 @@ def read_revision(document: Document) -> str:
 def old_packs(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     """Yield, with its pack, a flaw for each pack with a document retrieved after the pack's revision date."""
     for pack in packs:
-        read = max((document.retrieved for document in pack.documents), default="")
-        if _DAY.fullmatch(pack.revision) and pack.revision < read:
-            message = f"the pack has the revision {pack.revision}, but one of its documents was retrieved on {read}"
-            hint = f"write `revision: {read}` or later: `policy update` uses it to find the newer pack"
+        last_retrieved = max((document.retrieved for document in pack.documents), default="")
+        if _DAY.fullmatch(pack.revision) and pack.revision < last_retrieved:
+            message = f"the pack has the revision {pack.revision}, but one of its documents was retrieved on {last_retrieved}"
+            hint = f"write `revision: {last_retrieved}` or later: `policy update` uses it to find the newer pack"
             yield pack.id, Flaw(severity=severity[pack.id], kind="pack older than its documents", message=message, hint=hint)
 
 
 def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     """Yield a flaw for each clause or table row that allows every release of a product though it names none.
 
-    Only clauses that settle a required question about a release count: one that every answer must cover, such as `product-on-system`.
+    Only clauses that settle a required question about a release count. Every answer must cover such a question; `product-on-system`
+    asks whether this release is supported on this operating system.
     """
     questions = {question.id: question for question in required_questions() if RELEASE in question.requires}
-    requirements = _list_requirements(packs)
-    # By vendor, the products for which some table does tell releases apart.
+    requirements = _requirements_without_life_cycles(packs)
+    # Pairs of a vendor and a product for which some table of that vendor does tell releases apart.
     products_with_releases: set[tuple[str, Value]] = set()
     for clause, pack in requirements:
         if required_tables(clause, pack, RELEASE):
             products_with_releases.update((pack.issuer, product) for product in _products(clause))
     for clause, pack in requirements:
-        answered_ids = [question.id for question in questions.values() if can_answer(question, clause, pack)]
-        declared_ids = [question for question in answered_ids if question in clause.answers]
+        # A clause settles a question by the fields that it requires, or by declaring it: `answers: [product-on-system]`.
+        settled_ids = [question.id for question in questions.values() if can_answer(question, clause, pack)]
+        if not settled_ids:
+            continue
+        declared_ids = [question_id for question_id in settled_ids if question_id in clause.answers]
         if declared_ids and RELEASE not in fields_read(clause, pack.matrices):
-            wide = [product for product in _products(clause) if (pack.issuer, product) in products_with_releases]
-            if wide:
-                what = f"`{clause.id}` answers `{declared_ids[0]}` for every release of {name_of(PRODUCT, wide[0])} together"
-                yield pack.id, _too_wide_flaw(severity[pack.id], what, "other tables distinguish the releases", clause)
-        elif answered_ids:
-            for table, row, release in _wide_rows(clause, pack):
-                what = f"row `{row.id}` of `{table.id}` allows {name_of(RELEASE, release)}, which neither the row nor its clause names"
-                yield pack.id, _too_wide_flaw(severity[pack.id], what, "", clause)
+            # The whole clause is too wide: it requires Windows Server 2019 for "SQL Server", and declares that this settles it.
+            products = [product for product in _products(clause) if (pack.issuer, product) in products_with_releases]
+            if products:
+                message = (
+                    f"`{clause.id}` answers `{declared_ids[0]}` for every release of {name_of(PRODUCT, products[0])} together, "
+                    "and other tables distinguish the releases"
+                )
+                yield pack.id, _too_wide_flaw(severity[pack.id], message, clause)
+            continue
+        for table, row, release in _wide_rows(clause, pack):
+            message = f"row `{row.id}` of `{table.id}` allows {name_of(RELEASE, release)}, which neither the row nor its clause names"
+            yield pack.id, _too_wide_flaw(severity[pack.id], message, clause)
 
 
 def tables_without_releases(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
@@ -119,18 +128,22 @@ def tables_without_releases(packs: Sequence[Pack], severity: Mapping[str, str]) 
 
 
 def _without_releases(question: RequiredQuestion, packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
-    requirements = _list_requirements(packs)
+    requirements = _requirements_without_life_cycles(packs)
     answering = [(clause, pack) for clause, pack in requirements if can_answer(question, clause, pack)]
     for clause, pack in requirements:
         if RELEASE in fields_read(clause, pack.matrices):
             continue
-        others = [(other, other_pack) for other, other_pack in answering if other is not clause]
+        other_answering = [(other, other_pack) for other, other_pack in answering if other is not clause]
+        # The question is not asked of every product.
         products = [product for product in _products(clause) if fits(question.when, {PRODUCT: product})]
         for table in required_tables(clause, pack, SYSTEM):
-            if unanswered := _find_unanswered(products, table, others):
+            if unanswered := _find_unanswered(products, table, other_answering):
                 product, system = unanswered
-                what = f"`{table.id}` allows {system} for every release of {product} together"
-                yield pack.id, _too_wide_flaw(severity[pack.id], what, "no other clause distinguishes the releases on that system", clause)
+                message = (
+                    f"`{table.id}` allows {system} for every release of {product} together, "
+                    "and no other clause distinguishes the releases on that system"
+                )
+                yield pack.id, _too_wide_flaw(severity[pack.id], message, clause)
 
 
 def _find_unanswered(products: Sequence[Value], table: Matrix, others: Sequence[tuple[Clause, Pack]]) -> tuple[str, str] | None:
@@ -154,15 +167,14 @@ def _applies_to(clause: Clause, pack: Pack, deployment: Deployment) -> Truth:
     return evaluate(clause.applies, deployment, {matrix.id: matrix for matrix in pack.matrices}).truth
 
 
-def _too_wide_flaw(severity: str, what: str, why: str, clause: Clause) -> Flaw:
+def _too_wide_flaw(severity: str, message: str, clause: Clause) -> Flaw:
     hint = "list the releases that the document names; a statement about the product as a whole does not cover each release"
-    message = f"{what}, and {why}" if why else what
     return Flaw(
         severity=severity, kind="table used beyond what it says", message=message, hint=hint, place=clause.place, clauses=(clause.id,)
     )
 
 
-def _list_requirements(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:
+def _requirements_without_life_cycles(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:
     """Return the requirements with their packs, except life cycles, which only say when releases end."""
     return [(clause, pack) for clause, pack in list_requirements(packs) if not clause.life_cycle]
 
@@ -178,24 +190,28 @@ def _names_in_scope(field: str, clause: Clause) -> Iterator[str]:
 
 
 def _wide_rows(clause: Clause, pack: Pack) -> Iterator[tuple[Matrix, Row, str]]:
-    """Yield the rows without a release that allow the product's newest release, unless the clause's scope names it."""
-    in_scope = set(_names_in_scope(RELEASE, clause))
+    """Yield table, row and release where only an empty release cell allows the newest release of a product.
+
+    Say one row has SQL Server 2022 on Windows Server 2019, and another has any release on it. The second row is too wide, because it
+    allows SQL Server 2025. It is not if the first row names 2025, or if the clause's `applies` does.
+    """
+    releases_in_applies = set(_names_in_scope(RELEASE, clause))
     for table in required_tables(clause, pack, RELEASE):
         column = table.columns.index(RELEASE)
-        named = {value for row in table.rows for value in _values_named(row.cells[column])}
-        newest = [family[-1] for family in FIELDS[RELEASE].families if not named.isdisjoint(family)]
-        unnamed = [release for release in newest if release not in in_scope]
+        releases_in_table = {value for row in table.rows for value in _values_named(row.cells[column])}
+        # A family has the releases of one product, oldest first.
+        newest_releases = [family[-1] for family in FIELDS[RELEASE].families if not releases_in_table.isdisjoint(family)]
+        releases_to_try = [release for release in newest_releases if release not in releases_in_applies]
         for row in table.rows:
-            if not row.listed or row.cells[column] is not None:
+            allows_any_release = row.listed and row.cells[column] is None
+            if not allows_any_release:
                 continue
             table_without_row = table._replace(rows=tuple(other for other in table.rows if other != row))
-            for release in unnamed:
+            for release in releases_to_try:
                 deployment = _one_node_deployment({**_sample_facts(table, row), RELEASE: release})
-                if (
-                    _applies_to(clause, pack, deployment) is not FALSE
-                    and _allows(table, deployment)
-                    and not _allows(table_without_row, deployment)
-                ):
+                if _applies_to(clause, pack, deployment) is FALSE:
+                    continue
+                if _allows(table, deployment) and not _allows(table_without_row, deployment):
                     yield table, row, release
 
 
@@ -204,6 +220,7 @@ def _allows(table: Matrix, deployment: Deployment) -> bool:
 
 
 def _values_named(cell: object) -> tuple[Value | Absence, ...]:
+    """Return the values that a cell lists, or the bound of a cell such as "at least 2016"."""
     if isinstance(cell, Is):
         return cell.values
     return (cell.bound,) if isinstance(cell, Order) else ()

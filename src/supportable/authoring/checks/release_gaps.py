@@ -54,6 +54,7 @@ def release_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor] = ()) ->
     for field in RELEASES:
         supported = _find_supported_releases(field, packs)
         for subject in _group_by_subject(packs):
+            # A clause whose `applies` does not read the release covers all releases, so its subject has no gap.
             if not all(field in _fields_of_scope(clause, pack) for clause, pack in subject.clauses):
                 continue
             covered = {release for release, deployment in supported.items() if _may_apply(subject, deployment)}
@@ -97,6 +98,7 @@ def _group_by_subject(packs: Sequence[Pack], ignored_fields: frozenset[str] = fr
             comparisons = [part for part in walk(clause.applies) if isinstance(part, Is)]
             products = {part.values for part in comparisons if part.field == "workload.product"}
             fields = frozenset(fields_required(clause, pack)) - ignored_fields
+            # A rule such as "at least two nodes" is a subject of its own. The name is only a key, and no field.
             required_parts = walk(clause.requires or clause.applies)
             if any(isinstance(part, Count) for part in required_parts):
                 fields |= {"number of nodes"}
@@ -156,11 +158,11 @@ def _find_supported_releases(field: str, packs: Sequence[Pack]) -> dict[str, Dep
         # A fact about nodes needs a node to belong to.
         item = "a" if FIELDS[field].listing else None
         observed = Observation(field=field, value=release, source=_SOURCE, item=item)
-        stated: list[Observation | Listed] = [observed, Listed("nodes", ("a",), _SOURCE)]
-        # The life cycle of an operating system may depend on the product that runs on it; its own is that with any other.
-        product = [Observation(field="workload.product", value="other", source=_SOURCE)] if item else []
-        if _is_in_support(assemble("example", [*stated, *product]), packs):
-            found[release] = assemble("example", stated)
+        observations: list[Observation | Listed] = [observed, Listed("nodes", ("a",), _SOURCE)]
+        # The life cycle of an operating system may depend on the product that runs on it. With `other`, the system's own dates count.
+        other_product = [Observation(field="workload.product", value="other", source=_SOURCE)] if item else []
+        if _is_in_support(assemble("example", [*observations, *other_product]), packs):
+            found[release] = assemble("example", observations)
     return found
 
 
@@ -189,6 +191,7 @@ def _listed_rows(clauses: Sequence[tuple[Clause, Pack]]) -> Iterator[Row]:
 
 def _row_names_release(row: Row, deployment: Deployment) -> bool:
     """Whether a row names the release; a cell about something else, such as a service pack, does not matter."""
+    # `None` tries the cells on the whole system, for an application's release; a node, for that of an operating system.
     for item in (None, *deployment.nodes):
         truths = [evaluate(cell, deployment, {}, item).truth for cell in row.cells if cell is not None]
         if TRUE in truths and FALSE not in truths:

@@ -6,7 +6,7 @@ of that vendor is known, this is a gap of the kind "silent vendor". Each gap com
 A pack holds the rules (clauses) of one vendor, its issuer. A duty is a clause on what a party must or may do in a case. There are two
 searches:
 
-1. `find_gaps` plays through the case of every system that the duties tell apart (see `party_duties`).
+1. `_find_case_gaps` plays through the case of every system that the duties tell apart (see `party_duties`).
 2. `_uncovered_systems` looks for systems to which no document applies at all: the gap "nobody speaks".
 """
 
@@ -78,6 +78,27 @@ class FoundGaps(NamedTuple):
 def find_gaps(packs: Sequence[Compiled], limit: int = COMBINATIONS_MAX) -> FoundGaps:
     """Return the support gaps of these packs, checking at most `limit` combinations of facts."""
     searches = [PartyDuties(packs, component) for component in _components_in_duties(packs)]
+    case_gaps, tried, groups = _find_case_gaps(searches, limit)
+    fields: list[str] = []
+    total = 0
+    for search in searches:
+        for issuer in search.issuers:
+            fields += search.values[issuer].keys()
+            total += search.count_combinations(issuer)
+    uncovered, silent_of = _uncovered_systems(packs)
+    return FoundGaps(
+        gaps=(*case_gaps, *uncovered),
+        fields=tuple(dict.fromkeys(fields)),
+        combinations=tried,
+        of=total,
+        groups=groups,
+        silent_sets=min(silent_of, SILENT_MAX),
+        silent_of=silent_of,
+    )
+
+
+def _find_case_gaps(searches: Sequence[PartyDuties], limit: int) -> tuple[list[SupportGap], int, int]:
+    """Play through the cases. Return the gaps, the number of systems tried, and the number of groups with the same duties."""
     gaps: dict[tuple[str, GapKey], SupportGap] = {}
     groups: set[tuple[str, str, tuple[DutyTruths, ...]]] = set()
     tried = 0
@@ -96,24 +117,9 @@ def find_gaps(packs: Sequence[Compiled], limit: int = COMBINATIONS_MAX) -> Found
                 gaps[provider, key] = SupportGap(provider, key.issue, gap, witness, groups=1, component=search.component)
             else:
                 gaps[provider, key] = earlier._replace(groups=earlier.groups + 1)
-    case_gaps = sorted(gaps.values(), key=lambda gap: (KINDS.index(gap.gap.kind), gap.issue != "yes"))
-
-    fields: list[str] = []
-    total = 0
-    for search in searches:
-        for issuer in search.issuers:
-            fields += search.values[issuer].keys()
-            total += search.count_combinations(issuer)
-    uncovered, silent_of = _uncovered_systems(packs)
-    return FoundGaps(
-        gaps=(*case_gaps, *uncovered),
-        fields=tuple(dict.fromkeys(fields)),
-        combinations=tried,
-        of=total,
-        groups=len(groups),
-        silent_sets=min(silent_of, SILENT_MAX),
-        silent_of=silent_of,
-    )
+    # Within a kind, issues that are related to the workload come first.
+    in_order = sorted(gaps.values(), key=lambda found: (KINDS.index(found.gap.kind), found.issue != "yes"))
+    return in_order, tried, len(groups)
 
 
 def _every_combination(searches: Sequence[PartyDuties]) -> Iterator[tuple[PartyDuties, str, Facts]]:
@@ -176,17 +182,17 @@ def _uncovered_systems(packs: Sequence[Compiled]) -> tuple[list[SupportGap], int
         if is_possible(dict(start)):
             starts.append(start)
     further = list(_further_facts(values))
-    silent: list[Facts] = []
+    uncovered: list[Facts] = []
     for more, start in islice(product(further, starts), SILENT_MAX):
         facts = (*start, *more)
-        has_smaller_witness = any(set(known) <= set(facts) for known in silent)
+        has_smaller_witness = any(set(witness) <= set(facts) for witness in uncovered)
         if not has_smaller_witness and not any_document_applies(facts, packs):
-            silent.append(facts)
+            uncovered.append(facts)
     total = len(further) * len(starts)
-    if not silent:
+    if not uncovered:
         return [], total
     gap = Gap(kind="nobody speaks", why="no document of any issuer applies to this deployment", course=(), clauses=())
-    found = SupportGap(provider="", issue="", gap=gap, witness=silent[0], groups=len(silent), others=tuple(silent[1:]))
+    found = SupportGap(provider="", issue="", gap=gap, witness=uncovered[0], groups=len(uncovered), others=tuple(uncovered[1:]))
     return [found], total
 
 

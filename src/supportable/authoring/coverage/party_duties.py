@@ -50,34 +50,24 @@ class PartyDuties:
     def __init__(self, packs: Sequence[Compiled], component: Component) -> None:
         self.component = component
         self._packs = packs
-        # `_clauses` and the outcomes of `_duty_packs` have the same order, so an index names a duty in both.
-        self._clauses: list[tuple[Clause, Pack]] = []
-        self._duty_packs: list[Compiled] = []
-        for compiled in packs:
-            duties = tuple(_duties_in(compiled.pack, component))
-            if duties:
-                self._clauses += [(duty, compiled.pack) for duty in duties]
-                self._duty_packs.append(compile_pack(compiled.pack._replace(clauses=duties)))
-        # An issuer without such duties has the same gap everywhere, and is left out.
+        self._clauses, self._duty_packs = _collect_duties(packs, component)
+        # An issuer without duties for this component has the same gap everywhere, and is left out.
         issuers = [pack.issuer for duty, pack in self._clauses if _is_for_component(duty, component)]
         self.issuers = tuple(dict.fromkeys(issuers))
-        self._indexes = {issuer: self._indexes_in_case(issuer) for issuer in self.issuers}
+
+        # By issuer: the duties that count in its cases, the values that they tell apart, and the kinds of system with those values.
+        self._duty_indexes: dict[str, list[int]] = {}
         self.values: dict[str, dict[str, tuple[Value | Absence, ...]]] = {}
-        for issuer, indexes in self._indexes.items():
+        self._systems: dict[str, list[Facts]] = {}
+        for issuer in self.issuers:
+            indexes = _indexes_in_case(self._clauses, issuer)
+            self._duty_indexes[issuer] = indexes
             self.values[issuer] = values_to_try(self._clauses[index] for index in indexes)
-        self._systems = {issuer: _possible_systems(values) for issuer, values in self.values.items()}
+            self._systems[issuer] = _possible_systems(self.values[issuer])
         self._gaps_cache: dict[tuple[str, tuple[DutyTruths, ...]], dict[GapKey, Gap]] = {}
 
-    def _indexes_in_case(self, issuer: str) -> list[int]:
-        """Return the duties that count in a case with an issuer. Another issuer's customers and support are not parties to it."""
-        indexes = []
-        for index, (duty, pack) in enumerate(self._clauses):
-            if pack.issuer == issuer or duty.party in VENDORS:
-                indexes.append(index)
-        return indexes
-
     def combinations(self, issuer: str) -> Iterator[Facts]:
-        """Yield the systems that the duties in a case with an issuer tell apart."""
+        """Yield each kind of system (product, cluster service and so on) with each choice of the other facts that the duties read."""
         for system in self._systems[issuer]:
             for further_facts in product(*self._further_choices(issuer)):
                 yield (*system, *further_facts)
@@ -100,20 +90,22 @@ class PartyDuties:
         applies = self._evaluate_duties(deployment)
         when_removed = self._evaluate_duties(without_component(deployment, self.component))
         duties = []
-        for index in self._indexes[issuer]:
+        for index in self._duty_indexes[issuer]:
             clause, _ = self._clauses[index]
             duties.append(Duty(clause, applies[index], when_removed[index], self.component))
         return tuple(duties)
 
     def _evaluate_duties(self, deployment: Deployment) -> list[Truth]:
+        """Return whether each duty of `_clauses` applies, in the same order."""
         listings = listings_of(deployment)
         codes = (code for compiled in self._duty_packs for code in compiled.run(deployment.values, listings).outcomes)
         return [_TRUTH_OF_CODE.get(code, UNKNOWN) for code in codes]
 
     def may_apply(self, issuer: str, facts: Facts) -> bool:
         """Return whether an issuer is involved in a system, and one of its documents applies."""
-        involved = involved_issuers()
-        if issuer in involved and not any(fits(when, dict(facts)) for when in involved[issuer]):
+        # A vocabulary may say under `involved` which systems concern its issuer. Without that, its documents alone decide.
+        conditions_by_issuer = involved_issuers()
+        if issuer in conditions_by_issuer and not any(fits(when, dict(facts)) for when in conditions_by_issuer[issuer]):
             return False
         own_packs = [compiled for compiled in self._packs if compiled.pack.issuer == issuer]
         return any_document_applies(facts, own_packs)
@@ -127,21 +119,21 @@ class PartyDuties:
 
     def smallest_witness(self, issuer: str, facts: Facts, key: GapKey) -> tuple[Facts, Gap]:
         """Drop each fact without which a gap still shows. Return the remaining facts, and the gap for those."""
-        duties = self.duties(issuer, facts)
-        witness, gap = facts, self.gaps(issuer, duties)[key]
-        cited = [duty for duty in duties if duty.clause in gap.clauses]
+        original_duties = self.duties(issuer, facts)
+        witness, gap = facts, self.gaps(issuer, original_duties)[key]
+        cited_duties = [duty for duty in original_duties if duty.clause in gap.clauses]
         # Drop the last facts first: the fewest clauses read them.
         for field, value in reversed(facts):
-            fewer = tuple(fact for fact in witness if fact != (field, value))
-            if field in NEEDED or not self.may_apply(issuer, fewer):
+            fewer_facts = tuple(fact for fact in witness if fact != (field, value))
+            if field in NEEDED or not self.may_apply(issuer, fewer_facts):
                 continue
-            duties = self.duties(issuer, fewer)
-            # A witness keeps the facts that make the cited clauses apply, such as the hypervisor for VMware's.
-            if not all(duty in duties for duty in cited):
+            duties = self.duties(issuer, fewer_facts)
+            # A `Duty` includes whether it applies. So this keeps the facts that the cited clauses need: the hypervisor, for VMware's.
+            if not all(duty in duties for duty in cited_duties):
                 continue
             same_gap = self.gaps(issuer, duties).get(key)
             if same_gap is not None:
-                witness, gap = fewer, same_gap
+                witness, gap = fewer_facts, same_gap
         return witness, gap
 
 
@@ -150,30 +142,53 @@ def truths_of(duties: tuple[Duty, ...]) -> tuple[DutyTruths, ...]:
     return tuple((duty.applies, duty.when_removed) for duty in duties)
 
 
+def _collect_duties(packs: Sequence[Compiled], component: Component) -> tuple[list[tuple[Clause, Pack]], list[Compiled]]:
+    """Return the duties for a component twice, in the same order: each with its pack, and compiled into packs that have nothing else."""
+    clauses: list[tuple[Clause, Pack]] = []
+    duty_packs: list[Compiled] = []
+    for compiled in packs:
+        duties = tuple(_duties_in(compiled.pack, component))
+        if duties:
+            clauses += [(duty, compiled.pack) for duty in duties]
+            duty_packs.append(compile_pack(compiled.pack._replace(clauses=duties)))
+    return clauses, duty_packs
+
+
+def _indexes_in_case(clauses: Sequence[tuple[Clause, Pack]], issuer: str) -> list[int]:
+    """Return the indexes of the duties that count in a case with an issuer.
+
+    Those are its own, and what other issuers say of a third party such as the `cluster-vendor`. Their customers and support staff are
+    not parties to the case.
+    """
+    return [index for index, (duty, pack) in enumerate(clauses) if pack.issuer == issuer or duty.party in VENDORS]
+
+
 def _duties_in(pack: Pack, component: Component) -> Iterator[Clause]:
+    """Yield the duties of a pack that can affect a case about a component."""
     for clause in pack.clauses:
         duty = duty_for(clause, component) if clause.kind == "duty" else None
         # An act without a known effect cannot resolve a case, and its conditions would only multiply the combinations.
         if duty is None or duty.act not in ACTS:
             continue
-        # Of the general duties, the one to help matters for every kind of component.
+        # The duty to help troubleshoot matters for every kind of component, even if it names none.
         if _is_for_component(duty, component) or duty.act == HELP:
             yield duty
 
 
 def _is_for_component(duty: Clause, component: Component) -> bool:
-    """General duties, which name no kind of component, are explored only once: with the cluster service."""
+    """Whether a duty that `duty_for` accepted is explored for this component. One without `components` is for the cluster service."""
     return component == CLUSTER_SERVICE or bool(duty.components)
 
 
 def _explore_gaps(duties: tuple[Duty, ...]) -> Iterator[tuple[GapKey, Gap]]:
-    duties = tuple(duty for duty in duties if duty.applies is not FALSE)
-    for gap in support_gaps(explore(duties), duties):
+    """Play through a case twice: for an issue that is related to the workload ("yes"), and for one that is not ("no")."""
+    possible_duties = tuple(duty for duty in duties if duty.applies is not FALSE)
+    for gap in support_gaps(explore(possible_duties), possible_duties):
         yield _key("yes", gap), gap
-    # An issue that is not related to the workload is a separate gap only if a clause on help makes that distinction from the start.
-    for gap in support_gaps(explore(duties, State(related="no")), duties):
+    # The second case adds a gap only if nobody helps before any step was taken (`course`), and a clause on help is the cause.
+    for gap in support_gaps(explore(possible_duties, State(related="no")), possible_duties):
         is_unhelped_from_start = gap.kind == "no one troubleshoots" and not gap.course
-        if is_unhelped_from_start and any(clause.act == "help-troubleshoot" for clause in gap.clauses):
+        if is_unhelped_from_start and any(clause.act == HELP for clause in gap.clauses):
             yield _key("no", gap), gap
 
 
@@ -182,7 +197,7 @@ def _key(issue: str, gap: Gap) -> GapKey:
 
 
 def _possible_systems(values: Mapping[str, tuple[Value | Absence, ...]]) -> list[Facts]:
-    """Combine the values that say what kind of system it is, field by field. A field with no compatible value stays unknown."""
+    """Combine the values that say what kind of system it is, field by field, without absurd ones such as Exchange on Pacemaker."""
     systems: list[Facts] = [()]
     for name in values:
         if name not in OF_A_SYSTEM:
@@ -196,6 +211,7 @@ def _possible_systems(values: Mapping[str, tuple[Value | Absence, ...]]) -> list
         for system in systems:
             extended = [(*system, (name, value)) for value in choices]
             possible = [facts for facts in extended if is_possible(dict(facts))]
+            # If no value of this field fits the system, the field stays unknown.
             longer += possible or [system]
         systems = longer
     return systems

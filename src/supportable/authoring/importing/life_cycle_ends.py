@@ -74,11 +74,14 @@ def read_ends(release: Release, columns: Mapping[str, str], product: Product | N
     for end, column in columns.items():
         key = find_key(release, column)
         written = str(release.get(key)).lower()
+        # Version 1 of the API has `eoesFrom: null`, and no flag, for a phase that is not offered.
         is_not_offered = key == f"{column}From" and written in _EMPTY
         if is_date(written):
             ends[end] = product.last_day(written) if product else written
         elif written == "false" or is_not_offered:
             ends[end] = None
-        elif written != "true" and written not in _EMPTY:
+        elif written == "true" or written in _EMPTY:  # A missing key reads as "none" too.
+            continue
+        else:
             raise InvalidEndError(key)
     return ends

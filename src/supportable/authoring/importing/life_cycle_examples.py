@@ -7,6 +7,8 @@ An example is a line of YAML with a system and the day `as_of` on which it is ju
 
 `known` limits the rule to the dates that were published by that day, so an example stays true when an update moves an end date.
 `retrieved` is always the day of the import. A product is either an operating system on nodes, or a "workload": an application.
+
+`examples_of` is the entry point. A row whose release is "none" stands for a release that the table does not list.
 """
 
 from __future__ import annotations
@@ -24,11 +26,12 @@ _UNLISTED_SERVICE_PACK = 9
 
 
 def list_ended_releases(life_cycle: LifeCycle, retrieved: str) -> list[ReleaseRow]:
-    """Return the releases whose service packs had all expired when the data was retrieved, each with the last of those dates.
+    """Return a row for each release whose service packs had all expired when the data was retrieved, with the last of those dates.
 
-    Such a release can be judged without knowing the service pack. A release with a supported service pack may get another. OpenEoX input
-    is skipped: it has one document per service pack, and some may be missing.
+    If SLES 11 SP3 ended in 2016 and SP4 on 2019-03-31, the row `sles-11-whole` has no service pack and ends on 2019-03-31. Such a
+    release can be judged without knowing the service pack. A release with a supported service pack may get another, and has no such row.
     """
+    # OpenEoX has one document per service pack, and some may be missing.
     if life_cycle.origin == OPENEOX:
         return []
     last_to_end: dict[str, ReleaseRow] = {}
@@ -46,51 +49,68 @@ def _last_day(row: ReleaseRow) -> str:
 def examples_of(life_cycle: LifeCycle, retrieved: str) -> dict[str, list[str]]:
     """Return, by outcome, examples on both sides of each end date, and of the date on which it became known."""
     current = life_cycle._replace(rows=tuple(row for row in life_cycle.rows if row.withdrawn is None))
-    # Only rows that were dated from git history have a `known` day.
+    # Only rows that were dated from git history have a `known` day. Without that history, this is empty.
     last_publication = max(row.known or "" for row in life_cycle.rows)
+    all_known_on = last_publication or retrieved
     by_outcome = {}
     for outcome, examples in _end_date_examples(current, retrieved).items():
-        by_outcome[outcome] = [_known_on(last_publication or retrieved, example) for example in examples]
+        by_outcome[outcome] = [_add_known_day(all_known_on, example) for example in examples]
     if last_publication:
-        for outcome, known, example in _publication_date_examples(life_cycle, list_ended_releases(current, retrieved), retrieved):
-            by_outcome[outcome].append(_known_on(known, example))
+        ended_releases = list_ended_releases(current, retrieved)
+        for outcome, known, example in _publication_date_examples(life_cycle, ended_releases, retrieved):
+            by_outcome[outcome].append(_add_known_day(known, example))
     return by_outcome
 
 
 def list_undated_examples(life_cycle: LifeCycle, day_of_data: str) -> Iterator[tuple[str, str]]:
-    """Yield outcome and example for the releases that ended without a day. Of the time before the data, nothing is known."""
+    """Yield outcome and example for the releases of which the source says only `eol: true`.
+
+    Such a release fails from `day_of_data` on. Whether it had ended on the day before is unknown.
+    """
     day_before = add_days(day_of_data, -1)
     for row in life_cycle.undated:
-        yield "fails", _known_on(day_of_data, _write_example(life_cycle, day_of_data, row))
-        yield "unknown", _known_on(day_of_data, _write_example(life_cycle, day_before, row))
-        yield "unknown", _known_on(day_before, _write_example(life_cycle, day_of_data, row))
-    # They rule out no other release.
+        yield "fails", _add_known_day(day_of_data, _write_example(life_cycle, day_of_data, row))
+        yield "unknown", _add_known_day(day_of_data, _write_example(life_cycle, day_before, row))
+        yield "unknown", _add_known_day(day_before, _write_example(life_cycle, day_of_data, row))
+    # A release that is in support still holds beside the rows of those that have ended.
     in_support = [row for row in life_cycle.rows if row.withdrawn is None and _last_day(row) >= day_of_data]
     if life_cycle.undated and in_support:
-        yield "holds", _known_on(day_of_data, _write_example(life_cycle, day_of_data, in_support[0]))
+        yield "holds", _add_known_day(day_of_data, _write_example(life_cycle, day_of_data, in_support[0]))
 
 
-def _publication_date_examples(life_cycle: LifeCycle, ended: list[ReleaseRow], retrieved: str) -> Iterator[tuple[str, str, str]]:
-    """Yield outcome, `known` date and example. Before a row is known, its release is neither supported nor expired."""
-    replaced = {(row.release, row.service_pack) for row in life_cycle.rows if row.withdrawn is not None}
+def _publication_date_examples(life_cycle: LifeCycle, ended_releases: list[ReleaseRow], retrieved: str) -> Iterator[tuple[str, str, str]]:
+    """Yield outcome, `known` day and example: for each row, on the day before it was published and on that day.
+
+    A release has two rows if its final date was published late. The final date of Ubuntu 16.04, 2026-04-02, dates from 2023-01-04. A
+    row without an end stood in its place, and was `withdrawn` on that day.
+    """
+    with_withdrawn_row = {(row.release, row.service_pack) for row in life_cycle.rows if row.withdrawn is not None}
     for row in life_cycle.rows:
-        known, day = row.known or retrieved, row.until or retrieved
-        if (row.release, row.service_pack) in replaced and row.until is not None:
-            # Until this end was published, a row without an end stood in its place.
-            yield "holds", add_days(known, -1), _write_example(life_cycle, next_date(row.until), row)
-            yield "fails", known, _write_example(life_cycle, next_date(row.until), row)
+        published = row.known or retrieved
+        before_publication = add_days(published, -1)
+        if (row.release, row.service_pack) in with_withdrawn_row and row.until is not None:
+            # The second of two rows. Until it was published, the first one listed the release even after this end.
+            after_end = _write_example(life_cycle, next_date(row.until), row)
+            yield "holds", before_publication, after_end
+            yield "fails", published, after_end
             continue
-        yield "unknown", add_days(known, -1), _write_example(life_cycle, day, row)
-        yield "holds", known, _write_example(life_cycle, day, row)
+        # Before its first row is published, a release is neither supported nor expired.
+        supported_day = row.until or retrieved
+        in_support = _write_example(life_cycle, supported_day, row)
+        yield "unknown", before_publication, in_support
+        yield "holds", published, in_support
         if row.withdrawn is not None:
-            yield "unknown", known, _write_example(life_cycle, day, row._replace(release="none"), beside=row)
-    for row in ended:
-        known, day = row.known or retrieved, next_date(_last_day(row))
-        yield "unknown", add_days(known, -1), _write_example(life_cycle, day, row)
-        yield "fails", known, _write_example(life_cycle, day, row)
+            # The first of two rows lists no other release. `_unknown_examples` tests that only for rows that are not withdrawn.
+            yield "unknown", published, _write_example(life_cycle, supported_day, row._replace(release="none"), beside=row)
+    for row in ended_releases:
+        published = row.known or retrieved
+        after_end = _write_example(life_cycle, next_date(_last_day(row)), row)
+        yield "unknown", add_days(published, -1), after_end
+        yield "fails", published, after_end
 
 
-def _known_on(known: str, example: str) -> str:
+def _add_known_day(known: str, example: str) -> str:
+    """Insert `known` as the first key of an example."""
     return f'{{known: "{known}", {example.removeprefix("{")}'
 
 
@@ -111,7 +131,9 @@ def _end_date_examples(life_cycle: LifeCycle, retrieved: str) -> dict[str, list[
 
 
 def _failing_examples(life_cycle: LifeCycle, last_to_end: ReleaseRow, retrieved: str) -> list[str]:
+    """Return each row on the day after its end. `last_to_end` is the row that is supported longest."""
     examples = [_write_example(life_cycle, next_date(row.until), row) for row in life_cycle.rows if row.until is not None]
+    # Once all its service packs have ended, a release fails without naming one.
     examples += [_write_example(life_cycle, next_date(_last_day(row)), row) for row in list_ended_releases(life_cycle, retrieved)]
     day = last_to_end.until or retrieved
     ended = [row for row in life_cycle.rows if _last_day(row) < day]
@@ -123,7 +145,10 @@ def _failing_examples(life_cycle: LifeCycle, last_to_end: ReleaseRow, retrieved:
 
 
 def _unknown_examples(life_cycle: LifeCycle, last_to_end: ReleaseRow, retrieved: str) -> list[str]:
-    """Return the examples that no row decides. A row that lost its release or service pack would decide one, and so be detected."""
+    """Return the examples that no row of the table decides.
+
+    They detect a row that has lost its release or service pack: an empty cell matches any value, so it would decide one of them.
+    """
     day = last_to_end.until or retrieved
     with_service_pack = [row for row in life_cycle.rows if row.service_pack is not None]
 
@@ -148,9 +173,9 @@ def _unknown_examples(life_cycle: LifeCycle, last_to_end: ReleaseRow, retrieved:
 
 
 def _before_the_oldest(life_cycle: LifeCycle, day: str) -> list[str]:
-    """Return an example with the system before the first that the data names, if there is one."""
+    """Return an example with the operating system just before the oldest in the data, such as RHEL 6 if the data begins with 7."""
     if life_cycle.product.workload:
-        return []
+        return []  # The rule of an application applies to all its releases.
     listed = {row.release for row in (*life_cycle.rows, *life_cycle.undated)}
     release_field, _ = life_cycle.fields
     oldest_first = FIELDS[release_field].family(life_cycle.product.family)
@@ -181,5 +206,5 @@ def _write_service_pack(row: ReleaseRow) -> str:
     return "" if row.service_pack is None else f", service_pack: {row.service_pack}"
 
 
-def _write_workload(life_cycle: LifeCycle, rest: str) -> str:
-    return f"workload: {{product: {life_cycle.product.workload}{rest}}}"
+def _write_workload(life_cycle: LifeCycle, further_keys: str) -> str:
+    return f"workload: {{product: {life_cycle.product.workload}{further_keys}}}"

@@ -24,17 +24,23 @@ OUT_WORDS = "[the day on which each release came out]"
 
 
 def final_date_history(row: ReleaseRow) -> list[ReleaseRow]:
-    """Return the history of a row's final date, which is its end of extended support if it has one.
+    """Return one or two rows whose `until` is the final date: the end of extended support, or else that of support.
 
-    That is one row with this date as `until`. If the date was published later than the end of support, and before it had passed, a row
-    without an end comes first, for the time in between.
+    There are two if the final date was published after the end of support was. Ubuntu 16.04 was listed from 2020-11-12, and its final
+    date only from 2023-01-04. For the time in between it gets a row without an end, so that it does not count as ended then.
     """
-    until = None if row.added_until == NO_DATE else row.added_until or row.until
-    final = row._replace(until=until, known=row.added_known or row.known)
+    if row.added_until == NO_DATE:
+        final_day = None  # In OpenEoX, `end_of_life: tba`.
+    else:
+        final_day = row.added_until or row.until
+    final = row._replace(until=final_day, known=row.added_known or row.known)
     if row.known is None or final.known is None:
-        return [final]
-    if row.known < final.known <= (until or NO_DATE):
-        return [row._replace(cycle=f"{row.cycle}-without-end", until=None, withdrawn=final.known), final]
+        return [final]  # Without git history, there are no days of publication.
+    is_published_later = row.known < final.known
+    is_published_before_it_passed = final.known <= (final_day or NO_DATE)
+    if is_published_later and is_published_before_it_passed:
+        without_end = row._replace(cycle=f"{row.cycle}-without-end", until=None, withdrawn=final.known)
+        return [without_end, final]
     return [final]
 
 
@@ -58,6 +64,7 @@ def release_entries(life_cycle: LifeCycle, as_of: str | None) -> str:
 
 
 def _write_entry(life_cycle: LifeCycle, row: ReleaseRow) -> str:
+    """Return a release's line of the vocabulary, like the one at the top of this file."""
     _, service_pack_field = life_cycle.fields
     parts = [f"id: {quoted(row.release)}", f"row: {quoted(row.cycle)}"]
     if row.service_pack is not None:
@@ -76,6 +83,7 @@ def _write_entry(life_cycle: LifeCycle, row: ReleaseRow) -> str:
 
 
 def _write_end(row: ReleaseRow) -> str:
+    """Return `"2021-04-02"`; or `{until: "2021-04-02", published: "2020-11-12"}` if the day of publication is known."""
     until = f'"{row.until}"' if row.until else "none"
     return f'{{until: {until}, published: "{row.known}"}}' if row.known else until
 
@@ -85,28 +93,32 @@ def end_table(life_cycle: LifeCycle, name: str, rows: Sequence[ReleaseRow], retr
 
     The table named `releases` has the end of support; any other has the final date. `rows` have that date as their `until`.
     """
-    is_final = name != "releases" and any(row.added_until for row in rows)
-    ends = "[extended, support]" if is_final else "support"
+    is_end_of_support = name == "releases"
+    if not is_end_of_support and any(row.added_until for row in rows):
+        end_names = "[extended, support]"  # Each row lasts until the first of these that its release has.
+    else:
+        end_names = "support"
     lines = [
         *_write_head(life_cycle, name, "releases", END_WORDS),
         "unlisted: unknown",
         "unlisted_why: The data may be incomplete, so an unlisted release may still be supported.",
         _write_columns(life_cycle, any(row.service_pack is not None for row in (*rows, *life_cycle.undated))),
-        f"rows_from: {{until: {ends}}}",
+        f"rows_from: {{until: {end_names}}}",
     ]
+    # Two kinds of row cannot come from the entries. One rules out a release all of whose service packs have ended.
     ended_releases = list_ended_releases(life_cycle._replace(rows=tuple(rows)), retrieved)
     ruled_out = [_rule_out_release(life_cycle, row) for row in ended_releases]
-    # Of a release whose support ended without a date, the source does not say whether its extension has ended too.
-    if name == "releases":
+    # The other rules out a release with `eol: true`. That says nothing about its final date, so only this table gets the row.
+    if is_end_of_support:
         ruled_out += [ended_without_day(row.cycle, _write_cells(life_cycle, row), day_of_data) for row in life_cycle.undated]
     if ruled_out:
         lines += ["rows:", *ruled_out]
     return "\n".join(lines) + "\n"
 
 
-def ended_without_day(row: str, cells: str, day_of_data: str) -> str:
+def ended_without_day(row_id: str, cells: str, day_of_data: str) -> str:
     """Return the row of a release that ended at an unknown time. It counts from its publication, so answers name no day for it."""
-    return f'  - {{id: {quoted(row)}, {cells}, from: "{day_of_data}", published: "{day_of_data}", listed: false}}'
+    return f'  - {{id: {quoted(row_id)}, {cells}, from: "{day_of_data}", published: "{day_of_data}", listed: false}}'
 
 
 def _write_cells(life_cycle: LifeCycle, row: ReleaseRow) -> str:
@@ -116,7 +128,7 @@ def _write_cells(life_cycle: LifeCycle, row: ReleaseRow) -> str:
 
 
 def _rule_out_release(life_cycle: LifeCycle, row: ReleaseRow) -> str:
-    """Return the row that rules out a release whatever its service pack."""
+    """Return the row that rules out a release whatever its service pack, such as `sles-11-whole`, from the day after its last end."""
     release_field, _ = life_cycle.fields
     parts = [f"id: {quoted(row.cycle)}", f"{release_field}: {quoted(row.release)}"]
     days = {"from": day_after(life_cycle, row.release, row.until), "published": row.known, "withdrawn": row.withdrawn}
@@ -126,6 +138,7 @@ def _rule_out_release(life_cycle: LifeCycle, row: ReleaseRow) -> str:
 
 def day_after(life_cycle: LifeCycle, release: str, last_day: str | None) -> str:
     """Return a reference to the day after one of the ends of a release, such as `@endoflife-rhel/7/support+1`."""
+    # A release has a row for each service pack. The reference names the first one that ends on `last_day`.
     rows = [row for row in life_cycle.rows if row.release == release]
     row = next(row for row in rows if last_day in (row.until, row.added_until))
     end = "support" if row.until == last_day else "extended"

@@ -66,13 +66,14 @@ def mutants(clause: Clause, pack: Pack) -> Iterator[Mutant]:
         return
     for changed, change in changed_conditions(clause.requires):
         yield Mutant(clause._replace(requires=changed), pack.matrices, f"requires: {change}", REQUIREMENT_HINT)
-    names = [node.matrix for node in walk(clause.requires) if isinstance(node, InMatrix)]
-    for name in names:
+    table_ids = [node.matrix for node in walk(clause.requires) if isinstance(node, InMatrix)]
+    for table_id in table_ids:
         for number, matrix in enumerate(pack.matrices):
-            if matrix.id == name:
-                for changed_matrix, change, hint in _matrix_mutants(matrix):
-                    changed_all = (*pack.matrices[:number], changed_matrix, *pack.matrices[number + 1 :])
-                    yield Mutant(clause, changed_all, f"matrix {name}: {change}", hint)
+            if matrix.id != table_id:
+                continue
+            for changed_matrix, change, hint in _matrix_mutants(matrix):
+                matrices = (*pack.matrices[:number], changed_matrix, *pack.matrices[number + 1 :])
+                yield Mutant(clause, matrices, f"matrix {table_id}: {change}", hint)
 
 
 def changed_conditions(condition: Condition) -> Iterator[tuple[Condition, str]]:
@@ -171,10 +172,13 @@ def _is_undetectable(changed: Row, row: Row, other_rows: Sequence[Row]) -> bool:
     """Whether a date of a row was moved to where another row decides the same anyway, so that no example could notice."""
     old, new = row.dates, changed.dates
     if (new.published or "") < (old.published or ""):
+        # Published a day earlier: on that day, the version that it replaces is still in force.
         return any(_is_predecessor(other, row) for other in other_rows)
     if (new.withdrawn or "") > (old.withdrawn or ""):
+        # A row without an end is withdrawn a day later: on that day, the version that replaces it is already in force.
         return old.until is None and any(_is_successor(other, row) for other in other_rows)
     if (new.until or "") > (old.until or NO_DATE):
+        # It ends a day later: on that day, a row with `listed: false` already rules out the same.
         return any(_rules_out(other, changed) for other in other_rows)
     return False
 

@@ -169,17 +169,18 @@ class WitnessQuery:
         if self._tries > self._limit:
             raise _Exhausted
         codes = self._codes(assignment)
-        unmet = [number for number, code in enumerate(codes) if code not in (CODE_TRUE, CODE_UNKNOWN)]
-        if unmet:
-            self._against.update(unmet)
+        false_indexes = [index for index, code in enumerate(codes) if code not in (CODE_TRUE, CODE_UNKNOWN)]
+        if false_indexes:
+            self._against.update(false_indexes)
             return None
-        number = next((number for number, code in enumerate(codes) if code == CODE_UNKNOWN), None)
-        if number is None:
+        undecided_index = next((index for index, code in enumerate(codes) if code == CODE_UNKNOWN), None)
+        if undecided_index is None:
             return assignment
-        missing = self._evaluate(deployment_from(assignment.items()), self.conditions[number], None).missing
+        # The compiled evaluator is fast, but only the reference evaluator tells which facts are missing.
+        missing = self._evaluate(deployment_from(assignment.items()), self.conditions[undecided_index], None).missing
         if not missing:
             # No fact can settle it: the document leaves this combination open.
-            self._against.add(number)
+            self._against.add(undecided_index)
             return None
         slot = _slot(missing[0].field, missing[0].item)
         for value in self.values(slot):
