@@ -27,6 +27,7 @@ from supportable.report.row_causes import find_causes, worst_finding
 from supportable.report.system_rows import make_row
 
 if TYPE_CHECKING:
+    from supportable.answer.problem import Problem
     from supportable.fleet.plan_tasks import Task
     from supportable.plan.make import Planning
 
@@ -38,7 +39,10 @@ COVERED_MIN = 0.9
 
 
 class FirstTask(NamedTuple):
-    """The first task for one deployment or its hosts, with its due date (`None`: now) and reason. A plain fix has no `hours`."""
+    """The first task for one deployment or its hosts, with its due date (`None`: now) and reason.
+
+    It comes from a plan, or is a *plain fix*: the sentence that `check` gives, which has no `hours`. For the last fields, see `Task`.
+    """
 
     steps: tuple[str, ...]
     by: str | None
@@ -71,7 +75,8 @@ def actions_of(
 ) -> Actions:
     """Return the actions for current problems and for support that ends by `until`, calling `planner` at most `plans_max` times.
 
-    `split_by_use` separates a configuration's retired systems from those in use. Without it, each system counts as one machine in use.
+    `kinds` are the configurations. `split_by_use` separates the retired systems of one from those in use, which get actions of their
+    own. Without it, each system counts as one machine in use.
     """
     system_counts = _count_systems_needing_work(kinds, until)
     with_plan = _choose_to_plan(system_counts, kinds, plans_max)
@@ -83,6 +88,7 @@ def actions_of(
         answer, systems = kinds[index]
         planned_tasks = planner(index, answer) if index in with_plan else ()
         tasks = [task for task in planned_tasks if task.by is None or task.by <= until]
+        # No plan was made, it has no steps, or none of them is due by `until`.
         if not tasks:
             tasks = list(_make_task_without_plan(answer, short_fixes))
         if not tasks:
@@ -111,6 +117,7 @@ def _count_systems_needing_work(configurations: _Configurations, until: str) -> 
 def _identify_action(task: FirstTask, answer: Answer) -> object:
     """Return a key that is equal for the tasks that are listed as one action."""
     if task.hosts:
+        # Hosts on vSphere 7.0 are upgraded once, however urgent each of their guests is.
         return task.steps, task.hosts.release
     # A general fix such as "upgrade to a supported release" is a separate action for each vendor.
     is_plain_fix = task.hours is None
@@ -139,30 +146,38 @@ def _shorten_fixes(answers: Sequence[Answer]) -> dict[tuple[str, str], str]:
     """Map each vendor and fix to the shortest fix of that vendor with which it begins, so that an added remark makes no second action."""
     fixes_by_vendor: dict[str, set[str]] = {}
     for worst in map(worst_finding, answers):
-        if worst is not None and (fix := worst.with_second_route("").fix):
+        if worst is not None and (fix := _recommended_fix(worst)):
             fixes_by_vendor.setdefault(worst.issuer, set()).add(fix)
     short_fixes = {}
     for vendor, fixes in fixes_by_vendor.items():
-        for text in fixes:
-            short_fixes[vendor, text] = min(other for other in fixes if text.startswith(other))
+        for full_fix in fixes:
+            # Of several beginnings of one text, the shortest sorts first.
+            short_fixes[vendor, full_fix] = min(other for other in fixes if full_fix.startswith(other))
     return short_fixes
+
+
+def _recommended_fix(problem: Problem) -> str | None:
+    """Return the fix of a problem without its alternative (the second route), which only a system's own answer shows."""
+    return problem.with_second_route("").fix
 
 
 def _make_task_without_plan(answer: Answer, short_fixes: Mapping[tuple[str, str], str]) -> Iterator[FirstTask]:
     """Yield at most one task: the fix of the worst problem, or else the upgrade that is due before support ends."""
+    # Where time is short, this is a sentence such as "Arrange Extended Security Updates ...".
     purchase = describe_urgent_extensions(answer)
-    first_steps = (purchase,) if purchase else ()
+    purchase_steps = (purchase,) if purchase else ()
     if worst := worst_finding(answer):
-        if fix := worst.with_second_route("").fix:
-            steps = (*first_steps, short_fixes[worst.issuer, fix])
+        if fix := _recommended_fix(worst):
+            steps = (*purchase_steps, short_fixes[worst.issuer, fix])
             yield FirstTask(steps, by=None, why=worst.text, hours=None, begins_with_extension=bool(purchase))
-    elif due := describe_due(answer):
-        yield FirstTask((*first_steps, due[0]), by=answer.until, why=f"{make_row(answer).cause}.", hours=None, group=answer.group)
+    elif due_upgrades := describe_due(answer):
+        steps = (*purchase_steps, due_upgrades[0])
+        yield FirstTask(steps, by=answer.until, why=f"{make_row(answer).cause}.", hours=None, group=answer.group)
 
 
 def _urgency(action: Action) -> tuple[object, ...]:
     """Return the sort key: systems in use before retired ones, what is due within a month first, then by group, machines and date."""
-    # A problem without a date comes after those that began on a known day.
+    # What is due now comes first. Within that, a problem without a date follows those that began on a known day.
     date = (not action.now, not action.day, action.day)
     return action.is_retired, not action.near_end, list(Group).index(action.group), -action.machines, date, action.steps
 
@@ -175,7 +190,8 @@ def _find_near_end(work: _Work) -> str:
     if task.by is not None:
         days = [task.by]
     elif task.begins_with_extension or task.group is Group.ENDS_SOON:
-        # A plan that is short of time is due today, so the date comes from the end of support behind it.
+        # The task has no date, because time is so short that it must begin today. Take the end of support that causes this:
+        # that of the hosts for work on them, and otherwise the system's own.
         is_for_hosts = _is_on_hosts_of_guest(task)
         days = [end.day for end in find_causes(answer).ends if end.is_of_hosts == is_for_hosts]
     else:
@@ -268,10 +284,15 @@ def _list_first_tasks(planning: Planning, deployment: Deployment, answer: Answer
 def _describe_task(task: Task, answer: Answer) -> FirstTask:
     worst = worst_finding(answer)
     titles = tuple(dict.fromkeys(step.title for step in task.steps))
+    # An action shows one reason for each system: its worst problem if the task fixes that, and otherwise the task's first.
+    if worst is not None and worst.text in task.why:
+        reason = worst.text
+    else:
+        reason = task.why[0] if task.why else ""
     return FirstTask(
         steps=titles,
         by=task.by,
-        why=worst.text if worst is not None and worst.text in task.why else " ".join(task.why[:1]),
+        why=reason,
         hours=task.hours,
         checks=task.checks,
         waits_for=task.waits_for,
@@ -284,8 +305,9 @@ def _describe_task(task: Task, answer: Answer) -> FirstTask:
 def _choose_group(task: Task, answer: Answer) -> Group:
     """Return how urgent a task is. A system may be "Act now" for another reason, and this task still have years to go."""
     if answer.group not in URGENT:
+        # The system is Fine or Unknown. The upgrade of its hosts is the same routine action in both cases.
         return Group.FINE if task.hosts else answer.group
     if task.fixes_problem:
         return answer.group
-    is_near = is_soon(task.by, answer.as_of) or (task.by is None and answer.group is Group.ENDS_SOON)
-    return Group.ENDS_SOON if is_near else Group.FINE
+    is_due_now_for_near_end = task.by is None and answer.group is Group.ENDS_SOON
+    return Group.ENDS_SOON if is_soon(task.by, answer.as_of) or is_due_now_for_near_end else Group.FINE

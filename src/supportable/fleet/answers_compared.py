@@ -4,7 +4,13 @@ Each side has an *answer* for each system: a status, problems (`findings`), and 
 A system that moves from "Fine" to "Ends soon" is `worse`, and so is one with a new problem, even if its status stays the same.
 One whose problem is resolved is `better`. But if the problem went away because a cell was emptied, it is `open`: less is known.
 
-`change_between` compares the status and the problems, and `weigh_groups` adds the group. The callers of both then look for lost facts.
+A change is judged in three stages, each of which may overrule the one before:
+
+1. `change_between` compares the status and the problems.
+2. `weigh_groups` adds the group.
+3. `_describe_lost_facts` takes back good news that an emptied cell can explain.
+
+`compare_systems` lists each system, and uses all three. `compare_answers` counts the systems by reason, and skips the second.
 A problem's `unless` names the extended support that would lift it. A problem without one is certain.
 """
 
@@ -83,25 +89,27 @@ def compare_systems(
 
 
 def _compare_system(key: str, before: Answer, after: Answer, row: SystemRow, lost_by: LostFields) -> SystemChange | None:
-    by_problems, why = change_between(before, after) or (None, "")
-    kind = weigh_groups(by_problems, before.group, after.group, is_doubt_older=has_only_older_doubts(before, after))
+    kind_by_problems, why = change_between(before, after) or (None, "")
+    kind = weigh_groups(kind_by_problems, before.group, after.group, is_doubt_older=has_only_older_doubts(before, after))
     if kind is None:
         return None
     new_problems = find_new_or_worse(before.findings, after.findings)
     resolved = not_among(before.findings, after.findings)
-    # An emptied cell can also make a system less urgent, or turn its problem into a question.
-    loss = _describe_lost_facts(before, after, lost_by(key)) if kind != "worse" else ""
-    if loss:
-        kind, notes = "open", [loss]
+    # An emptied cell can make a system less urgent, or turn its problem into a question. It never excuses a change for the worse.
+    lost_facts = _describe_lost_facts(before, after, lost_by(key)) if kind != "worse" else ""
+    if lost_facts:
+        kind = "open"
+        note = lost_facts
     elif resolved and kind != "open":
-        notes = [f"Resolved: {resolved[0].text}"]
+        note = f"Resolved: {resolved[0].text}"
+    elif before.group is after.group and not new_problems:
+        note = why  # Nothing else in the report would show what changed.
     else:
-        notes = [why] if before.group is after.group and not new_problems else []
-    if new_problems:
-        notes.insert(0, _note_problem(new_problems, before, after))
+        note = ""
+    problem_note = _note_problem(new_problems, before, after) if new_problems else ""
     # An upgrade towards a supported release may swap a problem for a milder one. That must not fail `--fail-on`.
     has_new_problem = bool(new_problems) and kind != "better"
-    return SystemChange(key, kind, before.group, after.group, row, " ".join(filter(None, notes)), has_new_problem)
+    return SystemChange(key, kind, before.group, after.group, row, " ".join(filter(None, (problem_note, note))), has_new_problem)
 
 
 def _note_problem(problems: Sequence[Problem], before: Answer, after: Answer) -> str:
@@ -127,31 +135,39 @@ def weigh_groups(kind: str | None, before: Group, after: Group, *, is_doubt_olde
     """
     if before is after:
         return kind
-    if _RANK[after] > _RANK[before]:
-        # To know less is no improvement.
+    is_less_urgent = _RANK[after] > _RANK[before]
+    if is_less_urgent:
+        if kind:
+            return kind  # A new problem is `worse`, even in a less urgent group.
+        # From "Ends soon" to "Unknown" is no improvement, unless the system had that doubt already.
         knows_less = after is Group.UNKNOWN and not is_doubt_older
-        return kind or ("open" if knows_less else "better")
-    return "open" if after is Group.UNKNOWN and kind != "worse" else "worse"
+        return "open" if knows_less else "better"
+    if after is Group.UNKNOWN and kind != "worse":
+        return "open"  # From "Fine" to "Unknown": less is known, but nothing is known to be worse.
+    return "worse"
 
 
 def has_only_older_doubts(before: Answer, after: Answer) -> bool:
     """Return whether a system is Unknown only for reasons that it had before. If so, leaving an urgent group is a real improvement.
 
-    If a new doubt could hide the problem or the end of support that disappeared, it is not. A question is not new merely because
-    the earlier answer lacked it: an answer that needs action asks nothing. Callers check for lost facts.
+    Take a cluster on RHEL 7 that runs "Intranet", which was not recognised. After an upgrade to RHEL 9 it is Unknown, because of
+    the application, and yet it has improved. It has not if a new doubt could hide the problem or the end of support that disappeared.
+
+    The questions of the two answers cannot be compared, because one that needs action asks nothing. Callers check for lost facts.
     """
+    # `has_doubt`: it would not have been Fine even without a near end. `blind_spots`: words and releases that could hide an end.
     if not before.has_doubt or not set(after.blind_spots) <= set(before.blind_spots):
         return False
-    gone = not_among(before.findings, after.findings)
+    vanished_problems = not_among(before.findings, after.findings)
     # If two cells name different ended releases, there is a problem but no fact. Emptying both loses no fact; only a question shows it.
     fields_in_doubt: set[str] = set()
     for question in after.questions:
         fields_in_doubt.update(field for field in question.fields if field in (SYSTEM, RELEASE))
     if after.may_lack_fixes and not before.may_lack_fixes:
-        if not gone:
+        if not vanished_problems:
             return False  # The end of its updates was near, and has come.
         fields_in_doubt.add(MINOR)
-    return all(fields_in_doubt.isdisjoint(problem.fields) for problem in gone)
+    return all(fields_in_doubt.isdisjoint(problem.fields) for problem in vanished_problems)
 
 
 def compare_answers(
@@ -171,8 +187,9 @@ def compare_answers(
     return tuple(sorted(changes, key=lambda change: (KINDS.index(change.kind), -change.deployments, change.why)))
 
 
-def _describe_lost_facts(before: Answer, after: Answer, lost: list[str]) -> str:
-    return describe_loss(lost, {problem.text: problem.fields for problem in not_among(before.findings, after.findings)})
+def _describe_lost_facts(before: Answer, after: Answer, lost_fields: list[str]) -> str:
+    """Return a note such as "Not known to be fixed: ...", or "" if the lost fields do not explain the change."""
+    return describe_loss(lost_fields, {problem.text: problem.fields for problem in not_among(before.findings, after.findings)})
 
 
 def change_between(before: Answer | None, after: Answer | None) -> tuple[str, str] | None:
@@ -185,12 +202,14 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
     new_problems = find_new_or_worse(before.findings, after.findings)
     if upgrade := _describe_move_to_extendable_release(before, after, new_problems):
         return "better", upgrade
+    # A new problem is bad news, unless it replaces a graver one and so lifts the system from "not supported" to "limited".
     has_better_status = before.status == NOT_SUPPORTED and after.status == LIMITED
     if new_problems and not has_better_status:
         return "worse", f"{new_problems[0].text} {_describe_worsening(new_problems[0], before, after)}".rstrip()
 
     resolved = not_among(before.findings, after.findings)
-    # A machine whose releases are in support stays open only because it may be in a cluster.
+    # A problem that gave way to a question may still be there. But a machine whose releases are in support has the status "open"
+    # only because it may be in a cluster, and an older doubt hides nothing new.
     is_in_support = after.group in (Group.FINE, Group.ENDS_SOON)
     stays_in_doubt = after.group is Group.UNKNOWN and has_only_older_doubts(before, after)
     is_resolution_credible = before.status == after.status or is_in_support or stays_in_doubt
@@ -200,10 +219,13 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
     if before.status == after.status:
         return None
     if after.status in (OPEN, NOT_COVERED):
-        return "open", after.questions[0].text if after.questions else next(iter(after.not_covered), after.headline)
+        return "open", _doubt_reason(after)
+    # An earlier status that was open, or not covered, counts as supported here.
     if _SEVERITY[after.status] > _SEVERITY.get(before.status, 0):
         return "worse", _status_reason(after)
-    return "better", f"Resolved: {resolved[0].text}" if resolved else _status_reason(after)
+    if resolved:
+        return "better", f"Resolved: {resolved[0].text}"
+    return "better", _status_reason(after)  # A question was answered, for example.
 
 
 def _describe_move_to_extendable_release(before: Answer, after: Answer, new_problems: Sequence[Problem]) -> str:
@@ -220,6 +242,7 @@ def _describe_move_to_extendable_release(before: Answer, after: Answer, new_prob
 
 
 def _describe_worsening(problem: Problem, before: Answer, after: Answer) -> str:
+    """Say that a problem has lost its extended support or has spread. Return "" if it is new, or worse in another way."""
     earlier = find_same(problem, after.findings, before.findings)
     was_extendable = all(old.unless and old.last_day in ("", problem.last_day) for old in earlier)
     if earlier and was_extendable and not problem.unless:
@@ -227,6 +250,12 @@ def _describe_worsening(problem: Problem, before: Answer, after: Answer) -> str:
     if has_spread(problem, before.findings, after.findings):
         return "More nodes have this problem now."
     return ""
+
+
+def _doubt_reason(answer: Answer) -> str:
+    if answer.questions:
+        return answer.questions[0].text
+    return next(iter(answer.not_covered), answer.headline)
 
 
 def _status_reason(answer: Answer) -> str:

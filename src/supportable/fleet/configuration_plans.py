@@ -4,7 +4,9 @@ A *configuration* is the facts that some systems of a fleet share, so one plan s
 outcome, and tasks with due dates. For a cluster whose operating system ends before the plan's target date, that is typically the outcome
 "proven" and a task to upgrade it by that day.
 
-The *answer* is what `check` says of these systems today, and its `findings` are their problems.
+The *answer* is what `check` says of these systems today, and its `findings` are their problems. The planner's result (`Planned`) has two
+parts. Its `plan` is what the search found: the alternative sets of changes (`ways`), whether none is needed (`met`), or the facts that
+must be found out before any search (`first`). Its `advice` has the steps by due date, and the answer `before` them.
 """
 
 from __future__ import annotations
@@ -112,23 +114,34 @@ class ConfigurationPlan(NamedTuple):
 def plan_configuration(planning: Planning, deployment: Deployment, before: Answer | None = None) -> ConfigurationPlan:
     """Plan for the systems that have these facts. `before` is their answer, if it is known."""
     if _has_unknown_application(deployment):
-        # The operating system ends all the same, so it is planned as if the application were not given.
-        without = deployment.keeping(lambda field, _: field != PRODUCT)
-        without = without.with_words(words for words in deployment.words if words.field != PRODUCT)
-        planned = planning.plan(derive(without), among_many=True, before=before)
-        plan = summarise_plan(planned)
-        if plan.tasks:
-            tasks = tuple(map(_add_application_check, plan.tasks))
-            for_people = tuple(map(_add_application_check, plan.for_people))
-            return _with_further_tasks(plan._replace(tasks=tasks, for_people=for_people), planned)
+        # "Intranet" on Windows Server 2016 must move all the same. If the rest needs no work, the application remains the open question.
+        plan_for_rest = _plan_without_application(planning, deployment, before)
+        if plan_for_rest is not None:
+            return plan_for_rest
     planned = planning.plan(derive(deployment), among_many=True, before=before)
     assert planned.advice is not None
     plan = with_urgent_work(summarise_plan(planned), planned.advice.before, planning.until)
     return _with_further_tasks(plan, planned)
 
 
+def _plan_without_application(planning: Planning, deployment: Deployment, before: Answer | None) -> ConfigurationPlan | None:
+    """Plan as if the application were not given, and remind the user to check it. Return `None` if that gives no task."""
+    other_facts = deployment.keeping(lambda field, _: field != PRODUCT)
+    other_cells = (cell for cell in deployment.words if cell.field != PRODUCT)
+    planned = planning.plan(derive(other_facts.with_words(other_cells)), among_many=True, before=before)
+    plan = summarise_plan(planned)
+    if not plan.tasks:
+        return None
+    tasks = tuple(map(_add_application_check, plan.tasks))
+    for_people = tuple(map(_add_application_check, plan.for_people))
+    return _with_further_tasks(plan._replace(tasks=tasks, for_people=for_people), planned)
+
+
 def _with_further_tasks(plan: ConfigurationPlan, planned: Planned) -> ConfigurationPlan:
-    """Add a task for each further application that needs one, at its place in the order of the work."""
+    """Add a task for each further application that needs one, at its place in the order of the work.
+
+    For the cell "SQL Server 2022; MySQL 5.7", the search covers only SQL Server. This adds "MySQL 5.7: move to MySQL 8.4 ...".
+    """
     if not planned.further_tasks:
         return plan
     added = []
@@ -155,9 +168,10 @@ def _add_application_check(task: Task) -> Task:
 
 
 def _has_unknown_application(deployment: Deployment) -> bool:
-    if any(words.source.place == INSTANCE for words in deployment.words):
+    """Whether the inventory says something about the application, and yet its product is not known."""
+    if any(cell.source.place == INSTANCE for cell in deployment.words):
         return False  # The inventory names several instances, and each was recognised.
-    is_mentioned = PRODUCT in deployment.facts or any(words.field == PRODUCT for words in deployment.words)
+    is_mentioned = PRODUCT in deployment.facts or any(cell.field == PRODUCT for cell in deployment.words)
     return is_mentioned and PRODUCT not in deployment.values
 
 
@@ -176,46 +190,47 @@ def with_urgent_work(plan: ConfigurationPlan, answer: Answer | None, until: str)
 
 def summarise_plan(planned: Planned) -> ConfigurationPlan:
     """Extract the parts of a plan that fleet reports count."""
-    plan, advice = planned.plan, planned.advice
+    search, advice = planned.plan, planned.advice
     described = summary_of(planned)
     assert advice is not None
     outcome = _decide_outcome(planned)
+    # From RHEL 4, the search finds no upgrade path. The user still gets a task: "Move to a release that is still supported".
     if outcome == _NO_WAY and (task := _make_task_for_old_release(planned, advice)) is not None:
         return ConfigurationPlan(TOO_OLD, advice.before.status, tasks=(task,))
     early_end = _find_early_end(planned, outcome)
     if outcome == NOTHING_TO_DO and early_end:
         outcome = ENDS_EARLY
-    if outcome == NOTHING_TO_DO and plan.first:
+    if outcome == NOTHING_TO_DO and search.first:
+        # A lone machine on Windows Server 2025 is Fine, so the questions that the search would begin with are dropped.
         return ConfigurationPlan(outcome, advice.before.status)
 
-    has_steps = bool(plan.ways) and not planned.falls_short
+    has_steps = bool(search.ways) and not planned.falls_short
     # The steps for a single machine do not depend on cluster software.
     questions = _list_questions(described, skip_cluster_software=has_steps and bool(advice.machine))
-    asks = () if outcome == NOT_COVERED_OUTCOME else questions
-    short = (printable(f"{day_in_words(early_end.day)}: {early_end.because}."),) if early_end else ()
-    core = tuple(blocker.requirement.clause.id for blocker in plan.core)
-    summary = ConfigurationPlan(
+    early_ends = (printable(f"{day_in_words(early_end.day)}: {early_end.because}."),) if early_end else ()
+    without_steps = ConfigurationPlan(
         outcome=outcome,
         status=advice.before.status,
         proven=outcome in (_PROVEN, _NO_WAY),
-        core=core,
+        core=tuple(blocker.requirement.clause.id for blocker in search.core),
         obstacles=tuple(" ".join(obstacle).strip() for obstacle in described.obstacles),
-        first=tuple(fact.field for fact in plan.first),
-        asks=asks,
+        first=tuple(fact.field for fact in search.first),
+        asks=() if outcome == NOT_COVERED_OUTCOME else questions,
         offers=tuple(map(offer_words, advice.offers)),
-        short=short,
+        short=early_ends,
     )
     if not has_steps:
-        return summary
+        return without_steps
 
-    way = plan.ways[0]
+    way = search.ways[0]  # All ways cost the same.
     for_people = list_work(advice, described)
     is_guest = any(task.is_on_hosts_of_guest for task in for_people)
-    return summary._replace(
+    return without_steps._replace(
         way=_collect_changes(way),
         cost=way.cost,
         tasks=list_tasks(advice, described),
         for_people=for_people,
+        # Even the latest release of the hosts may end before the target. That is reported with the hosts, not with each guest.
         hosts_end_early=is_guest and early_end is not None and is_end_of_hosts(early_end.day, advice.last),
     )
 
@@ -234,6 +249,7 @@ def _make_task_for_old_release(planned: Planned, advice: Advice) -> Task | None:
     if not _runs_unlisted_release(advice.start):
         return None
     findings = advice.before.findings
+    # Each rule that blocks the plan must be one that fails only because of the product or its release.
     failed_for_software = {finding.clause for finding in findings if _SOFTWARE_FIELDS.issuperset(finding.fields)}
     blockers = {blocker.requirement.clause.id for blocker in planned.plan.core}
     if not blockers or not blockers.issubset(failed_for_software):
@@ -261,7 +277,7 @@ def _find_early_end(planned: Planned, outcome: str) -> Deadline | None:
     assert advice is not None
     ends: list[Deadline | None] = []
     if planned.plan.ways or planned.plan.met or outcome == NOTHING_TO_DO:
-        ends.append(advice.expires)
+        ends.append(advice.expires)  # The first end after all steps.
     if outcome == NOTHING_TO_DO and advice.before.until:
         ends.append(Deadline(advice.before.until, advice.before.ends or ""))
     first = earliest(ends)
@@ -269,22 +285,23 @@ def _find_early_end(planned: Planned, outcome: str) -> Deadline | None:
 
 
 def _decide_outcome(planned: Planned) -> str:
-    plan = planned.plan
+    """Return the outcome of the search. `summarise_plan` may refine it to `TOO_OLD` or `ENDS_EARLY`."""
+    search = planned.plan
     assert planned.advice is not None
     if planned.falls_short:
-        return _NO_WAY
-    if plan.ways:
-        return _PROVEN if plan.proven else _NOT_PROVEN
-    if plan.first and planned.advice.before.group is Group.FINE:
-        # A machine whose releases last, and of which no cluster is known.
-        return NOTHING_TO_DO
-    if plan.first or (plan.met and planned.open_now):
-        return _NOT_KNOWN
-    if plan.met:
-        return NOTHING_TO_DO
-    if not any(verdict.applies for verdict in plan.now):
+        return _NO_WAY  # A problem remains after the steps, or no safe order is known for them.
+    if search.ways:
+        return _PROVEN if search.proven else _NOT_PROVEN
+    if search.first:
+        # The search needs a fact first, such as the operating system. But a machine whose releases last, and of which no cluster is
+        # known, is Fine without it.
+        return NOTHING_TO_DO if planned.advice.before.group is Group.FINE else _NOT_KNOWN
+    if search.met:
+        # No rule is known to fail, but today's status may depend on a question.
+        return _NOT_KNOWN if planned.open_now else NOTHING_TO_DO
+    if not any(verdict.applies for verdict in search.now):
         return NOT_COVERED_OUTCOME
-    return _NO_WAY if plan.proven else _NOT_FOUND
+    return _NO_WAY if search.proven else _NOT_FOUND
 
 
 def _collect_changes(way: Alternative) -> PlannedChanges:
@@ -292,6 +309,7 @@ def _collect_changes(way: Alternative) -> PlannedChanges:
     clauses: dict[Change, tuple[str, ...]] = {}
     side_effects: list[FactRef] = []
     for step in way.steps:
+        # Such a step is no work of its own: it gives a value to a fact that another step resets.
         if step.kind is StepKind.CHOOSE:
             side_effects += slots_of(step)
             continue

@@ -59,7 +59,7 @@ def order_of(change: Change) -> tuple[str, str, str, str]:
 
 
 class _Group(NamedTuple):
-    """Deployments with the same plans and cost. A plan is a bit set of changes."""
+    """Deployments with the same ways and cost. Each way (or *plan*) is a bit set of changes."""
 
     ways: tuple[int, ...]
     deployments: int
@@ -110,14 +110,14 @@ class ChangeRanker:
     def rounds(self) -> tuple[Round, ...]:
         """Return the greedy order: each step adds the set that lifts the most deployments per change, until all are lifted."""
         best_by_size = self._find_best_sets()
-        left = self._groups
+        not_lifted = self._groups
         chosen = in_all = 0
         rounds = []
-        while left:
-            added = self._choose_addition(left, chosen)
+        while not_lifted:
+            added = self._choose_addition(not_lifted, chosen)
             chosen |= added
-            lifted = [group for group in left if group.is_lifted_by(chosen)]
-            left = [group for group in left if not group.is_lifted_by(chosen)]
+            lifted = [group for group in not_lifted if group.is_lifted_by(chosen)]
+            not_lifted = [group for group in not_lifted if not group.is_lifted_by(chosen)]
             in_all += _count_deployments(lifted)
             steps = chosen.bit_count()
             no_larger = [result for size, result in best_by_size.items() if size <= steps]
@@ -135,21 +135,22 @@ class ChangeRanker:
             )
         return tuple(rounds)
 
-    def _choose_addition(self, left: Sequence[_Group], chosen: int) -> int:
+    def _choose_addition(self, not_lifted: Sequence[_Group], chosen: int) -> int:
         """Return the changes to add: those that lift the most deployments per change, and of those the cheapest."""
+        # The candidates are what each way still lacks, with the number of deployments that lack exactly this.
         lacking: Counter[int] = Counter()
-        for group in left:
+        for group in not_lifted:
             for way in group.ways:
                 lacking[way & ~chosen] += group.deployments
         candidates = sorted(lacking, key=lambda added: (-lacking[added], added))
-        best, best_addition = (0.0, 0.0, 0), 0
+        best_rank, best_addition = (0.0, 0.0, 0), 0
         for added in candidates[:CANDIDATES_MAX]:
-            lifted = [group for group in left if group.is_lifted_by(chosen | added)]
+            lifted = [group for group in not_lifted if group.is_lifted_by(chosen | added)]
             gain = _count_deployments(lifted)
             gain_per_change = gain / max(1, added.bit_count())
             rank = (-gain_per_change, _total_cost(lifted) / gain, added)
-            if not best_addition or rank < best:
-                best, best_addition = rank, added
+            if not best_addition or rank < best_rank:
+                best_rank, best_addition = rank, added
         return best_addition
 
     def _find_best_sets(self) -> dict[int, tuple[int, int]]:
@@ -164,6 +165,7 @@ class ChangeRanker:
         parts = list(together.values())
         if len(self._plans) * 2 ** len(parts) > TRIES_MAX:
             return {}
+        # Every combination of the parts.
         unions = [0]
         for part in parts:
             unions += [union | part for union in unions]

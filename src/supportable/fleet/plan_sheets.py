@@ -2,6 +2,9 @@
 
 Each system's row gets a deadline, a checklist, and steps such as "Now: ..." or "Only its hosts must change: ...".
 The hosts below guests (virtual machines) are shared, so their upgrades go on a sheet of their own.
+
+A plan has three lists of tasks. In `tasks`, the steps on the hosts and on the guest are mixed. `work` has them as separate tasks, and
+`own_work` is `work` without the hosts. For a system that is no guest, the last two are the same.
 """
 
 from __future__ import annotations
@@ -65,11 +68,14 @@ def _lacks_steps(plan: ConfigurationPlan) -> bool:
 
 
 def _add_plan(system: SheetRow, plan: ConfigurationPlan, nodes: Sequence[str], today: str, checklist: Sequence[str]) -> SheetRow:
+    """Return a system's row with its steps, or with the reason why it has none."""
+    # An early end of the hosts is on their sheet.
     early_ends = [] if plan.hosts_end_early else _describe_early_ends(plan.short)
     if plan.tasks:
-        first = _choose_task_for_deadline(system, plan)
-        fixes = [*_point_to_hosts(plan, are_hosts_first=first not in plan.own_work), *_describe_tasks(plan.own_work, nodes), *early_ends]
-        return system._replace(deadline=first.by or today, fixes=fixes, checklist=checklist)
+        deadline_task = _choose_task_for_deadline(system, plan)
+        on_hosts = _point_to_hosts(plan, are_hosts_first=deadline_task not in plan.own_work)
+        fixes = [*on_hosts, *_describe_tasks(plan.own_work, nodes), *early_ends]
+        return system._replace(deadline=deadline_task.by or today, fixes=fixes, checklist=checklist)
     if plan.outcome == NOTHING_TO_DO:
         return system._replace(deadline="", fixes=system.fixes or ["No change is needed."])
     # A plan asks about the cluster, which a single machine does not have.
@@ -78,7 +84,11 @@ def _add_plan(system: SheetRow, plan: ConfigurationPlan, nodes: Sequence[str], t
 
 
 def _choose_task_for_deadline(system: SheetRow, plan: ConfigurationPlan) -> Task:
-    """Return the system's own first task. That of its hosts counts only if it has none, or if it is urgent and the dates differ."""
+    """Return the system's own first task. That of its hosts counts only if it has none, or if it is urgent and the dates differ.
+
+    A guest on Windows Server 2019 and vSphere 8.0 is Fine, and gets the end of Windows, although its hosts are due earlier.
+    One on Windows Server 2016 and vSphere 7.0 is "Act now" because of its hosts, so it is due today.
+    """
     earliest = plan.tasks[0]
     if not plan.own_work:
         return earliest
@@ -112,6 +122,7 @@ def _describe_tasks(tasks: Iterable[Task], nodes: Sequence[str]) -> Iterator[str
     for task in tasks:
         when = _say_when(task.by)
         first, *others = (f"{step.title}." for step in task.steps)
+        # Extended support must be arranged at once, whenever the rest of the task is due.
         if task.begins_with_extension:
             yield f"Now: {first}"
             first, *others = others

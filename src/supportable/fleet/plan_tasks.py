@@ -3,6 +3,16 @@
 A plan (`Advice`) consists of phases: steps that share a due date. `list_tasks` makes one task of each phase, for JSON and tables.
 `list_work` makes the version for people, which differs for a guest (a virtual machine). If one phase upgrades first its hosts and then
 its operating system, these become two tasks, so that a report can list the upgrade of the hosts once for all their guests.
+
+In December 2026, a cluster on Windows Server 2012 R2 whose hosts have vSphere 6.7 gets two tasks from `list_tasks`, and these from
+`list_work`:
+
+    now                 Upgrade the hosts to vSphere 8.0                           hosts.release: vSphere 6.7, hosts.is_awaited
+    now                 Build a new cluster on Windows Server 2025, and migrate    waits_for: vSphere 8.0
+    by 11 October 2027  Upgrade the hosts to vSphere 9.1                           hosts.release: vSphere 8.0
+
+`Advice` also has the system's facts at the `start`, and its answer (what `check` says) `before` the plan and after the `last` step.
+A `PlanSummary` has the same phases and steps in words.
 """
 
 from __future__ import annotations
@@ -58,10 +68,10 @@ class Task(NamedTuple):
 
 
 class _Step(NamedTuple):
-    """A step of a plan, and its words."""
+    """A step of a plan, and its description for the user."""
 
     scheduled: ScheduledStep
-    words: StepSummary
+    summary: StepSummary
 
 
 def list_tasks(advice: Advice, described: PlanSummary) -> tuple[Task, ...]:
@@ -84,12 +94,13 @@ def list_work(advice: Advice, described: PlanSummary) -> tuple[Task, ...]:
         tasks = list(list_tasks(advice, described))
     if not advice.short_time:
         return tuple(tasks)
+    # With weeks left for Windows Server 2016: "Arrange Extended Security Updates for Windows Server 2016", and then migrate.
     offers = [offer for offer in advice.offers if advice.short_time.needs(offer)]
-    own_places = [place for place, task in enumerate(tasks) if task.hosts is None]
-    if offers and own_places:
+    first_own_index = next((index for index, task in enumerate(tasks) if task.hosts is None), None)
+    if offers and first_own_index is not None:
         purchase = make_plain_step(printable(f"Arrange {name_offers(offers)}"), " ".join(described.urgent), impact="none")
-        first = tasks[own_places[0]]
-        tasks[own_places[0]] = first._replace(steps=(purchase, *first.steps), begins_with_extension=True)
+        first = tasks[first_own_index]
+        tasks[first_own_index] = first._replace(steps=(purchase, *first.steps), begins_with_extension=True)
     return tuple(tasks)
 
 
@@ -113,10 +124,10 @@ def _split_off_hosts(advice: Advice, described: PlanSummary) -> tuple[Task, ...]
     """Return a task for each upgrade of the hosts, and one for the rest of each phase."""
     host_steps = [scheduled for scheduled in _list_scheduled_steps(advice) if scheduled.hosts]
     is_guest = _is_guest(advice.start)
-    fixed_clauses = {rule.clause.id for scheduled in host_steps for rule in scheduled.step.needed}
+    clauses_fixed_on_hosts = {rule.clause.id for scheduled in host_steps for rule in scheduled.step.needed}
     # These two describe the hosts at the current step of the plan. Each upgrade of the hosts updates them.
     host_release = _name_present_release(host_steps[0], advice.start)
-    host_problems = [finding.text for finding in _list_problems_of_hosts(advice.before) if finding.clause in fixed_clauses]
+    host_problems = [finding.text for finding in _list_problems_of_hosts(advice.before) if finding.clause in clauses_fixed_on_hosts]
     own_problems = [finding.text for finding in advice.before.findings if finding.text not in host_problems]
 
     host_tasks: list[Task] = []
@@ -126,7 +137,10 @@ def _split_off_hosts(advice: Advice, described: PlanSummary) -> tuple[Task, ...]
         for step in steps:
             if step.scheduled.hosts:
                 task = _make_task(phase, [step], advice, host_problems or [_NEEDED_BY_GUEST])
-                host_tasks.append(task._replace(hosts=OnHosts(host_release, is_guest), hours=0 if is_guest else task.hours))
+                # The effort counts for the hosts themselves, and not again for each guest.
+                hours = 0 if is_guest else task.hours
+                host_tasks.append(task._replace(hosts=OnHosts(host_release, is_guest), hours=hours))
+                # From vSphere 6.5, the first step reaches 7.0. That has ended too, which is the reason for the second.
                 host_release = _name_reached_release(step.scheduled)
                 host_problems = [finding.text for finding in _list_problems_of_hosts(step.scheduled.after)] or host_problems
             else:
@@ -135,7 +149,8 @@ def _split_off_hosts(advice: Advice, described: PlanSummary) -> tuple[Task, ...]
                     host_tasks[-1] = _mark_as_awaited(host_tasks[-1])
                     waits_for = host_release
         if own_steps:
-            own_phase = _with_own_date(phase, advice) if len(own_steps) == len(steps) else phase
+            has_host_steps = len(own_steps) < len(steps)
+            own_phase = phase if has_host_steps else _with_own_date(phase, advice)
             own_tasks.append(_make_task(own_phase, own_steps, advice, own_problems)._replace(waits_for=waits_for))
     return tuple(sorted((*host_tasks, *_join_urgent(own_tasks)), key=lambda task: task.by or ""))
 
@@ -151,7 +166,10 @@ def _mark_as_awaited(host_task: Task) -> Task:
 
 
 def _with_own_date(phase: Phase, advice: Advice) -> Phase:
-    """Return a guest's phase with its own end of support as due date, if it was due earlier only because the hosts' last release ends."""
+    """Return a guest's phase with its own end of support as due date, if it was due earlier only because the hosts' last release ends.
+
+    The plan has a guest leave Windows Server 2019 by 12 August 2028, when vSphere 9.1 ends. Its own date is 9 January 2029.
+    """
     if phase.by and phase.ends and is_end_of_hosts(phase.by, advice.last):
         return phase._replace(by=phase.ends, ends=None)
     return phase
@@ -182,7 +200,8 @@ def _list_phases(advice: Advice, described: PlanSummary) -> Iterator[tuple[Phase
     for phase, summary in zip(advice.phases, described.phases, strict=True):
         first, *others = summary.steps
         if phase.finishes:
-            # A fleet's work is grouped by its titles, and has no heading for a phase.
+            # The phase finishes an upgrade that some nodes already have. A fleet's report has no heading for a phase in which
+            # to say so, and therefore the first step does.
             finishing = describe_finishing(phase.finishes, advice.start)
             first = first._replace(title=f"{finishing}. {first.title}", heading=f"{finishing}. {first.heading}")
         yield phase, list(map(_Step, phase.steps, (first, *others)))
@@ -190,17 +209,19 @@ def _list_phases(advice: Advice, described: PlanSummary) -> Iterator[tuple[Phase
 
 def _make_task(phase: Phase, steps: Sequence[_Step], advice: Advice, problems: Sequence[str]) -> Task:
     """Return some steps of a phase as a task. The `problems` are its reasons if it is due now."""
-    when = f" on {day_in_words(phase.ends)}" if phase.ends else ""
-    reasons = problems if phase.by is None else [f"{sentence(phase.because)}{when}."]
-    if not reasons:
-        reasons = [step.words.reason for step in steps if step.words.reason]
+    if phase.by is None:
+        # Work that is due now although nothing is wrong has only the reasons of its steps.
+        reasons = problems or [step.summary.reason for step in steps if step.summary.reason]
+    else:
+        when = f" on {day_in_words(phase.ends)}" if phase.ends else ""
+        reasons = [f"{sentence(phase.because)}{when}."]
     behind = phase.finishes.behind if phase.finishes else ()
     checks = (_CHECK_HOST,) if _needs_host_check(steps, advice.start) else ()
     hours = sum(_count_hours(step.scheduled, advice) for step in steps)
     return Task(
         by=phase.by,
         why=tuple(dict.fromkeys(map(printable, reasons))),
-        steps=tuple(step.words for step in steps),
+        steps=tuple(step.summary for step in steps),
         fixes_problem=phase.by is None and bool(problems),
         behind=behind,
         checks=checks,
@@ -236,9 +257,11 @@ def _needs_host_check(steps: Sequence[_Step], start: Deployment) -> bool:
     """Whether a guest gets a new operating system while the release of its host is not known."""
     guests = {node.name for node in start.nodes if _has_unknown_host(node.values)}
     upgrades = [step.scheduled.step for step in steps if step.scheduled.step.field == SYSTEM]
+    # A step that names no nodes (`items`) is for all of them.
     return any(guests.intersection(step.items or guests) for step in upgrades)
 
 
 def _has_unknown_host(node: Mapping[str, object]) -> bool:
+    # A hypervisor, such as "Hyper-V" without a release, makes a node a guest unless it is said to be physical.
     is_guest = node.get(VIRTUAL) is True or (isinstance(node.get(HYPERVISOR), str) and VIRTUAL not in node)
     return is_guest and HYPERVISOR_VERSION not in node and not isinstance(node.get(CLOUD), str)

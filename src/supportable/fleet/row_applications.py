@@ -44,31 +44,31 @@ def _with_main_application(deployment: Deployment, source: Source) -> Deployment
         return deployment
     design = _read_design(deployment)
     cells = _read_other_cells(deployment)
-    better = [words for words, facts in cells.items() if order_application(facts, design) < order_application(current_main, design)]
-    if not better:
+    likelier = [cell for cell, facts in cells.items() if order_application(facts, design) < order_application(current_main, design)]
+    if not likelier:
         return deployment
 
-    main = min(better, key=lambda words: order_application(cells[words], design))
-    facts = {field: fact_for(value, source) for field, value in cells[main].items() if field not in design}
-    former = main._replace(words=name_application(current_main))
+    new_main = min(likelier, key=lambda cell: order_application(cells[cell], design))
+    facts = {field: fact_for(value, source) for field, value in cells[new_main].items() if field not in design}
+    cell_of_old_main = new_main._replace(words=name_application(current_main))
     exchanged = deployment.without(OF_A_RELEASE).with_facts(facts)
-    return exchanged.with_words(former if words == main else words for words in deployment.words)
+    return exchanged.with_words(cell_of_old_main if cell == new_main else cell for cell in deployment.words)
 
 
 def _read_other_cells(deployment: Deployment) -> dict[Interpretation, Facts]:
     """Return the cells that name a release, or a product that has none, such as SAP."""
     cells = {}
-    for words in deployment.words:
-        if names_release(words):
-            cells[words] = read_application(words.words)
-        elif words.field == PRODUCT and (product := read_undated_product(words.words)):
-            cells[words] = product
+    for cell in deployment.words:
+        if names_release(cell):
+            cells[cell] = read_application(cell.words)
+        elif cell.field == PRODUCT and (product := read_undated_product(cell.words)):
+            cells[cell] = product
     return cells
 
 
 def _read_design(deployment: Deployment) -> dict[str, str]:
     """Return the topology and the cluster software, unless that was only inferred from the application."""
-    is_inferred = any(words.implied and SERVICE in dict(words.fields) for words in deployment.words)
+    is_inferred = any(cell.implied and SERVICE in dict(cell.fields) for cell in deployment.words)
     design = {field: str(deployment.values[field]) for field in DESIGN if isinstance(deployment.values.get(field), str)}
     if is_inferred:
         design.pop(SERVICE, None)

@@ -26,56 +26,66 @@ class MergedPack(NamedTuple):
     clauses: tuple[str, ...]
     moments: tuple[tuple[int, ...], ...]
     notes: frozenset[int] = frozenset()
-    """The clauses that lower the vendor's tier, but not the level."""
+    """The indices of the clauses whose failure lowers the vendor's tier, although the level stays "full"."""
 
 
 class _SeenClause(NamedTuple):
-    """The latest version of a clause, the tiers of its pack, and its place in the merged pack."""
+    """A clause as an earlier moment had it, the tiers of its pack then, and its index in the merged pack."""
 
     clause: Clause
     tiers: tuple[Tier, ...]
     place: int
 
 
+_ClauseVersion = tuple[str, str, Level, Condition, Condition | None]
+"""The ids of a pack and its clause, the level after a failure, `applies` and `requires`. Clauses that agree in these become one."""
+
+
 def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
-    """Return the pack that holds the requirements of all moments."""
-    matrices: dict[Matrix, str] = {}
-    place_by_key: dict[tuple[str, str, Level, Condition, Condition | None], int] = {}
+    """Return the pack that holds the requirements of all moments. `moments` has the issuer's packs as they stand at each."""
+    # The merged pack so far.
+    matrix_names: dict[Matrix, str] = {}
+    index_by_version: dict[_ClauseVersion, int] = {}
     clauses: list[Clause] = []
-    clause_ids: list[str] = []
+    original_ids: list[str] = []
     notes = set()
-    places: list[tuple[int, ...]] = []
-    # Most moments share the same clause objects. Those that use no matrix need no second comparison.
+    indices_by_moment: list[tuple[int, ...]] = []
+    # Only a shortcut: most moments share the same clause objects, whose conditions need not be compared again.
     seen_clauses: dict[tuple[str, str], _SeenClause] = {}
     for packs in moments:
-        places_of_moment = []
+        indices = []
         for pack in packs:
-            tables = {matrix.id: matrix for matrix in pack.matrices}
+            matrices_by_id = {matrix.id: matrix for matrix in pack.matrices}
             for clause in pack.clauses:
                 if clause.kind != "requirement" or clause.caps is None:
                     continue
-                before = seen_clauses.get((pack.id, clause.id))
-                if before is not None and before.clause is clause and before.tiers is pack.tiers:
-                    places_of_moment.append(before.place)
+                seen = seen_clauses.get((pack.id, clause.id))
+                if seen is not None and seen.clause is clause and seen.tiers is pack.tiers:
+                    indices.append(seen.place)
                     continue
-                new_matrix_names = {name: _register_matrix(tables[name], matrices) for name in matrices_read(clause)}
+
+                # A matrix may change while its clause does not. Naming its version in the conditions makes such clauses differ.
+                new_matrix_names = {name: _register_matrix(matrices_by_id[name], matrix_names) for name in matrices_read(clause)}
                 applies, requires = clause.applies, clause.requires
                 if new_matrix_names:
                     applies = with_renamed_matrices(applies, new_matrix_names)
                     requires = requires and with_renamed_matrices(requires, new_matrix_names)
+
                 level = pack.tier(clause.caps).level
-                place = place_by_key.setdefault((pack.id, clause.id, level, applies, requires), len(place_by_key))
-                if place == len(clauses):
-                    clauses.append(clause._replace(id=f"{place}:{clause.id}", applies=applies, requires=requires, caps=level.word))
-                    clause_ids.append(clause.id)
-                if level is Level.FULL and pack.tier_rank(clause.caps) > 0:
-                    notes.add(place)
-                if not new_matrix_names:
-                    seen_clauses[pack.id, clause.id] = _SeenClause(clause, pack.tiers, place)
-                places_of_moment.append(place)
-        places.append(tuple(places_of_moment))
-    merged_matrices = tuple(matrix._replace(id=name) for matrix, name in matrices.items())
-    pack = Pack(
+                index = index_by_version.setdefault((pack.id, clause.id, level, applies, requires), len(clauses))
+                is_new_version = index == len(clauses)
+                if is_new_version:
+                    clauses.append(clause._replace(id=f"{index}:{clause.id}", applies=applies, requires=requires, caps=level.word))
+                    original_ids.append(clause.id)
+                lowers_only_tier = level is Level.FULL and pack.tier_rank(clause.caps) > 0
+                if lowers_only_tier:
+                    notes.add(index)
+                if not new_matrix_names:  # The shortcut would miss a changed matrix.
+                    seen_clauses[pack.id, clause.id] = _SeenClause(clause, pack.tiers, index)
+                indices.append(index)
+        indices_by_moment.append(tuple(indices))
+    merged_matrices = tuple(matrix._replace(id=name) for matrix, name in matrix_names.items())
+    merged = Pack(
         id=issuer,
         issuer=issuer,
         subject="joined",
@@ -85,7 +95,7 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
         clauses=tuple(clauses),
         matrices=merged_matrices,
     )
-    return MergedPack(pack, tuple(clause_ids), tuple(places), frozenset(notes))
+    return MergedPack(merged, tuple(original_ids), tuple(indices_by_moment), frozenset(notes))
 
 
 def _register_matrix(matrix: Matrix, matrices: dict[Matrix, str]) -> str:

@@ -13,6 +13,9 @@ these columns, made in three stages:
 2. `f0`, ...: the class code of each field. For each listing (a list of items, such as the nodes): `n0` is its length, `w0` whether it is
    complete, and `p0` a list with the class codes of each item, packed into the bits of integers.
 3. `c0`, ...: conditions that are computed once and then read. This takes further stages if one reads another.
+
+A *whole* field or condition is about the deployment as a whole, rather than one item. Within `p0`, a *word* is an integer that holds the
+codes of several fields of one item. `_write_` methods return the SQL that computes something, and `_read_` methods the column that has it.
 """
 
 from __future__ import annotations
@@ -47,7 +50,7 @@ from supportable.fleet import sql_syntax
 from supportable.fleet.matrix_walk import walk_of
 from supportable.fleet.rows import absent_column, complete_column
 from supportable.fleet.sql_classes import class_code
-from supportable.policy.engine.classes import UNKNOWN_CLASS, classes_read
+from supportable.policy.engine.classes import UNKNOWN_CLASS, Classes, classes_read
 
 _DEPTH_MAX = 20
 """A condition that is nested more deeply gets a column of its own."""
@@ -78,14 +81,14 @@ class _Place(NamedTuple):
 
 def least(parts: Iterable[str]) -> str:
     """Return the least of numbers from 0 to 2 that are never NULL (or of other numbers, when none of them is a literal)."""
-    kept = [part for part in dict.fromkeys(parts) if part != "2"]
-    return "0" if "0" in kept else _write_call("least", kept, "2")
+    operands = [part for part in dict.fromkeys(parts) if part != "2"]
+    return "0" if "0" in operands else _write_call("least", operands, "2")
 
 
 def greatest(parts: Iterable[str]) -> str:
     """Return the greatest of numbers from 0 that are never NULL."""
-    kept = [part for part in dict.fromkeys(parts) if part != "0"]
-    return _write_call("greatest", kept, "0")
+    operands = [part for part in dict.fromkeys(parts) if part != "0"]
+    return _write_call("greatest", operands, "0")
 
 
 def _any_true(truths: list[str]) -> str:
@@ -114,35 +117,34 @@ def table_of_two(table: tuple[tuple[int, ...], ...], row: str, column: str) -> s
 class Conditions:
     """The SQL expressions of a set of conditions (`roots`). `matrices` are the vendors' tables of combinations to which they refer.
 
-    Call `stages` before `truth`. Writing an expression has one side effect: `read` records each column that it uses, for `traced`.
+    `truth` reads the columns of `stages`. Writing an expression has one side effect: `read` records each column that it uses, for `traced`.
     """
 
     def __init__(self, roots: list[Condition], matrices: tuple[Matrix, ...], columns: HasColumns) -> None:
         self.columns = columns
         self.matrices = {matrix.id: matrix for matrix in matrices}
+        # For each field: its classes, and the truth of each test for each class.
         self.classes = classes_read(_distinct(roots), self.matrices)
-        self.places = self._pack_item_fields()
-        self.listings = {listing: number for number, listing in enumerate(_find_listings(roots))}
-        # The names of the columns `f0`, `v0` and `c0`, by field or by condition.
+        self.item_bits = _pack_item_fields(self.classes, columns)
+        self.listing_numbers = {listing: number for number, listing in enumerate(_find_listings(roots))}
         whole_fields = [field for field in self.classes if FIELDS[field].listing is None]
-        self.codes = {field: f"f{number}" for number, field in enumerate(whole_fields)}
-        self.versions: dict[str, str] = {}
-        self.named: dict[Condition, str] = {}
-        # The `named` conditions, stage by stage.
-        self.levels: list[list[Condition]] = []
-        self._reads: dict[str, None] = {}
-        self._choose_own_columns(roots)
+        self.code_columns = {field: f"f{number}" for number, field in enumerate(whole_fields)}
+        self.sort_key_columns = {
+            field: f"v{number}" for number, field in enumerate(whole_fields) if FIELDS[field].kind == "version" and field in columns.whole
+        }
+        self._columns_read: dict[str, None] = {}
+        self.own_columns, self.own_column_stages = self._choose_own_columns(roots)
 
     def read(self, name: str) -> str:
         """Return a column of an earlier stage."""
-        self._reads[name] = None
+        self._columns_read[name] = None
         return sql_syntax.identifier(name)
 
     def traced(self, column: Column) -> tuple[str, tuple[str, ...]]:
         """Return the expression of a column, and the columns that it reads."""
-        self._reads = {}
+        self._columns_read = {}
         text = column()
-        return text, tuple(self._reads)
+        return text, tuple(self._columns_read)
 
     def truth(self, condition: Condition) -> str:
         """Return the expression of a condition about a whole deployment."""
@@ -150,45 +152,29 @@ class Conditions:
 
     def stages(self) -> list[dict[str, Column]]:
         """Return the columns to make, stage by stage; a stage reads only the stages before it."""
-        first: dict[str, Column] = {}
-        second: dict[str, Column] = {}
-        for field, name in self.codes.items():
-            if FIELDS[field].kind == "version" and field in self.columns.whole:
-                self.versions[field] = f"v{name[1:]}"
-                first[self.versions[field]] = partial(self._write_sort_key, field)
-            second[name] = partial(self._whole_code, field)
-        for listing, number in self.listings.items():
-            second[f"n{number}"] = partial(self._write_size, listing)
-            second[f"w{number}"] = partial(self._write_complete, listing)
-            if listing in self.columns.whole and any(FIELDS[field].listing == listing for field in self.places):
-                second[f"p{number}"] = partial(self._write_item_codes, listing)
-        later: list[dict[str, Column]] = [
-            {self.named[condition]: partial(self._write, condition, None) for condition in level} for level in self.levels
+        sort_keys: dict[str, Column] = {}
+        class_codes: dict[str, Column] = {}
+        for field, name in self.code_columns.items():
+            if field in self.sort_key_columns:
+                sort_keys[self.sort_key_columns[field]] = partial(self._write_sort_key, field)
+            class_codes[name] = partial(self._whole_code, field)
+        for listing, number in self.listing_numbers.items():
+            class_codes[f"n{number}"] = partial(self._write_size, listing)
+            class_codes[f"w{number}"] = partial(self._write_complete, listing)
+            if listing in self.columns.whole and any(FIELDS[field].listing == listing for field in self.item_bits):
+                class_codes[f"p{number}"] = partial(self._write_item_codes, listing)
+        shared_conditions: list[dict[str, Column]] = [
+            {self.own_columns[condition]: partial(self._write, condition, None) for condition in stage} for stage in self.own_column_stages
         ]
-        return [first, second, *later]
+        return [sort_keys, class_codes, *shared_conditions]
 
     # Layout and planning
 
-    def _pack_item_fields(self) -> dict[str, _Place]:
-        """Assign bits to the code of each field of an item, filling one word after the other."""
-        places: dict[str, _Place] = {}
-        next_free: dict[str, tuple[int, int]] = {}
-        for field, classes in self.classes.items():
-            listing, bits = FIELDS[field].listing, (classes.size - 1).bit_length()
-            if listing is None or not bits:
-                continue
-            members = self.columns.items.get(listing, frozenset())
-            if field not in members and absent_column(field) not in members:
-                continue
-            word, first = next_free.get(listing, (0, 0))
-            if first + bits > _BITS_IN_WORD:
-                word, first = word + 1, 0
-            places[field] = _Place(word, first, bits)
-            next_free[listing] = word, first + bits
-        return places
+    def _choose_own_columns(self, roots: list[Condition]) -> tuple[dict[Condition, str], list[list[Condition]]]:
+        """Return the conditions that get a column (`c0`, ...) with its name, and the same conditions stage by stage.
 
-    def _choose_own_columns(self, roots: list[Condition]) -> None:
-        """Fill `named` and `levels` with the conditions that are used twice, used within a test of each item, or nested too deeply."""
+        These are the ones that are used twice, that would be computed again for each item, or that are nested too deeply.
+        """
         uses: Counter[Condition] = Counter(roots)
         within_item_tests: set[Condition] = set()
         distinct = _distinct(roots)
@@ -197,21 +183,26 @@ class Conditions:
             if isinstance(condition, (Every, Some)):
                 within_item_tests.update(self._whole_parts(condition.part))
 
-        # For each condition: the first level that can use it, and how deeply its expression is nested there.
-        first_level: dict[Condition, int] = {}
+        names: dict[Condition, str] = {}
+        stages: list[list[Condition]] = []
+        # For each condition: the first of these stages that can use it, and how deeply its expression is nested there.
+        first_stage: dict[Condition, int] = {}
         depths: dict[Condition, int] = {}
         for condition in distinct:
-            level = max((first_level[part] for part in parts_of(condition)), default=0)
+            stage = max((first_stage[part] for part in parts_of(condition)), default=0)
             depth = max((depths[part] for part in parts_of(condition)), default=0) + 1
+            # A test of one field is a single lookup, and a condition on an item has no single truth for the row.
             can_be_column = not isinstance(condition, (Is, Order, Present, Always)) and self._is_whole(condition)
             needs_column = uses[condition] > 1 or condition in within_item_tests or depth > _DEPTH_MAX
             if can_be_column and needs_column:
-                self.named[condition] = f"c{len(self.named)}"
-                while len(self.levels) <= level:
-                    self.levels.append([])
-                self.levels[level].append(condition)
-                level, depth = level + 1, 0
-            first_level[condition], depths[condition] = level, depth
+                names[condition] = f"c{len(names)}"
+                while len(stages) <= stage:
+                    stages.append([])
+                stages[stage].append(condition)
+                first_stage[condition], depths[condition] = stage + 1, 0  # Only a later stage can read the column.
+            else:
+                first_stage[condition], depths[condition] = stage, depth
+        return names, stages
 
     def _is_whole(self, condition: Condition) -> bool:
         """Whether a condition concerns the whole deployment, wherever it appears."""
@@ -225,7 +216,7 @@ class Conditions:
             case Not(part):
                 return self._is_whole(part)
             case _:
-                return True
+                return True  # `Every`, `Some`, `Count` and `Same` are about a listing as a whole, and `Always` is a constant.
 
     def _whole_parts(self, condition: Condition) -> list[Condition]:
         """Return the largest parts of a condition that do not depend on an item."""
@@ -241,7 +232,7 @@ class Conditions:
     def _whole_code(self, field: str) -> str:
         value = self.read(field) if field in self.columns.whole else None
         absent = self.read(absent_column(field)) if absent_column(field) in self.columns.whole else None
-        order = self.read(self.versions[field]) if field in self.versions else value
+        order = self.read(self.sort_key_columns[field]) if field in self.sort_key_columns else value
         return class_code(self.classes[field], value, absent, order)
 
     def _item_code(self, field: str) -> str:
@@ -255,7 +246,7 @@ class Conditions:
     def _write_item_codes(self, listing: str) -> str:
         """Return the list of the items' codes: a number for each item, or a struct of numbers where one is too small."""
         words: dict[int, list[str]] = {}
-        for field, place in self.places.items():
+        for field, place in self.item_bits.items():
             if FIELDS[field].listing == listing:
                 words.setdefault(place.word, []).append(f"({self._item_code(field)}) * {1 << place.first}")
         sums = [" + ".join(terms) for terms in words.values()]
@@ -266,18 +257,18 @@ class Conditions:
         """Return the class code of a field; inside a listing, that of the current item."""
         field_listing = FIELDS[field].listing
         if field_listing is None:
-            return self.read(self.codes[field])
-        if field_listing != listing or field not in self.places:
+            return self.read(self.code_columns[field])
+        if field_listing != listing or field not in self.item_bits:
             return str(UNKNOWN_CLASS)
-        place = self.places[field]
-        single = all(place.word == 0 for name, place in self.places.items() if FIELDS[name].listing == field_listing)
-        word = "item" if single else sql_syntax.member("item", f"w{place.word}")
+        place = self.item_bits[field]
+        has_one_word = all(place.word == 0 for name, place in self.item_bits.items() if FIELDS[name].listing == field_listing)
+        word = "item" if has_one_word else sql_syntax.member("item", f"w{place.word}")
         return sql_syntax.shifted(word, str(place.first), (1 << place.bits) - 1)
 
     # Conditions
 
     def _truth(self, condition: Condition, listing: str | None) -> str:
-        name = self.named.get(condition)
+        name = self.own_columns.get(condition)
         return self._write(condition, listing) if name is None else self.read(name)
 
     def _write(self, condition: Condition, listing: str | None) -> str:
@@ -315,8 +306,8 @@ class Conditions:
         """Return the truth of `part` over all items of a listing that has some."""
         body = self._truth(part, listing)
         if "item" not in body:
-            return body
-        return join(sql_syntax.map_items(self.read(f"p{self.listings[listing]}"), "item", body))
+            return body  # It does not read the SQL variable `item`, so it is the same for all items.
+        return join(sql_syntax.map_items(self.read(f"p{self.listing_numbers[listing]}"), "item", body))
 
     def _write_size(self, listing: str) -> str:
         return f"coalesce({sql_syntax.size(self.read(listing))}, 0)" if listing in self.columns.whole else "0"
@@ -326,10 +317,10 @@ class Conditions:
         return f"coalesce({self.read(name)}, FALSE)" if name in self.columns.whole else "(1 = 0)"
 
     def _read_size(self, listing: str) -> str:
-        return self.read(f"n{self.listings[listing]}")
+        return self.read(f"n{self.listing_numbers[listing]}")
 
     def _read_complete(self, listing: str) -> str:
-        return self.read(f"w{self.listings[listing]}")
+        return self.read(f"w{self.listing_numbers[listing]}")
 
     def _count(self, listing: str, operator: str, bound: int) -> str:
         size, complete = self._read_size(listing), self._read_complete(listing)
@@ -342,44 +333,55 @@ class Conditions:
         return f"CASE WHEN NOT ({holds_so_far}) THEN 0 WHEN {complete} THEN 2 ELSE 1 END"
 
     def _same(self, field: str) -> str:
-        """Return whether all items have the same value, by comparing the least and greatest of their text representations."""
+        """Return whether all items have the same value, by comparing the least and greatest of their text representations.
+
+        An item counts as `=VALUE`, as `absent`, or as NULL if its value is unknown. Two different texts make the result false. It is
+        true for a complete list that has fewer than two items, or no NULL.
+        """
         listing = FIELDS[field].listing or ""
         members = self.columns.items.get(listing, frozenset())
         size, complete = self._read_size(listing), self._read_complete(listing)
         if listing not in self.columns.whole:
+            # The fleet has no column for the list, which is therefore empty.
             return f"CASE WHEN {complete} THEN 2 ELSE 1 END"
         value = sql_syntax.member("item", field) if field in members else "NULL"
-        tests = ""
+        when_branches = ""
         if field in members:
             is_version = FIELDS[field].kind == "version"
             # A text without a version in it has no order key; all such texts count as one value.
-            shown = f"coalesce({sql_syntax.version(value)}, '?')" if is_version else f"CAST({value} AS VARCHAR)"
-            tests = f" WHEN {value} IS NOT NULL THEN concat('=', {shown})"
+            value_as_text = f"coalesce({sql_syntax.version(value)}, '?')" if is_version else f"CAST({value} AS VARCHAR)"
+            when_branches = f" WHEN {value} IS NOT NULL THEN concat('=', {value_as_text})"
         if absent_column(field) in members:
-            tests += f" WHEN {sql_syntax.member('item', absent_column(field))} THEN 'absent'"
-        if not tests:
+            when_branches += f" WHEN {sql_syntax.member('item', absent_column(field))} THEN 'absent'"
+        if not when_branches:
+            # The items have no column for the field, so each value is unknown.
             return f"CASE WHEN {complete} AND {size} < 2 THEN 2 ELSE 1 END"
-        keys = sql_syntax.map_items(self.read(listing), "item", f"CASE{tests} END")
-        unknown = sql_syntax.largest(sql_syntax.map_items(keys, "shown", "CASE WHEN shown IS NULL THEN 1 ELSE 0 END"))
+        item_texts = sql_syntax.map_items(self.read(listing), "item", f"CASE{when_branches} END")
+        has_unknown = sql_syntax.largest(sql_syntax.map_items(item_texts, "shown", "CASE WHEN shown IS NULL THEN 1 ELSE 0 END"))
         return (
-            f"CASE WHEN {sql_syntax.smallest(keys)} <> {sql_syntax.largest(keys)} THEN 0 "
-            f"WHEN {complete} AND {size} < 2 THEN 2 WHEN NOT {complete} OR {unknown} = 1 THEN 1 ELSE 2 END"
+            f"CASE WHEN {sql_syntax.smallest(item_texts)} <> {sql_syntax.largest(item_texts)} THEN 0 "
+            f"WHEN {complete} AND {size} < 2 THEN 2 WHEN NOT {complete} OR {has_unknown} = 1 THEN 1 ELSE 2 END"
         )
 
     def _in_matrix(self, matrix: Matrix, listing: str | None) -> str:
         """Return whether a vendor's table allows the combination, by one lookup for each of its columns (see `matrix_walk.py`)."""
         columns = tuple(self.classes[column] for column in matrix.columns)
-        tables = walk_of(matrix, columns)
-        if tables is None:
+        machine = walk_of(matrix, columns)
+        if machine is None:
             return self._as_formula(matrix, listing)
-        if not tables.tables:
-            return str(tables.truth)
+        if not machine.tables:
+            return str(machine.truth)  # The matrix has no columns.
         state = "0"
-        for column, table in zip(columns, tables.tables, strict=True):
+        for column, table in zip(columns, machine.tables, strict=True):
             code = self._code(column.field, listing)
-            index = str(int(state) * column.size + int(code)) if state.isdigit() and code.isdigit() else f"{state} * {column.size} + {code}"
-            state = sql_syntax.lookup(table, code if state == "0" else index)
-        return state
+            if state == "0":
+                index = code
+            elif state.isdigit() and code.isdigit():
+                index = str(int(state) * column.size + int(code))
+            else:
+                index = f"{state} * {column.size} + {code}"
+            state = sql_syntax.lookup(table, index)
+        return state  # The last table holds truths instead of states.
 
     def _as_formula(self, matrix: Matrix, listing: str | None) -> str:
         """Return the same as a formula, for a large table: some row lists the combination, and none rules it out."""
@@ -388,6 +390,26 @@ class Conditions:
             cells = least(self._write(cell, listing) for cell in row.cells if cell is not None)
             (listed if row.listed else ruled_out).append(cells)
         return least([_any_true(listed), _negate(_any_true(ruled_out))])
+
+
+def _pack_item_fields(classes_by_field: Mapping[str, Classes], columns: HasColumns) -> dict[str, _Place]:
+    """Assign bits to the code of each field of an item, filling one word after the other."""
+    places: dict[str, _Place] = {}
+    # For each listing: the word and the bit.
+    next_free: dict[str, tuple[int, int]] = {}
+    for field, classes in classes_by_field.items():
+        listing, bits = FIELDS[field].listing, (classes.size - 1).bit_length()
+        if listing is None or not bits:
+            continue
+        members = columns.items.get(listing, frozenset())
+        if field not in members and absent_column(field) not in members:
+            continue  # The fleet has no such column, so `_code` gives the constant for "unknown".
+        word, first = next_free.get(listing, (0, 0))
+        if first + bits > _BITS_IN_WORD:
+            word, first = word + 1, 0
+        places[field] = _Place(word, first, bits)
+        next_free[listing] = word, first + bits
+    return places
 
 
 def _distinct(roots: Iterable[Condition]) -> list[Condition]:

@@ -89,6 +89,7 @@ def _table(rows: Sequence[ChangeRow], width: int, *, each: bool, colour: bool) -
         if is_cause_beside:
             subject = subject.ljust(subject_room) if each else subject.rjust(subject_room)
             if below:
+                # The first line moves up beside the groups. The gap is measured without their colour codes.
                 gap = " " * (groups_room - len(row.groups) + 2)
                 groups += gap + below.pop(0).lstrip()
         yield f"{row.label:<{label_room}}  {subject}  {groups}".rstrip()

@@ -155,9 +155,10 @@ def count_tasks(work: Sequence[Job]) -> list[str]:
 def _write_work_headline(work: Work) -> str:
     """Say how many systems need a change, and when. It is the headline only where their groups are not known."""
     whole, outcomes = many(work.systems), Counter(work.outcomes)
-    now = sum(job.deployments for job in work.jobs if job.by is None)
-    later = work.scheduled - now
-    now += work.waiting
+    scheduled_now = sum(job.deployments for job in work.jobs if job.by is None)
+    later = work.scheduled - scheduled_now
+    # A system whose plan waits for an answer has no job, but it has a problem today.
+    now = scheduled_now + work.waiting
     if not work.jobs and not now:
         if outcomes["no way"]:
             return f"No available change can fix {number(outcomes['no way'])} of {whole}."
