@@ -1,7 +1,7 @@
 """Relates commands to the fields that they show, in both directions.
 
-Each field has a *hint*: a text that tells the user how to find its value, with commands in backticks. `reader_of_hint` finds the reader
-of those commands, and `field_hint` finds the field for a command whose output no reader recognised.
+Each field has a *hint*: a text that tells the user how to find its value, often with commands in backticks. `reader_of_hint` finds the
+reader of those commands, and `field_hint` finds the field for a command whose output no reader recognised.
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
-"""Merges deployments (the facts about one system) that were read separately, as if their evidence had been read together.
+"""Merges deployments (the facts about one system) that were read separately.
 
 Each part is taken apart into the observations behind its facts, and these are assembled again. So the parts that show the operating
-systems of db1 and of db2 give one deployment with both nodes, and two parts that differ on fencing leave it unknown.
+systems of db1 and of db2 give one deployment with both nodes, and two parts that differ on fencing leave it unknown, even if
+one is newer.
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 Three things are counted: the entries listed, the bytes unpacked, and the files kept in memory. Exceeding a limit raises `OverLimit`.
 
 A compressed tar must be unpacked from start to end, including the logs that nobody reads. Skipping those takes time and no memory, so
-the limit on unpacked bytes grows with the size of the packed file. It stops a zip bomb and no real archive.
+the limit on unpacked bytes grows with the size of the packed file.
 """
 
 from __future__ import annotations

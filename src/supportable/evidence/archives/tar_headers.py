@@ -22,7 +22,7 @@ from supportable.evidence.archives.members import Stopped
 
 BLOCK = 512
 CUT = "truncated or damaged"
-# The kinds of entries, as the values of one byte. Old programs mark an ordinary file with NUL or `7`.
+# The kinds of entries, as the values of one byte. NUL and `7` are read as ordinary files too.
 FILE, HARD_LINK, SYMBOLIC_LINK, CHARACTER_DEVICE, BLOCK_DEVICE, DIRECTORY, PIPE, SPARSE = b"0123456S"
 _FILE_KINDS = b"0\x007"
 _KINDS_WITHOUT_DATA = b"123456"

@@ -5,7 +5,7 @@ shows 16, `move_versions_to_nodes` replaces both with `nodes.workload_release` o
 cluster and becomes unknown, if:
 
 - one machine has two values;
-- a value is from a machine that is no member;
+- a value is from a machine that is no member, and that `unlisted_machines.py` has not set aside;
 - all members have reported, and none has the value that is stated for the cluster.
 
 `choose_server_versions` runs earlier, and decides which of the client programs, servers and installed packages count at all.
@@ -77,7 +77,7 @@ def _group_by_machine(releases: Sequence[_Release], machines: Machines) -> list[
 
 
 def _list_packages_that_count(machines: Sequence[_OnMachine]) -> Iterator[_Release]:
-    """If the machines share no release, yield the packages of those that show no program, and those newer than their machine's program."""
+    """If the machines share no release, yield the packages of those that show no program, and some that are newer than the program."""
     if not machines or set.intersection(*(machine.releases for machine in machines)):
         return
     for machine in machines:

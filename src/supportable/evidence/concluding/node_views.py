@@ -1,7 +1,7 @@
 """Joins what each node sees of a whole: the disks that it owns, its copies of databases, its distance to the other nodes.
 
 A reader yields a `Part` for each disk, say, with the value `None` if its node does not see that disk. One bad part may decide the
-field: a single mounted volume makes `cluster.mounted_volumes` true. A good value follows only if some node has seen every part.
+field: a single mounted volume makes `cluster.mounted_volumes` true. A good value follows only if each part was seen by some node.
 
 Most good values are a `Hint` of the rank `INSTALLED`, which gives way to any other source. `_JOINS` at the end has the function for each
 field. It gets all `parts`, and those that were `seen`.

@@ -2,7 +2,7 @@
 
 A *host* is a machine as the prompt of a pasted terminal names it, and a *member* is a node as the cluster lists it. There are three cases:
 
-- `match_by_suffix`: the host `web1` is the member `web1-hb`.
+- `match_by_suffix`: the host `web1` is the member `web1-hb`, if the same file shows the host and lists the members.
 - `match_by_count`: two hosts each list the same two members by other names, and it does not matter which is which.
 - `name_counted_nodes`: a deployment file only says `nodes: 2`, and other files have the names.
 """

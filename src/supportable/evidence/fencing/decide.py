@@ -5,9 +5,9 @@
 >>> results["n1"].can, results["n2"].can, results["n2"].obstacle.value
 (True, False, 'not-listed')
 
-A device fences a member if it lists that member, has no defect, and another member may execute it. If fencing levels are configured for
-the member, all devices of one level must succeed. SBD is a daemon that resets its own node, on a message on a disk or by a watchdog.
-Throughout, `None` means that the evidence does not show it.
+A device fences a member if its agent counts (`agents.py`), it lists that member, it has no defect, and another member may execute it.
+If fencing levels are configured for the member, all devices of one level must succeed. SBD is a daemon that resets its own node, on a
+message on a disk or by a watchdog. Throughout, `None` means that the evidence does not show it.
 
 It follows the chapter "Fencing" of Pacemaker Explained, and the fencer's source (daemons/fenced, commit 0a519a6e6b). A "yes" means
 that Pacemaker would use a real device. Whether that device then works is in no configuration.

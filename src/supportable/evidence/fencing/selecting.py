@@ -1,6 +1,6 @@
 """Finds the members of a Pacemaker cluster that may execute a fence device, and the fencing levels that are tried for a member.
 
-A location constraint (`Placement`) gives a device a score on a node, and a negative one bans it there:
+A location constraint (`Placement`) gives a device a score on a node, and a negative sum of scores bans it there:
 
 >>> setup = Setup(devices=(), placements=(Placement("ipmi", -INFINITY, "n1"),))
 >>> find_executors(Device("ipmi", "fence_ipmilan"), ["n1", "n2"], setup)

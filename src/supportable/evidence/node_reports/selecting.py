@@ -1,8 +1,8 @@
 """Selects what counts of several reports: the newest state of each member, and of the cluster.
 
 A *report* is the bundle or archive of one machine at one time, and its *findings* are the values that readers found in it. Given reports of
-db1 from March and June, and one of a client, the result has June's findings, those of March that June does not replace, and none of the
-client's. The steps below change the `Report` objects in place, and each relies on those before it.
+db1 from March and June, the result has June's findings, and those of March that June does not replace. A machine that is certainly no
+member is left out (`non_members.py`). The steps below change the `Report` objects in place, and each relies on those before it.
 """
 
 from __future__ import annotations

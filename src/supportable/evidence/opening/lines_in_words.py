@@ -2,7 +2,8 @@
 
 `concluding/labelled_lines.py` reads the plain ones as facts, and `ask/mentions.py` the others. Each line meets these tests in order:
 
-1. Output is skipped: from a line that gave a fact to the next empty line or code fence, and indented lines beside recognised output.
+1. Output is skipped: from a line that gave a fact to the next empty line or code fence, and indented lines beside recognised output,
+   except list items.
 2. Headings (`## OS`), comments (`; RHEL 8`) and very long lines are skipped.
 3. A short line below a heading gets it as its label: `RHEL 9` below `## OS` becomes `OS: RHEL 9`.
 4. Beside recognised output, the line must have a label (`OS: RHEL 9`), or be a sentence (`We run RHEL 9`) or a list item (`- RHEL 9`).

@@ -2,7 +2,7 @@
 
 The result is an `Unsettled` record for each field. A known name tells the field: a skipped `corosync.conf` leaves `cluster.transport`
 open. Any other file that may be evidence leaves open the fields of all such names, except the list of nodes.
-A log or a picture leaves none.
+A file such as `a.log` or `a.png` leaves none.
 """
 
 from __future__ import annotations
