@@ -2,7 +2,7 @@
 
 It is built from a `Ruling`, which says whether the vendor's rules allow the demand. If Microsoft makes the removal of Veritas Cluster
 Server a condition for help, the mail quotes "removal of the third-party clustering solution is not a precondition", and goes on: "Please
-continue troubleshooting with Veritas Cluster Server in place for now."
+continue troubleshooting with Veritas Cluster Server in place for now." For a release past its end of support, it only asks questions.
 
 The mail cites only the vendor's own current words, and otherwise asks. The customer does not know what support has found, so even a "no"
 asks for the findings and accuses nobody.

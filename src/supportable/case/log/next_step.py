@@ -2,7 +2,7 @@
 
 In a new case the step may be: the support provider is to "troubleshoot the issue, and record each step and its result", with the command
 `supportable case record CASE effort "what was tried" --outcome not-resolved`. `next_step` has the order in which steps are considered.
-A suggested step is never against the policy, and running its command always advances the case.
+A suggested step is never against the policy. It can repeat: "continue troubleshooting" may follow one failed effort after another.
 
 The ledger sums up the log for one component: a third party's product that may cause the issue. Duties are the policy's rules for the
 parties, and `now` has those in effect at this stage. The answer is the stored result of checking the system.

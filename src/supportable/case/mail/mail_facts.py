@@ -6,7 +6,7 @@ A component is a third party's product. Which components a demand is about is de
 
 1. those in a sentence of the newest message that makes a demand: "Please uninstall Veeam.";
 2. without any, the owners of the drivers that the newest message names, unless only the subject or an earlier message makes a demand;
-3. without a named product so far, the only one in the mail, if a demand points back to it: "We saw Veeam. Please remove it."
+3. without a named product so far, the only one in the mail, if the next sentence points back to it: "We saw Veeam. Please remove it."
 """
 
 from __future__ import annotations
@@ -102,8 +102,8 @@ class MailFacts(NamedTuple):
 def facts_of(mail: Mail, confirmed: str = "") -> MailFacts:
     """Return the date, ticket, vendor and products of a mail, and the kind of demand that its words suggest.
 
-    Once the user has `confirmed` a kind of demand, products in a sentence with another kind do not count as demanded.
-    Nor do those in the subject or in an earlier message of the thread, whose demand may have been met.
+    Products in the subject or in an earlier message of the thread do not count as demanded: that demand may have been met.
+    Once the user has `confirmed` a removal, neither do those in a sentence that refers to another vendor, and vice versa.
     """
     # Someone other than a vendor forwarded the vendor's mail.
     if mail.forwarded and not _issuer_of(mail.sender):

@@ -2,7 +2,8 @@
 
 `supportable case packet mail --to cluster-vendor -o packet.zip` takes these steps:
 
-1. Find the names in the case, and give each a pseudonym: `EXN1` becomes `node-1`.
+1. Find the names in the case, and give each a pseudonym: the node `EXN1` becomes `node-1`.
+   A typed name that no evidence has can be missed; see `typed_names.py`.
 2. Redact the deployment (the facts about the system) and the log, and drop the facts that no clause (a rule of the policy) or trial uses.
 3. Judge the redacted case again. If its verdict, its state or a party's duties differ, raise an error.
 4. Choose the events that concern the recipient, and render the files.

@@ -1,7 +1,8 @@
 """Finds hosts and domains in typed text by their shape, so that a packet for another vendor can hide those that no evidence names.
 
 The recipient needs update numbers, error codes, builds, devices and file names, so these do not count.
-In doubt a word counts as a host: the sender sees the list, and can map it back.
+A word without dots needs a number to count as a host: `DB1` is found, and `dbserver` is not.
+The sender sees the list, and can map it back.
 """
 
 from __future__ import annotations
@@ -84,7 +85,7 @@ def _is_host(word: str, previous_word: str) -> bool:
         return re.split(r"-?\d", word)[0] not in terms
     if any(stem in terms for stem, _ in numbered):
         return False
-    # Few letters with a long number are a code, as in `KB5001779`, unless a word such as "host" comes before.
+    # Few letters with a long number are a code, as in `SRV1234`, unless a word such as "host" comes before.
     has_long_number = any(len(number) >= _CODE_DIGITS_MIN for _, number in numbered)
     if has_long_number and letters <= _CODE_LETTERS_MAX and previous_word not in _BEFORE_HOST:
         return False
