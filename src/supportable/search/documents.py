@@ -1,6 +1,7 @@
 """Recognises a document that a text names by number, id, address or full title.
 
 Each of these is reduced to a key, and a text names a document if they share a key: "What does KB810986 say?" has the key "810986".
+A title counts only in quotation marks, or as the whole text.
 """
 
 from __future__ import annotations

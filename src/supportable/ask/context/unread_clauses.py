@@ -1,4 +1,4 @@
-"""Chooses the words that a reply quotes as not read, and cuts them from the text as it was typed. No status depends on them.
+"""Chooses the words that a reply quotes as not read, and cuts them from the text as it was typed.
 
 "Is RHEL 9 on floppies supported? My boss is worried." gives two quotations: "floppies", and the whole clause "My boss is worried".
 

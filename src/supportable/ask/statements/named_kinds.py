@@ -1,6 +1,7 @@
 """Finds the third-party products that a text names by their kind: "a backup agent", or an unknown name beside its kind.
 
-In "we use Frobnix as our backup agent", the unknown name becomes a product of that kind. Positions are character offsets.
+In the description "RHEL 9 cluster, we use Frobnix as our backup agent", the unknown name becomes a product of that kind.
+Positions are character offsets.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Finds the ordinary parts that a description lists, such as the disks of "SQL Server 2019 on Azure with Premium SSD".
+"""Finds the ordinary parts that a description lists, such as the disks of "SQL Server 2019 on AWS with gp3 volumes".
 
 The text is split into *items* at commas, "and", "with" and the like. An item with an unrecognised word is then read as an entry
 of a deployment file would be. A *statement* is a run of tokens with the facts that it gives.

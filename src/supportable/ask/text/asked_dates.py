@@ -3,6 +3,7 @@
 The first of these that gives a date counts:
 
 1. A named period in an asking sentence: its last day ("in 2028"), or the first day after it ("after January 2027").
+   "In" a period that is under way means today.
 2. A time from today in that sentence: "in two years".
 3. The only past date of a text that asks in the past tense, or that is a mere note.
 

@@ -1,6 +1,7 @@
 """Corrects typos in unrecognised words: `SQL Sevrer` becomes `SQL Server`.
 
-Only long words are corrected, by one inserted, deleted, replaced or swapped letter, and only if exactly one known word matches.
+A typo is one inserted, deleted, replaced or swapped letter. A word of four letters may have only a swap, and a shorter one no typo.
+It is corrected only if exactly one known word with the same first letter matches.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """Removes what terminals, email programs, web pages and ticket systems add to text.
 
-The result is UTF-8 without a byte-order mark, colour codes, non-breaking spaces or a common line prefix (email quoting, indentation, line
-numbers, timestamps). No line is added or removed, so readers cite the original line numbers. This runs on every file, so a clean file costs
-only a few searches and is not copied.
+UTF-16 becomes UTF-8. A byte-order mark, colour codes, non-breaking spaces and a common line prefix (email quoting, indentation, line
+numbers, timestamps) go, but XML and JSON are cleaned only if they look pasted. Each line keeps its number, so that readers can cite it.
+This runs on every file, so a clean file costs only a few searches and is not copied.
 
 Ansible's wrappings are removed in `remote_outputs.py`, and others in `wrapped_outputs.py`.
 """

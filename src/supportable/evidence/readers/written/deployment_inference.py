@@ -1,5 +1,7 @@
 """Infers the cluster software of a deployment file that names none: `os: RHEL 9.4` with `nodes: 2` runs Pacemaker.
 
+The file must count several nodes or have a fact about a cluster. A list of nodes alone is not enough.
+
 The rules for this are those for typed questions, and come from the packs (the data of each vendor). So the file's products are put
 into a short sentence, and that is read. Only the `_IDENTITY` fields are inferred, and the answer says so.
 """

@@ -5,7 +5,7 @@ These lines are values with unknown words, unknown items of `uses`, and unknown 
 1. The phrases, the word patterns that also read typed questions, are tried on them (`deployment_words.py`).
 2. A topology without its variant gets the variant that another line named, or the usual one.
 3. They may name ordinary parts, such as a storage array (`deployment_parts.py`).
-4. The rest is an error if it is a typo, such as `nodse: 2`, and is otherwise listed as not recognised (`deployment_mistakes.py`).
+4. The rest is an error, as the typo `nodse: 2` is, or is listed as not recognised (`deployment_mistakes.py`).
 
 Remarks such as `memory: ballooning` come last. The `_record` functions that return a truth value say whether they read their line.
 """

@@ -1,7 +1,7 @@
 """Reports the keys and values of a deployment file that mean nothing, each with what may have been meant.
 
-A likely typo is an error that stops the check: `nodse: 2` gives "did you mean `nodes`?". Anything else is left unread, which means that
-the check goes on and the answer lists it as not recognised.
+A likely typo is an error that stops the check: `nodse: 2` gives "did you mean `nodes`?". So are a few other mistakes, such as an
+impossible number. The rest is left unread, which means that the check goes on and the answer lists it as not recognised.
 """
 
 from __future__ import annotations

@@ -5,7 +5,7 @@ The vendors' vocabularies list the parts. Three kinds of line arrive here:
 
 - a field whose value has unknown words: `storage: HPE Nimble iSCSI` (`_record_field`);
 - an unknown item of `uses`: `uses: [jumbo frames]` (`_record_use`);
-- an unknown key: `pooler: PgBouncer` (`_record_key`).
+- an unknown key: `pooler: PgBouncer` beside PostgreSQL (`_record_key`).
 
 `read_parts` returns a `Meaning`, the facts that a text states and implies, or `None` unless it names a part and is wholly understood.
 A meaning from it always states `ORDINARY_PARTS`. `system` has the facts of the file so far, and `item` is the node that a line is under.

@@ -1,7 +1,7 @@
 """Reads the names of sites and of the witness server in a deployment file. The names are no facts, but comparing them gives some.
 
-`nodes: [{name: a, site: X}, {name: b, site: Y}]` gives two sites. A witness (the tie-breaker of a cluster) that has the name of a node
-is a member of the cluster.
+`nodes: [{name: a, site: X}, {name: b, site: Y}]` gives two sites. A witness (the tie-breaker of a cluster) whose server is one of the
+nodes, as in `witness: {server: a}`, is a member of the cluster.
 """
 
 from __future__ import annotations
