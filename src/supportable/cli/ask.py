@@ -2,7 +2,8 @@
 
 The first of these that fits decides what is done:
 
-1. A question about a change ("Exchange 2019 CU12 DAG. Can we go to CU15?") gets a comparison of before and after.
+1. A question about a change ("RHEL 9.6 Pacemaker cluster: can we go to RHEL 9.8?") gets a comparison of before and after, if
+   `check_change.run_for_question` accepts it, and there is no `--keep`, `--document`, `--rule` or `--answer`.
 2. Any other question gets a `Judgement`: the facts that were recognised, the vendors' rules applied to them, and the answer.
 3. Without words, an interview at the terminal asks for the facts one by one.
 

@@ -1,7 +1,7 @@
 """`supportable check --change`: compares a deployment before and after a change, such as a move to another release.
 
 The exit code follows the effect: 0 if support gets better or stays the same, 10 if it gets worse, and 11 if that is unknown.
-`ask` uses the same comparison for a question such as "Can I upgrade my Exchange 2019 DAG to Exchange SE?".
+`ask` uses the same comparison for a question such as "Can I upgrade RHEL 8 to RHEL 9?".
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """The option `--fail-on GROUP` of `check`, `fleet check` and `fleet diff`.
 
 Each system's answer falls into a *group* by urgency: `act-now`, `ends-soon`, `unknown` or `fine`. With `--fail-on ends-soon`, the exit code
-is 10 if a system is in one of the first two groups, and otherwise 0.
+is 10 if a system is in one of the first two groups. `fleet diff` counts only the systems that are new or worse.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Caches values that are slow to compute, such as parsed packs (the folders of YAML with vendors' rules), as files.
 
-An entry's file name ends in a *stamp*, a checksum of its inputs, so an entry is never stale: changed inputs give another name. Entries are
-looked up in two folders, in this order:
+An entry's file name ends in a *stamp*, a checksum of its inputs, so changed inputs give another name. Entries are looked up in two folders,
+in this order:
 
 1. The user's, such as `~/.cache/supportable`. Its stamps are computed from file names, sizes and modification times, which is fast.
 2. `PREBUILT`, which is filled at build time. Its stamps are computed from contents, because installation changes modification times.

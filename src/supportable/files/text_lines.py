@@ -65,7 +65,10 @@ def decoding_of(head: bytes, stated: str | None) -> Decoding:
 
 
 def flaws_of(path: Path) -> frozenset[str]:
-    """Return what a plain CSV reader would trip over: "encoding" for invalid UTF-8, "lines" for mixed line endings or unclosed quotes."""
+    """Return what may trip a plain CSV reader.
+
+    That is "encoding" for invalid UTF-8, and "lines" for mixed line endings or a line with an odd number of quotes.
+    """
     ends_in_crlf, flaws = set(), set()
     with opened(path) as file:
         for line in file:

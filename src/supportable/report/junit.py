@@ -1,7 +1,7 @@
 """Renders the check of a system (a `Judgement`) as JUnit XML, which CI servers show as test results.
 
 Usually the first suite has the test case `answer`, for the system as a whole, and one case for each open question. Then each vendor has
-a suite with its problems and passed checks. A case fails only if the exit code is not 0, and then `answer` always does.
+a suite with its problems and passed checks. A case fails only if the check does not pass, and then `answer` always does.
 
 With `full`, or for selected documents, the suites are the vendors' strict verdicts, which assume nothing. Each finding (the outcome of
 one requirement or recommendation) is then a case. JUnit has no "unknown" result, so an undecided rule is a failure of type `unknown`.

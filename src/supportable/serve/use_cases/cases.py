@@ -4,7 +4,8 @@ A case follows one issue of a deployment (a saved cluster) under the support pol
 that only grows: a troubleshooting step, new evidence, a reply of another vendor. `entries.py` has the kinds and their inputs.
 
 A new entry carries the *receipt* of the case as its author saw it, which is the number and hash of the last entry. If somebody else
-has added an entry since, the new one is refused, because the allowed actions depend on all earlier entries.
+has added an entry since, the new one is refused, because the allowed actions depend on all earlier entries. In the API,
+`If-Match: *` skips that check.
 """
 
 from __future__ import annotations
