@@ -3,8 +3,8 @@
 `facts` are structured like a deployment file: `{"workload": "SQL Server 2022", "nodes": 2, "nodes.os": "Windows Server 2022"}`.
 `evidence` is the text of a cluster's files or of commands' output, never a path.
 
-Both are limited in size. Evidence may contain passwords, so what could not be read in it is not quoted back. Words in `facts` that were
-not recognised are reported, each with what to write instead.
+Both are limited in size. Evidence may contain passwords, so messages about its unread lines do not quote them. An unknown name or key in
+it, such as a product's, is still repeated. Words in `facts` that were not recognised are reported, each with what to write instead.
 """
 
 from __future__ import annotations
@@ -74,7 +74,7 @@ def _has_node_count(node_facts: Mapping[str, Any]) -> bool:
 
 
 def _read_evidence(stated: Mapping[str, bytes], texts: Mapping[str, bytes]) -> Reading:
-    """Read the `stated` facts and the `texts` of the evidence as files. Messages about unread parts never quote the evidence."""
+    """Read the `stated` facts and the `texts` of the evidence as files. Quotations are cut from errors and notes on unread files."""
     try:
         reading = read_files([*stated.items(), *texts.items()], name=NAME, bytes_max=4 * EVIDENCE_MAX)
     except WrittenEvidenceError as error:

@@ -68,6 +68,7 @@ def copied_date_flaws(files: Sequence[tuple[str, str]], releases: Sequence[Dated
 def copies_in(files: Sequence[tuple[str, str]], releases: Sequence[DatedRelease]) -> Iterator[tuple[str, Copy]]:
     """Yield each date that is an end of a release, or the day after it, and stands beside the name of that release.
 
+    In a message such as `fix`, only the end itself counts, and a full date needs no name beside it.
     `files` has the name and the text of each file. Each copy comes with the name of its file.
     """
     ends = list(_list_ends(releases))

@@ -1,7 +1,7 @@
 """Tells the user in a few lines what `policy update` changed in a pack.
 
 After the old and the new revision, there is one line for each rule, table, table row or grade that was added, removed or changed.
-Rules that were only reworded are just counted.
+Changes beyond `CHANGES_MAX`, and rules that were only reworded, are just counted.
 """
 
 from __future__ import annotations

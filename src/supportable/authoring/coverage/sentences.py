@@ -3,8 +3,8 @@
 A pack names a sentence by its hash: in the rule or table row that encodes it, or under `no_rule` with the reason why it needs none.
 So an author can see which sentences are left.
 
-A sentence ends at a line break, or at a full stop before a capital. The hash covers only letters and digits, because copies of a
-document differ in quotation marks, spaces and broken characters.
+A sentence ends at a line break, or at ".", "!" or "?" before a capital. The hash covers only ASCII letters and digits, because copies of
+a document differ in quotation marks, spaces and broken characters.
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 Microsoft's line `Exchange SE CU9 (2030H1),15.02.9000.004,1/2/2030,KB1` gives the build 15.2.9000.4 of `subscription-edition`, named
 `CU9`, of 2030-01-02. In names, RTM is the original release, SP a service pack and CU a cumulative update.
 
-Only numbers, names and release dates are taken. A list that is cut off or malformed raises `ValueError`.
+Only numbers, names and release dates are taken. A malformed list raises `ValueError`.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Reduces a vendor's document to its baseline: a hash for each sentence and table row, with a note on whether it is about support.
 
-A baseline lets a later run find changes without keeping the vendor's words. Wrapping, links, markup and style do not change it, and
-neither does splitting or joining paragraphs:
+A baseline lets a later run find changes without keeping the vendor's words. Wrapping, links, markup and style do not change the hashes,
+and neither does splitting or joining paragraphs:
 
 >>> sentence_digest("You can't use the NFS client.") == sentence_digest("You cannot use NFS client")
 True

@@ -1,8 +1,8 @@
 """Turns a downloaded or saved copy of a vendor's document into paragraphs, which can be compared with the rules that quote it.
 
 Of a web page, only the main text counts, so that a new menu or footer is no change. Trafilatura, from the extra `fetch`, finds that
-text. Since it guesses, prohibitions and quoted words from the rest of the page are added. The result also says whether the page looks
-like a barrier in front of the document: a login form, or an error such as "Page not found".
+text. Since it guesses, prohibitions and quoted words from the rest of the page are added, except from `<nav>` and `<footer>`. The result
+also says whether the page looks like a barrier in front of the document: a login form, or an error such as "Page not found".
 """
 
 from __future__ import annotations
