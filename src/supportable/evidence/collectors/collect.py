@@ -1,7 +1,7 @@
 """Implements `supportable collect`: runs commands and copies files on this machine, and saves the results without their secrets.
 
 The result is a *bundle*, an archive or folder with members such as `commands/cib.xml` and `files/etc/os-release`. Its *manifest* lists
-what was tried, and why anything failed. All items are collected before anything is written, so an interrupted run leaves no bundle.
+what was collected, and why an item failed. All items are collected before anything is written, so an interrupted run leaves no bundle.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""What the collector gets from one command or file: an entry for the manifest (the list of all attempts), and the redacted bytes.
+"""What the collector gets from one command or file: an entry for the manifest (the list of results), and the redacted bytes.
 
 An entry's `outcome` is `collected`, `not-here` (this machine has no such thing, which is no failure), `not-asked` (it needs `--login`),
 or one of the failures: `failed`, `timed-out`, `not-permitted` and `too-large`. Only `record_data` makes a result with bytes, so none

@@ -38,7 +38,7 @@ class Hint(NamedTuple):
     """An observation that counts only under conditions which one file cannot show. `evidence/concluding/hints.py` resolves hints.
 
     The cluster's application must be in `applications`, and each field in `needs` must have one of its values. The kind of a watchdog,
-    for example, needs `cluster.sbd` to be true. An `INSTALLED` hint yields to any other source for its field.
+    for example, needs `cluster.sbd` to be true. An `INSTALLED` hint yields to an observation or a stronger hint for its field.
 
     A hint for `workload.product` means that one of its `applications` is present or, if there are none, that a complete resource list
     shows no application. The first six fields are those of `Observation`, so `Hint(*observation[:6])` converts one.

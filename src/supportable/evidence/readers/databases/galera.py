@@ -40,7 +40,7 @@ COLUMNS = {
 """The status variables and the columns of `mysql.wsrep_cluster_members` that are read, with the patterns of their values."""
 
 _CLUSTER_VARIABLES = ("wsrepclustersize", "wsrepincomingaddresses", "wsrepon", "wsrepclusteraddress", "wsrepclusterstatus")
-"""Any of these shows a cluster. The first that a server has is cited."""
+"""Any of these shows a cluster, unless it is `Disconnected` or the server has one of `_OFF_VALUES`. The first is cited."""
 _OFF_VALUES = {"wsrepon": ("off", "0", "false"), "wsrepprovider": ("none",), "wsrepclustersize": ("0",)}
 
 # `wsrep_on`, `wsrep_on = ON` or `loose-wsrep-cluster-name = "shop"  # a comment`

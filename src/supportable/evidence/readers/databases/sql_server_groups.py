@@ -5,7 +5,8 @@
     SQL2                | ASYNCHRONOUS_COMMIT
 
 This gives an availability group with two replicas, one of them synchronous, on the nodes SQL1 and SQL2. A `Row` holds its cells by
-title, in lower case and without underscores. Counts and absences need a result that is `whole`: unfiltered, and with every line read.
+title, in lower case and without underscores. Counting replicas or ruling out a witness needs a result that is `whole`: unfiltered, and
+with every line read.
 """
 
 from __future__ import annotations

@@ -96,7 +96,7 @@ def _instance_facts(instance: PowerShellObject) -> Iterator[Observation]:
 def _topology_hints(clustered: Sequence[PowerShellObject]) -> Iterator[Hint]:
     """Yield the topologies that all these instances are set up for.
 
-    They are hints of the rank `INSTALLED`, which any other source overrules: the cluster's resources show what is really in use.
+    They are hints of the rank `INSTALLED`, which a stronger source overrules: the cluster's resources show what is really in use.
     """
     if not clustered or any(instance.get("ClusterName") is None for instance in clustered):
         return

@@ -23,7 +23,7 @@ _USUAL_FILE_SYSTEMS = {"xfs", "ext4"}
 def sbd_disk_layers(text: str, source: Source) -> Iterator[Hint]:
     """Read from `lsblk --inverse --pairs` whether SBD's disks are plain, or lie on LVM, RAID or DRBD.
 
-    A disk with a file system may not be dedicated to SBD, so it gives no answer.
+    A plain disk with a file system may not be dedicated to SBD, so it gives no answer.
     """
     rows = [_BLOCK_DEVICE.fullmatch(line.strip()) for line in text.split("\n")]
     for number, row in enumerate(rows, source.line or 1):

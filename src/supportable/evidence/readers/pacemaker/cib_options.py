@@ -6,8 +6,8 @@
       </cluster_property_set>
     </crm_config>
 
-This gives `cluster.fencing_enabled` the value `False`. An unset option is `ABSENT`, because defaults differ between versions. An option
-that depends on a rule is not reported, because rules can depend on the time.
+This gives `cluster.fencing_enabled` the value `False`. An option that an intact section lacks is `ABSENT`, because defaults differ
+between versions. An option that depends on a rule is not reported, because rules can depend on the time.
 """
 
 from __future__ import annotations

@@ -8,8 +8,9 @@ r"""Reads `crm configure show`: cluster options, resources, fencing devices and 
 
 It also appears as `cib.txt` in a `crm report` and in `ha.txt` of a supportconfig. The real sample is from SLES 15 SP1.
 
-`crm` prints nodes, resources, properties and defaults in this order. That shows whether a pasted text has lost its start or its end, in
-which case no list counts as complete. Options that depend on a rule are not reported, because rules can depend on the time.
+`crm` prints nodes, resources, properties and defaults in this order. So a list in a pasted text is judged by what stands around it: the
+resources count as complete only between a node and the properties. Options that depend on a rule are not reported, because rules can
+depend on the time.
 """
 
 from __future__ import annotations

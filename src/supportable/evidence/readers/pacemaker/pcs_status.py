@@ -115,7 +115,7 @@ def _read_daemons(lines: list[str], file: str, checker: LineChecker, status_fact
 
 
 def _infer_no_sbd(lines: list[str], file: str) -> Iterator[Hint]:
-    """Yield that SBD is off if `Daemon Status` lacks it. Any other source outranks this, because a truncated text looks the same.
+    """Yield that SBD is off if `Daemon Status` lacks it. This has the lowest rank, because a truncated text looks the same.
 
     `pcs` lists SBD whenever it is enabled or running (pcs/lib/commands/status.py, _get_local_services_status()). That was not confirmed
     for the versions whose output has no `Cluster Summary`.

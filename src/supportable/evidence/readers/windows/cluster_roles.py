@@ -3,7 +3,7 @@
 A cluster whose only resources are a Network Name, an IP Address and a File Share Witness has no shared disk and no role.
 A user's own `Get-ClusterResource` may be filtered, so only the list from our collector is used.
 
-Each conclusion is a `Hint`: any other source for its field overrules it, and it counts only if other evidence meets its `needs`.
+Each conclusion is a `Hint`: a stronger source for its field overrules it, and it counts only if other evidence meets its `needs`.
 """
 
 from __future__ import annotations

@@ -219,7 +219,7 @@ def _may_be_witness(resource: PowerShellObject) -> bool:
 def _resource_signs(resources: Sequence[PowerShellObject]) -> Iterator[Found]:
     """Look up the resources' types in the packs' table of signs, and yield the third-party products that types are named after.
 
-    A sign says what a name shows about a system. It may also ask for the other types in the resource's group (`@group-types`).
+    A sign says what a name shows about a system. It may also ask for all the types in the resource's group (`@group-types`).
     """
     groups = [resource.word("OwnerGroup") or resource.word("Group") for resource in resources]
     types: dict[str, set[str]] = {}
