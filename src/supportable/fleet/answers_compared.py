@@ -1,7 +1,7 @@
 """Says how the systems of a fleet changed between two checks, for `fleet diff` and the console's list of changes.
 
 Each side has an *answer* for each system: a status, problems (`findings`), and a `Group` of urgency. A change is one of `KINDS`.
-A system that moves from "Fine" to "Ends soon" is `worse`, and so is one with a new problem, even if its status stays the same.
+A system that moves from "Fine" to "Ends soon" is `worse`, and so, as a rule, is one with a new problem, even if its status stays the same.
 One whose problem is resolved is `better`. But if the problem went away because a cell was emptied, it is `open`: less is known.
 
 A change is judged in three stages, each of which may overrule the one before:

@@ -1,7 +1,7 @@
 """Checks what a planned change, such as an upgrade of the operating system, would do to every system of an inventory.
 
 The changes are the user's own words. Each system is checked before and after them, and the result lists the systems' keys by `Outcome`.
-Systems that differ only in their names are checked once.
+Systems that differ only in their key and the names of their nodes are checked once. A different `cluster.name` counts as a difference.
 """
 
 from __future__ import annotations

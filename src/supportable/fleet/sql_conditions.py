@@ -1,7 +1,7 @@
 """Translates the conditions of vendors' rules into SQL expressions over the columns of a fleet. `sql.py` assembles the query.
 
 A truth value is 0 (false), 1 (unknown) or 2 (true), and never NULL. So "and" is `least`, "or" is `greatest`, and "not" is `2 - x`.
-Expressions are strings, and one that is only digits is a constant, which is folded away:
+Expressions are strings, and one that is only digits is a constant, which is folded away where possible:
 
 >>> least(["a", "2", "b"]), least(["a", "0"])
 ('least(a, b)', '0')

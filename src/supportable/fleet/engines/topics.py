@@ -2,7 +2,7 @@
 
 A *topic* is a column for something that a system uses, such as `uses.vm-snapshots`. Some topics say the same as a field's value, and rules
 may test either, so a row that states the topic gets the field's value too. If the row's own fields contradict the topic, both become
-*disputed*: unknown, and never filled in again. A topic that a row neither states nor disputes counts as not used.
+*disputed*: unknown, and never filled in again. A topic that is not stated, derived or disputed counts as not used.
 """
 
 from __future__ import annotations

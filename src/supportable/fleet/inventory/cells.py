@@ -45,7 +45,7 @@ def stored_as_text(field: str) -> bool:
 
 
 class FieldCoder:
-    """Assigns codes to one field's values, across batches. Integers are their own codes; other values are numbered as they occur."""
+    """Assigns codes to one field's values, across batches. An integer has its value plus 2; other values are numbered in turn."""
 
     def __init__(self, field: str) -> None:
         self.kind = FIELDS[field].kind

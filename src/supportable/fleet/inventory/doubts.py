@@ -1,7 +1,7 @@
 """Adds the `|doubts` column to the batches of a fleet, which have one row for each cluster or single machine.
 
 If two rows of a cluster disagree on a field such as `cluster.service`, or its cell is not recognised, the field is NULL like a missing
-one. But the inventory did state something, so no usual value may be assumed for it. `|doubts` lists such fields, separated by spaces.
+one. But the inventory did state something, so no usual value may be assumed for it. `|doubts` marks such fields; see `fleet/rows.py`.
 """
 
 from __future__ import annotations

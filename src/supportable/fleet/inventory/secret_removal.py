@@ -6,7 +6,7 @@ Under the header `Server,OS,Password`, the row `db1,RHEL 8,hunter2` becomes `db1
 - secret: its header names a secret, so it is emptied;
 - any other: its cells go through `redact`, which hides what looks like a secret, such as `password=...`.
 
-Headers and line numbers stay, so the file gives the same report as before. A file that is known to have no secrets keeps its bytes.
+The main table's header and the line numbers stay. A file that is known to have no secrets keeps its bytes.
 """
 
 from __future__ import annotations

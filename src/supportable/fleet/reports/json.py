@@ -1,8 +1,8 @@
 """Renders the results of `fleet check`, `fleet forecast` and `fleet diff` as deterministic JSON.
 
-A fleet is the systems ("deployments") of one inventory; a system's `key` is its name there. Each document counts them twice: `answers`
-by the status that a person reads, and `issuers` by each vendor's level of support when nothing is assumed. A clause is one of a vendor's
-rules, and `says` maps its id to its text.
+A fleet is the systems ("deployments") of one inventory; a system's `key` is its name there. They are counted twice: by the status that a
+person reads (`answers`, or `changed` in a diff), and by each vendor's level of support when nothing is assumed (`issuers`). A clause is
+one of a vendor's rules, and `says` maps its id to its text.
 """
 
 from __future__ import annotations

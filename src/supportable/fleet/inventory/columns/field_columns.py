@@ -79,7 +79,7 @@ _TABLES_THAT_NEED_A_HEADER = ("domain-roles", "linux-releases")
 """Their words, such as "DC1", also occur in unrelated columns."""
 _TABLES_NOT_PROPOSED = ("exchange-editions",)
 _FIELDS_CERTAIN_BY_VALUES = ("cluster.service", "nodes.hypervisor", "nodes.cloud", "workload.topology")
-"""Any other field is mapped only if the header has a word of its name."""
+"""Any other field that `_list_field_candidates` proposes is certain only if the header names it or has a word of its name."""
 _RELEASE_FIELDS = {"nodes.os.release", "workload.release"}
 
 _ValueTest = Callable[[str], bool]

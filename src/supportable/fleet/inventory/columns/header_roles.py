@@ -2,7 +2,7 @@
 
 "Guest Cluster" has the role `cluster`, and "OS" the role `system`, which means the operating system. The known headers of each role
 are listed in the `exports` tables of the packs (the folders of vendors' rules). Other headers are tried against a pattern for each role.
-Next to a `VM` column, `Cluster` and `Host` refer to the hypervisor, never to a failover cluster or its nodes.
+In a hypervisor's list of virtual machines (`lists_guests`), such as `VM,Cluster,Host`, `Cluster` and `Host` get no role.
 """
 
 from __future__ import annotations

@@ -20,7 +20,7 @@ Row = Mapping[str, str | None]
 
 _NEARLY_ALL = 0.95
 _ROWS_PER_CLUSTER_AT_LEAST = 1.5
-"""With this many rows for each cluster, the rows are taken for its nodes even though no column names a machine."""
+"""With this many rows for each cluster, rows that give an operating system are taken for its nodes, even if no column names a machine."""
 
 
 class KeyProposal(NamedTuple):

@@ -1,6 +1,7 @@
 """Reads a line of CSV that has too few or too many cells, if only unused cells at its end differ.
 
 Under the header `Server,OS,Notes`, the lines `db1,RHEL 8` and `db1,RHEL 8,old, slow` can be read, provided that `Notes` affects no answer.
+In a table with a column of secrets, no such line is read.
 """
 
 from __future__ import annotations
