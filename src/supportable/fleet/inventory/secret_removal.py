@@ -27,19 +27,16 @@ from supportable.files.text_lines import Decoding, Record, cells_of, decoding_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
 from supportable.fleet.inventory.formats.json_documents import leads_to_next_page
-from supportable.fleet.inventory.formats.later_tables import LaterTables
+from supportable.fleet.inventory.formats.later_tables import PASSWORD_LABEL, LaterTables
 from supportable.fleet.inventory.formats.opening import kind_of
 from supportable.fleet.inventory.formats.uneven_rows import is_footer
 from supportable.fleet.inventory.formats.workbooks import KINDS, SheetCells, cell_text, read_all_sheets
 from supportable.fleet.inventory.formats.workspace import explain_errors
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import InventoryMapping
-from supportable.redaction.settings import PASSWORD
 from supportable.redaction.text import SECRET, redact
 
 _HEAD_BYTES = 2000
-_PASSWORD_LABEL = re.compile(rf"(?i)(^| ){PASSWORD} ?:?$")
-"""The end of a cell such as `Root password:`."""
 _JSON_STRING = re.compile(r'("[^"\\\n]*(?:\\.[^"\\\n]*)*")(\s*:\s*)?')
 """A string with its quotes, and the colon after it if it is a key."""
 
@@ -111,7 +108,7 @@ def _hide_labelled(row: Sequence[Any]) -> list[Any]:
     cells = list(row)
     filled = [place for place, cell in enumerate(row) if cell != ""]
     for label, value in pairwise(filled):
-        if _PASSWORD_LABEL.search(str(row[label]).strip()):
+        if PASSWORD_LABEL.search(str(row[label]).strip()):
             cells[value] = SECRET
     return cells
 

@@ -39,6 +39,7 @@ TEXTS = {
     "unclosed.csv": (PLAIN + 'a,RHEL 9,"Madeup,\nb,RHEL 8,Madeup,\n').encode(),
     "lines.csv": (PLAIN + 'a,RHEL 9,"Madeup\nMadeup","two\nlines"\nb,Madeup\n').encode(),
     "stacked.csv": (PLAIN + "\nHost,Root password,OS,\nesx1,Madeup4,RHEL 8,\n\nPassword,IP\nMadeup5,192.0.2.1\n").encode(),
+    "footer.csv": (PLAIN + "Root password:,Madeup4,,see the wiki\n,iLO Passwort,,Madeup5\n").encode(),
     "damaged.csv": PLAIN.replace("ü", "\ufffd").encode(),
     "numbered.csv": (PLAIN + "\nIPv4 address,Password 1,IP 2,Password 2\n192.0.2.1,Madeup4,,Madeup5\n").encode(),
     "languages.csv": (PLAIN + "\nIP,Contraseña,,\n192.0.2.1,Madeup4,,\nIP,,,Пароль\n192.0.2.2,,,Madeup5\n").encode(),
@@ -104,6 +105,15 @@ def test_a_cleaned_file_has_no_secret_and_the_same_rows(tmp_path, name):
     rows_after, after = read(path)
     assert (rows_after, after.notes, after.omissions) == (rows, report.notes, report.omissions)
     assert [row.place for row in after.set_aside] == [row.place for row in report.set_aside]
+
+
+def test_a_purpose_that_ends_with_the_word_password_hides_nothing(tmp_path):
+    path = tmp_path / "a.csv"
+    path.write_text("Purpose,Server,OS\nSelf-service password,a,RHEL 7\nWeb shop,b,RHEL 9\n")
+
+    rows, _ = read(path)
+
+    assert [(row["key"], row["nodes"][0]["nodes.os.release"]) for row in rows] == [("a", "rhel-7"), ("b", "rhel-9")]
 
 
 def test_a_mapping_that_reads_such_columns_keeps_its_effect(tmp_path):

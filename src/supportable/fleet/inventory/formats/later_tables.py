@@ -2,6 +2,7 @@
 
 Below a list of servers, someone may have added a table headed `Login,Password`. Its passwords stand in a column of the main table, such
 as `OS`, and would be reported as unrecognised operating systems. So that header and the passwords below it are emptied.
+A single line such as `Root password:,hunter2` loses its value too.
 """
 
 from __future__ import annotations
@@ -15,7 +16,11 @@ from supportable.files.text_lines import cells_of, join_cells, opened
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.header import Header
+from supportable.redaction.settings import PASSWORD
+from supportable.redaction.text import SECRET
 
+PASSWORD_LABEL = re.compile(rf"(?i)(^| ){PASSWORD} ?:?$")
+"""The end of a cell such as `Root password:`."""
 _SECRET_WORDS = (
     *("pass", "pw", "psw", "secret", "cred", "token", " key", "communit", "kennw", "zugangsdaten"),
     *("mdp", "contrase", "senha", "wachtwoord", "hasło", "senord", "парол", "密码", "密碼", "パスワード", "비밀번호"),
@@ -53,7 +58,11 @@ class LaterTables:
         surplus = len(row) - self._width
         shifts = range(min(surplus, 0), max(surplus, 0) + 1)
         hidden = {place + shift for place in self.secret for shift in shifts}
-        return ["" if place in hidden else cell for place, cell in enumerate(row)]
+        cleaned = ["" if place in hidden else cell for place, cell in enumerate(row)]
+        labelled_place = _find_labelled_password(texts)
+        if labelled_place is not None and labelled_place not in hidden:
+            cleaned[labelled_place] = SECRET
+        return cleaned
 
     def clean_line(self, text: str, delimiter: str) -> str:
         """Like `clean_row`, for a line of CSV."""
@@ -65,15 +74,14 @@ class LaterTables:
 
 
 def has_later_secrets(path: Path, header: Header) -> bool:
-    """Whether a UTF-8 file has a further header that names a secret."""
+    """Whether a UTF-8 file has a further header that names a secret, or a line with a labelled password."""
     later = LaterTables(header.names)
     with opened(path) as file:
         for _ in range(header.through):
             file.readline()
         while block := (file.read(_BLOCK_BYTES) + file.readline()).decode(errors="replace"):
             for line in block.splitlines() if _has_secret_word(block) else ():
-                later.clean_line(line, header.delimiter)
-                if later.secret:
+                if later.clean_line(line, header.delimiter) != line:
                     return True
     return False
 
@@ -81,6 +89,20 @@ def has_later_secrets(path: Path, header: Header) -> bool:
 def _has_secret_word(text: str) -> bool:
     lower = text.lower()
     return any(word in lower for word in _SECRET_WORDS)
+
+
+def _find_labelled_password(texts: Sequence[str]) -> int | None:
+    """Return the index of the password in a row that begins with its label. A machine's row may begin with such words too.
+
+    >>> _find_labelled_password(["Root password:", "", "hunter2"]), _find_labelled_password(["Self-service password", "db1", "RHEL 7"])
+    (2, None)
+    """
+    filled_places = [place for place, text in enumerate(texts) if text]
+    if len(filled_places) < 2:
+        return None
+    label = texts[filled_places[0]]
+    is_label_and_value = len(filled_places) == 2 or label.endswith(":")
+    return filled_places[1] if is_label_and_value and PASSWORD_LABEL.search(label) else None
 
 
 def _is_header_with_secret(texts: Sequence[str]) -> bool:
