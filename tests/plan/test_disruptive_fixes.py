@@ -15,9 +15,9 @@ from supportable.serve.storage.summaries import summary_of
 INPUTS = Path(__file__).parents[1] / "inputs" / "disruptive-fixes"
 DAY = ("--as-of", "2026-12-29")
 REMEDIES = [
-    ("no-quorum.txt", "policy to stop", "or this stops all services at once", "none, with this precaution"),
-    ("ignore-quorum.yaml", "policy to stop", "no-quorum-policy=stop", "none, with this precaution"),
-    ("node-lost.txt", "Enable fencing", "Not safe now: a node is offline", "none, with this precaution"),
+    ("no-quorum.txt", "policy to stop", "or this stops all services at once", "none, if you do the first step"),
+    ("ignore-quorum.yaml", "policy to stop", "no-quorum-policy=stop", "none, if you do the first step"),
+    ("node-lost.txt", "Enable fencing", "Not safe now: a node is offline", "none, if you do the first step"),
     ("no-device.txt", "Set up fencing", "Move the node's services, then test it", "node restart"),
     ("dlm.yaml", "stop using live migration", "If DLM runs, first stop it", "cluster stop"),
     ("one-ring.yaml", "corosync links to 2", "`rrp_mode: passive`", "cluster stop"),

@@ -41,7 +41,7 @@ class Effects(NamedTuple):
         if self.impact is None:
             return "not stated"
         if self.impact is Impact.NONE and self.first:
-            return "none, with this precaution"
+            return "none, if you do the first step"
         return self.impact.label
 
 
