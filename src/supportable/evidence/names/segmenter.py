@@ -156,18 +156,22 @@ class Segmenter:
     def _match_numbered(self, at: int) -> Piece | None:
         """Match an update with a number of up to three digits, or `RTM`, which says that there is none."""
         for last in self.text.list_ends(at, 4):
-            key = self.index.words["numbered"].get(self.text.join(at, last))
-            has_number = last < len(self.atoms) and self.atoms[last].text.isdigit()
-            if key and has_number and len(self.atoms[last].text) < 4:
+            word = self.text.join(at, last)
+            key = self.index.words["numbered"].get(word)
+            if key and self._is_update_number(last):
                 end, number = last + 1, self.atoms[last]
                 # `SP3a` is service pack 3, and `RU4v2` is rollup 4.
                 if end < len(self.atoms) and len(self.atoms[end].text) == 1 and self.atoms[end].start == number.end:
                     is_reissue = self.atoms[end].text == "v" and self.text.join(end + 1, end + 2).isdigit()
                     end += 2 if is_reissue else 1
                 return Piece("numbered", at, end, about=((key, ""),), number=int(number.text))
-            if self.index.words["absent"].get(self.text.join(at, last)) == "rtm":
+            if self.index.words["absent"].get(word) == "rtm":
                 return Piece("numbered", at, last, about=(("rtm", ""),))
         return None
+
+    def _is_update_number(self, at: int) -> bool:
+        """Whether there is a number of up to three digits here, as after `SP` or `CU`."""
+        return at < len(self.atoms) and self.atoms[at].text.isdigit() and len(self.atoms[at].text) < 4
 
     def _match_name(self, at: int) -> Piece | None:
         """Match the name of a value, with its version. The senses of the text's own field hide all others."""

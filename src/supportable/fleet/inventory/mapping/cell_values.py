@@ -281,7 +281,7 @@ def fields_stated_with(field: str) -> frozenset[str]:
 
 def _details_of(field: str) -> set[str]:
     """Return those of `fields_stated_with` that describe the same thing as the field: both a node, say, or both the cluster."""
-    others = fields_stated_with(field).difference(TOPICS)
+    others = [other for other in fields_stated_with(field) if other not in TOPICS]
     return {other for other in others if FIELDS[other].listing == FIELDS[field].listing}
 
 
