@@ -35,16 +35,22 @@ UNUSED_PACKAGES = (
     "serve/views/static",
 )
 UNUSED_MODULES = {
-    "serve/views": "access administration advice api_reference case_form case_step cases deployments filters fleets mapping_form overview "
-    "risks sign_in sources systems",
-    "serve/use_cases": "cases enrolment entries node_reports report_refusals risks steps support_calendar system_files system_sources",
+    "": "support_case",
+    "case": "attachments entries environments reproduction",
+    "case/advice": "case_table opening",
+    "case/letters": "customer_letters draft letter letter_forms",
+    "serve/access": "owner_names proxy tokens",
+    "serve/views": "access administration advice api_reference ask case_form case_step cases deployments filters fleets mapping_form "
+    "overview plans risks sign_in sources systems",
+    "serve/use_cases": "cases components enrolment entries letters node_reports plans report_refusals risks steps support_calendar "
+    "system_files system_sources waivers",
     "serve/storage": "backup changes copying refused_reports",
     "serve/sources": "membership",
     "serve/web": "bodies dispatch guard",
     "evidence/collectors": "bundle_writing collect collection_report schedule",
     "evidence/output": "facts_command facts_report fields_report origins origins_report",
     "plan": "apply",
-    "trials": "commands journal lab_file perform",
+    "trials": "commands interrupts journal lab_file perform",
 }
 """Parts of the console and of the commands that no module of the page imports."""
 PYODIDE_NOTICE = """\

@@ -26,7 +26,7 @@ TEMPLATES = Path("/site/templates")
 STANDARD_LIBRARY = next(Path("/lib").glob("python*.zip"))
 FOR_DEVELOPERS = ("_pyrepl/", "doctest", "pdb", "pydoc", "unittest/", "venv/", "wsgiref/", "xmlrpc/")
 FOR_PROFILING = ("bdb.py", "cProfile.py", "modulefinder.py", "profile.py", "pstats.py", "timeit.py", "trace.py")
-NEVER_IMPORTED = ("_pydatetime.py", "_pyio.py", "optparse.py", "pickletools.py")
+NEVER_IMPORTED = ("_pydatetime.py", "_pyio.py", "optparse.py", "pickletools.py", "plistlib.py", "pyclbr.py", "tabnanny.py", "wave.py")
 NOT_IN_A_BROWSER = (
     "multiprocessing/",
     "ftplib",
