@@ -40,6 +40,7 @@ TEXTS = {
     "lines.csv": (PLAIN + 'a,RHEL 9,"Madeup\nMadeup","two\nlines"\nb,Madeup\n').encode(),
     "stacked.csv": (PLAIN + "\nHost,Root password,OS,\nesx1,Madeup4,RHEL 8,\n\nPassword,IP\nMadeup5,192.0.2.1\n").encode(),
     "footer.csv": (PLAIN + "Root password:,Madeup4,,see the wiki\n,iLO Passwort,,Madeup5\n").encode(),
+    "labels.csv": (PLAIN + "Admin-Kennwort:,Madeup4,,\nAPI key:,Madeup5,,\nRoot PW,Madeup6,,\n").encode(),
     "damaged.csv": PLAIN.replace("ü", "\ufffd").encode(),
     "numbered.csv": (PLAIN + "\nIPv4 address,Password 1,IP 2,Password 2\n192.0.2.1,Madeup4,,Madeup5\n").encode(),
     "languages.csv": (PLAIN + "\nIP,Contraseña,,\n192.0.2.1,Madeup4,,\nIP,,,Пароль\n192.0.2.2,,,Madeup5\n").encode(),
@@ -114,6 +115,16 @@ def test_a_purpose_that_ends_with_the_word_password_hides_nothing(tmp_path):
     rows, _ = read(path)
 
     assert [(row["key"], row["nodes"][0]["nodes.os.release"]) for row in rows] == [("a", "rhel-7"), ("b", "rhel-9")]
+
+
+def test_a_machine_that_is_named_like_a_secret_keeps_its_system(tmp_path):
+    names = ["pw-sql01", "token", "Secret Server", "Password Manager"]
+    path = tmp_path / "a.csv"
+    path.write_text("Server,OS\nweb1,RHEL 7\n" + "".join(f"{name},RHEL 7\n" for name in names))
+
+    rows, _ = read(path)
+
+    assert {row["key"]: row["nodes"][0]["nodes.os.release"] for row in rows} == dict.fromkeys(["web1", *names], "rhel-7")
 
 
 def test_a_mapping_that_reads_such_columns_keeps_its_effect(tmp_path):

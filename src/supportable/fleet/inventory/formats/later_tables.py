@@ -101,8 +101,23 @@ def _find_labelled_password(texts: Sequence[str]) -> int | None:
     if len(filled_places) < 2:
         return None
     label = texts[filled_places[0]]
-    is_label_and_value = len(filled_places) == 2 or label.endswith(":")
-    return filled_places[1] if is_label_and_value and PASSWORD_LABEL.search(label) else None
+    if label.endswith(":"):
+        is_label = is_secret_column(label)
+    else:
+        is_label = len(filled_places) == 2 and _ends_with_a_secret(label)
+    return filled_places[1] if is_label else None
+
+
+def _ends_with_a_secret(text: str) -> bool:
+    """Whether a text without a colon is a label. Machines may be called `token` or `Secret Server`, so this is stricter than for a header.
+
+    >>> [_ends_with_a_secret(text) for text in ("Password", "Root PW", "token", "Secret Server")]
+    [True, True, False, False]
+    """
+    start, _, last_word = text.rpartition(" ")
+    if not start:
+        return PASSWORD_LABEL.search(last_word) is not None
+    return is_secret_column(last_word)
 
 
 def _is_header_with_secret(texts: Sequence[str]) -> bool:
