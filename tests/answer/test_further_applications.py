@@ -69,6 +69,14 @@ def test_none_beside_a_release_changes_nothing(lines, name):
     assert (answer.group, answer.headline) == (alone.group, alone.headline)
 
 
+@pytest.mark.parametrize("keys", ["application: {}, database: none", "application: none, database: {}"])
+@pytest.mark.parametrize("name", ["SQL Server 2014", "PostgreSQL 12"])
+def test_none_beside_the_release_of_a_node_changes_nothing(keys, name):
+    answer, alone = (check(f"{WINDOWS}nodes: [{{name: a, {stated.format(name)}}}]") for stated in (keys, "application: {}"))
+
+    assert (answer.group, answer.headline) == (Group.ACT_NOW, alone.headline)
+
+
 def test_patroni_is_for_postgresql():
     reading = read("os: RHEL 9\nnodes: 3\ncluster: Patroni\nsoftware: [SQL Server 2022, PostgreSQL 17]\n")
 

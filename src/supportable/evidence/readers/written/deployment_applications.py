@@ -36,7 +36,7 @@ class Separated(NamedTuple):
 
 def separate_applications(lines: Sequence[KeyLine], above: Sequence[KeyLine] = ()) -> Separated:
     """Return the lines of a file without its further applications. For the lines of a node, `above` has those of the whole file."""
-    single = [part for line in lines for part in _split_line(line)]
+    single = _drop_denials([part for line in lines for part in _split_line(line)])
     if sum(line.field in (PRODUCT, RELEASE) for line in (*above, *single)) < 2:
         return Separated(single, [])
     applications = [line for line in single if line.field == PRODUCT]
@@ -50,10 +50,17 @@ def separate_applications(lines: Sequence[KeyLine], above: Sequence[KeyLine] = (
     share_a_key = len({line.key for line in with_release}) < len(with_release)
     is_listed = share_a_key or any(line.key.text == SOFTWARE for line in with_release)
     further = [line for line in with_release if _runs_beside(read_application(line.text), main, is_listed=is_listed)]
-    # `database: none` beside `application: Exchange 2019` only says that there is no further one.
-    denials = [line for line in applications if read_value(line.text, PRODUCT).stated.get(PRODUCT) is ABSENT]
-    kept = [line for line in single if line not in further and line not in denials]
+    kept = [line for line in single if line not in further]
     return Separated(kept, [further_application(line.text, _locate(line)) for line in further])
+
+
+def _drop_denials(lines: list[KeyLine]) -> list[KeyLine]:
+    """Leave out `database: none` beside `application: Exchange 2019`, where it only says that there is no further application."""
+    applications = [line for line in lines if line.field in (PRODUCT, NODE_RELEASE)]
+    if len(applications) < 2 or not any(read_application(line.text) for line in applications):
+        return lines
+    denials = [line for line in applications if read_value(line.text, PRODUCT).stated.get(PRODUCT) is ABSENT]
+    return [line for line in lines if line not in denials]
 
 
 def _split_line(line: KeyLine) -> Iterator[KeyLine]:
