@@ -103,6 +103,7 @@ def test_a_table_is_read_as_people_save_it(tmp_path, way):
         (f'{HEADER}"Quillbook,7,2026-01-31\n', "ours.csv:2: the row has a quote that is not closed"),
         (f"{HEADER}Quillbook,7,2026-01-31\nquillbook,7,2027-01-31\n", "ours.csv:3: `Quillbook 7` has another date in line 2"),
         (f"{HEADER}Tomcat,9,2026-01-31\nApache Tomcat,10,2027-01-31\n", "ours.csv:3: `Apache Tomcat` already belongs to `Tomcat`"),
+        (f"{HEADER}Quill C++,7,2026-01-31\nQuill C#,8,2027-01-31\n", "ours.csv:3: `Quill C#` cannot be told from `Quill C++` in line 2"),
         (f"{HEADER}Server,7,2026-01-31\n", "ours.csv:2: `Server` is too general"),
         (f"{HEADER}A|B,7,2026-01-31\n", "ours.csv:2: `A|B` contains `|`"),
         (f'{HEADER}Quillbook,"7, 8",2026-01-31\n', "ours.csv:2: `7, 8` is not one release"),

@@ -32,6 +32,7 @@ _ANY_UPDATE = re.compile(r"(?i)(?<=[0-9])(?:\.[x*])+$")
 """The `.x` of `7.x`."""
 _SEVERAL_RELEASES = re.compile(r"(?i)[,/<>+?]|[0-9] - [0-9]|\b(?:all|any|and|or|to|older|earlier|later)\b|^\W+$")
 """As in `7, 8`, `7+`, `6 and older` or `all`."""
+_MEANINGFUL_SIGN = re.compile(r"[+#]")
 _DECIMAL_COMMA = re.compile(r"^([0-9]+),([0-9]+)$")
 
 
@@ -116,6 +117,7 @@ def gather_products(lists: Sequence[DateList], problems: Problems) -> list[OwnPr
 
 def _make_product(rows: Sequence[ListedRelease], listed: DateList, problems: Problems) -> OwnProduct:
     name = rows[0].product
+    _check_is_one_product(rows, problems)
     aliases = _list_aliases(name, rows, problems)
     product = OwnProduct(identifier_of(name), name, aliases, (), listed.file)
     releases: dict[str, OwnRelease] = {}
@@ -132,6 +134,16 @@ def _make_product(rows: Sequence[ListedRelease], listed: DateList, problems: Pro
     found = list(releases.values())
     # endoflife.date lists the newest release first.
     return product._replace(releases=tuple(reversed(found)) if listed.is_from_endoflife else _oldest_first(found, product.id))
+
+
+def _check_is_one_product(rows: Sequence[ListedRelease], problems: Problems) -> None:
+    """Report names whose punctuation has a meaning, such as `Notepad++` beside `Notepad`. Each would get the dates of the other."""
+    first = rows[0]
+    for row in rows:
+        if _MEANINGFUL_SIGN.findall(row.product) != _MEANINGFUL_SIGN.findall(first.product):
+            message = f"`{row.product}` cannot be told from `{first.product}` in line {first.place.line}"
+            problems.add(message, row.place, "names match without punctuation, so spell out `+` or `#`, here and in your inventory")
+            return
 
 
 def _list_aliases(name: str, rows: Sequence[ListedRelease], problems: Problems) -> tuple[str, ...]:
