@@ -159,10 +159,12 @@ def test_the_rows_of_a_json_document_are_read(tmp_path):
     assert list(read(one_row, "mapping: m\nrows: deployment\nkey: id\ncolumns: {id: cluster.name}")[1]) == ["A"]
 
 
-def test_a_json_document_with_two_lists_gives_the_same_rows_on_one_line(tmp_path):
+@pytest.mark.parametrize("beside", [{}, {"count": 2}, {"TotalCount": "2"}])
+def test_a_json_document_with_two_lists_gives_the_same_rows_on_one_line(tmp_path, beside):
     document = {"servers": [{"name": name, "os": "RHEL 9"} for name in "ab"], "legacy": [{"name": "c", "os": "RHEL 6"}]}
+    texts = [json.dumps(beside | document, indent=indent) for indent in (None, 1)]
 
-    on_one_line, indented = (read(written(tmp_path, json.dumps(document, indent=indent), "a.json"))[1] for indent in (None, 1))
+    on_one_line, indented = (read(written(tmp_path, text, "a.json"))[1] for text in texts)
 
     assert list(on_one_line) == ["a", "b"]
     assert on_one_line == indented

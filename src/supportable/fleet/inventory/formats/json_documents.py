@@ -64,6 +64,10 @@ def leads_to_next_page(key: str) -> bool:
     return _fold_key(key) in known_exports()["json_next"]
 
 
+def _is_total(key: str) -> bool:
+    return _fold_key(key) in known_exports()["json_totals"]
+
+
 def _fold_key(key: str) -> str:
     return "".join(filter(str.isalpha, key.lower()))
 
@@ -78,7 +82,7 @@ def _read_paging(document: Any) -> tuple[int, bool]:
         return 0, False
     objects = [document, *(value for value in document.values() if isinstance(value, dict))]
     members = [member for outer in objects for member in outer.items()]
-    totals = [str(value) for key, value in members if _fold_key(key) in known_exports()["json_totals"]]
+    totals = [str(value) for key, value in members if _is_total(key)]
     total = max((int(text[:18]) for text in totals if text.isdecimal()), default=0)
     return total, any(value and leads_to_next_page(key) for key, value in members)
 
@@ -112,14 +116,14 @@ def _loads(data: bytes) -> Any:
 def _find_lists(document: Any, *, one_line: bool) -> dict[str, list[Any]]:
     """Return the list that is the document, under the key "", or else the lists of objects in it by their keys.
 
-    A document on `one_line` may be a row of JSON Lines if it has more than lists, unless a key leads to a next page. In such a document,
-    only the usual keys for rows count, such as `result`.
+    A document on `one_line` may be a row of JSON Lines if it has more than lists and a total, unless a key leads to a next page. In such
+    a document, only the usual keys for rows count, such as `result`.
     """
     if not isinstance(document, dict):
         return {"": document} if isinstance(document, list) else {}
     usual_keys = known_exports()["json_rows"]
     is_page = any(map(leads_to_next_page, document))
-    has_cells = any(not isinstance(value, list) for value in document.values())
+    has_cells = any(not isinstance(value, list) and not _is_total(key) for key, value in document.items())
     may_be_row = one_line and has_cells and not is_page
     lists = {}
     for key, value in document.items():
