@@ -27,8 +27,9 @@ from supportable.files.text_lines import Decoding, Record, cells_of, decoding_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
 from supportable.fleet.inventory.formats.json_documents import leads_to_next_page
-from supportable.fleet.inventory.formats.later_tables import PASSWORD_LABEL, LaterTables
+from supportable.fleet.inventory.formats.later_tables import LaterTables, make_csv_cleaner
 from supportable.fleet.inventory.formats.opening import kind_of
+from supportable.fleet.inventory.formats.secret_labels import may_be_label
 from supportable.fleet.inventory.formats.uneven_rows import is_footer
 from supportable.fleet.inventory.formats.workbooks import KINDS, SheetCells, cell_text, read_all_sheets
 from supportable.fleet.inventory.formats.workspace import explain_errors
@@ -46,7 +47,7 @@ def remove_secrets(path: Path, mapping: InventoryMapping | None) -> None:
     needed = _list_needed_columns(mapping) if mapping else set()
     with explain_errors(Place(path.name), "the file cannot be read"):
         if path.suffix.lower() in KINDS:
-            _clean_workbook(path, needed)
+            _clean_workbook(path, needed, mapping)
         elif kind_of(path) == "parquet":
             _clean_parquet(path, needed)
         elif kind_of(path) == "json":
@@ -77,18 +78,21 @@ class _RowCleaner:
 
     def __init__(self, headers: Sequence[str], names: Sequence[str], needed: Collection[str]) -> None:
         self._headers = headers
+        self._needed = needed
         kept = {column_called(name, names) for name in needed}
         self.unneeded = [place for place, name in enumerate(names) if name not in kept]
         self.secret = {place for place in self.unneeded if is_secret_column(names[place])}
 
     def clean(self, row: Sequence[Any]) -> list[Any]:
-        # A sheet of notes has a label and its value in each row.
-        is_pair = len(row) - row.count("") == 2 and tuple(row) != tuple(self._headers)
-        cells = _hide_labelled(row) if is_pair else list(row)
+        cells = list(row)
         for place in self.unneeded:
             if place < len(cells) and cells[place] != self._headers[place]:
                 cells[place] = "" if place in self.secret else _redact_cell(cells[place])
         return cells
+
+    def clean_title(self, row: Sequence[Any]) -> list[Any]:
+        """Clean a row above the header. A mapping from version 0.7.0 may call a column by one of its cells, which then stays."""
+        return [cell if cell in self._needed else cleaned for cell, cleaned in zip(row, _clean_free_row(row), strict=True)]
 
 
 def _make_row_cleaner(header: Header, needed: Collection[str]) -> _RowCleaner:
@@ -104,11 +108,11 @@ def _redact_cell(cell: Any) -> Any:
 
 
 def _hide_labelled(row: Sequence[Any]) -> list[Any]:
-    """Hide each value that follows a cell such as `Root password:`."""
+    """Hide each value that follows a cell such as `Root password:`, in a row that is not read as a machine."""
     cells = list(row)
     filled = [place for place, cell in enumerate(row) if cell != ""]
     for label, value in pairwise(filled):
-        if PASSWORD_LABEL.search(str(row[label]).strip()):
+        if may_be_label(str(row[label]).strip()):
             cells[value] = SECRET
     return cells
 
@@ -118,9 +122,9 @@ def _clean_free_row(row: Sequence[Any]) -> list[Any]:
     return [_redact_cell(cell) for cell in _hide_labelled(row)]
 
 
-def _clean_workbook(path: Path, needed: Collection[str]) -> None:
+def _clean_workbook(path: Path, needed: Collection[str], mapping: InventoryMapping | None) -> None:
     sheets = read_all_sheets(path)
-    cleaned = [sheet._replace(rows=_clean_sheet(sheet.rows, needed)) for sheet in sheets]
+    cleaned = [sheet._replace(rows=_clean_sheet(sheet.rows, needed, mapping)) for sheet in sheets]
     if cleaned != sheets or _may_have_secret_comment(path):
         # The reader goes by content, so the file keeps its name even if that ends in `.ods`.
         _write_workbook(path, cleaned)
@@ -172,7 +176,7 @@ def _make_cell(sheet: Any, value: Any) -> Any:
     return cell
 
 
-def _clean_sheet(rows: list[list[Any]], needed: Collection[str]) -> list[list[Any]]:
+def _clean_sheet(rows: list[list[Any]], needed: Collection[str], mapping: InventoryMapping | None) -> list[list[Any]]:
     first = []
     for line, row in enumerate(rows[:RECORDS_SAMPLED], 1):
         first.append(Record(line, join_cells([cell_text(cell) for cell in row], ",")))
@@ -181,11 +185,12 @@ def _clean_sheet(rows: list[list[Any]], needed: Collection[str]) -> list[list[An
         return [_clean_free_row(row) for row in rows]
     cleaner = _make_row_cleaner(header, needed)
     # A sheet may hold further tables, above or below the main one, with passwords under headers of their own.
-    above = map(LaterTables(header.names).clean_row, rows[: header.above])
-    below = map(LaterTables(header.names).clean_row, rows[header.through :])
+    body = rows[header.through :]
+    above = map(LaterTables(header, mapping, lambda: body).clean_row, rows[: header.above])
+    below = map(LaterTables(header, mapping, lambda: body).clean_row, body)
     # The first line of a sheet of notes looks like a header.
     headers = [list(map(_redact_cell, row)) for row in rows[header.above : header.through]]
-    return [*map(_clean_free_row, above), *headers, *map(cleaner.clean, below)]
+    return [*map(cleaner.clean_title, above), *headers, *map(cleaner.clean, below)]
 
 
 def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | None) -> None:
@@ -200,7 +205,7 @@ def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | 
         return
     lossless = _choose_lossless_decoding(path, decoding)
     cleaner = _make_row_cleaner(header, needed)
-    later = LaterTables(header.names)
+    later = make_csv_cleaner(path, lossless, header, mapping)
     lines: list[str] = []
     is_changed = False
     for record in records(path, lossless, header.delimiter, len(header.names)):
@@ -208,7 +213,7 @@ def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | 
         text = record.text
         if header.above < record.line <= header.through:
             # The main table begins, so forget the secret columns of any table above it.
-            later = LaterTables(header.names)
+            later = make_csv_cleaner(path, lossless, header, mapping)
         else:
             text = later.clean_line(text, header.delimiter)
         lines.append(_clean_record(record._replace(text=text), header, cleaner))
@@ -235,7 +240,9 @@ def _clean_record(record: Record, header: Header, cleaner: _RowCleaner) -> str:
     cells = cells_of(record.text, header.delimiter)
     is_above_header = record.line <= header.above
     is_lone_footer = len(cells) == 1 and is_footer(cells)
-    if is_above_header or is_lone_footer or set(cells) == {""}:
+    if is_above_header:
+        cleaned = cleaner.clean_title(cells)
+    elif is_lone_footer or set(cells) == {""}:
         cleaned = _clean_free_row(cells)
     elif row := _split_row(record, header):
         cells, cleaned = row, cleaner.clean(row)
@@ -245,7 +252,8 @@ def _clean_record(record: Record, header: Header, cleaner: _RowCleaner) -> str:
     elif cleaner.secret:
         # Any cell of a malformed line may be the secret. The line stays malformed, and so is reported.
         cleaned = [SECRET] * len(cells) if len(cells) > len(header.names) else [SECRET]
-    elif _hide_labelled(cells) != cells:
+    elif any(map(is_secret_column, cells[:-1])):
+        # Such a line is never read as a machine.
         cleaned = _clean_free_row(cells)
     else:
         return redact(record.text)

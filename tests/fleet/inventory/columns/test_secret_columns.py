@@ -18,7 +18,7 @@ pytestmark = pytest.mark.system("judges fleets")
 
 INVENTORIES = INPUTS / "inventories"
 SECRET_HEADERS = """Password, Admin password, root_pw, iLO PW (old), PWD, Password (2), Kennwort, Root Pass, User/Pass, P/W,
-    API Key, Lizenzschlüssel, apiToken, Token (prod), vars.ansible_ssh_pass,
+    Admin P/W, Clé API, API Key, Lizenzschlüssel, apiToken, Token (prod), vars.ansible_ssh_pass,
     PIN, PSK, Cookie, LicenseKey,
     Product key, BitLocker recovery key, SNMP community, Community string, Credentials, Client secret, Mot de passe, Contrasen\u0303a"""
 OTHER_HEADERS = """Key, key, Cluster key, ResourceKey, Host key, MySQL Community, MySQL Community Server, Secret Server version, Login,

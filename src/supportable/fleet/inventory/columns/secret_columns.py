@@ -27,7 +27,7 @@ PSEUDONYM = re.compile(r"hidden-[0-9a-f]{12}")
 _SECRET_WORD = re.compile(
     "mots?_de_passe|contrase[ñn]a|wachtwoord|has[łl]o|lösenord|(pass|kenn)w(ö|oe)rter|zugangsdaten"
     "|(lizenz|produkt)_?schlüssel|парол|密码|密碼|パスワード|비밀번호|pass_(word|phrase|code)"
-    "|(^|_)(senha|mdp|creds|p_?w|psw|passw)(_|$)"
+    "|(^|_)(senha|mdp|creds|p_?w|psw|passw|clé_(api|de_licence|produit))(_|$)"
 )
 """Words that mean a secret in a header, beyond those that `names_secret` knows."""
 _SECRET_KEY = re.compile(
@@ -54,8 +54,8 @@ def is_secret_column(header: str) -> bool:
 def _names_secret(header: str) -> bool:
     composed = unicodedata.normalize("NFKC", header)
     spaced = re.sub(r"(?<=[a-z])(?=[A-Z])", " ", composed).lower()
-    # One header may have a remark, or name two things: `Token (prod)`, `Pass / user`.
-    parts = ("_".join(re.findall(r"[^\W\d_]+", part)) for part in re.split(r"[()\[\]]|(?<=..)/", spaced))
+    # One header may have a remark, or name two things: `Token (prod)`, `Pass / user`. `Admin P/W` names one.
+    parts = ("_".join(re.findall(r"[^\W\d_]+", part)) for part in re.split(r"[()\[\]]|(?<=..)(?<!\bp)/", spaced))
     return any(map(_is_secret_name, parts))
 
 

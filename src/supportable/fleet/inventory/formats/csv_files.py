@@ -22,11 +22,12 @@ from typing import Any, NamedTuple
 from supportable.errors import InventoryError, Place
 from supportable.files.text_lines import Decoding, cells_of, decoding_of, flaws_of, opened, records
 from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
-from supportable.fleet.inventory.formats.later_tables import LaterTables, has_later_secrets
+from supportable.fleet.inventory.formats.later_tables import has_later_secrets, make_csv_cleaner
 from supportable.fleet.inventory.formats.uneven_rows import UnevenRows, is_footer
 from supportable.fleet.inventory.formats.workbooks import KINDS, ROUNDED, Sheet, list_hidden_sheets, save_sheet, sheets_to_choose_from
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, literal
 from supportable.fleet.inventory.mapping.column_names import column_called
+from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.report import Tally
 
 _HEAD_BYTES = 1 << 20
@@ -89,6 +90,8 @@ class CsvFile:
         self._stated_sheet = sheet
         self.joined_sheet: str | None = None
         """Another sheet of the workbook that is read too."""
+        self.mapping: InventoryMapping | None = None
+        """The mapping that will read the rows. What it understands is not hidden as a secret."""
         self._saved_sheet: Sheet | None = None
         """The sheet that was read."""
         self._notes: list[str] = []
@@ -251,14 +254,14 @@ class CsvFile:
         through, folder = form.header.through, self._workspace.folder
         with explain_errors(self.place, "the file cannot be read"):
             flaws = flaws_of(path) if form.decoding.guessed else frozenset({"stated"})
-            if not flaws and not has_later_secrets(path, form.header):
+            if not flaws and not has_later_secrets(path, form.decoding, form.header, self.mapping):
                 self._readable = _ReadableFile(path, through, 0)
                 return self._readable
             if "encoding" in flaws:
                 self._notes.append("read as Windows-1252 because it is not UTF-8; to override, set `csv: {encoding: ...}` in the mapping")
             wrong = []
             last_line = through
-            later = LaterTables(form.header.names)
+            later = make_csv_cleaner(path, form.decoding, form.header, self.mapping)
             clean_copy = folder / f"{len(list(folder.iterdir()))}.whole.csv"
             with clean_copy.open("w", encoding="utf-8", errors="replace", newline="") as file:
                 for record in records(path, form.decoding, form.header.delimiter, len(form.header.names)):

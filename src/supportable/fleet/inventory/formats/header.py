@@ -1,8 +1,9 @@
 """Detects the delimiter and the header of a CSV file from its first records (a record is one row, which may span several lines).
 
 Exports often have a title, a date, empty rows or Excel's `sep=;` above the header. The header is the first record that fills more than
-half as many cells as the fullest record. If that record is data, such as `srv01,RHEL 7` above `srv02,RHEL 8`, the table has no header,
-and its columns are called `column 1`, `column 2`. A mapping is the user's file that says what each column means, by these names.
+half as many cells as the fullest record, and is no note such as `Root password,hunter2`. If that record is data, such as `srv01,RHEL 7`
+above `srv02,RHEL 8`, the table has no header, and its columns are called `column 1`, `column 2`. A mapping is the user's file that says
+what each column means, by these names.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ from supportable.files.text_lines import DELIMITERS, Record, cells_of
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.missing_header import FirstRow, is_caption
+from supportable.fleet.inventory.formats.notes_above_header import count_notes_above_header
 from supportable.fleet.inventory.formats.subheaders import join_header_rows
 from supportable.fleet.inventory.mapping.column_names import column_at, column_called
 
@@ -38,6 +40,8 @@ class Header(NamedTuple):
     """In a table without a header, its first full row as if it were one. Saved mappings may name those cells."""
     has_numbered_titles: bool = False
     """Whether it is like `Column1,Column2`. Version 0.7.0 took that for data, so saved mappings may name its columns by position."""
+    note: tuple[str, ...] = ()
+    """A full row above it that notes a secret. Version 0.7.0 took that for the header, so saved mappings may name its cells."""
 
     @property
     def is_missing(self) -> bool:
@@ -47,7 +51,7 @@ class Header(NamedTuple):
     def name_columns(self, mapped: Collection[str]) -> list[str]:
         """Return a unique name for each column, preferring the names in `mapped`, by which a saved mapping calls the columns.
 
-        A mapping may use a cell of a first row that is really data, a position, or the upper title of a header of two rows.
+        A mapping may use a cell of a first row that is really data, a position, the upper title of a header of two rows, or a note.
         """
         names = unique_names(self.names)
         if self.first_row is not None:
@@ -58,8 +62,7 @@ class Header(NamedTuple):
         if self.has_numbered_titles:
             return _name_by_position(names, mapped)
         # With `OS` above `Name` and `Version`, a mapping that reads `OS` gets the column that would be called `OS Name`.
-        # A header of one row has no upper names.
-        upper_names = unique_names(self.upper)
+        upper_names = unique_names(self.upper or self.note)[: len(names)]
         mapped_by_upper_name = {column_called(name, upper_names) for name in mapped if column_called(name, names) not in names}
         for place, name in enumerate(upper_names):
             if name in mapped_by_upper_name and is_secret_column(name) == is_secret_column(names[place]):
@@ -146,16 +149,20 @@ def _find_header(records: Sequence[Record], delimiter: str) -> Header | None:
     start = _table_start(records, rows)
     records, rows = records[start:], rows[start:]
     fullest = max((sum(map(bool, row)) for row in rows), default=0)
-    for at, (record, row) in enumerate(zip(records, rows, strict=True)):
-        if 2 * sum(map(bool, row)) > fullest:
-            names = _fit_to_width_of(row, rows[at + 1 :])
-            empty = frozenset(range(len(names))) - _find_filled_places(rows[at:])
-            header = Header(delimiter, tuple(names), record.line - 1, record.line + record.lines - 1, empty)
-            if at + 1 < len(rows) and (joined := join_header_rows(names, rows[at + 1])):
-                lower = records[at + 1]
-                return header._replace(names=tuple(joined), through=lower.line + lower.lines - 1, upper=header.names)
-            return header
-    return None
+    full_indices = [at for at, row in enumerate(rows) if 2 * sum(map(bool, row)) > fullest]
+    notes = count_notes_above_header([rows[at] for at in full_indices])
+    if notes == len(full_indices):
+        return None
+    at = full_indices[notes]
+    record = records[at]
+    names = _fit_to_width_of(rows[at], rows[at + 1 :])
+    empty = frozenset(range(len(names))) - _find_filled_places(rows[at:])
+    note = tuple(rows[full_indices[0]]) if notes else ()
+    header = Header(delimiter, tuple(names), record.line - 1, record.line + record.lines - 1, empty, note=note)
+    if at + 1 < len(rows) and (joined := join_header_rows(names, rows[at + 1])):
+        lower = records[at + 1]
+        return header._replace(names=tuple(joined), through=lower.line + lower.lines - 1, upper=header.names)
+    return header
 
 
 def _table_start(records: Sequence[Record], rows: Sequence[Sequence[str]]) -> int:

@@ -55,18 +55,16 @@ class Joined:
 
     def __init__(self, source: Source, join: Join, workspace: Workspace, mapped: Collection[str] = ()) -> None:
         self.place, self.whole = source.place, source.whole
-        self.source, self._other = source, other_sheet(source, join.sheet, workspace)
+        self.source, self.other = source, other_sheet(source, join.sheet, workspace)
         if isinstance(source, CsvFile):
             source.joined_sheet = join.sheet
         prefix = f"{join.sheet}."
         wanted = [join.matches, *(name.removeprefix(prefix) for name in mapped if name.startswith(prefix))]
-        self._other.expect_columns(wanted, wanted)
-        self._original_names = {f"{join.sheet}.{name}": name for name in self._other.columns()}
-        join = join._replace(
-            column=column_called(join.column, source.columns()), matches=column_called(join.matches, self._other.columns())
-        )
+        self.other.expect_columns(wanted, wanted)
+        self._original_names = {f"{join.sheet}.{name}": name for name in self.other.columns()}
+        join = join._replace(column=column_called(join.column, source.columns()), matches=column_called(join.matches, self.other.columns()))
         self._join = join
-        for name, columns in ((join.column, source.columns()), (join.matches, self._other.columns())):
+        for name, columns in ((join.column, source.columns()), (join.matches, self.other.columns())):
             if name not in columns:
                 raise InventoryError(
                     f"`join` refers to the column `{name}`, which does not exist", join.place, f"columns: {', '.join(columns)}"
@@ -74,7 +72,7 @@ class Joined:
 
     def columns(self) -> dict[str, str]:
         """Return the columns of both sheets."""
-        return self.source.columns() | {name: self._other.columns()[original] for name, original in self._original_names.items()}
+        return self.source.columns() | {name: self.other.columns()[original] for name, original in self._original_names.items()}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
         """Yield the rows of these columns."""
@@ -93,9 +91,9 @@ class Joined:
 
     def list_joined_rows(self) -> dict[str, dict[str, str | None]]:
         """Return the rows of the other sheet, by the cell that is matched."""
-        names = list(self._other.columns())
+        names = list(self.other.columns())
         rows = {}
-        for batch in self._other.batches(names, {}, Tally()):
+        for batch in self.other.batches(names, {}, Tally()):
             for cells in zip(*(text_column(column).to_pylist() for column in batch.columns), strict=True):
                 row = dict(zip(names, cells, strict=True))
                 rows[row[self._join.matches]] = row
@@ -108,7 +106,7 @@ class Joined:
     def _read_cells_by_key(self, column: str) -> dict[str, str | None]:
         """Return one column of the other sheet, by the matched cell in lower case. Rows that disagree give `None`."""
         cell_by_key: dict[str, str | None] = {}
-        for batch in self._other.batches([self._join.matches, column], {}, Tally()):
+        for batch in self.other.batches([self._join.matches, column], {}, Tally()):
             for key, cell in zip(*(text_column(column).to_pylist() for column in batch.columns), strict=True):
                 if key is not None and cell_by_key.setdefault(key.lower(), cell) != cell:
                     cell_by_key[key.lower()] = None

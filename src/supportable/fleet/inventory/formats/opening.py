@@ -145,6 +145,18 @@ class Inventory:
             if isinstance(source, CsvFile):
                 source.expect_columns(mapped, deciding)
 
+    def hide_secrets_for(self, mapping: InventoryMapping) -> None:
+        """Give pseudonyms to the secrets that a mapping reads, and spare the cells that it understands. Call it before `batches`."""
+        from supportable.fleet.inventory.formats.csv_files import CsvFile
+        from supportable.fleet.inventory.formats.joins import Joined
+
+        self.secret_cells = SecretCells(mapping)
+        for source in self.sources:
+            tables = (source.source, source.other) if isinstance(source, Joined) else (source,)
+            for table in tables:
+                if isinstance(table, CsvFile):
+                    table.mapping = mapping
+
     @cached_property
     def missing_headers(self) -> dict[Place, str]:
         """The CSV files and sheets that have no header, each with the words for that."""
@@ -291,7 +303,7 @@ def open_mapped(where: str, mapping: InventoryMapping) -> Inventory:
     except BaseException:
         inventory.close()
         raise
-    inventory.secret_cells = SecretCells(mapping)
+    inventory.hide_secrets_for(mapping)
     return inventory
 
 
