@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import lru_cache
 from itertools import pairwise
 
+from supportable.evidence.names.release_names import locate_releases, read_release_name
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import PRODUCT
 from supportable.facts.fields import fold
@@ -92,7 +93,7 @@ class SecretNotes:
             filled.reverse()  # Someone moved the columns: `hunter2,Root PW` under `OS,Server`.
         for label_place, place in pairwise(filled):
             label = texts[label_place]
-            if not may_be_label(label) or self._is_surely_data(texts[place]):
+            if not may_be_label(label) or self._is_surely_data(texts, place):
                 continue
             if label.endswith(":"):
                 is_suspect = True
@@ -106,11 +107,20 @@ class SecretNotes:
                 suspects.add(place)
         return suspects
 
-    def _is_surely_data(self, text: str) -> bool:
-        """Whether a cell is a word of the mapping, a word for nothing, an address, or a release in several words."""
+    def _is_surely_data(self, texts: Sequence[str], place: int) -> bool:
+        """Whether a cell is a word of the mapping, a word for nothing, an address or a release. A hidden release could pass a gate."""
+        text = texts[place]
         if fold(text) in self._own_words or re.match(NO_CLUSTER, text) or _IP_ADDRESS.fullmatch(text):
             return True
-        return " " in text and self._has_release(text)  # In one word, it may be a password: `Windows2016`.
+        if has_password_mark(text):
+            return False
+        if " " in text:
+            return self._has_release(text) or _is_release_name(text)
+        if text[0].isdigit():
+            # Only the mapping knows whose version `7.9` is.
+            return not self._read_facts(texts, place).keys().isdisjoint(RELEASES.values())
+        # One word must be nothing but a release, perhaps with the next cell: `CentOS7` or `RHEL,8`.
+        return _is_release_name(text) or self._has_release(" ".join(texts[place : place + 2]), whole=True)
 
     def _is_note(self, texts: Sequence[str], filled: Sequence[int]) -> bool:
         """Whether a row that begins like a label has a secret next. `filled` has the indices of its cells that are not empty."""
@@ -135,12 +145,10 @@ class SecretNotes:
         return looks_like_secret(texts[place]) and not self._is_understood(texts, place)
 
     def _is_understood(self, texts: Sequence[str], place: int) -> bool:
-        """Whether the mapping makes a fact of a cell, or it is a release, perhaps with the next cell: `RHEL,8`."""
+        """Whether the mapping makes a fact of a cell, or it has a release among other words."""
         if has_password_mark(texts[place]):
             return False  # `Windows2016!`
-        if self._read_facts(texts, place) or self._has_release(texts[place]):
-            return True
-        return self._has_release(" ".join(texts[place : place + 2]), whole=True)
+        return bool(self._read_facts(texts, place)) or self._has_release(texts[place])
 
     def _names_software(self, texts: Sequence[str], places: Sequence[int]) -> bool:
         """Whether any of these cells names an application or a release."""
@@ -172,6 +180,16 @@ class SecretNotes:
             name = name.removeprefix(f"{self._mapping.join.sheet}.")
         column = column_called(name, self._names)
         return self._names.index(column) if column in self._names else None
+
+
+@lru_cache(maxsize=4096)
+def _is_release_name(text: str) -> bool:
+    """Whether a text is nothing but a release, which may be a hypervisor's.
+
+    >>> [_is_release_name(text) for text in ("CentOS7", "ESXi6.5", "vmware123")]
+    [True, True, False]
+    """
+    return bool(read_release_name(text)) and any(locate_releases(text))
 
 
 def _list_naming_columns(mapping: InventoryMapping) -> list[str]:
