@@ -42,18 +42,21 @@ _JSON_STRING = re.compile(r'("[^"\\\n]*(?:\\.[^"\\\n]*)*")(\s*:\s*)?')
 """A string with its quotes, and the colon after it if it is a key."""
 
 
-def remove_secrets(path: Path, mapping: InventoryMapping | None) -> None:
-    """Rewrite a file without its secrets, except in the columns that the mapping needs."""
+def remove_secrets(path: Path, mapping: InventoryMapping | None, proposal: InventoryMapping | None = None) -> None:
+    """Rewrite a file without its secrets, except in the columns that the mapping needs.
+
+    Without a mapping, the one that was proposed for the file tells the data of a machine from a noted secret.
+    """
     needed = _list_needed_columns(mapping) if mapping else set()
     with explain_errors(Place(path.name), "the file cannot be read"):
         if path.suffix.lower() in KINDS:
-            _clean_workbook(path, needed, mapping)
+            _clean_workbook(path, needed, mapping or proposal)
         elif kind_of(path) == "parquet":
             _clean_parquet(path, needed)
         elif kind_of(path) == "json":
             _clean_json(path, needed)
         else:
-            _clean_csv(path, needed, mapping)
+            _clean_csv(path, needed, mapping or proposal)
 
 
 def _list_needed_columns(mapping: InventoryMapping) -> set[str]:

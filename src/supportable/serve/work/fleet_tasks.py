@@ -20,6 +20,7 @@ from supportable.fleet.answered import PLANS_MAX
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.mapping.load import read_mapping
+from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.proposal.preview import cluster_previews
 from supportable.fleet.inventory.proposal.profiles import profile_columns, propose_mapping
 from supportable.fleet.inventory.proposal.untitled_columns import refuse_untitled_columns
@@ -59,17 +60,20 @@ def check_mapping(mapping: str, files: Collection[str]) -> None:
 def prepare_upload(upload: Path, sheet: str | None, mapping: str, *, is_export: bool) -> tuple[str, dict[str, Any]]:
     """Remove the secrets from an uploaded file that its mapping does not read. Return its new digest, and its inspection."""
     inspection = inspect_export(upload, sheet, will_use_proposal=is_export and not mapping)
-    try:
-        parsed = read_mapping(mapping, MAPPING)
-    except MappingError:
-        parsed = None  # None was sent, or `check_mapping` reports its mistakes.
     copy = Path(upload.name)
-    remove_secrets(copy, parsed)
+    remove_secrets(copy, _read_usable_mapping(mapping), _read_usable_mapping(inspection["proposed"]))
     if not filecmp.cmp(copy, upload, shallow=False):
         shutil.copyfile(copy, upload)
         # With cells emptied, another row may look like the header. The mapping must fit the file that is stored.
         inspection = inspect_export(upload, sheet)
     return sha256(upload.read_bytes()).hexdigest(), inspection
+
+
+def _read_usable_mapping(text: str) -> InventoryMapping | None:
+    try:
+        return read_mapping(text, MAPPING)
+    except MappingError:
+        return None  # The text is empty, or `check_mapping` reports its mistakes.
 
 
 def inspect_export(upload: Path, sheet: str | None = None, *, will_use_proposal: bool = False) -> dict[str, Any]:

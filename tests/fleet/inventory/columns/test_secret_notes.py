@@ -1,6 +1,9 @@
 """A secret that someone noted beside the machines is neither printed nor stored, and hiding it changes no machine."""
 
+import contextlib
 import random
+import re
+import tempfile
 from itertools import product
 
 import openpyxl
@@ -9,6 +12,7 @@ import pytest
 from supportable.fleet.inventory.mapping.load import read_mapping
 from supportable.fleet.inventory.secret_removal import remove_secrets
 from supportable.fleet.judging import FleetQuestion, opened_fleet, start_mapping
+from supportable.serve.work.fleet_tasks import prepare_upload
 
 pytestmark = pytest.mark.system("judges fleets")
 
@@ -65,7 +69,7 @@ def test_a_noted_secret_is_neither_printed_nor_stored(tmp_path, table, where):
         path.write_text(fill_row(note, text) + text if where == "above" else text + fill_row(note, text))
         printed = str([read(path), start_mapping(str(path))])
 
-        remove_secrets(path, None)
+        upload(path)
 
         assert "Madeup" not in printed + path.read_text(), note
         assert list_releases(read(path)[0])["web2"] == "rhel-9", note
@@ -204,11 +208,125 @@ def test_everyday_cells_after_a_word_for_a_secret_stay(tmp_path, text):
     assert path.read_text() == text
 
 
-def test_a_remark_that_ends_like_a_label_leaves_the_release_after_it(tmp_path):
-    path = tmp_path / "a.csv"
-    path.write_text("Server,Notes,OS\nweb1,needs a new license key:,RHEL 7\nweb2,,RHEL 9\n")
+SYSTEMS = ["RHEL 7", "CentOS7-hardened", "rhel6_64Guest", "6.3.9600", "cpe:/o:centos:centos:7", "RHEL6?", "RHEL7+SQL2012", "CentOS7!"]
+MACHINES = {
+    "Server,Notes,OS": ("NAME,REMARK,CELL", "RHEL 9", *SYSTEMS),
+    "Purpose,OS,Server": ("REMARK,CELL,NAME", "RHEL 9", *SYSTEMS),
+    "Server,Notes,Runs": ("NAME,REMARK,CELL", "RHEL 9", "CentOS 7", "RHEL 8", "RHEL7+SQL2012"),
+    "Server,OS,Notes,Application": ("NAME,RHEL 9,REMARK,CELL", "PostgreSQL 17", "mysql5.6-community", "PostgreSQL9.6+PostGIS"),
+    "Server,OS,Notes,OS Version": ("NAME,CentOS,REMARK,CELL", "8", "7", "6.10-hardened", "7 (Core)", "v6.10"),
+    "Server,Notes,SQL Server Version": ("NAME,REMARK,CELL", "2022", "2008 R2", "2012?"),
+    "Server,OS,Notes,Hypervisor": ("NAME,RHEL 9,REMARK,CELL", "ESXi 8.0", "vSphere7", "Proxmox6", "VMware ESXi 6.5.0 build-123"),
+    "Server,OS,Notes,Cluster software": ("NAME,RHEL 9,REMARK,CELL", "Pacemaker", "LifeKeeper", "cman+rgmanager", "pacemaker-1.1"),
+    "Cluster,OS,Notes,Fencing": ("NAME,RHEL 9,REMARK,CELL", "yes", "disabled", "0", "not configured"),
+    "Server,OS,Notes,Remarks": ("NAME,RHEL 9,REMARK,CELL", "", "Exchange2010?", "vSphere7", "mysql5.6-community"),
+    "OS,Notes,Server": ("CentOS 7,REMARK,CELL", "web1", "old", "old-db01"),
+}
+"""For each header: the form of a row, a cell for a machine without a remark, and the cells that follow one."""
 
-    assert list_releases(read(path)[0]) == {"web1": "rhel-7", "web2": "rhel-9"}
+
+def upload(path):
+    """Store a file as the server does, which works in an empty folder."""
+    with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
+        prepare_upload(path, None, "", is_export=True)
+
+
+@pytest.mark.parametrize("header", MACHINES)
+def test_a_remark_that_is_like_a_label_changes_no_fact_of_its_machine(tmp_path, header):
+    """A lost fact could pass a gate."""
+    form, usual, *cells = MACHINES[header]
+    rows = [form.replace("NAME", f"m{number}").replace("CELL", cell) for number, cell in enumerate([usual, *cells])]
+    text = "\n".join([header, rows[0].replace("REMARK", "shop"), *rows[1:]])
+    path = tmp_path / "a.csv"
+    path.write_text(text.replace("REMARK", "shop"))
+    expected = read(path)[0]
+
+    for remark in ("needs a new license key:", "SSH key", "uses token auth"):
+        path.write_text(text.replace("REMARK", remark))
+        assert read(path)[0] == expected, remark
+
+        upload(path)
+        assert path.read_text() == text.replace("REMARK", remark)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Cluster,OS,Notes,Fencing\nc1,RHEL 9,REMARK,off",
+        "Server,OS,Notes,OS Version\nold1,CentOS,REMARK,6.10-hardened",
+        "Server,Notes,OS,OS Version\nold1,REMARK,CentOS,7-2009",
+    ],
+)
+def test_a_column_is_proposed_although_each_of_its_cells_follows_a_label(tmp_path, text):
+    path = tmp_path / "a.csv"
+    path.write_text(text.replace("REMARK", "shop"))
+    expected = read(path)[0]
+    path.write_text(text.replace("REMARK", "needs a new license key:"))
+
+    assert read(path)[0] == expected
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Server,OS\nweb1,RHEL 9\nNAME,6.3.9600",
+        "Server,OS\nweb1,RHEL 9\nNAME,Win2008R2*",
+        "Server,Hypervisor\nweb1,ESXi 8.0\nNAME,vSphere7",
+        "Server,SQL Server Version\nweb1,2022\nNAME,2008 R2",
+        "Server,Application,OS\nweb1,PostgreSQL 17,RHEL 9\nNAME,PostgreSQL9.6+PostGIS,RHEL 9",
+        "Cluster,Fencing,OS\nweb1,yes,RHEL 9\nNAME,disabled,RHEL 9",
+    ],
+)
+def test_a_machine_that_is_named_like_a_note_keeps_a_cell_that_fits_its_column(tmp_path, text):
+    path, written = tmp_path / "a.csv", text.replace("NAME", "Self Service Password")
+    path.write_text(written)
+
+    upload(path)
+
+    assert path.read_text() == written
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Server,Notes,OS\nweb1,,RHEL 9\nweb2,Root password:,Redhat@Madeup",
+        "Server,Notes,Application\nweb1,,Oracle 19c\nweb2,Password:,oracle4711",
+        "Server,Notes,Application\nweb1,,Oracle 19c\nweb2,Password:,Oracle@4711",
+        "Server,Notes,Hypervisor\nweb1,,ESXi 8.0\nweb2,Password:,VMware4711!",
+        "Server,Notes,Cluster software\nweb1,,Pacemaker\nweb2,Password:,Madeup1",
+        "Server,Notes,SQL Server Version\nweb1,,2022\nweb2,Password:,Madeup1",
+        "Server,OS,Notes,OS Version\nweb1,RHEL,,9\nweb2,RHEL 8,Password:,4711Madeup",
+        "Server,OS,Notes,Remarks\nweb1,RHEL 9,,MySQL 8.0\nweb2,RHEL 9,Password:,Sql2012!Madeup",
+        "Server,OS,Owner\nweb1,RHEL 9,Ops\nRoot password,Centos7!Madeup,for the RHEL 7 hosts",
+        "Server,OS,OS Version\nweb1,RHEL,9\nRoot password,Madeup1,RHEL 9",
+        "Server,OS\nweb1,RHEL 9\nRoot password,12.05.4711",
+        "Server,OS\nweb1,RHEL 9\nPassword for root,Centos7!Madeup",
+        "No,Server,OS\n1,web1,RHEL 9\nProduct key:,Madeup-12345,Windows Server 2019",
+        "Site,Notes,Server\nUlm,,web1\nUlm,Password:,Madeup",
+    ],
+)
+def test_a_secret_that_does_not_fit_its_column_is_hidden(tmp_path, text):
+    path = tmp_path / "a.csv"
+    path.write_text(text)
+    printed = str([read(path), start_mapping(str(path))])
+
+    upload(path)
+
+    assert not re.search("Madeup|4711", printed.replace(str(tmp_path), "") + path.read_text())
+
+
+@pytest.mark.parametrize("header", ["Notes,Server,OS", "Notes,Cluster,OS"])
+def test_systems_whose_names_are_hidden_stay_apart(tmp_path, header):
+    """Merged, they would have no release."""
+    path = tmp_path / "a.csv"
+    path.write_text(f"{header}\n,web1,RHEL 9\nlicense key:,Madeup1,RHEL 7\nlicense key:,Madeup2,RHEL 8\n")
+    rows = read(path)[0]
+
+    upload(path)
+
+    assert sorted(row["nodes"][0]["nodes.os.release"] for row in rows) == ["rhel-7", "rhel-8", "rhel-9"]
+    assert "Madeup" not in str(rows)
+    assert read(path)[0] == rows
 
 
 def test_random_rows_of_labels_and_values_can_be_cleaned(tmp_path):

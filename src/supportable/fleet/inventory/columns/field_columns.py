@@ -140,7 +140,7 @@ def proposal_of(profile: ColumnProfile, tables: Mapping[str, NamesTable]) -> Pro
     if _is_host_header(profile.name, is_numbered=item is not None):
         return Proposal(profile, None, f"nodes.{NAME_OF_ITEM}", item, ())
 
-    header_field = _find_header_field(profile.name)
+    header_field = find_header_field(profile.name)
     if header_field is not None and _is_proposed_directly(header_field):
         share, unrecognised = _recognise(profile, _make_field_test(header_field))
         if share >= _ENOUGH or not profile.filled:
@@ -215,7 +215,7 @@ def _split_words(name: str) -> set[str]:
     return words
 
 
-def _find_header_field(header: str) -> str | None:
+def find_header_field(header: str) -> str | None:
     """Return the field that a header names: by its role, in English, or in another language."""
     for role in roles_of([header]):
         if role in _FIELD_OF_ROLE:

@@ -20,7 +20,6 @@ from supportable.fleet.inventory.formats.header import Header
 from supportable.fleet.inventory.formats.secret_labels import has_secret_word, may_be_label
 from supportable.fleet.inventory.formats.secret_notes import SecretNotes
 from supportable.fleet.inventory.mapping.model import InventoryMapping
-from supportable.redaction.text import SECRET
 
 _NUMBERED_HEADER = re.compile(r"(?i)(?<=\bip)v[46]\b|(?<=\bip) ?\d$|(?<=passwor[dt]) \d$")
 """The digits that a header may have: those of `IPv4`, `IP 2` and `Password 2`."""
@@ -62,7 +61,7 @@ class LaterTables:
         hidden = {place + shift for place in self.secret for shift in shifts}
         cleaned = ["" if place in hidden else cell for place, cell in enumerate(row)]
         for place in self._notes.find(texts) - hidden:
-            cleaned[place] = SECRET
+            cleaned[place] = self._notes.make_placeholder(texts, place)
         return cleaned
 
     def clean_line(self, text: str, delimiter: str) -> str:

@@ -3,21 +3,21 @@
 A machine may be named like a secret too, and must keep its cells: `vault-token,RHEL 7`. So a cell after a label stays if it reads as
 data. The mapping (the user's file that says what each column means) and the other rows help to tell that. The less certain the label,
 the more the cell must look like a secret: `Root PW,summer` is a note, and `rsa-token,Appliance` is a machine.
+
+Where a cell could be both, the rest of the row decides. In `db1,SSH key,CentOS7!`, it stays, because a lost fact could pass a gate.
+In `Root PW,CentOS7!`, nothing else speaks for a machine, so it is hidden.
 """
 
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
-from functools import lru_cache
 from itertools import pairwise
 
-from supportable.evidence.names.release_names import locate_releases, read_release_name
-from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import PRODUCT
 from supportable.facts.fields import fold
 from supportable.fleet.inventory.columns.header_roles import roles_of
-from supportable.fleet.inventory.columns.name_columns import RELEASES, has_release
+from supportable.fleet.inventory.formats.cell_reader import CellReader
 from supportable.fleet.inventory.formats.header import Header
 from supportable.fleet.inventory.formats.secret_labels import (
     has_password_mark,
@@ -27,33 +27,33 @@ from supportable.fleet.inventory.formats.secret_labels import (
     looks_like_secret,
     may_be_label,
 )
-from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER, InventoryMapping
+from supportable.redaction.text import SECRET
 
 _NO_MAPPING = InventoryMapping("", "node", key=(), columns=())
-_IP_ADDRESS = re.compile(r"\d+(\.\d+){3}")
-_SOFTWARE_FIELDS = {PRODUCT, *RELEASES.values()}
+_ADDRESS_OR_BUILD = re.compile(r"\d+(\.\d+){3}|\d+\.\d\.\d{4,5}")
+"""Such as `192.0.2.1` or `6.3.9600`."""
 
 
 class SecretNotes:
     """Searches the rows below `header`, in order. `read_rows` gives all of them, and is called only if one seems to have a secret."""
 
     def __init__(self, header: Header, mapping: InventoryMapping | None, read_rows: Callable[[], Iterable[Sequence[str]]]) -> None:
-        self._mapping = mapping or _NO_MAPPING
-        self._names = header.name_columns(self._mapping.columns_read())
+        mapping = mapping or _NO_MAPPING
+        names = header.name_columns(mapping.columns_read())
+        self._cells = CellReader(names, mapping)
         self._read_rows = read_rows
         self._titled_places = {place for place, name in enumerate(header.names) if name or header.is_missing}
         self.open_label: int | None = None
         """The index of a label in the previous row that had nothing beside it. Its secret may stand below it."""
-        self._own_words = _list_own_words(self._mapping)
+        self._own_words = _list_own_words(mapping)
         self._ordinary_cells: dict[int, set[str]] = {}
-        self._has_release = lru_cache(maxsize=4096)(has_release)
-        self._find_place = lru_cache(maxsize=None)(self._look_up_place)
-        roles = roles_of(self._names)
+        self._numbers_of_names: dict[str, int] = {}
+        roles = roles_of(names)
         machines = roles.get("machine", [None])
-        self._machine_place = self._find_place(self._mapping.machine or machines[0])
-        naming = [*machines, *roles.get("cluster", ()), *_list_naming_columns(self._mapping)]
-        self._naming_places = set(map(self._find_place, naming))
+        self._machine_place = self._cells.find_place(mapping.machine or machines[0])
+        naming = [*machines, *roles.get("cluster", ()), *_list_naming_columns(mapping)]
+        self._naming_places = set(map(self._cells.find_place, naming))
 
     def find(self, texts: Sequence[str]) -> set[int]:
         """Return the indices of the secrets in a row."""
@@ -71,16 +71,24 @@ class SecretNotes:
             self.open_label = aside
         return secrets
 
+    def make_placeholder(self, texts: Sequence[str], place: int) -> str:
+        """Return what is shown for a secret. Different names get different numbers, or their machines would be merged."""
+        if place not in self._naming_places:
+            return SECRET
+        number = self._numbers_of_names.setdefault(texts[place], len(self._numbers_of_names) + 1)
+        return SECRET if number == 1 else f"{SECRET} {number}"
+
     def _find_cell_aside(self, texts: Sequence[str]) -> int | None:
         """Return the index of a row's last cell if it is outside the table: alone in its row, or in a column without a title."""
         *others, last = (place for place, text in enumerate(texts) if text)
         return None if others and last in self._titled_places else last
 
     def _list_ordinary_cells(self, place: int) -> set[str]:
-        """Return the cells of a column that are shown in any case."""
+        """Return the cells that a column repeats, and shows in any case in one of its rows."""
         if place not in self._ordinary_cells:
-            long_rows = (row for row in self._read_rows() if place < len(row))
-            self._ordinary_cells[place] = {row[place] for row in long_rows if place not in self._find_suspects(row)}
+            counts = Counter(row[place] for row in self._read_rows() if place < len(row))
+            repeating = (row for row in self._read_rows() if place < len(row) and counts[row[place]] > 1)
+            self._ordinary_cells[place] = {row[place] for row in repeating if place not in self._find_suspects(row)}
         return self._ordinary_cells[place]
 
     def _find_suspects(self, texts: Sequence[str]) -> set[int]:
@@ -93,9 +101,9 @@ class SecretNotes:
             filled.reverse()  # Someone moved the columns: `hunter2,Root PW` under `OS,Server`.
         for label_place, place in pairwise(filled):
             label = texts[label_place]
-            if not may_be_label(label) or self._is_surely_data(texts, place):
+            if not may_be_label(label):
                 continue
-            if label.endswith(":"):
+            if label.endswith(":") and not self._is_name_after_software(texts, place):
                 is_suspect = True
             elif label_place == filled[0]:
                 is_suspect = self._is_note(texts, filled)
@@ -103,24 +111,30 @@ class SecretNotes:
                 is_suspect = True  # `Root PW,abc,iLO PW,def`
             else:
                 is_suspect = self._is_secret_within_row(texts, place)
-            if is_suspect:
+            if is_suspect and not self._is_surely_data(texts, place) and not self._is_fact_of_machine(texts, label_place, place):
                 suspects.add(place)
         return suspects
+
+    def _is_name_after_software(self, texts: Sequence[str], place: int) -> bool:
+        """Whether a cell is in the column of machines, and the row has named software: `CentOS 7,needs a new key:,db1`."""
+        return place == self._machine_place and self._cells.names_software(texts, range(place))
 
     def _is_surely_data(self, texts: Sequence[str], place: int) -> bool:
         """Whether a cell is a word of the mapping, a word for nothing, an address or a release. A hidden release could pass a gate."""
         text = texts[place]
-        if fold(text) in self._own_words or re.match(NO_CLUSTER, text) or _IP_ADDRESS.fullmatch(text):
+        if fold(text) in self._own_words or re.match(NO_CLUSTER, text) or _ADDRESS_OR_BUILD.fullmatch(text):
             return True
-        if has_password_mark(text):
+        if " " in text and self._cells.has_release(text):
+            return True
+        return not has_password_mark(text.rstrip("?*")) and self._cells.is_release(texts, place)
+
+    def _is_fact_of_machine(self, texts: Sequence[str], label_place: int, place: int) -> bool:
+        """Whether a cell states a fact, in a row that has a machine's name or another fact besides the label."""
+        if not self._cells.fits_column(texts, place) and not self._is_understood(texts, place):
             return False
-        if " " in text:
-            return self._has_release(text) or _is_release_name(text)
-        if text[0].isdigit():
-            # Only the mapping knows whose version `7.9` is.
-            return not self._read_facts(texts, place).keys().isdisjoint(RELEASES.values())
-        # One word must be nothing but a release, perhaps with the next cell: `CentOS7` or `RHEL,8`.
-        return _is_release_name(text) or self._has_release(" ".join(texts[place : place + 2]), whole=True)
+        others = [other for other, text in enumerate(texts) if text and other not in (label_place, place)]
+        has_name = any(other == self._machine_place and not is_likely_label(texts[other]) for other in others)
+        return has_name or any(self._cells.fits_column(texts, other) for other in others)
 
     def _is_note(self, texts: Sequence[str], filled: Sequence[int]) -> bool:
         """Whether a row that begins like a label has a secret next. `filled` has the indices of its cells that are not empty."""
@@ -130,7 +144,7 @@ class SecretNotes:
         has_other_name = self._machine_place in filled[1:]
         if is_certain_label(label) and not has_other_name:
             return True
-        if self._is_understood(texts, place) or self._names_software(texts, remark_places):
+        if self._is_understood(texts, place) or self._cells.names_software(texts, remark_places):
             return False
         if is_likely_label(label):
             return True
@@ -145,51 +159,10 @@ class SecretNotes:
         return looks_like_secret(texts[place]) and not self._is_understood(texts, place)
 
     def _is_understood(self, texts: Sequence[str], place: int) -> bool:
-        """Whether the mapping makes a fact of a cell, or it has a release among other words."""
+        """Whether a cell gives a fact, or has a release among other words."""
         if has_password_mark(texts[place]):
             return False  # `Windows2016!`
-        return bool(self._read_facts(texts, place)) or self._has_release(texts[place])
-
-    def _names_software(self, texts: Sequence[str], places: Sequence[int]) -> bool:
-        """Whether any of these cells names an application or a release."""
-        if any(_SOFTWARE_FIELDS & self._read_facts(texts, place).keys() for place in places):
-            return True
-        cells = [texts[place] for place in places]
-        releases_in_two_cells = [f"{name} {version}" for name, version in pairwise(cells)]
-        return any(map(self._has_release, [*cells, *releases_in_two_cells]))
-
-    def _read_facts(self, texts: Sequence[str], place: int) -> dict[str, Value | Absence]:
-        """Return what the mapping makes of a cell, unless it takes any text there, as in a column of names."""
-        facts: dict[str, Value | Absence] = {}
-        for column in self._mapping.columns:
-            places = map(self._find_place, (column.name, column.fallback_column, column.exact_column))
-            if column.plain or place not in places:
-                continue
-            text = texts[place]
-            version_place = self._find_place(column.version_column)
-            if version_place is not None and version_place < len(texts):
-                text = f"{text} {texts[version_place]}".strip()
-            facts.update(column.meaning(text) or {})
-        return facts
-
-    def _look_up_place(self, name: str | None) -> int | None:
-        """Return the index of the column that the mapping calls so, if this table has it."""
-        if name is None:
-            return None
-        if self._mapping.join:
-            name = name.removeprefix(f"{self._mapping.join.sheet}.")
-        column = column_called(name, self._names)
-        return self._names.index(column) if column in self._names else None
-
-
-@lru_cache(maxsize=4096)
-def _is_release_name(text: str) -> bool:
-    """Whether a text is nothing but a release, which may be a hypervisor's.
-
-    >>> [_is_release_name(text) for text in ("CentOS7", "ESXi6.5", "vmware123")]
-    [True, True, False]
-    """
-    return bool(read_release_name(text)) and any(locate_releases(text))
+        return self._cells.gives_fact(texts, place) or self._cells.has_release(texts[place])
 
 
 def _list_naming_columns(mapping: InventoryMapping) -> list[str]:
