@@ -218,7 +218,7 @@ MACHINES = {
     "Server,Notes,SQL Server Version": ("NAME,REMARK,CELL", "2022", "2008 R2", "2012?"),
     "Server,OS,Notes,Hypervisor": ("NAME,RHEL 9,REMARK,CELL", "ESXi 8.0", "vSphere7", "Proxmox6", "VMware ESXi 6.5.0 build-123"),
     "Server,OS,Notes,Cluster software": ("NAME,RHEL 9,REMARK,CELL", "Pacemaker", "LifeKeeper", "cman+rgmanager", "pacemaker-1.1"),
-    "Cluster,OS,Notes,Fencing": ("NAME,RHEL 9,REMARK,CELL", "yes", "disabled", "0", "not configured"),
+    "Cluster,OS,Notes,Fencing": ("NAME,RHEL 9,REMARK,CELL", "yes", "disabled", "0", "not configured", "stonith-enabled=false"),
     "Server,OS,Notes,Remarks": ("NAME,RHEL 9,REMARK,CELL", "", "Exchange2010?", "vSphere7", "mysql5.6-community"),
     "OS,Notes,Server": ("CentOS 7,REMARK,CELL", "web1", "old", "old-db01"),
 }
@@ -253,6 +253,7 @@ def test_a_remark_that_is_like_a_label_changes_no_fact_of_its_machine(tmp_path, 
     "text",
     [
         "Cluster,OS,Notes,Fencing\nc1,RHEL 9,REMARK,off",
+        "Cluster,OS,Notes,Fencing\nc1,RHEL 9,REMARK,stonith-enabled=false",
         "Server,OS,Notes,OS Version\nold1,CentOS,REMARK,6.10-hardened",
         "Server,Notes,OS,OS Version\nold1,REMARK,CentOS,7-2009",
     ],
@@ -284,6 +285,44 @@ def test_a_machine_that_is_named_like_a_note_keeps_a_cell_that_fits_its_column(t
     upload(path)
 
     assert path.read_text() == written
+
+
+@pytest.mark.parametrize(
+    ("title", "usual", "cells"),
+    [
+        ("OS", "RHEL 9", ["CentOS7-hardened", "cpe:/o:centos:centos:7", "RHEL7+SQL2012", "Debian9&Madeup", "Madeup!CentOS7"]),
+        ("Runs", "RHEL 9", ["rhel6_64Guest", "CentOS7!Madeup"]),
+        ("Application", "PostgreSQL 17", ["mysql5.6-community", "PostgreSQL9.6+Madeup"]),
+        ("SQL Server Version", "2022", ["2012+SP4", "2012!Madeup"]),
+        ("Hypervisor", "ESXi 8.0", ["ESXi6.5+Madeup", "ESXi-6.5.0-123456"]),
+    ],
+)
+def test_a_cell_that_may_be_a_secret_keeps_its_release_and_nothing_else(tmp_path, title, usual, cells):
+    """The row may be a machine's, whose ended release must fail a gate."""
+    path = tmp_path / "a.csv"
+    for cell in cells:
+        text = f"Server,{title}\nweb1,{usual}\nweb2,{usual}\nNAME,{cell}\n"
+        path.write_text(text.replace("NAME", "plain"))
+        expected = collect_versions(path)
+        assert len(expected) == 2, cell
+        path.write_text(text.replace("NAME", "Self Service Password"))
+
+        assert collect_versions(path) == expected, cell
+        assert "Madeup" not in str([read(path), start_mapping(str(path))]), cell
+
+        upload(path)
+
+        assert collect_versions(path) == expected, cell
+        assert "Madeup" not in path.read_text(), cell
+
+
+def collect_versions(path):
+    """Return the different combinations of releases that the systems have."""
+    versions = set()
+    for row in read(path)[0]:
+        node = row["nodes"][0]
+        versions.add((row.get("workload.release"), node.get("nodes.os.release"), node.get("nodes.hypervisor_version")))
+    return versions - {(None, None, None)}
 
 
 @pytest.mark.parametrize(

@@ -12,18 +12,20 @@ from functools import cached_property, lru_cache
 from itertools import pairwise, product
 
 from supportable.evidence.names.release_names import locate_releases, read_release_name, write_release_filter
-from supportable.facts.field_names import HYPERVISOR, PRODUCT
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT
 from supportable.fleet.inventory.columns.field_columns import find_header_field
 from supportable.fleet.inventory.columns.header_roles import name_subject, roles_of
 from supportable.fleet.inventory.columns.name_columns import RELEASES, has_release, version_columns
 from supportable.fleet.inventory.columns.value_roles import TABLES
-from supportable.fleet.inventory.mapping.cell_values import CellValue
+from supportable.fleet.inventory.mapping.cell_values import CellValue, Meaning
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.load import load_names
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
 
 _RELEASE_FIELDS = set(RELEASES.values())
 _SOFTWARE_FIELDS = {PRODUCT, *_RELEASE_FIELDS}
+_VERSION_FIELDS = {HYPERVISOR_VERSION, *_RELEASE_FIELDS}
+_LETTERS_OR_DIGITS = re.compile(r"[^\W\d_]+|\d+")
 _WORD_WITH_NUMBER = re.compile(r"[A-Za-z]+[^A-Za-z\d ]?\d+\W*")
 _BEFORE_NUMBER = re.compile(r"(?<=[A-Za-z])(?=\d+$)")
 """The gap before the number in `vSphere7`."""
@@ -44,8 +46,7 @@ class CellReader:
             return True
         text = texts[place].rstrip("?*")  # A doubt, or the sign of a footnote.
         if text[:1].isdigit():
-            title = _get_cell(self._names, place)
-            return self.has_release(f"{name_subject(title)} {text}", whole=True)
+            return self.has_release(self._complete_name(text, place), whole=True)
         next_cell = _get_cell(texts, place + 1)
         if next_cell[:1].isdigit() and self.has_release(f"{text} {next_cell}", whole=True):
             return True
@@ -55,6 +56,19 @@ class CellReader:
         """Whether the column is meant for such cells, and gets a release from this one or understands all of it."""
         cells = [cell for column, cell in self._read(texts, place) if not column.is_extra]
         return any(_gives_release(cell) or cell.whole for cell in cells)
+
+    def find_release(self, texts: Sequence[str], place: int) -> str:
+        """Return the part of a cell that names its releases, such as `CentOS7` of `CentOS7!x`, or an empty text."""
+        text = texts[place]
+        releases = self._list_releases(texts, place, text)
+        if not releases:
+            return ""
+        words = list(_LETTERS_OR_DIGITS.finditer(text))
+        # Cut off as much as possible, first at the end and then at the start.
+        beginnings = (text[: word.end()] for word in words)
+        beginning = next((part for part in beginnings if self._list_releases(texts, place, part) == releases), text)
+        endings = (beginning[word.start() :] for word in reversed(words))
+        return next((part for part in endings if self._list_releases(texts, place, part) == releases), beginning)
 
     def gives_fact(self, texts: Sequence[str], place: int) -> bool:
         """Whether any part of a cell gives a fact in its column."""
@@ -73,6 +87,22 @@ class CellReader:
     def _columns(self) -> list[Column]:
         """The columns that give facts. A column of names does not, because it takes any text."""
         return [column for column in (*self._mapping.columns, *_guess_columns(self._names)) if not column.plain]
+
+    def _list_releases(self, texts: Sequence[str], place: int, text: str) -> list[Meaning]:
+        """Return the readings that would have a release, if the cell were `text`."""
+        row = [*texts[:place], text, *texts[place + 1 :]]
+        readings = [cell.facts for _, cell in self._read(row, place)]
+        name = self._complete_name(text, place)
+        if _may_have_release(name):
+            readings += [load_names()[table].meaning(name) for table in TABLES.values()]
+        return [facts for facts in readings if facts and not _VERSION_FIELDS.isdisjoint(facts)]
+
+    def _complete_name(self, text: str, place: int) -> str:
+        """Put the column's subject before a bare version: `2019` under `Exchange Version` is `Exchange 2019`."""
+        if not text[:1].isdigit():
+            return text
+        title = _get_cell(self._names, place)
+        return f"{name_subject(title)} {text}"
 
     def _read(self, texts: Sequence[str], place: int) -> Iterator[tuple[Column, CellValue]]:
         """Yield what each column makes of a cell."""

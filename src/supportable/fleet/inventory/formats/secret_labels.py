@@ -29,8 +29,8 @@ _PLAIN_LABEL = re.compile(rf"(?i)({PASSWORD}|(?<![a-z])(pw|pin|psk))$")
 """The last word of `iLO-Passwort` or `root.pw`."""
 _LABEL_WORDS_AT_MOST = 5
 _PASSWORD_MARK = re.compile(r"[!@#$%&*?+=]")
-_EVERYDAY_VALUE = re.compile(r"\d+([./:]\d+)+|\d{4}-\d\d-\d\d|[\w.-]+@[\w.-]+\.[a-z]+")
-"""An IP address, a version, a date or a mail address."""
+_EVERYDAY_VALUE = re.compile(r"\d+([./:]\d+)+|\d{4}-\d\d-\d\d|[\w.-]+@[\w.-]+\.[a-z]+|[a-z_-]+=(true|false|yes|no|on|off|0|1)")
+"""An IP address, a version, a date, a mail address, or a switch such as `stonith-enabled=false`."""
 _SHORTEST_WITH_DIGIT = 6
 _SHORTEST_WITHOUT_DIGIT = 16
 """Shorter cells are mostly codes such as `DC1`, and words such as `Appliance`."""

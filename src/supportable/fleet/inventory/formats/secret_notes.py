@@ -5,7 +5,7 @@ data. The mapping (the user's file that says what each column means) and the oth
 the more the cell must look like a secret: `Root PW,summer` is a note, and `rsa-token,Appliance` is a machine.
 
 Where a cell could be both, the rest of the row decides. In `db1,SSH key,CentOS7!`, it stays, because a lost fact could pass a gate.
-In `Root PW,CentOS7!`, nothing else speaks for a machine, so it is hidden.
+In `Root PW,CentOS7!x`, nothing else speaks for a machine, so it is hidden. Only its release stays: `CentOS7 [secret]`.
 """
 
 from __future__ import annotations
@@ -72,9 +72,12 @@ class SecretNotes:
         return secrets
 
     def make_placeholder(self, texts: Sequence[str], place: int) -> str:
-        """Return what is shown for a secret. Different names get different numbers, or their machines would be merged."""
+        """Return what is shown for a secret. It keeps a release, because the row may be a machine's after all.
+
+        Different names get different numbers, or their machines would be merged.
+        """
         if place not in self._naming_places:
-            return SECRET
+            return f"{self._cells.find_release(texts, place)} {SECRET}".lstrip()
         number = self._numbers_of_names.setdefault(texts[place], len(self._numbers_of_names) + 1)
         return SECRET if number == 1 else f"{SECRET} {number}"
 
