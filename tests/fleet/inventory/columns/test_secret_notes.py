@@ -291,7 +291,7 @@ def test_a_machine_that_is_named_like_a_note_keeps_a_cell_that_fits_its_column(t
     ("title", "usual", "cells"),
     [
         ("OS", "RHEL 9", ["CentOS7-hardened", "cpe:/o:centos:centos:7", "RHEL7+SQL2012", "Debian9&Madeup", "Madeup!CentOS7"]),
-        ("Runs", "RHEL 9", ["rhel6_64Guest", "CentOS7!Madeup"]),
+        ("Runs", "RHEL 9", ["rhel6_64Guest", "CentOS7!Madeup", "RHEL7+Madeup+SQL2012"]),
         ("Application", "PostgreSQL 17", ["mysql5.6-community", "PostgreSQL9.6+Madeup"]),
         ("SQL Server Version", "2022", ["2012+SP4", "2012!Madeup"]),
         ("Hypervisor", "ESXi 8.0", ["ESXi6.5+Madeup", "ESXi-6.5.0-123456"]),
@@ -314,6 +314,72 @@ def test_a_cell_that_may_be_a_secret_keeps_its_release_and_nothing_else(tmp_path
 
         assert collect_versions(path) == expected, cell
         assert "Madeup" not in path.read_text(), cell
+
+
+ELSEWHERE = {
+    "everywhere": ("Server,X\nNAME,CELL", "everywhere: {nodes.os.release: RHEL 9}\ncolumns: {Server: nodes.name, X: FIELD}"),
+    "another row": ("Server,X,OS\nNAME,CELL,\nNAME,,RHEL 9", "columns: {X: FIELD, OS: {names: operating-systems}}"),
+    "a second sheet": (
+        "Server,X\nNAME,CELL",
+        "join: {sheet: vHost, column: Server, matches: Server}\ncolumns: {X: FIELD, vHost.OS: {names: operating-systems}}",
+    ),
+}
+"""Where a system's release stands, if its row has only one cell beside its name."""
+
+
+def write_row_with_one_cell(folder, elsewhere, name, field, cell):
+    text, rules = ELSEWHERE[elsewhere]
+    path, mapping = folder / "a_tabvInfo.csv", folder / "map.yaml"
+    path.write_text(text.replace("NAME", name).replace("CELL", cell))
+    (folder / "a_tabvHost.csv").write_text(f"Server,OS\n{name},RHEL 9")
+    mapping.write_text(f"mapping: a\nrows: node\nkey: Server\n{rules.replace('FIELD', field)}")
+    return path, mapping
+
+
+@pytest.mark.parametrize("elsewhere", ELSEWHERE)
+@pytest.mark.parametrize(
+    ("field", "cell"),
+    [
+        ("cluster.fencing_enabled", "disabled"),
+        ("cluster.links", "40"),
+        ("cluster.service", "LifeKeeper"),
+        ("workload.product", "Exchange"),
+        ("workload.product", "Exchange Madeup!1"),
+    ],
+)
+def test_the_only_cell_of_a_row_keeps_its_fact_if_the_system_has_others(tmp_path, elsewhere, field, cell):
+    """Together, they may fail a gate."""
+    (expected,) = read(*write_row_with_one_cell(tmp_path, elsewhere, "plain", field, cell))[0]
+    assert expected[field] is not None
+    path, mapping = write_row_with_one_cell(tmp_path, elsewhere, "Self Service Password", field, cell)
+
+    (row,), report = read(path, mapping)
+    remove_secrets(path, read_mapping(mapping.read_text(), ""))
+
+    assert row[field] == read(path, mapping)[0][0][field] == expected[field]
+    assert ("[secret]" in path.read_text()) == ("Madeup" in cell)
+    assert "Madeup" not in str([row, report]) + path.read_text()
+
+
+@pytest.mark.parametrize("elsewhere", ELSEWHERE)
+@pytest.mark.parametrize("field", ["workload.product", "cluster.links", "{field: cluster.name, values: {a: b}}"])
+def test_a_note_is_hidden_although_the_mapping_adds_facts(tmp_path, elsewhere, field):
+    path, mapping = write_row_with_one_cell(tmp_path, elsewhere, "Root PW", field, "Madeup")
+    printed = str(read(path, mapping))
+
+    remove_secrets(path, read_mapping(mapping.read_text(), ""))
+
+    assert "Madeup" not in printed + path.read_text()
+
+
+@pytest.mark.parametrize("elsewhere", ELSEWHERE)
+@pytest.mark.parametrize("secret", ["VMware1!", "VMware1!VMware1!", "MadeupXE#s4", "w.2KMadeup"])
+def test_nothing_stays_of_a_secret_that_only_resembles_a_release(tmp_path, elsewhere, secret):
+    path, mapping = write_row_with_one_cell(tmp_path, elsewhere, "Root PW", "cluster.links", secret)
+
+    remove_secrets(path, read_mapping(mapping.read_text(), ""))
+
+    assert path.read_text().splitlines()[1].split(",")[1] == "[secret]"
 
 
 def collect_versions(path):

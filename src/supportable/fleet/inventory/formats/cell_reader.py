@@ -7,8 +7,8 @@ knows that best. But secrets are hidden before a mapping is proposed, so the tit
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
-from functools import cached_property, lru_cache
+from collections.abc import Callable, Iterator, Sequence
+from functools import cached_property, lru_cache, partial
 from itertools import pairwise, product
 
 from supportable.evidence.names.release_names import locate_releases, read_release_name, write_release_filter
@@ -26,6 +26,7 @@ _RELEASE_FIELDS = set(RELEASES.values())
 _SOFTWARE_FIELDS = {PRODUCT, *_RELEASE_FIELDS}
 _VERSION_FIELDS = {HYPERVISOR_VERSION, *_RELEASE_FIELDS}
 _LETTERS_OR_DIGITS = re.compile(r"[^\W\d_]+|\d+")
+_WORD = re.compile(r"[\w.]+")
 _WORD_WITH_NUMBER = re.compile(r"[A-Za-z]+[^A-Za-z\d ]?\d+\W*")
 _BEFORE_NUMBER = re.compile(r"(?<=[A-Za-z])(?=\d+$)")
 """The gap before the number in `vSphere7`."""
@@ -57,18 +58,19 @@ class CellReader:
         cells = [cell for column, cell in self._read(texts, place) if not column.is_extra]
         return any(_gives_release(cell) or cell.whole for cell in cells)
 
+    def is_value(self, texts: Sequence[str], place: int) -> bool:
+        """Whether a cell is nothing but a value of its column, like `disabled` under `Fencing`."""
+        return any(cell.whole for _, cell in self._read(texts, place))
+
     def find_release(self, texts: Sequence[str], place: int) -> str:
         """Return the part of a cell that names its releases, such as `CentOS7` of `CentOS7!x`, or an empty text."""
-        text = texts[place]
-        releases = self._list_releases(texts, place, text)
-        if not releases:
-            return ""
-        words = list(_LETTERS_OR_DIGITS.finditer(text))
-        # Cut off as much as possible, first at the end and then at the start.
-        beginnings = (text[: word.end()] for word in words)
-        beginning = next((part for part in beginnings if self._list_releases(texts, place, part) == releases), text)
-        endings = (beginning[word.start() :] for word in reversed(words))
-        return next((part for part in endings if self._list_releases(texts, place, part) == releases), beginning)
+        part = _find_telling_part(texts[place], partial(self._list_releases, texts, place))
+        return self._drop_other_words(texts, place, part)
+
+    def find_facts(self, texts: Sequence[str], place: int) -> str:
+        """Like `find_release`, for facts of any kind: `Exchange` of `Exchange x!1`."""
+        part = _find_telling_part(texts[place], partial(self._list_readings, texts, place))
+        return self._drop_other_words(texts, place, part)
 
     def gives_fact(self, texts: Sequence[str], place: int) -> bool:
         """Whether any part of a cell gives a fact in its column."""
@@ -85,17 +87,28 @@ class CellReader:
 
     @cached_property
     def _columns(self) -> list[Column]:
-        """The columns that give facts. A column of names does not, because it takes any text."""
-        return [column for column in (*self._mapping.columns, *_guess_columns(self._names)) if not column.plain]
+        """The columns that give facts."""
+        return [column for column in (*self._mapping.columns, *_guess_columns(self._names)) if not _takes_any_text(column)]
+
+    def _drop_other_words(self, texts: Sequence[str], place: int, part: str) -> str:
+        """Return a part of a cell if all of it is understood, or else its releases: two of `RHEL7+x+SQL2012`, and none of `VMware1`."""
+        row = _replace_cell(texts, place, part)
+        if not part or self.is_release(row, place) or self.is_value(row, place):
+            return part
+        return " ".join(filter(_is_release_name, _WORD.findall(part)))
 
     def _list_releases(self, texts: Sequence[str], place: int, text: str) -> list[Meaning]:
         """Return the readings that would have a release, if the cell were `text`."""
-        row = [*texts[:place], text, *texts[place + 1 :]]
+        return [facts for facts in self._list_readings(texts, place, text) if not _VERSION_FIELDS.isdisjoint(facts)]
+
+    def _list_readings(self, texts: Sequence[str], place: int, text: str) -> list[Meaning]:
+        """Return the facts that the columns and the tables of names would find, if the cell were `text`."""
+        row = _replace_cell(texts, place, text)
         readings = [cell.facts for _, cell in self._read(row, place)]
         name = self._complete_name(text, place)
         if _may_have_release(name):
             readings += [load_names()[table].meaning(name) for table in TABLES.values()]
-        return [facts for facts in readings if facts and not _VERSION_FIELDS.isdisjoint(facts)]
+        return [facts for facts in readings if facts]
 
     def _complete_name(self, text: str, place: int) -> str:
         """Put the column's subject before a bare version: `2019` under `Exchange Version` is `Exchange 2019`."""
@@ -135,6 +148,27 @@ class CellReader:
 
 def _get_cell(row: Sequence[str], place: int | None) -> str:
     return row[place] if place is not None and place < len(row) else ""
+
+
+def _replace_cell(row: Sequence[str], place: int, text: str) -> list[str]:
+    return [*row[:place], text, *row[place + 1 :]]
+
+
+def _find_telling_part(text: str, read: Callable[[str], list[Meaning]]) -> str:
+    """Return a short part of a text from which `read` gets the same as from all of it, or an empty text if that is nothing."""
+    readings = read(text)
+    if not readings:
+        return ""
+    words = list(_LETTERS_OR_DIGITS.finditer(text))
+    # Cut off as much as possible, first at the end and then at the start.
+    beginnings = (text[: word.end()] for word in words)
+    beginning = next((part for part in beginnings if read(part) == readings), text)
+    endings = (beginning[word.start() :] for word in reversed(words))
+    return next((part for part in endings if read(part) == readings), beginning)
+
+
+def _takes_any_text(column: Column) -> bool:
+    return column.plain or (column.field is not None and column.field.kind == "text")
 
 
 def _guess_columns(names: Sequence[str]) -> Iterator[Column]:

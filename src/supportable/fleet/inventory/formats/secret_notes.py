@@ -6,6 +6,7 @@ the more the cell must look like a secret: `Root PW,summer` is a note, and `rsa-
 
 Where a cell could be both, the rest of the row decides. In `db1,SSH key,CentOS7!`, it stays, because a lost fact could pass a gate.
 In `Root PW,CentOS7!x`, nothing else speaks for a machine, so it is hidden. Only its release stays: `CentOS7 [secret]`.
+If the system may have facts from elsewhere, any fact stays: with those, `Root PW,disabled` under `Cluster,Fencing` could fail a gate.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
+from functools import cached_property
 from itertools import pairwise
 
 from supportable.facts.fields import fold
@@ -47,6 +49,8 @@ class SecretNotes:
         self.open_label: int | None = None
         """The index of a label in the previous row that had nothing beside it. Its secret may stand below it."""
         self._own_words = _list_own_words(mapping)
+        self._mapping_adds_facts = any((mapping.everywhere, mapping.join, mapping.members))
+        self._key_places = list(map(self._cells.find_place, mapping.key))
         self._ordinary_cells: dict[int, set[str]] = {}
         self._numbers_of_names: dict[str, int] = {}
         roles = roles_of(names)
@@ -59,6 +63,8 @@ class SecretNotes:
         """Return the indices of the secrets in a row."""
         # In `vault-token,c1`, the second cell is no secret if other machines are in the cluster `c1`.
         secrets = {place for place in self._find_suspects(texts) if texts[place] not in self._list_ordinary_cells(place)}
+        if secrets and self._may_have_other_facts(texts):
+            secrets = {place for place in secrets if not self._cells.is_value(texts, place)}
         if not any(texts):
             return secrets
         label_above, self.open_label = self.open_label, None
@@ -76,10 +82,25 @@ class SecretNotes:
 
         Different names get different numbers, or their machines would be merged.
         """
-        if place not in self._naming_places:
-            return f"{self._cells.find_release(texts, place)} {SECRET}".lstrip()
-        number = self._numbers_of_names.setdefault(texts[place], len(self._numbers_of_names) + 1)
-        return SECRET if number == 1 else f"{SECRET} {number}"
+        if place in self._naming_places:
+            number = self._numbers_of_names.setdefault(texts[place], len(self._numbers_of_names) + 1)
+            return SECRET if number == 1 else f"{SECRET} {number}"
+        find_kept_part = self._cells.find_facts if self._may_have_other_facts(texts) else self._cells.find_release
+        return f"{find_kept_part(texts, place)} {SECRET}".lstrip()
+
+    def _may_have_other_facts(self, texts: Sequence[str]) -> bool:
+        """Whether a row's system may get further facts from the mapping, or from another row with its key."""
+        if self._mapping_adds_facts:
+            return True
+        key = self._read_key(texts)
+        return any(key) and self._rows_per_key[key] > 1
+
+    @cached_property
+    def _rows_per_key(self) -> Counter[tuple[str, ...]]:
+        return Counter(map(self._read_key, self._read_rows()))
+
+    def _read_key(self, texts: Sequence[str]) -> tuple[str, ...]:
+        return tuple(fold(text) for place, text in enumerate(texts) if place in self._key_places)
 
     def _find_cell_aside(self, texts: Sequence[str]) -> int | None:
         """Return the index of a row's last cell if it is outside the table: alone in its row, or in a column without a title."""
@@ -135,7 +156,8 @@ class SecretNotes:
         """Whether a cell states a fact, in a row that has a machine's name or another fact besides the label."""
         if not self._cells.fits_column(texts, place) and not self._is_understood(texts, place):
             return False
-        others = [other for other, text in enumerate(texts) if text and other not in (label_place, place)]
+        filled = {other for other, text in enumerate(texts) if text}
+        others = filled - {label_place, place}
         has_name = any(other == self._machine_place and not is_likely_label(texts[other]) for other in others)
         return has_name or any(self._cells.fits_column(texts, other) for other in others)
 
