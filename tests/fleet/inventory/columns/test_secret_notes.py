@@ -341,10 +341,14 @@ def write_row_with_one_cell(folder, elsewhere, name, field, cell):
     ("field", "cell"),
     [
         ("cluster.fencing_enabled", "disabled"),
+        ("cluster.fencing_enabled", "disabled (Madeup)"),
         ("cluster.links", "40"),
         ("cluster.service", "LifeKeeper"),
         ("workload.product", "Exchange"),
         ("workload.product", "Exchange Madeup!1"),
+        ("workload.product", "Exchange+Madeup"),
+        ("workload.release", "2019; Madeup"),
+        ("workload.topology", "database-availability-group (Madeup1)"),
     ],
 )
 def test_the_only_cell_of_a_row_keeps_its_fact_if_the_system_has_others(tmp_path, elsewhere, field, cell):
@@ -370,6 +374,16 @@ def test_a_note_is_hidden_although_the_mapping_adds_facts(tmp_path, elsewhere, f
     remove_secrets(path, read_mapping(mapping.read_text(), ""))
 
     assert "Madeup" not in printed + path.read_text()
+
+
+@pytest.mark.parametrize("column", ["{names: products}", "{names: products, others: ignored}"])
+@pytest.mark.parametrize("secret", ["Oracle+Madeup", "Oracle#Madeup", "RHEL7+Madeup+SQL2012"])
+def test_a_product_in_a_secret_does_not_make_the_rest_data(tmp_path, column, secret):
+    path, mapping = write_row_with_one_cell(tmp_path, "everywhere", "Root PW", column, secret)
+
+    remove_secrets(path, read_mapping(mapping.read_text(), ""))
+
+    assert "Madeup" not in path.read_text()
 
 
 @pytest.mark.parametrize("elsewhere", ELSEWHERE)

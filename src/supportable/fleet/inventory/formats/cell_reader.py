@@ -65,12 +65,19 @@ class CellReader:
     def find_release(self, texts: Sequence[str], place: int) -> str:
         """Return the part of a cell that names its releases, such as `CentOS7` of `CentOS7!x`, or an empty text."""
         part = _find_telling_part(texts[place], partial(self._list_releases, texts, place))
-        return self._drop_other_words(texts, place, part)
+        row = _replace_cell(texts, place, part)
+        if not part or self.is_release(row, place) or self.is_value(row, place):
+            return part
+        # `RHEL7+abc+SQL2012` has another word between its releases, and `VMware1` only resembles one.
+        return " ".join(filter(_is_release_name, _WORD.findall(part)))
 
-    def find_facts(self, texts: Sequence[str], place: int) -> str:
-        """Like `find_release`, for facts of any kind: `Exchange` of `Exchange x!1`."""
-        part = _find_telling_part(texts[place], partial(self._list_readings, texts, place))
-        return self._drop_other_words(texts, place, part)
+    def find_value(self, texts: Sequence[str], place: int) -> str:
+        """Return the part of a cell that gives its fact, such as `disabled` of `disabled (x)` under `Fencing`, or an empty text."""
+        if not self.gives_fact(texts, place):
+            return ""
+        parts = [*_list_beginnings(texts[place]), *_list_endings(texts[place])]
+        values = [part for part in parts if self.is_value(_replace_cell(texts, place, part), place)]
+        return max(values, key=len, default="")
 
     def gives_fact(self, texts: Sequence[str], place: int) -> bool:
         """Whether any part of a cell gives a fact in its column."""
@@ -87,28 +94,18 @@ class CellReader:
 
     @cached_property
     def _columns(self) -> list[Column]:
-        """The columns that give facts."""
-        return [column for column in (*self._mapping.columns, *_guess_columns(self._names)) if not _takes_any_text(column)]
-
-    def _drop_other_words(self, texts: Sequence[str], place: int, part: str) -> str:
-        """Return a part of a cell if all of it is understood, or else its releases: two of `RHEL7+x+SQL2012`, and none of `VMware1`."""
-        row = _replace_cell(texts, place, part)
-        if not part or self.is_release(row, place) or self.is_value(row, place):
-            return part
-        return " ".join(filter(_is_release_name, _WORD.findall(part)))
+        """The columns that give facts. None ignores other words, or it would seem to understand them."""
+        columns = (*self._mapping.columns, *_guess_columns(self._names))
+        return [column._replace(ignore_others=False) for column in columns if not _takes_any_text(column)]
 
     def _list_releases(self, texts: Sequence[str], place: int, text: str) -> list[Meaning]:
         """Return the readings that would have a release, if the cell were `text`."""
-        return [facts for facts in self._list_readings(texts, place, text) if not _VERSION_FIELDS.isdisjoint(facts)]
-
-    def _list_readings(self, texts: Sequence[str], place: int, text: str) -> list[Meaning]:
-        """Return the facts that the columns and the tables of names would find, if the cell were `text`."""
         row = _replace_cell(texts, place, text)
         readings = [cell.facts for _, cell in self._read(row, place)]
         name = self._complete_name(text, place)
         if _may_have_release(name):
             readings += [load_names()[table].meaning(name) for table in TABLES.values()]
-        return [facts for facts in readings if facts]
+        return [facts for facts in readings if facts and not _VERSION_FIELDS.isdisjoint(facts)]
 
     def _complete_name(self, text: str, place: int) -> str:
         """Put the column's subject before a bare version: `2019` under `Exchange Version` is `Exchange 2019`."""
@@ -159,12 +156,23 @@ def _find_telling_part(text: str, read: Callable[[str], list[Meaning]]) -> str:
     readings = read(text)
     if not readings:
         return ""
-    words = list(_LETTERS_OR_DIGITS.finditer(text))
     # Cut off as much as possible, first at the end and then at the start.
-    beginnings = (text[: word.end()] for word in words)
-    beginning = next((part for part in beginnings if read(part) == readings), text)
-    endings = (beginning[word.start() :] for word in reversed(words))
-    return next((part for part in endings if read(part) == readings), beginning)
+    beginning = next((part for part in _list_beginnings(text) if read(part) == readings), text)
+    return next((part for part in _list_endings(beginning) if read(part) == readings), beginning)
+
+
+def _list_beginnings(text: str) -> list[str]:
+    """Cut a text after each run of letters or digits.
+
+    >>> _list_beginnings("CentOS7!x"), _list_endings("CentOS7!x")
+    (['CentOS', 'CentOS7', 'CentOS7!x'], ['x', '7!x', 'CentOS7!x'])
+    """
+    return [text[: run.end()] for run in _LETTERS_OR_DIGITS.finditer(text)]
+
+
+def _list_endings(text: str) -> list[str]:
+    endings = [text[run.start() :] for run in _LETTERS_OR_DIGITS.finditer(text)]
+    return endings[::-1]
 
 
 def _takes_any_text(column: Column) -> bool:
@@ -187,6 +195,10 @@ def _guess_columns(names: Sequence[str]) -> Iterator[Column]:
 def _read_part(column: Column, text: str, rest: str) -> CellValue | None:
     """Return the reading of a text that joins a cell with the `rest`, unless the cell adds nothing, as in `RHEL 8 hunter2`."""
     cell = column.read(text.strip())
+    # That is the reading of the main program alone, if the text is a list such as `Oracle+abc`.
+    _, *further_programs = column.split(text.strip())
+    if any(column.read(name).whole is None for name in further_programs):
+        cell = cell._replace(has_unread=True)
     return cell if cell.whole or cell.facts != column.meaning(rest) else None
 
 

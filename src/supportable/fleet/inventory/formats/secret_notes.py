@@ -5,7 +5,7 @@ data. The mapping (the user's file that says what each column means) and the oth
 the more the cell must look like a secret: `Root PW,summer` is a note, and `rsa-token,Appliance` is a machine.
 
 Where a cell could be both, the rest of the row decides. In `db1,SSH key,CentOS7!`, it stays, because a lost fact could pass a gate.
-In `Root PW,CentOS7!x`, nothing else speaks for a machine, so it is hidden. Only its release stays: `CentOS7 [secret]`.
+In `Root PW,CentOS7!x`, nothing else speaks for a machine, so it is hidden. Only its release stays: `CentOS7; [secret]`.
 If the system may have facts from elsewhere, any fact stays: with those, `Root PW,disabled` under `Cluster,Fencing` could fail a gate.
 """
 
@@ -78,15 +78,18 @@ class SecretNotes:
         return secrets
 
     def make_placeholder(self, texts: Sequence[str], place: int) -> str:
-        """Return what is shown for a secret. It keeps a release, because the row may be a machine's after all.
+        """Return what is shown for a secret. It keeps a release or another fact, because the row may be a machine's after all.
 
         Different names get different numbers, or their machines would be merged.
         """
         if place in self._naming_places:
             number = self._numbers_of_names.setdefault(texts[place], len(self._numbers_of_names) + 1)
             return SECRET if number == 1 else f"{SECRET} {number}"
-        find_kept_part = self._cells.find_facts if self._may_have_other_facts(texts) else self._cells.find_release
-        return f"{find_kept_part(texts, place)} {SECRET}".lstrip()
+        kept_part = self._cells.find_release(texts, place)
+        if not kept_part and self._may_have_other_facts(texts):
+            kept_part = self._cells.find_value(texts, place)
+        # Without the semicolon, `disabled [secret]` would not be recognised.
+        return f"{kept_part}; {SECRET}" if kept_part else SECRET
 
     def _may_have_other_facts(self, texts: Sequence[str]) -> bool:
         """Whether a row's system may get further facts from the mapping, or from another row with its key."""
