@@ -43,7 +43,7 @@ def stored(path):
         ("75946d48", 4, (4, 1, 1)),
         ("32a89f70", 4, (4, 1, 1)),
         ("65e2464f", 4, (4, 1, 1)),
-        ("2ee10b55", 4, (4, 1, 1)),
+        ("994306c1", 4, (4, 1, 1)),
     ],
 )
 def test_the_backup_is_migrated_with_every_row(tmp_path, commit, version, counts):
@@ -70,7 +70,7 @@ def test_the_backup_is_migrated_with_every_row(tmp_path, commit, version, counts
         ("75946d48", 9),
         ("32a89f70", 9),
         ("65e2464f", 9),
-        ("2ee10b55", 9),
+        ("994306c1", 9),
     ],
 )
 def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_path, commit, count):

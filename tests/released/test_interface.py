@@ -20,7 +20,7 @@ from supportable.policy.folders.updates import is_signed, updated_packs
 
 COMMITS = (
     *("6a6ff35", "38bc4d2b", "a02f2cf6", "6cdb5850", "cc02afd8", "0c9d3b25"),
-    *("6d637e06", "75946d48", "32a89f70", "65e2464f", "2ee10b55"),
+    *("6d637e06", "75946d48", "32a89f70", "65e2464f", "994306c1"),
 )
 EARLIER = pytest.mark.system("`make test` runs only the last release")
 RELEASES = [*(pytest.param(commit, marks=EARLIER) for commit in COMMITS[:-1]), COMMITS[-1]]
