@@ -20,7 +20,7 @@ def assess_apart_from_limits(assessment: Assessment, deployment: Deployment) -> 
     apart = assessment
     # A failure that repeats another is listed only once that one has passed, so this can take several rounds.
     while True:
-        certain = apart.evaluated_with_further.certain
+        certain = apart.evaluated_with_programs.certain
         limiting = {failure.judged.clause.id: failure.judged for failure in certain if failure.level is Level.LIMITED}
         if limiting.keys() <= ignored.keys():
             return apart

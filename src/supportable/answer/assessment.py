@@ -5,22 +5,22 @@ from __future__ import annotations
 from functools import cached_property
 from typing import TYPE_CHECKING
 
-from supportable.answer.caveats import Machine
 from supportable.answer.evaluation.context import Context, ContextFor, context_of
 from supportable.answer.evaluation.evaluator import SharedCache
-from supportable.answer.further_applications import is_own_rule, place_each_alone
 from supportable.answer.judgement import Judgement
 from supportable.answer.life_cycle.end_dates import EndDate, earliest_first
 from supportable.answer.life_cycle.stream_ends import with_stream_ends
 from supportable.answer.parts import Assumption
 from supportable.answer.problems.findings import Failure
-from supportable.answer.stack_row import Layer, RowStatus, StackRow
+from supportable.answer.programs.judging import JudgedProgram
+from supportable.answer.programs.placing import place_each_alone
 from supportable.answer.steps.assume import Assumed, assume, collect_assumptions, takes_defaults
 from supportable.answer.steps.evaluate import Evaluated, evaluate
 from supportable.answer.steps.normalise import Normalised, normalise
 from supportable.answer.steps.statuses import Statuses, decide_statuses
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import ROLLING
+from supportable.facts.programs import Presence
 
 if TYPE_CHECKING:
     from supportable.answer.steps.doubts import Doubt
@@ -73,38 +73,39 @@ class Assessment:
         return decide_statuses(self.normalised, self.evaluated, self.assumed, self.doubts)
 
     @cached_property
-    def further(self) -> tuple[FurtherApplication, ...]:
-        """The applications beside the main one."""
-        if not self.normalised.further:
+    def programs(self) -> tuple[JudgedProgram, ...]:
+        """The programs that run beside the main application."""
+        running = [program for program in self.normalised.programs if program.presence is Presence.RUNNING]
+        if not running:
             return ()
-        placed = place_each_alone(self.normalised.further, self.stated)
-        return tuple(FurtherApplication(name, assess(alone, self.normalised.context_for)) for name, alone in placed)
+        placed = place_each_alone(running, self.stated)
+        return tuple(JudgedProgram(program, assess(alone, self.normalised.context_for)) for program, alone in placed)
 
     @cached_property
-    def evaluated_with_further(self) -> Evaluated:
-        """The record of step 2, with the failures of the further applications too. It decides the status."""
-        if not self.further:
+    def evaluated_with_programs(self) -> Evaluated:
+        """The record of step 2, with the failures of the programs too. It decides the status."""
+        if not self.programs:
             return self.evaluated
-        of_further = [failure for application in self.further for failure in application.failures]
-        return self.evaluated._replace(failures=(*self.failures, *of_further))
+        of_programs = [failure for application in self.programs for failure in application.failures]
+        return self.evaluated._replace(failures=(*self.failures, *of_programs))
 
     @property
-    def end_dates_with_further(self) -> tuple[EndDate, ...]:
-        """The `end_dates`, and those of the further applications."""
-        if not self.further:
+    def end_dates_with_programs(self) -> tuple[EndDate, ...]:
+        """The `end_dates`, and those of the programs."""
+        if not self.programs:
             return self.end_dates
-        of_further = [end for application in self.further for end in application.end_dates]
-        return earliest_first([*self.end_dates, *of_further])
+        of_programs = [end for application in self.programs for end in application.end_dates]
+        return earliest_first([*self.end_dates, *of_programs])
 
     @property
     def involved(self) -> tuple[str, ...]:
-        """The vendors whose rules count, also for a further application."""
-        of_further = [issuer for application in self.further for issuer in application.assessment.context.involved]
-        return tuple(dict.fromkeys((*self.context.involved, *of_further)))
+        """The vendors whose rules count, also for a program."""
+        of_programs = [issuer for application in self.programs for issuer in application.assessment.context.involved]
+        return tuple(dict.fromkeys((*self.context.involved, *of_programs)))
 
     @property
     def failures(self) -> tuple[Failure, ...]:
-        """Every requirement that fails, the worst first. Like `end_dates`, it leaves out the further applications."""
+        """Every requirement that fails, the worst first. Like `end_dates`, it leaves out the programs."""
         return self.evaluated.failures
 
     @property
@@ -114,7 +115,7 @@ class Assessment:
 
     def list_deadlines(self, as_of: str) -> tuple[EndDate, ...]:
         """Return every end that lies ahead of the system as it is, the earliest first. All outputs name these."""
-        return with_stream_ends(self.end_dates_with_further, self.context, as_of=as_of)
+        return with_stream_ends(self.end_dates_with_programs, self.context, as_of=as_of)
 
     @cached_property
     def takes_defaults(self) -> bool:
@@ -130,53 +131,6 @@ class Assessment:
     def context(self) -> Context:
         """The vendors involved and their packs."""
         return self.normalised.context
-
-
-class FurtherApplication:
-    """An application under the `name` that the input has for it, and its `assessment` alone."""
-
-    def __init__(self, name: str, assessment: Assessment) -> None:
-        self.name = name
-        self.assessment = assessment
-
-    @cached_property
-    def failures(self) -> tuple[Failure, ...]:
-        """Its life cycles that have ended, and the rules that do not allow it on this operating system."""
-        return tuple(failure for failure in self.assessment.evaluated.counting if is_own_rule(failure.judged))
-
-    @cached_property
-    def end_dates(self) -> tuple[EndDate, ...]:
-        """Its ends that lie ahead, the earliest first."""
-        return tuple(end for end in self.assessment.end_dates if is_own_rule(end.rule))
-
-    @cached_property
-    def row(self) -> StackRow:
-        """Its row of the stack."""
-        return next(row for row in self.assessment.statuses.stack if row.layer is Layer.APPLICATION)
-
-    @property
-    def is_undecided(self) -> bool:
-        """Whether its name does not show if it is in support. `SAP HANA 2.0` lacks its service pack."""
-        return not self.failures and not self.end_dates and self.row.status is not RowStatus.SUPPORTED
-
-    @property
-    def uses_extension(self) -> bool:
-        """Whether extended support lifts one of its failures, or moves its end."""
-        return any(failure.bought for failure in self.failures) or any(end.bought_ahead for end in self.end_dates)
-
-    def add_to(self, machine: Machine) -> Machine:
-        """Return the life cycles of a single machine with its own."""
-        if self.is_undecided:
-            return machine
-        first_end = next((end for end in self.end_dates if end.ends_support), None)
-        if first_end is None:
-            return machine._replace(without_end=(*machine.without_end, self.row.product))
-        releases = sorted([*machine.releases, first_end.as_end()], key=lambda end: (end.day, end.product))
-        return machine._replace(releases=tuple(releases))
-
-    def owns(self, clause: str) -> bool:
-        """Return whether one of its failures is of the rule with this id."""
-        return any(failure.judged.clause.id == clause for failure in self.failures)
 
 
 def assess(deployment: Deployment, context_for: ContextFor) -> Assessment:

@@ -29,7 +29,7 @@ from supportable.answer.parts import PassedCheck
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import problems_of
 from supportable.answer.problems.recommendations import advice_of
-from supportable.answer.stack_row import StackRow, with_further_rows
+from supportable.answer.stack_row import StackRow, with_program_rows
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
@@ -69,8 +69,8 @@ def add_details(decision: Decision, assessment: Assessment, judgement: Judgement
 def _list_dated_rows(decision: Decision, assessment: Assessment) -> tuple[StackRow, ...]:
     """Return the rows of all products, each with the day on which its support ended."""
     rows = [_date_ended_row(row, decision.problems_of(""), assessment) for row in assessment.statuses.stack]
-    further = [_date_ended_row(other.row, decision.problems_of(other.name), other.assessment) for other in assessment.further]
-    return with_further_rows(rows, further)
+    further = [_date_ended_row(other.row, decision.problems_of(other.name), other.assessment) for other in assessment.programs]
+    return with_program_rows(rows, further)
 
 
 def _show_expiry(stack: tuple[StackRow, ...], expiry: EndDate) -> tuple[StackRow, ...]:
@@ -154,7 +154,7 @@ def _list_unjudged_fields(assessment: Assessment, decision: Decision, outcomes: 
     unread = not_judged(assessment.stated, reads_of(assessment.context, outcomes))
     # No rule applies to extended support before it begins, but it has moved an end date.
     extended = {end.field for end in assessment.end_dates if end.bought_ahead}
-    if any(application.uses_extension for application in assessment.further):
+    if any(application.uses_extension for application in assessment.programs):
         extended.add(RELEASE)
     confirming = find_confirmations(assessment.context.known) if unread else set()
     unjudged = []

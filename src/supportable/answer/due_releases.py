@@ -88,7 +88,7 @@ def find_next_steps(
 
 def find_further_steps(decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus] = ()) -> Iterator[NextStep]:
     """Yield the step for the release of each further application that needs one. Its route is its own: it need not follow the cluster."""
-    for application in assessment.further:
+    for application in assessment.programs:
         own = decision._replace(findings=decision.problems_of(application.name))
         moves = _find_moves(own, application.assessment, waivers, among_many=True)
         steps = [step._replace(application=application.name, is_cluster=False) for field, step in moves if field == RELEASE]

@@ -32,7 +32,7 @@ def coming_ends(assessment: Assessment) -> tuple[Ending, ...]:
     """Return the next end of each release that is in full or limited support, and the end of extended support that was bought."""
     limited = _fields_with_limited_support(assessment) if any(end.is_later_phase for end in assessment.end_dates) else set()
     first_days: dict[str, str] = {}
-    for end in assessment.end_dates_with_further:
+    for end in assessment.end_dates_with_programs:
         if end.ends_support or (end.kind is EndKind.LIFE_CYCLE and end.field in limited):
             first_days.setdefault(end.text, end.day)
     return tuple(sorted(Ending(day, text) for text, day in first_days.items()))

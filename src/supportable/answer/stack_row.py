@@ -5,6 +5,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from supportable.answer.locations import Location
+from supportable.facts.programs import Program
 
 
 class Layer(StrEnum):
@@ -62,6 +63,8 @@ class StackRow(NamedTuple):
     """Whether `until` holds only with later minor releases."""
     earlier_end: str | None = None
     """The day on which the answer expires, if an update stream, a rule or a waiver for this product ends before `until`."""
+    program: Program | None = None
+    """The program of the deployment that it stands for; `None` for the main application and what that runs on."""
 
     @property
     def first_end(self) -> str | None:
@@ -69,7 +72,7 @@ class StackRow(NamedTuple):
         return self.earlier_end or self.until
 
 
-def with_further_rows(stack: Sequence[StackRow], further: Sequence[StackRow]) -> tuple[StackRow, ...]:
-    """Return a stack with the rows of further applications below those of the main one."""
+def with_program_rows(stack: Sequence[StackRow], of_programs: Sequence[StackRow]) -> tuple[StackRow, ...]:
+    """Return a stack with the rows of programs below those of the main one."""
     applications = [row for row in stack if row.layer is Layer.APPLICATION]
-    return (*applications, *further, *stack[len(applications) :])
+    return (*applications, *of_programs, *stack[len(applications) :])

@@ -164,7 +164,7 @@ def _refuse_deciding_unknown_words(step: Step, reading: Reading, as_of: str) -> 
     unrecognised = [f"`{word.words}`" for word in deployment.words if word.is_unread]
     if not unrecognised:
         return
-    without_words = deployment.with_words(deployment.list_further_applications())
+    without_words = deployment.with_words(())
     facts_alone = step.advisor.check(reading._replace(deployment=without_words), as_of=as_of)
     if facts_alone.answer.status != step.advice.answer.status:
         message = f"the answer depends on {', '.join(unrecognised)}, which a plan would ignore"

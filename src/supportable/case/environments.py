@@ -17,7 +17,7 @@ from typing import Any, NamedTuple
 from supportable.answer.output.unchecked_words import find_clauses
 from supportable.case.casework import read_for_case
 from supportable.case.duties.answers import result_apart_from_end, vendor_answer
-from supportable.case.duties.case_policy import by_policy, level_word, question_of
+from supportable.case.duties.case_policy import by_policy, level_word, question_of, stored_deployment
 from supportable.case.duties.components import has_cluster_service
 from supportable.case.duties.outcomes import LIMITED, NOT_SUPPORTED, SUPPORTED
 from supportable.case.duties.rules import NOT_REPRODUCED
@@ -83,7 +83,7 @@ def judge_environment(
         raise CaseError(
             f"cannot vouch for `{deployment.name}`: {support.why}", hint="vouching can cover unknown facts, but cannot override known ones"
         )
-    snapshot = _snapshot_of(reading.deployment, case)
+    snapshot = _snapshot_of(reading.deployment, case, store)
     digest = sha256(snapshot).hexdigest()
     environment = Environment(
         name=name or deployment.name,
@@ -154,9 +154,11 @@ def _list_absent(case: CaseFile, present: Sequence[Component]) -> tuple[str, ...
     return tuple(component.id for component in case.components if component.id not in present_ids)
 
 
-def _snapshot_of(environment: Deployment, case: CaseFile) -> bytes:
-    """Return the bytes that a case stores of an environment."""
-    # Earlier versions stored it without `other_names`. If the case has it in that form, keep the form, or it would count as changed.
-    old_form = canonical(plain_of(environment._replace(other_names=())))
-    is_stored = any(stored.digest == sha256(old_form).hexdigest() for stored in case.ledger.environments.values())
-    return old_form if is_stored else canonical(plain_of(environment))
+def _snapshot_of(environment: Deployment, case: CaseFile, store: CaseStore) -> bytes:
+    """Return the bytes that a case stores of an environment. If it has the same facts in an earlier form, that form stays."""
+    # The first forms had no `other_names`.
+    forms = {canonical(plain_of(environment)), canonical(plain_of(environment._replace(other_names=())))}
+    for stored in case.ledger.environments.values():
+        if canonical(plain_of(stored_deployment(store, stored.digest))) in forms:
+            return store.content(stored.digest)
+    return canonical(plain_of(environment))

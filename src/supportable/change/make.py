@@ -167,10 +167,10 @@ def _refuse_further_application(before: Deployment, after: Deployment) -> None:
     product = after.values.get(PRODUCT)
     if product == before.values.get(PRODUCT):
         return
-    for further in before.list_further_applications():
-        if read_application(further.words).get(PRODUCT) == product:
+    for program in before.list_running_programs():
+        if read_application(program.name).get(PRODUCT) == product:
             hint = "write the new release in its place and check again, or give it a file of its own"
-            raise UsageError(f"a change cannot be tried on `{further.words}`, because it runs beside the main application", hint=hint)
+            raise UsageError(f"a change cannot be tried on `{program.name}`, because it runs beside the main application", hint=hint)
 
 
 def _compare_instances(ranked: Mapping[str, Reading], compare_one: Callable[[Reading], CheckedChange]) -> CheckedChange:

@@ -33,8 +33,8 @@ def values_from(deployment: Deployment) -> dict[str, object]:
         for item, member in zip(items, listing.items, strict=True):
             _store_nested(item, f"{name}.", member.values)
         values[name] = items if listing.complete else {"partial": True, "items": items}
-    if further := deployment.list_further_applications():
-        values[SOFTWARE] = [words.words for words in further]
+    if programs := deployment.list_running_programs():
+        values[SOFTWARE] = [program.full_name for program in programs]
     if deployment.accepted:
         values[ACCEPT_UNCHECKED] = list(deployment.accepted)
     if unclear := list(_write_unclear(deployment)):

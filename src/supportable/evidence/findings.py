@@ -20,6 +20,7 @@ from supportable.facts.attribution import attributed
 from supportable.facts.fact import THIS_MACHINE, Absence, Collected, Interpretation, Listed, Observation, Unsettled, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
+from supportable.facts.programs import Program
 
 _Kind = TypeVar("_Kind", bound=Found)
 _Other = TypeVar("_Other", bound=Found)
@@ -78,9 +79,9 @@ class Findings:
         """Return the files that gave a finding."""
         return {entry.source.file for entry in self._entries}
 
-    def to_assemble(self) -> list[Observation | Listed | Collected | Interpretation]:
+    def to_assemble(self) -> list[Observation | Listed | Collected | Interpretation | Program]:
         """Return the findings from which a deployment is assembled."""
-        kinds = (Observation, Listed, Collected, Interpretation)
+        kinds = (Observation, Listed, Collected, Interpretation, Program)
         return [entry for entry in self._entries if isinstance(entry, kinds)]
 
     # Which machines it is about.

@@ -20,6 +20,7 @@ from supportable.facts.deployment import Deployment, deployment_of
 from supportable.facts.fact import ABSENT, Fact, Interpretation, Known, Listed, Observation, Source, Unknown
 from supportable.facts.field_names import VERSION_ON_NODE
 from supportable.facts.item_names import item_key
+from supportable.facts.programs import Program
 from supportable.facts.reported_versions import list_reporting_nodes
 from supportable.facts.updating import stated_facts, with_newer
 
@@ -30,18 +31,20 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
         return parts[0]
     found = Findings(entry for part in without_older_validations(parts) for entry in _list_findings(part))
     words = [phrase for part in parts for phrase in part.words]
+    programs = [program for part in parts for program in part.programs]
 
     # These steps compare findings, so they can conclude more from all parts than they did from each.
     if side_applications := find_side_applications(found.of(Observation)):
         kept = Findings(set_aside([*found.of(Observation, Listed), *words], side_applications))
         found, words = Findings(kept.of(Observation, Listed)), list(kept.of(Interpretation))
+        programs += kept.of(Program)
     if comparisons := list(compare_servers(found, outsiders=())):
         found = Findings(resolve_hints(found.plus(comparisons)).of(Observation, Listed))
     whole = assemble("", move_versions_to_nodes(found, written=()).to_assemble())
 
     for part in parts:
         whole = _with_unknown_facts_of(part, whole)
-    derived_again = with_newer(whole, deployment_of("", {}))
+    derived_again = with_newer(whole, deployment_of("", {})).with_programs(programs)
     unattributed = tuple(observation for part in parts for observation in part.unattributed)
     unsettled = tuple(record for part in parts for record in part.unsettled)
     collected = tuple(record for part in parts for record in part.collected)

@@ -23,6 +23,7 @@ from supportable.facts.field_names import NODE_RELEASE, NODES, RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, UNCLEAR
 from supportable.facts.item_names import item_key
 from supportable.facts.node_releases import agreed_release
+from supportable.facts.programs import Program
 from supportable.facts.restating import make_room
 from supportable.facts.single_server import UNNAMED_NODES, drop_second_node, says_no_cluster
 from supportable.facts.topic_spellings import without_outdated
@@ -34,7 +35,7 @@ from supportable.redaction.text import redact
 Answers = Mapping[str, Value | None]
 """Answers by full field name. `None` means "I don't know"."""
 
-Entry = Observation | Listed | Interpretation | Unsettled
+Entry = Observation | Listed | Interpretation | Program | Unsettled
 
 _NODES_MAX = 2_000
 
@@ -116,6 +117,7 @@ def with_answers(deployment: Deployment, answers: Answers, *, about: Deployment 
         changed = drop_second_node(changed)
     merged = without_outdated(changed.with_accepted(list_accepted(entries)), newer=answered, before=deployment)
 
+    merged = merged.with_programs((*merged.programs, *(entry for entry in entries if isinstance(entry, Program))))
     new_words = tuple(entry for entry in entries if isinstance(entry, Interpretation))
     # The nodes' names are read along with the answers, but a doubt that such a name raises is not new.
     doubts = [entry for entry in entries if isinstance(entry, Unsettled)]
@@ -218,6 +220,8 @@ def _quote_entry(entry: Entry) -> str:
         value = "none" if entry.value is ABSENT else str(entry.value)
         written = entry.written or (value.lower() if isinstance(entry.value, bool) else value)
         return written if entry.field in LISTINGS else f"{entry.source.place}: {written}"
+    if isinstance(entry, Program):
+        return entry.name
     return entry.listing if isinstance(entry, Listed) else entry.words
 
 

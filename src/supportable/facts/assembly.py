@@ -35,11 +35,12 @@ from supportable.facts.field_names import NODES, SYSTEM
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LISTINGS, THIRD_PARTY, UNCLEAR
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import tell_apart
+from supportable.facts.programs import Program
 from supportable.facts.shared_names import displaced_names, field_for
 from supportable.facts.versions import version_key
 from supportable.redaction.text import redact_with_accounts
 
-_Entry = Observation | Listed | Collected | Interpretation | Unsettled
+_Entry = Observation | Listed | Collected | Interpretation | Program | Unsettled
 
 
 class _DraftListing:
@@ -57,7 +58,7 @@ class _DraftListing:
             self.facts[key] = {}
 
 
-def assemble(name: str, observations: Iterable[Observation | Listed | Collected | Interpretation | Unsettled]) -> Deployment:
+def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
     """Build a deployment from observations, in the given order.
 
     >>> from supportable.facts.fact import Source
@@ -88,6 +89,7 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
     deployment = deployment.with_accepted(list_accepted(entries)).with_unchecked(_list_names(entries, UNCLEAR))
     return deployment._replace(
         words=(*_list_interpretations(entries), *_list_unknown_releases(entries, deployment)),
+        programs=_list_programs(entries),
         collected=tuple(collected),
         unsettled=_gather_unsettled(entries, collected),
     )
@@ -179,6 +181,15 @@ def _list_interpretations(entries: Sequence[_Entry]) -> Iterable[Interpretation]
     """Return each typed phrase once. A repeated one has the source of its first use, and the position of its last."""
     distinct = {(entry.words, entry.text, entry.field): entry for entry in reversed(entries) if isinstance(entry, Interpretation)}
     return reversed(distinct.values())
+
+
+def _list_programs(entries: Sequence[_Entry]) -> tuple[Program, ...]:
+    """Return each program once, with the source of its first use."""
+    by_content: dict[Program, Program] = {}
+    for entry in entries:
+        if type(entry) is Program:
+            by_content.setdefault(entry._replace(source=INFERRED), entry)
+    return tuple(by_content.values())
 
 
 def _gather_unsettled(entries: Sequence[_Entry], collected: Sequence[Collected]) -> tuple[Unsettled, ...]:

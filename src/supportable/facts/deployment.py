@@ -30,6 +30,7 @@ from supportable.facts.field_names import NODE_RELEASE, NODES, ON_NODE
 from supportable.facts.fields import FIELDS, THIRD_PARTY
 from supportable.facts.item_names import is_placeholder_name
 from supportable.facts.node_releases import with_own_version
+from supportable.facts.programs import Presence, Program
 
 Values = dict[str, Value | Absence]
 """The values of known and absent fields. Unknown fields are omitted."""
@@ -111,6 +112,8 @@ class Deployment(NamedTuple):
     """The names under `accept_unchecked`. The answer decides which of them count."""
     unchecked: tuple[str, ...] = ()
     """The clauses of a description that were not read, as typed. The answer quotes them, and they change no status."""
+    programs: tuple[Program, ...] = ()
+    """The software beside the main application. No rule reads this list; the answer judges each program alone."""
 
     def fact(self, name: str) -> Fact:
         return self.facts.get(name, NO_EVIDENCE)
@@ -150,9 +153,9 @@ class Deployment(NamedTuple):
                 remarks.append(clause)
         return remarks
 
-    def list_further_applications(self) -> list[Interpretation]:
-        """Return the names of the releases that run beside the main application."""
-        return [words for words in self.words if words.is_further_application]
+    def list_running_programs(self) -> list[Program]:
+        """Return the programs that the input says run, which are those that a deployment file lists under `software`."""
+        return [program for program in self.programs if program.presence is Presence.RUNNING]
 
     def nodes_by_release(self) -> dict[Value, list[Item]]:
         """Group the nodes that name their own release of the application."""
@@ -203,6 +206,10 @@ class Deployment(NamedTuple):
     def with_words(self, words: Iterable[Interpretation]) -> "Deployment":
         """Return the deployment with another account of how its written values were read."""
         return self._replace(words=tuple(words))
+
+    def with_programs(self, programs: Iterable[Program]) -> "Deployment":
+        """Return the deployment with exactly these programs."""
+        return self._replace(programs=tuple(dict.fromkeys(programs)))
 
     def with_accepted(self, names: Iterable[str]) -> "Deployment":
         """Return the deployment with further names under `accept_unchecked`."""

@@ -139,12 +139,6 @@ def is_unknown_value(entry: object) -> TypeGuard[Unsettled]:
     return type(entry) is Unsettled and entry.obstacle in (Obstacle.UNKNOWN_VALUE, Obstacle.NEWER_RELEASE)
 
 
-FURTHER_APPLICATION = "further application"
-"""The `Interpretation.field` of the name of a release that runs beside the main application. Stored words are recognised by it."""
-MENTIONED_RELEASE = "mentioned release"
-"""Likewise for a release that a cell of an inventory only mentions. The `Source.place` is the column."""
-
-
 class Interpretation(NamedTuple):
     """A phrase that the user typed, with its interpretation as display `text` and as `fields` by full name.
 
@@ -164,14 +158,9 @@ class Interpretation(NamedTuple):
     """The field on which the phrase contradicts the files. It then has no `fields`, and its `warning` names both values."""
 
     @property
-    def is_further_application(self) -> bool:
-        """Whether the words name a release beside the main application. They give no fact, but the answer judges them."""
-        return self.field == FURTHER_APPLICATION
-
-    @property
     def is_unread(self) -> bool:
-        """Whether the words are neither a fact, nor the name of a release that the answer judges."""
-        return not self.fields and self.field not in (FURTHER_APPLICATION, MENTIONED_RELEASE)
+        """Whether the words gave no fact."""
+        return not self.fields
 
     @property
     def shown(self) -> str:

@@ -4,8 +4,8 @@ from typing import NamedTuple
 
 from supportable.facts.builds import CUMULATIVE_UPDATE, SERVICE_PACK, VERSION
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import FURTHER_APPLICATION, MENTIONED_RELEASE, Interpretation, Source
 from supportable.facts.field_names import NODES, PRODUCT, RELEASE, TOPOLOGY, VERSION_ON_NODE
+from supportable.facts.programs import Presence
 
 EXPRESS = "express"
 """Beside a full edition, this one of SQL Server may be a witness or a tool's database, and no replica."""
@@ -16,20 +16,15 @@ INSTANCE = "one of several instances"
 OWN_FIELDS = (RELEASE, VERSION, SERVICE_PACK, CUMULATIVE_UPDATE, "workload.edition", *VERSION_ON_NODE.values())
 
 
-def further_application(name: str, source: Source) -> Interpretation:
-    """Return the record of a release, such as `MySQL 5.7`, that runs beside the main application."""
-    return Interpretation(name, "", (), source, field=FURTHER_APPLICATION)
-
-
 def has_several_applications(deployment: Deployment) -> bool:
-    """Return whether a deployment has further applications, or the instances that an inventory lists."""
-    return any(words.is_further_application or words.source.place == INSTANCE for words in deployment.words)
+    """Return whether programs run beside the main application, or an inventory lists several instances of it."""
+    return bool(deployment.list_running_programs()) or any(words.source.place == INSTANCE for words in deployment.words)
 
 
 def leave_application_open(deployment: Deployment) -> Deployment:
-    """Return the facts by which rules may be ruled out beforehand. Of several applications, each is judged in place of the main one."""
-    if any(words.field == MENTIONED_RELEASE for words in deployment.words):
-        # A mention may be of any operating system or hypervisor too.
+    """Return the facts by which rules may be ruled out beforehand. Each program is judged in place of the main application."""
+    if any(program.presence is not Presence.RUNNING for program in deployment.programs):
+        # It may be an operating system or a hypervisor too.
         return Deployment(deployment.name)
     if not has_several_applications(deployment):
         return deployment

@@ -23,10 +23,13 @@ from supportable.facts.fact import (
     Unsettled,
 )
 from supportable.facts.namesakes import mark_namesakes, unmark
+from supportable.facts.programs import Presence, Program
 from supportable.facts.unsettled import list_unsettled
 from supportable.redaction.text import redact_with_accounts
 
 FORM = "supportable/deployment/1"
+_PRESENCE_BY_TAG = {"further application": Presence.RUNNING, "mentioned release": Presence.MENTIONED}
+"""Up to 0.8.0, a program was stored among the words that were not understood, with one of these tags as its field."""
 
 
 def plain_of(deployment: Deployment) -> dict[str, Any]:
@@ -52,6 +55,7 @@ def plain_of(deployment: Deployment) -> dict[str, Any]:
         **({"accepted": list(deployment.accepted)} if deployment.accepted else {}),
         **({"unchecked": list(map(redact_with_accounts, deployment.unchecked))} if deployment.unchecked else {}),
         **({"other_names": [list(named) for named in deployment.other_names]} if deployment.other_names else {}),
+        **({"programs": list(map(_program, deployment.programs))} if deployment.programs else {}),
     }
     return dict(unmark(values))
 
@@ -65,15 +69,35 @@ def deployment_from(plain: Mapping[str, Any]) -> Deployment:
         Observation(field=entry["field"], value=_value_from(entry["value"]), source=Source(*entry["source"]), item=entry["item"])
         for entry in plain["unattributed"]
     )
-    unread = tuple(
-        Interpretation(entry["words"], entry["meanings"], (), Source(*entry["source"]), field=entry["field"])
-        for entry in plain.get("not_understood", ())
-    )
+    unread = []
+    programs = list(map(_program_from, plain.get("programs", ())))
+    for entry in plain.get("not_understood", ()):
+        source = Source(*entry["source"])
+        if entry["field"] in _PRESENCE_BY_TAG:
+            programs.append(Program(entry["words"], source, _PRESENCE_BY_TAG[entry["field"]]))
+        else:
+            unread.append(Interpretation(entry["words"], entry["meanings"], (), source, field=entry["field"]))
     deployment = mark_namesakes(deployment_of(plain["name"], _facts_from(plain["facts"]), listings, loose))
     deployment = deployment.with_accepted(plain.get("accepted", ())).with_unchecked(plain.get("unchecked", ()))
     other_names = tuple((kind, name) for kind, name in plain.get("other_names", ()))
     unsettled = tuple(map(_record_from, plain.get("unsettled", ())))
-    return deployment._replace(words=unread, unsettled=unsettled, from_question=deployment.name == QUESTION, other_names=other_names)
+    deployment = deployment.with_words(unread).with_programs(programs)
+    return deployment._replace(unsettled=unsettled, from_question=deployment.name == QUESTION, other_names=other_names)
+
+
+def _program(program: Program) -> dict[str, Any]:
+    return {
+        "name": redact_with_accounts(program.name),
+        "version": redact_with_accounts(program.version),
+        "presence": program.presence.value,
+        "node": program.node,
+        "source": list(program.source),
+    }
+
+
+def _program_from(plain: Mapping[str, Any]) -> Program:
+    source, presence = Source(*plain["source"]), Presence(plain["presence"])
+    return Program(plain["name"], source, presence, version=plain["version"], node=plain["node"])
 
 
 def _record(record: Unsettled) -> dict[str, Any]:

@@ -21,9 +21,9 @@ from supportable.facts.fact import (
 from supportable.facts.field_names import NODE_RELEASE, RELEASE, VERSION_ON_NODE
 from supportable.facts.fields import TOPIC_LIST, TOPICS
 from supportable.facts.health import forget_faults
-from supportable.facts.instances import further_application
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import mark_namesakes
+from supportable.facts.programs import Program
 from supportable.facts.reported_versions import gather_versions, separate_versions
 from supportable.facts.restating import DETAILS, find_foreign_releases, list_details, make_room, restate
 from supportable.facts.topic_spellings import without_outdated
@@ -70,6 +70,7 @@ def _merge(old: Deployment, new: Deployment, restated: Collection[str]) -> Deplo
         other_names=tuple(dict.fromkeys((*old.other_names, *new.other_names))),
         unsettled=tuple(dict.fromkeys((*doubts_left(old, restated), *new.unsettled))),
     )
+    merged = merged.with_programs((*old.programs, *new.programs))
     return merged.with_accepted(new.accepted).with_unchecked((*old.unchecked, *new.unchecked))
 
 
@@ -91,17 +92,16 @@ def derive_again(changed: Deployment, *, newer: Collection[str], before: Deploym
 def without_foreign_release(deployment: Deployment) -> Deployment:
     """Return the deployment without a release of another application than its own, so that the right one is asked for.
 
-    The version and the updates go too, because they may have come with it. Typed words that named it stay, as a further application.
+    The version and the updates go too, because they may have come with it. Typed words that named it stay, as a program.
     """
     foreign = find_foreign_releases(deployment)
     if not foreign:
         return deployment
     fields = (RELEASE, NODE_RELEASE, *list_details(RELEASE), *list_details(NODE_RELEASE))
-    words = []
-    for phrase in deployment.words:
-        names_foreign_release = dict(phrase.fields).get(RELEASE) in foreign
-        words.append(further_application(phrase.words, phrase.source) if names_foreign_release else phrase)
-    return derive_again(deployment.without(fields).with_words(words), newer=(), before=deployment)
+    naming = [phrase for phrase in deployment.words if dict(phrase.fields).get(RELEASE) in foreign]
+    programs = [Program(phrase.words, phrase.source) for phrase in naming]
+    rest = deployment.without(fields).with_words(phrase for phrase in deployment.words if phrase not in naming)
+    return derive_again(rest.with_programs((*deployment.programs, *programs)), newer=(), before=deployment)
 
 
 def words_left(deployment: Deployment, restated: Collection[str]) -> tuple[Interpretation, ...]:

@@ -94,6 +94,7 @@ class FactCodes:
     def configuration(self, deployment: Deployment) -> Hashable:
         """Return a value that is equal for deployments with the same plan. `engines/configurations.py` groups whole tables of rows."""
         not_understood = frozenset((words.field, words.words) for words in deployment.words if not words.fields)
+        programs = frozenset((program.full_name, program.presence, program.node) for program in deployment.programs)
         instances = frozenset(words.fields for words in deployment.words if words.source.place == INSTANCE)
         unattributed = frozenset((observation.field, observation.value) for observation in deployment.unattributed)
         listings = tuple(self._encode_listing(name, deployment.listing(name)) for name in self.listings)
@@ -102,6 +103,7 @@ class FactCodes:
             self._encode_facts(deployment),
             listings,
             not_understood,
+            programs,
             instances,
             unattributed,
             tuple(list_unsettled(deployment)),

@@ -20,7 +20,7 @@ from supportable.evidence.names.written import Facts
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Interpretation, Source, fact_for
 from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE
-from supportable.facts.instances import further_application
+from supportable.facts.programs import Program
 
 
 def names_release(words: Interpretation) -> bool:
@@ -33,7 +33,9 @@ def with_further_applications(deployment: Deployment, source: Source) -> Deploym
     if not any(words.field in (PRODUCT, RELEASE) for words in deployment.words):
         return deployment
     deployment = _with_main_application(deployment, source)
-    return deployment.with_words(further_application(words.words, source) if names_release(words) else words for words in deployment.words)
+    programs = [Program(words.words, source) for words in deployment.words if names_release(words)]
+    deployment = deployment.with_programs((*programs, *deployment.programs))
+    return deployment.with_words(words for words in deployment.words if not names_release(words))
 
 
 def _with_main_application(deployment: Deployment, source: Source) -> Deployment:

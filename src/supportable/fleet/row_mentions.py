@@ -12,9 +12,10 @@ from typing import NamedTuple
 from supportable.evidence.names.release_names import read_release_name
 from supportable.evidence.names.written import Facts
 from supportable.facts.deployment import Deployment, item_of
-from supportable.facts.fact import MENTIONED_RELEASE, Interpretation, Source, fact_for
+from supportable.facts.fact import Source, fact_for
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, SYSTEM, VIRTUAL
 from supportable.facts.fields import FIELDS
+from supportable.facts.programs import Presence, Program
 
 _IS_HOST = "nodes.hypervisor_host"
 
@@ -36,8 +37,8 @@ def with_mentions(deployment: Deployment, mentions: Sequence[CellMention], sourc
             nodes = deployment.nodes or [item_of(deployment.name, {})]
             deployment = deployment.with_nodes([node.with_facts({**known, **node.facts}) for node in nodes])
         else:
-            words = Interpretation(mention.name, "", (), source._replace(place=mention.column), field=MENTIONED_RELEASE)
-            deployment = deployment.with_words((*deployment.words, words))
+            program = Program(mention.name, source._replace(place=mention.column), Presence.MENTIONED)
+            deployment = deployment.with_programs((*deployment.programs, program))
     return deployment
 
 

@@ -105,7 +105,8 @@ def name_products(deployment: Deployment) -> list[str]:
 
 def _list_unread_products(deployment: Deployment) -> Iterator[str]:
     product_fields = {field for layer in layer_fields() for field in layer.fields}
+    yield from (program.full_name for program in deployment.list_running_programs())
     for cell in deployment.words:
         is_unrecognised_product = cell.field in product_fields and not cell.fields
-        if cell.is_further_application or is_unrecognised_product:
+        if is_unrecognised_product:
             yield cell.words

@@ -17,6 +17,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import SYSTEM
 from supportable.facts.fields import FIELDS
 from supportable.facts.instances import has_several_applications
+from supportable.facts.programs import Presence
 from supportable.facts.short_term import long_term_only
 from supportable.instances import rank_instances
 from supportable.plan.instances import find_unfit_systems
@@ -118,7 +119,7 @@ class Planning(SharedWork):
         from supportable.plan.stages.further import add_further_work, choose_main_instance
 
         whole = choose_main_instance(self, known)
-        main = whole.with_words(words for words in whole.words if not words.is_further_application)
+        main = whole.with_programs(program for program in whole.programs if program.presence is not Presence.RUNNING)
         planned = self._plan_main_application(main, on_progress, before=None, among_many=among_many)
         return add_further_work(self, planned, whole)
 

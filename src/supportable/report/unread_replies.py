@@ -10,7 +10,6 @@ from supportable.evidence.names.acceptance import can_accept, complete_word, spe
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import FURTHER_APPLICATION
 from supportable.facts.field_names import NODES, PRODUCT
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LOOSE_VERSION, TOPICS
 from supportable.pages.words import counted, joined
@@ -40,6 +39,9 @@ def advise_on_values(unknown: Sequence[str], deployment: Deployment) -> Iterator
         is_unknown = words.shown in unknown or written in unknown
         if is_unknown and not words.fields and not can_accept(words, deployment):
             by_advice.setdefault(_advise(words.field, deployment), []).append(f"`{written}`")
+    for program in deployment.list_running_programs():
+        if program.full_name in unknown:
+            by_advice.setdefault("add its service pack or update to the name", []).append(f"`{program.full_name}`")
     for advice, quoted in by_advice.items():
         yield f"For {joined(quoted)}, {advice}."
 
@@ -47,8 +49,6 @@ def advise_on_values(unknown: Sequence[str], deployment: Deployment) -> Iterator
 def _advise(field: str, deployment: Deployment) -> str:
     if field == PRODUCT and PRODUCT not in deployment.values:
         return _OR_OTHER
-    if field == FURTHER_APPLICATION:
-        return "add its service pack or update to the name"
     if field in PRODUCT_FIELDS:
         return _CHECK_THE_NAME
     if field == LOOSE_VERSION:

@@ -23,7 +23,7 @@ from supportable.answer.parts import OpenQuestion
 from supportable.answer.problem import Problem, needs_action
 from supportable.answer.problems.lifted import bought_checks, waived_checks
 from supportable.answer.problems.order import problems_in_order
-from supportable.answer.stack_row import Layer, StackRow, with_further_rows
+from supportable.answer.stack_row import Layer, StackRow, with_program_rows
 from supportable.answer.status import Status
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.open_points import list_assumptions, list_questions, list_unchecked_products
@@ -65,7 +65,7 @@ def status_by_known_facts(evaluated: Evaluated) -> Status | None:
 
 def decide_status(assessment: Assessment) -> Status:
     """Return the status: by the known facts if they decide, and otherwise with the defaults."""
-    if status := status_by_known_facts(assessment.evaluated_with_further):
+    if status := status_by_known_facts(assessment.evaluated_with_programs):
         return status
 
     # No rule answers a required question, or affirms a main product. The documents' silence is not support.
@@ -82,7 +82,7 @@ def decide_status(assessment: Assessment) -> Status:
         return Status.OPEN
 
     # The name of a further application does not show whether it is in support.
-    if any(application.is_undecided for application in assessment.further):
+    if any(application.is_undecided for application in assessment.programs):
         return Status.OPEN
 
     # Input that was only half read might break a rule.
@@ -94,7 +94,7 @@ def decide_status(assessment: Assessment) -> Status:
 
 def _is_supported_apart_from(software: Collection[str], assessment: Assessment, *, as_of: str) -> bool:
     """Return whether it would be supported, and certain to get fixes, without these applications, which no pack knows."""
-    if not software or status_by_known_facts(assessment.evaluated_with_further) or assessment.statuses.gaps:
+    if not software or status_by_known_facts(assessment.evaluated_with_programs) or assessment.statuses.gaps:
         return False
     review = assessment.assumed.review
     if review is not None and review.needs_facts:
@@ -120,7 +120,7 @@ def decide(assessment: Assessment, *, as_of: str) -> Decision:
 
     # Evidence may only suggest the operating system, as the version of a package does.
     guess = _guess_system(assessment, as_of=as_of)
-    fails_on_every_os = bool(problems) and not assessment.evaluated_with_further.counting
+    fails_on_every_os = bool(problems) and not assessment.evaluated_with_programs.counting
     if guess and fails_on_every_os:
         problems = _take_likely_fixes(problems, guess)
 
@@ -149,7 +149,7 @@ def decide(assessment: Assessment, *, as_of: str) -> Decision:
         # What is wrong, and what a purchase or a waiver has lifted.
         findings=tuple(name_lifting_edition(problem, caveats.editions) for problem in problems),
         forbidden_elsewhere=find_forbidden_elsewhere(assessment),
-        fine=(*bought_checks(assessment.evaluated_with_further.failures), *waived_checks(context, evaluated.strict)),
+        fine=(*bought_checks(assessment.evaluated_with_programs.failures), *waived_checks(context, evaluated.strict)),
         # How long the status holds.
         ends=tuple(deadline.as_end() for deadline in deadlines),
         expiry=choose_expiry(assessment, status, problems, lone_machine, as_of=as_of),
@@ -174,18 +174,18 @@ def _doubt_mentions(assessment: Assessment, *, as_of: str) -> tuple[Unsettled, .
     if not assessment.normalised.mentioned:
         return ()
     # Imported lazily for fast startup: only the rows of inventories have mentions.
-    from supportable.answer.mentioned_releases import doubt_mentions
+    from supportable.answer.programs.mentions import doubt_mentions
 
     return tuple(doubt_mentions(assessment, as_of=as_of))
 
 
 def _list_rows(assessment: Assessment) -> tuple[StackRow, ...]:
-    return with_further_rows(assessment.statuses.stack, [application.row for application in assessment.further])
+    return with_program_rows(assessment.statuses.stack, [application.row for application in assessment.programs])
 
 
 def _find_knowledge(assessment: Assessment) -> Knowledge:
     knowledge = find_knowledge(assessment.context, assessment.evaluated.strict)
-    for application in assessment.further:
+    for application in assessment.programs:
         alone = application.assessment
         knowledge = join_knowledge(knowledge, find_knowledge(alone.context, alone.evaluated.strict))
     return knowledge
@@ -193,7 +193,7 @@ def _find_knowledge(assessment: Assessment) -> Knowledge:
 
 def _add_undecided_names(words: TypedWords, assessment: Assessment) -> TypedWords:
     """Count the name of a further application as not specific enough, if no date follows from it."""
-    names = tuple(application.name for application in assessment.further if application.is_undecided)
+    names = tuple(application.name for application in assessment.programs if application.is_undecided)
     if not names:
         return words
     return words._replace(not_understood=(*words.not_understood, *names), ambiguous=(*words.ambiguous, *names))
@@ -202,12 +202,12 @@ def _add_undecided_names(words: TypedWords, assessment: Assessment) -> TypedWord
 def _list_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]:
     """Return the problems of all applications and of what they run on, first those that decide the status."""
     problems = list(_list_own_problems(assessment, as_of=as_of))
-    if not assessment.further:
+    if not assessment.programs:
         return tuple(problems)
-    for application in assessment.further:
+    for application in assessment.programs:
         alone = _list_own_problems(application.assessment, as_of=as_of)
         problems += [problem._replace(application=application.name) for problem in alone if application.owns(problem.clause)]
-    counting = {failure.judged.clause.id for failure in assessment.evaluated_with_further.counting}
+    counting = {failure.judged.clause.id for failure in assessment.evaluated_with_programs.counting}
     return tuple(sorted(problems, key=lambda problem: _order_problem(problem, counting)))
 
 

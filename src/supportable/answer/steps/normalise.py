@@ -9,9 +9,9 @@ from supportable.answer.evaluation.context import Context, ContextFor
 from supportable.answer.life_cycle.release_sets import ReleaseSet, with_release_sets
 from supportable.answer.mixed.kinds import Kind, list_kinds
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import MENTIONED_RELEASE, Interpretation
 from supportable.facts.field_names import WITH_LIFE_CYCLES
 from supportable.facts.instances import INSTANCE
+from supportable.facts.programs import Presence, Program
 
 
 class Normalised(NamedTuple):
@@ -29,10 +29,13 @@ class Normalised(NamedTuple):
     """The unread statements that the user accepted. The deployment no longer has them."""
     kinds: tuple[Kind, ...] = ()
     """The kinds of member, if the nodes differ."""
-    further: tuple[Interpretation, ...] = ()
-    """The names of the applications beside the main one. The deployment no longer has them."""
-    mentioned: tuple[Interpretation, ...] = ()
-    """The releases that the row of an inventory only mentions. The deployment no longer has them."""
+    programs: tuple[Program, ...] = ()
+    """The software beside the main application. The deployment no longer has it."""
+
+    @property
+    def mentioned(self) -> list[Program]:
+        """The programs that the input only mentions."""
+        return [program for program in self.programs if program.presence is Presence.MENTIONED]
 
     @property
     def stated(self) -> Deployment:
@@ -46,10 +49,6 @@ class Normalised(NamedTuple):
 
 def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
     """Return the facts and the rules for a deployment as it was read."""
-    mentioned = tuple(written for written in deployment.words if written.field == MENTIONED_RELEASE)
-    if mentioned:
-        deployment = deployment.with_words(written for written in deployment.words if written not in mentioned)
-
     # A value such as "Windows Server 2016 or later" stands for several releases.
     deployment, release_sets = with_release_sets(deployment, context_for)
 
@@ -77,19 +76,18 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
     if has_instances or any(map(stated.is_disputed, WITH_LIFE_CYCLES)):
         # Imported lazily for fast startup: most input has no dispute.
         from supportable.answer.life_cycle.disputed_releases import settle_ended_disputes
-        from supportable.answer.mixed.listed_instances import with_most_urgent_instance
+        from supportable.answer.programs.main_instance import with_most_urgent_instance
 
         stated = with_most_urgent_instance(stated, context_for)
         # If sources disagree on a release, and all that they name have ended, it does not matter which is right.
         stated = settle_ended_disputes(stated, context_for)
 
-    # The later steps are about the main application. `Assessment.further` judges each of the others alone.
-    further = tuple(stated.list_further_applications())
-    if further:
-        stated = stated.with_words(written for written in stated.words if written not in further)
+    # The later steps are about the main application. `Assessment.programs` judges each of the others alone.
+    programs = stated.programs
+    stated = stated.with_programs(())
 
     # In the middle of an upgrade, the node that is furthest behind stands for the cluster.
     stated = with_oldest_version(stated)
     context = context_for(stated)
     kinds = list_kinds(stated, context.known, context_for)
-    return Normalised(filled._replace(deployment=stated), context, context_for, release_sets, accepted, kinds, further, mentioned)
+    return Normalised(filled._replace(deployment=stated), context, context_for, release_sets, accepted, kinds, programs)

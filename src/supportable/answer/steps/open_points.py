@@ -66,7 +66,7 @@ def list_questions(
     assessment: Assessment, status: Status, editions: Sequence[PossibleEdition], guess: Guess | None
 ) -> tuple[OpenQuestion, ...]:
     """Return the questions, the most useful first, and last those about nodes without evidence."""
-    known, evaluated = assessment.context.known, assessment.evaluated_with_further
+    known, evaluated = assessment.context.known, assessment.evaluated_with_programs
     if status == NOT_SUPPORTED or (evaluated.newer and status == NOT_COVERED):
         # No further fact can bring another verdict.
         return ()
@@ -138,7 +138,7 @@ def _ask_for_identity(assessment: Assessment, guess: Guess | None) -> list[OpenQ
 
 
 def _ask_for_facts(assessment: Assessment) -> list[OpenQuestion]:
-    evaluated, review = assessment.evaluated_with_further, assessment.assumed.review
+    evaluated, review = assessment.evaluated_with_programs, assessment.assumed.review
     assert review is not None
     questions = ranked_questions(
         assessment.context,

@@ -38,7 +38,7 @@ def find_lone_machine(assessment: Assessment, status: Status, problems: Sequence
     if not leads_with_life_cycle(status, assessment.context.known) or _is_too_new(assessment, status):
         return None
     machine = find_machine(assessment.context, assessment.end_dates)
-    for application in assessment.further:
+    for application in assessment.programs:
         machine = machine and application.add_to(machine)
     return machine
 
@@ -70,9 +70,9 @@ def find_caveats(assessment: Assessment, status: Status, problems: Sequence[Prob
     is_witness_unchecked = review is not None and is_missing_witness_unchecked(context, review.with_defaults.judged)
 
     # The extensions that were bought: those in effect, and those that begin later.
-    offers = [failure.offered for failure in assessment.evaluated_with_further.failures if failure.bought]
+    offers = [failure.offered for failure in assessment.evaluated_with_programs.failures if failure.bought]
     bought = tuple(dict.fromkeys(offers)) if is_identified else ()
-    coming_ends = () if needs_action(status, problems) else assessment.end_dates_with_further
+    coming_ends = () if needs_action(status, problems) else assessment.end_dates_with_programs
     ahead = [end.bought_ahead for end in coming_ends if end.bought_ahead]
     scope = offer_scope(strict) if len(bought) == 1 else ""
 

@@ -205,7 +205,7 @@ def _write_assumed(assumed: Mapping[str, Value | Absence]) -> Iterator[str]:
 
 
 def _write_further_applications(deployment: Deployment) -> Iterator[str]:
-    names = [write_text(words.words) for words in deployment.list_further_applications()]
+    names = [write_text(program.full_name) for program in deployment.list_running_programs()]
     if names:
         yield add_comment(f"{SOFTWARE}: [{', '.join(names)}]", "what else runs on these machines")
 

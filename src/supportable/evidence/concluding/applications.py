@@ -1,7 +1,7 @@
 """Chooses the main application where command outputs show two servers, so that their releases do not contradict each other.
 
 A terminal may have `SELECT @@VERSION` and `mysqld --version`. One of the two servers keeps its findings (the values that readers found).
-Those of the other are replaced by its name as a *further application*, which the answer judges separately.
+Those of the other are replaced by a program of its name, which the answer judges separately.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from supportable.evidence.readers.marks import PROGRAM_ON_PATH
 from supportable.evidence.readers.reader import RUNS, Hint
 from supportable.facts.fact import OF_CLIENT, Absence, Observation, Value
 from supportable.facts.field_names import OF_CLUSTER, PRODUCT, RELEASE
-from supportable.facts.instances import further_application
+from supportable.facts.programs import Program
 
 _SERVER_FIELDS = frozenset({*OF_A_RELEASE, *OF_CLUSTER, "workload.build", "workload.update_rollup"})
 
@@ -55,7 +55,7 @@ def with_one_application(found: Findings, written: Collection[str]) -> Findings:
     # Another output, such as the list of services, may show the product without its release.
     mentions = [entry for entry in found.about(PRODUCT, Observation) if entry.value in other_products]
     dropped += [entry for entry in mentions if entry.source.file not in written]
-    names = [further_application(name_application(server.facts), server.release.source) for server in further]
+    names = [Program(name_application(server.facts), server.release.source) for server in further]
     return found.without(dropped).plus(names)
 
 

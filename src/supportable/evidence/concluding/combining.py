@@ -36,6 +36,7 @@ from supportable.facts.fact import (
     is_unknown_value,
 )
 from supportable.facts.item_names import is_placeholder_name
+from supportable.facts.programs import Program
 
 
 class Gathered(NamedTuple):
@@ -45,7 +46,7 @@ class Gathered(NamedTuple):
     """
 
     name: str
-    observations: tuple[Observation | Listed | Collected | Interpretation, ...]
+    observations: tuple[Observation | Listed | Collected | Interpretation | Program, ...]
     read: tuple[tuple[str, str], ...]
     unread: tuple[Unread, ...]
     waivers: tuple[Waiver, ...] = ()

@@ -1,7 +1,7 @@
 """Reads the names of applications where a system has several, and chooses the main one.
 
 The main application gets the facts of the deployment, and the rules on its cluster. Each other release is kept by its name
-(`facts.instances.further_application`), and `answer/further_applications.py` judges it. The cluster's *design* is its topology and cluster
+as a program, and `answer/programs/` judges it. The cluster's *design* is its topology and cluster
 software. All kinds of input make the same choice:
 
 >>> names = split_applications("PostgreSQL 16, SQL Server 2014, Standard Edition")
@@ -24,13 +24,14 @@ from supportable.facts.builds import CUMULATIVE_UPDATE, VERSION
 from supportable.facts.fact import ABSENT, Absence, Interpretation, Source, Value
 from supportable.facts.field_names import EDITION, PRODUCT, RELEASE, SERVICE, SERVICE_PACK, TOPOLOGY
 from supportable.facts.fields import FIELDS
-from supportable.facts.instances import EXPRESS, further_application
+from supportable.facts.instances import EXPRESS
+from supportable.facts.programs import Program
 from supportable.facts.scopes import fits, truth_for
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import per_catalogue, table
 
 OF_A_RELEASE = (PRODUCT, RELEASE, SERVICE_PACK, CUMULATIVE_UPDATE, VERSION, EDITION)
-"""The fields that the name of a further application can state."""
+"""The fields that the name of a program can state."""
 DESIGN = (TOPOLOGY, SERVICE)
 """The fields that can show which application a cluster was built for."""
 
@@ -117,10 +118,10 @@ def can_run_beside(facts: Facts) -> bool:
     return bool(facts) and not any(FIELDS[field].listing for field in facts)
 
 
-def name_further(name: str, source: Source) -> Interpretation:
+def name_further(name: str, source: Source) -> Program | Interpretation:
     """Return the record of a name beside the main application. Unless it is that of a release, it stays unread."""
     if can_run_beside(read_application(name)):
-        return further_application(name, source)
+        return Program(name, source)
     return Interpretation(name, "", (), source, field=PRODUCT)
 
 

@@ -14,6 +14,7 @@ from supportable.evidence.names.applications import Rank, find_product, name_fur
 from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.fact import Interpretation, Observation
 from supportable.facts.field_names import NODE_RELEASE, OF_CLUSTER, PRODUCT, RELEASE
+from supportable.facts.programs import Program
 
 NAMING_FIELDS = (PRODUCT, RELEASE, NODE_RELEASE)
 _Entry = TypeVar("_Entry")
@@ -40,7 +41,7 @@ def _is_plain_other(entry: Observation) -> bool:
     return entry.value == OTHER and not is_system_role(entry.written or "")
 
 
-def set_aside(entries: Sequence[_Entry], side: Collection[Observation]) -> list[_Entry | Interpretation]:
+def set_aside(entries: Sequence[_Entry], side: Collection[Observation]) -> list[_Entry | Program | Interpretation]:
     """Remove the facts of the `side` applications from the entries, and add a record of each one's name instead.
 
     Beside SQL Server, the product and the release that `SharePoint 2019` gave become one record of that name.
@@ -48,7 +49,7 @@ def set_aside(entries: Sequence[_Entry], side: Collection[Observation]) -> list[
     side_origins = {(entry.source, entry.written) for entry in side}
     # A role such as IIS has the value `OTHER`. The record of its words stays, because the operating system may not include it.
     side_facts = {(entry.field, entry.value) for entry in side if entry.value != OTHER}
-    remaining: list[_Entry | Interpretation] = []
+    remaining: list[_Entry | Program | Interpretation] = []
     for entry in entries:
         if isinstance(entry, Observation) and describes_application(entry.field) and (entry.source, entry.written) in side_origins:
             continue  # Any fact about the application from the same words, such as its edition.

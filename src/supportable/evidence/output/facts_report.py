@@ -88,7 +88,7 @@ def _render_unread_files(unread: tuple[Unread, ...], width: int) -> Iterator[str
 
 def _render_words(deployment: Deployment, width: int) -> Iterator[str]:
     """Yield what the input named without giving a fact: applications beside the main one, and values that were not recognised."""
-    further = [words.words for words in deployment.list_further_applications()]
+    further = [program.full_name for program in deployment.list_running_programs()]
     if further:
         yield from wrap_lines(printable(f"Further applications: {', '.join(further)}"), width, 0, 2)
         yield ""

@@ -2,7 +2,8 @@
 
 An *observation* is what one source says about a field, and a *fact* is the result of all of them.
 
->>> from supportable.facts.fact import Source
+>>> from supportable.facts.programs import Program
+from supportable.facts.fact import Source
 >>> two_names = [Observation("cluster.name", "web", Source("a")), Observation("cluster.name", "db", Source("b"))]
 >>> origins("cluster.name", two_names).origins[0].why_unknown
 'sources-disagree'
@@ -63,7 +64,7 @@ class _Assigned(NamedTuple):
     item: str | None
 
 
-def origins(name: str, observations: Iterable[Observation | Listed | Collected | Interpretation | Unsettled]) -> Origins:
+def origins(name: str, observations: Iterable[Observation | Listed | Collected | Interpretation | Program | Unsettled]) -> Origins:
     """Trace the value of a field, or the items of a listing."""
     findings = list(observations)
     deployment = assemble("", findings)

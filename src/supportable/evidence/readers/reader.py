@@ -22,6 +22,7 @@ from supportable.facts.fact import (
     Unsettled,
     Value,
 )
+from supportable.facts.programs import Program
 
 if TYPE_CHECKING:
     from supportable.evidence.fencing.records import Setup
@@ -185,6 +186,7 @@ Found = (
     | Waiver
     | Collected
     | Interpretation
+    | Program
     | Unsettled
     | Hint
     | ValidationRun

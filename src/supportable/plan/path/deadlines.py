@@ -231,7 +231,7 @@ def state_of(deployment: Deployment) -> Hashable:
     )
     doubtful_words = [words for words in deployment.words if words.warning or not words.fields]
     doubts = frozenset((words.words, words.field, words.warning) for words in doubtful_words)
-    return _item_key(Item("", deployment.facts, deployment.values)), doubts, *listings
+    return _item_key(Item("", deployment.facts, deployment.values)), doubts, deployment.programs, *listings
 
 
 def _item_key(item: Item) -> Hashable:

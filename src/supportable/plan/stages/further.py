@@ -9,12 +9,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.answer.answer import Answer
-from supportable.answer.assessment import Assessment, FurtherApplication, assessment_of
+from supportable.answer.assessment import Assessment, assessment_of
 from supportable.answer.details import add_details
 from supportable.answer.due_releases import find_further_steps
 from supportable.answer.judgement import Judgement, make_judgement
-from supportable.answer.mixed.listed_instances import with_most_urgent_instance
 from supportable.answer.output.route_words import describe_move, list_moves
+from supportable.answer.programs.judging import JudgedProgram
+from supportable.answer.programs.main_instance import with_most_urgent_instance
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
 from supportable.facts.deployment import Deployment
@@ -39,10 +40,10 @@ def add_further_work(shared: SharedWork, planned: Planned, whole: Deployment) ->
     after = before
     if phases := planned.advice.phases:
         result = phases[-1].result
-        after, _ = _check(shared, result.with_words((*result.words, *whole.list_further_applications())))
+        after, _ = _check(shared, result.with_programs(whole.programs))
 
     tasks = list(_list_problems(before, after))
-    for application in assessment.further:
+    for application in assessment.programs:
         if all(task.application != application.name for task in tasks):
             tasks += _list_coming_end(application, before, until=planned.until)
     tasks.sort(key=lambda task: task.by or "")
@@ -74,7 +75,7 @@ def _list_problems(before: Answer, after: Answer) -> Iterator[FurtherTask]:
             yield FurtherTask(problem.application, why, fix, problem=problem, follows_steps=problem not in before.findings)
 
 
-def _list_coming_end(application: FurtherApplication, answer: Answer, *, until: str) -> Iterator[FurtherTask]:
+def _list_coming_end(application: JudgedProgram, answer: Answer, *, until: str) -> Iterator[FurtherTask]:
     """Yield a task for the first end of an application, if the plan has to last beyond it."""
     end = next(iter(application.end_dates), None)
     if end is None or end.day >= until:

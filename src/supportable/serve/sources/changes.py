@@ -119,7 +119,7 @@ def _words_changed(old: Deployment, new: Deployment) -> Iterator[Change]:
 
 
 def _describe_further_applications(deployment: Deployment) -> str:
-    return ", ".join(phrase.words for phrase in deployment.list_further_applications()) or "none"
+    return ", ".join(program.full_name for program in deployment.list_running_programs()) or "none"
 
 
 def _is_only_on_nodes(field: str, deployment: Deployment) -> bool:
@@ -224,6 +224,7 @@ def _take_apart(known: Knowledge) -> _State:
             state |= {("of item", name, item.name, field): fact for field, fact in item.facts.items()}
     sets = {
         "words": deployment.words,
+        "programs": deployment.programs,
         "accepted": deployment.accepted,
         "unchecked": deployment.unchecked,
         "unsettled": list_unsettled(deployment),
@@ -251,9 +252,9 @@ def _put_together(state: _State, like: Knowledge) -> Knowledge:
     }
     rebuilt = deployment_of(state["name",], {field: state["fact", field] for field in members("fact")}, listings, members("unattributed"))
     reading = like.reading._replace(
-        deployment=derived_again(rebuilt)._replace(
-            words=members("words"), unsettled=members("unsettled"), accepted=members("accepted"), unchecked=members("unchecked")
-        ),
+        deployment=derived_again(rebuilt)
+        .with_programs(members("programs"))
+        ._replace(words=members("words"), unsettled=members("unsettled"), accepted=members("accepted"), unchecked=members("unchecked")),
         read=members("read"),
         unread=members("unread"),
         waivers=tuple({waiver.clause: waiver for waiver in reversed(members("waivers"))}.values()),

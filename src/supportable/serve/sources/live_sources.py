@@ -94,9 +94,10 @@ def _list_doubts(deployment: Deployment) -> set[tuple[object, ...]]:
 
 
 def _list_origins(known: Knowledge) -> set[tuple[object, Origin]]:
-    """Return each typed phrase, list and fact, paired with each row or report that it comes from."""
+    """Return each typed phrase, program, list and fact, paired with each row or report that it comes from."""
     deployment = known.reading.deployment
     origins: set[tuple[object, Origin]] = {((words.words, words.warning), origin_of(words.source)) for words in deployment.words}
+    origins |= {((program.full_name, program.presence, program.node), origin_of(program.source)) for program in deployment.programs}
     origins |= {(name, origin_of(source)) for name, listing in deployment.listings.items() for source in listing.sources}
     for place, fact in combining.every_fact(deployment):
         origins.update((place, origin_of(source)) for source in fact.sources)

@@ -180,6 +180,9 @@ def knowledge_from_json(text: str) -> Knowledge:
     deployment = deployment_from(plain["deployment"])
     written_for = {unread.words: unread.field for unread in deployment.words}
     words = tuple(_load_phrase(phrase, written_for) for phrase in plain["words"])
+    # Up to 0.8.0, the name of a program was also stored among the words.
+    as_programs = {(program.name, program.source) for program in deployment.programs}
+    words = tuple(phrase for phrase in words if phrase.fields or (phrase.words, phrase.source) not in as_programs)
     waivers = tuple(map(_load_waiver, plain["waivers"]))
     collected = (*stored_dates(plain.get("collected", ())), *stored_losses(plain.get("lost", ())))
     collected = with_set_aside(collected, plain.get("set_aside", ()))

@@ -115,8 +115,7 @@ def reading_without_words(call: Call, known: Knowledge) -> Reading:
     """Return the reading for features that use only facts; reject it if its status depends on other words of its question."""
     reading = known.reading
     left = [f"“{word.words}”" for word in reading.deployment.words if word.is_unread]
-    further = reading.deployment.list_further_applications()
-    without_words = Knowledge(reading._replace(deployment=reading.deployment.with_words(further)))
+    without_words = Knowledge(reading._replace(deployment=reading.deployment.with_words(())))
     if left and advice_for(call, without_words).answer.status != advice_for(call, known).answer.status:
         hint = "accept it unchecked under Answer; or under Settings, enter it as a fact or delete its line"
         raise Refusal(409, f"the answer depends on {', '.join(left)}, which plans, timelines and cases would ignore", hint)

@@ -19,7 +19,7 @@ from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
 from supportable.facts.asides import Asides
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of, values_of
-from supportable.facts.fact import FURTHER_APPLICATION, Fact, ReportUse
+from supportable.facts.fact import Fact, ReportUse
 from supportable.facts.field_names import NODES, RELEASE, SYSTEM
 from supportable.facts.fields import UNKNOWN_KEY
 from supportable.facts.item_names import item_key
@@ -91,10 +91,12 @@ def _merge_facts(
     # Unrecognised words still apply, unless the new evidence states what they were written for.
     unrecognised = []
     for phrase in words_left(old, stated_fields(new)):
-        is_gone_with_its_file = phrase.field in (UNKNOWN_KEY, FURTHER_APPLICATION) and phrase.source.file in sent_again
+        is_gone_with_its_file = phrase.field == UNKNOWN_KEY and phrase.source.file in sent_again
         if not phrase.fields and not is_gone_with_its_file:
             unrecognised.append(phrase)
     typed = (*unrecognised, *list_requests(old), *new.words)
+    still_listed = [program for program in old.programs if program.source.file not in sent_again]
+    merged = merged.with_programs((*still_listed, *new.programs))
     return merged._replace(words=typed, collected=(*old.collected, *new.collected)), weighed.disputes
 
 
@@ -186,7 +188,7 @@ def apply_edit(old: Knowledge, written: Knowledge, *, text: str) -> Knowledge:
     deployment = before.with_own_facts(_keep_sources(before.facts, after.facts))
     typed = (*not_deleted, *list_requests(before), *after.words)
     deployment = deployment._replace(listings=listings, words=typed, unsettled=(*missed, *after.unsettled))
-    deployment = deployment._replace(accepted=after.accepted, unchecked=after.unchecked)
+    deployment = deployment._replace(accepted=after.accepted, unchecked=after.unchecked, programs=after.programs)
     return old._replace(reading=old.reading._replace(deployment=deployment))
 
 

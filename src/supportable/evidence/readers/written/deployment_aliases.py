@@ -50,6 +50,7 @@ from supportable.facts.field_names import (
     VIRTUAL,
 )
 from supportable.facts.fields import FIELDS, LOOSE_VERSION, THIRD_PARTY, UNKNOWN_KEY
+from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 # The field for a product's version, by the field for its name.
@@ -71,8 +72,8 @@ class _File:
     def __init__(self, tree: Table) -> None:
         self.tree = tree
         self.problems: list[ErrorDetail] = []
-        self.readings: list[Interpretation] = []
-        """What the answer will say about how lines were read, or that they were not."""
+        self.readings: list[Interpretation | Program] = []
+        """The programs, and what the answer will say about how lines were read, or that they were not."""
         self.renamed: list[KeyLine] = []
         lines = self._drop_false_node_lists(read_lines(tree.pairs, ""))
         list_lines = [line for line in lines if line.field == NODES]
@@ -186,8 +187,8 @@ class _File:
 
     def _set_other_applications_aside(self, lines: list[KeyLine], above: Sequence[KeyLine] = ()) -> list[KeyLine]:
         """Return the lines without the releases that run beside the main application."""
-        kept, further = separate_applications(lines, above)
-        self.readings += further
+        kept, programs = separate_applications(lines, above)
+        self.readings += programs
         return kept
 
     def _choose_application(self, lines: list[KeyLine]) -> list[KeyLine]:

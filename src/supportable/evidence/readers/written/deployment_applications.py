@@ -1,7 +1,7 @@
 """Finds the main application of a deployment file that names several, and sets the others aside by their names.
 
-The main application gets the facts of the file. The others, called further applications, are judged separately
-(`answer/further_applications.py`). They may stand in a list, in one value, or under several keys:
+The main application gets the facts of the file. The others become programs, which are judged separately
+(`answer/programs/`). They may stand in a list, in one value, or under several keys:
 
     software: [PostgreSQL 16, SQL Server 2014]
     applications: Oracle Database 19c, PostgreSQL 12
@@ -20,22 +20,22 @@ from supportable.evidence.names.written import Facts, read_value
 from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_keys import COUNTS_OF_APPLICATIONS
 from supportable.facts.builds import VERSION
-from supportable.facts.fact import ABSENT, Absence, Interpretation, Source, Value
+from supportable.facts.fact import ABSENT, Absence, Source, Value
 from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE
 from supportable.facts.fields import SOFTWARE
-from supportable.facts.instances import further_application
+from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import Items, Scalar
 
 
 class Separated(NamedTuple):
-    """The lines with one application, and the further ones."""
+    """The lines with one application, and the programs beside it."""
 
     lines: list[KeyLine]
-    further: list[Interpretation]
+    programs: list[Program]
 
 
 def separate_applications(lines: Sequence[KeyLine], above: Sequence[KeyLine] = ()) -> Separated:
-    """Return the lines of a file without its further applications. For the lines of a node, `above` has those of the whole file."""
+    """Return the lines of a file without its other applications. For the lines of a node, `above` has those of the whole file."""
     single = _drop_denials([part for line in lines for part in _split_line(line)])
     if sum(line.field in (PRODUCT, RELEASE) for line in (*above, *single)) < 2:
         return Separated(single, [])
@@ -51,7 +51,7 @@ def separate_applications(lines: Sequence[KeyLine], above: Sequence[KeyLine] = (
     is_listed = share_a_key or any(line.key.text == SOFTWARE for line in with_release)
     further = [line for line in with_release if _runs_beside(read_application(line.text), main, is_listed=is_listed)]
     kept = [line for line in single if line not in further]
-    return Separated(kept, [further_application(line.text, _locate(line)) for line in further])
+    return Separated(kept, [Program(line.text, _locate(line)) for line in further])
 
 
 def _drop_denials(lines: list[KeyLine]) -> list[KeyLine]:

@@ -22,10 +22,11 @@ from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OF_CLUST
 from supportable.facts.fields import FIELDS
 from supportable.facts.namesakes import Namesakes
 from supportable.facts.node_releases import list_finer_fields
+from supportable.facts.programs import Program
 from supportable.facts.versions import version_key
 from supportable.files.yaml_nodes import Node, Scalar
 
-Entry = Observation | Listed | Interpretation | Unsettled
+Entry = Observation | Listed | Interpretation | Program | Unsettled
 
 NAMED_BY = "the vocabulary of the packs"
 

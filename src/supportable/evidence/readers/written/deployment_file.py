@@ -177,7 +177,7 @@ def _observe(walk: Walk) -> Iterator[Entry]:
         found = iter(count_third_replica(list(found)))
     walk.problems += written.problems
     # If the rewriting already says how a line was read, the walk's interpretation of its value would repeat that.
-    explained = {_identify(reading) for reading in written.readings if not reading.is_further_application}
+    explained = {_identify(reading) for reading in written.readings if isinstance(reading, Interpretation)}
     kept = (entry for entry in found if not (isinstance(entry, Interpretation) and _identify(entry) in explained))
     return chain(written.readings, kept)
 

@@ -12,6 +12,7 @@ from supportable.evidence.names.applications import read_application, split_appl
 from supportable.facts.fact import Interpretation
 from supportable.facts.field_names import PRODUCT, RELEASE
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, UNCLEAR, field_groups
+from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 REMARKS = ("note", "notes", "comment", "comments")
@@ -37,7 +38,7 @@ class Rewritten(NamedTuple):
     """A file with the usual keys, how its other keys were read, and what was wrong with them."""
 
     tree: Table
-    readings: tuple[Interpretation, ...] = ()
+    readings: tuple[Interpretation | Program, ...] = ()
     problems: tuple[ErrorDetail, ...] = ()
     unread_keys: tuple[str, ...] = ()
     """The keys that state no fact, as they were written."""

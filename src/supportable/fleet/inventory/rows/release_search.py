@@ -4,7 +4,7 @@ Each find is recorded in the tally as a *mark* on the key (the cluster or machin
 the release has ended is decided later, when the system is judged:
 
 - A piece of a cell that is nothing but a release (`is_alone`) is judged, like `SQL Server 2016` in `HR system + SQL Server 2016`.
-- Any other mention, like `MySQL 8.0 for the shop`, prevents "supported" if the release has ended (`answer/mentioned_releases.py`).
+- Any other mention, like `MySQL 8.0 for the shop`, prevents "supported" if the release has ended (`answer/programs/mentions.py`).
 - Notes may be out of date, so they are only quoted in the report, unless the whole note is one release.
 
 Arrow sorts out the cells that cannot name a release, and Python reads each of the others once. A column's *role* is what its header

@@ -1,6 +1,6 @@
 """Chooses the main one among the instances that an inventory lists for one machine.
 
-The most urgent stands for the system, with all its rules. The others become further applications.
+The most urgent stands for the system, with all its rules. The others become programs.
 """
 
 from collections.abc import Sequence
@@ -17,7 +17,8 @@ from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import Interpretation
 from supportable.facts.field_names import PRODUCT, RELEASE
-from supportable.facts.instances import INSTANCE, OWN_FIELDS, further_application
+from supportable.facts.instances import INSTANCE, OWN_FIELDS
+from supportable.facts.programs import Program
 from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Level
 
@@ -52,8 +53,8 @@ def _explain_choice(main: Interpretation, instances: Sequence[Interpretation]) -
 
 
 def _with_further(deployment: Deployment, instances: Sequence[Interpretation]) -> Deployment:
-    further = [further_application(name_application(_read(words)), words.source._replace(place=None)) for words in instances]
-    return deployment.with_words((*deployment.words, *further))
+    programs = [Program(name_application(_read(words)), words.source._replace(place=None)) for words in instances]
+    return deployment.with_programs((*deployment.programs, *programs))
 
 
 def _choose_main(deployment: Deployment, instances: Sequence[Interpretation], context_for: ContextFor) -> tuple[Interpretation, Deployment]:

@@ -15,8 +15,9 @@ from supportable.answer.problems.trying import supposing
 from supportable.evidence.names.release_names import read_release_name
 from supportable.evidence.names.written import Facts
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.fact import Interpretation, Obstacle, Unsettled
+from supportable.facts.fact import Obstacle, Unsettled
 from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, CLOUD, PRODUCT, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.programs import Program
 from supportable.files.yaml_text import key_text
 from supportable.pages.words import day_in_words
 
@@ -30,15 +31,15 @@ def doubt_mentions(assessment: Assessment, *, as_of: str) -> Iterator[Unsettled]
         if state := _describe_state(mention, assessment, as_of):
             column = mention.source.place or ""
             ignoring = f"`{key_text(column)}: ignored`"
-            checking = f"To have `{mention.words}` checked, give its product and version a cell of their own."
+            checking = f"To have `{mention.name}` checked, give its product and version a cell of their own."
             remedy = f"{checking} Otherwise add {ignoring} to the mapping's columns."
             reason = f"in `{column}` {state}"
-            yield Unsettled((PRODUCT,), reason, mention.source, words=mention.words, remedy=remedy, obstacle=Obstacle.MENTIONED)
+            yield Unsettled((PRODUCT,), reason, mention.source, words=mention.name, remedy=remedy, obstacle=Obstacle.MENTIONED)
 
 
-def _describe_state(mention: Interpretation, assessment: Assessment, as_of: str) -> str:
+def _describe_state(mention: Program, assessment: Assessment, as_of: str) -> str:
     """Return why a mention matters, such as "has ended"; nothing if it does not."""
-    releases = read_release_name(mention.words)
+    releases = read_release_name(mention.name)
     if not releases:
         # `11.2.0.4` under `DB Version`, in a sheet that names no database.
         return "is the version of an unnamed product"

@@ -1,8 +1,7 @@
 """Says how to judge the applications that run beside the main one, such as the SQL Server Express of a backup tool on an Exchange server.
 
 Each is assessed alone on the system's machines, without the cluster. Of that assessment, only the application's own end dates count, and
-the rules on its operating system: all else is the main application's business. Every way in keeps such an application by its name
-(`Deployment.list_further_applications`).
+the rules on its operating system: all else is the main application's business.
 """
 
 from __future__ import annotations
@@ -15,25 +14,25 @@ from supportable.answer.problems.trying import supposing
 from supportable.evidence.names.applications import OF_A_RELEASE, order_application, read_application
 from supportable.evidence.names.written import Facts
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.fact import Interpretation
 from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, CLOUD, HYPERVISOR, NODES, OF_THE_SYSTEM, RELEASE
+from supportable.facts.programs import Program
 
 _OF_PURCHASES = (APPLICATION_EXTENDED_SUPPORT, CLOUD, HYPERVISOR)
 """Extended support may be stated, or come with the platform, as Extended Security Updates do in Azure."""
 
 
-def place_each_alone(named: Sequence[Interpretation], stated: Deployment) -> Iterator[tuple[str, Deployment]]:
-    """Yield the name of each application once, with a deployment that has no other. The order does not depend on the input's."""
-    by_facts: dict[frozenset[object], tuple[Facts, Interpretation]] = {}
-    for words in named:
-        facts = {field: value for field, value in read_application(words.words).items() if field in OF_A_RELEASE}
+def place_each_alone(programs: Sequence[Program], stated: Deployment) -> Iterator[tuple[Program, Deployment]]:
+    """Yield each program once, with a deployment that has no other. The order does not depend on the input's."""
+    by_facts: dict[frozenset[object], tuple[Facts, Program]] = {}
+    for program in programs:
+        facts = {field: value for field, value in read_application(program.name).items() if field in OF_A_RELEASE}
         is_the_main_one = facts.items() <= stated.values.items()
         if not is_the_main_one:
-            by_facts.setdefault(frozenset(facts.items()), (facts, words))
+            by_facts.setdefault(frozenset(facts.items()), (facts, program))
 
     machines = _without_cluster(stated)
-    for application, words in sorted(by_facts.values(), key=lambda pair: order_application(pair[0], design={})):
-        yield words.words, derive(supposing(machines, application, source=words.source))
+    for application, program in sorted(by_facts.values(), key=lambda pair: order_application(pair[0], design={})):
+        yield program, derive(supposing(machines, application, source=program.source))
 
 
 def _without_cluster(stated: Deployment) -> Deployment:
