@@ -26,12 +26,14 @@ from supportable.answer.problems.trying import supposing
 from supportable.answer.status import NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import decide
 from supportable.evidence.names import name_of
-from supportable.facts.asides import NO_MEMBER, ONLY_INSTALLED, OTHER_GROUP, Asides, KeyNotes
+from supportable.evidence.names.applications import find_product, read_application
+from supportable.facts.asides import NO_MEMBER, OTHER_GROUP, Asides, KeyNotes
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, Item, derive
 from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, Unsettled, Value
 from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM, WITNESS_SYSTEM
 from supportable.facts.fields import FIELDS
+from supportable.facts.programs import Presence
 from supportable.facts.single_server import implies_cluster, is_machine
 from supportable.pages.words import joined
 
@@ -153,10 +155,14 @@ def _list_outside_releases(outsiders: Sequence[Observation], deployment: Deploym
     for entry in outsiders:
         if entry.field not in (RELEASE, SYSTEM):
             continue
-        whereabouts = Whereabouts.PACKAGES if entry.source.place == ONLY_INSTALLED else of_other_servers
-        names = machines.setdefault(_OutsideRelease(entry.field, str(entry.value), whereabouts), [])
+        names = machines.setdefault(_OutsideRelease(entry.field, str(entry.value), of_other_servers), [])
         if entry.item and entry.item not in names:
             names.append(entry.item)
+    for program in deployment.programs:
+        if program.presence is Presence.INSTALLED and (release := read_application(program.name).get(RELEASE)):
+            names = machines.setdefault(_OutsideRelease(RELEASE, str(release), Whereabouts.PACKAGES), [])
+            if program.node and program.node not in names:
+                names.append(program.node)
     # A witness may also run a desktop system or a NAS's, which have no life cycle here.
     witness = deployment.values.get(WITNESS_SYSTEM)
     if witness in FIELDS[SYSTEM].values:
@@ -169,7 +175,7 @@ def _find_ended_outsiders(
 ) -> Iterator[Outsiders]:
     """Yield each release outside the cluster whose life cycle has ended."""
     for (field, release, whereabouts), machines in _list_outside_releases(outsiders, deployment).items():
-        alone = _assemble_alone(field, release, outsiders)
+        alone = _assemble_alone(field, release)
         clauses = [clause for compiled in context_for(alone).packs for clause in compiled.pack.clauses]
         life_cycles = {clause.id for clause in clauses if clause.life_cycle}
         problems = decide(assess(alone, context_for), as_of=as_of).findings
@@ -178,13 +184,9 @@ def _find_ended_outsiders(
             yield Outsiders(tuple(machines), name_of(field, release), ends[0], whereabouts)
 
 
-def _assemble_alone(field: str, release: str, outsiders: Sequence[Observation]) -> Deployment:
+def _assemble_alone(field: str, release: str) -> Deployment:
     """Return a deployment with only this release, and with its product, without which some life cycles do not apply."""
     if field == SYSTEM:
         return assemble("", [Observation(SYSTEM, release, Source(""), THIS_MACHINE)])
-    shown = next(entry for entry in outsiders if (entry.field, entry.value) == (RELEASE, release))
-    of_machine = [entry for entry in outsiders if (entry.field, entry.item) == (PRODUCT, shown.item)]
-    # One machine may have the packages of several products.
-    of_line = [entry for entry in of_machine if entry.source == shown.source]
-    products = of_line or of_machine
-    return assemble("", [entry._replace(item=None) for entry in (shown, *products)])
+    facts = {RELEASE: release, PRODUCT: find_product(release)}
+    return assemble("", [Observation(name, value, Source("")) for name, value in facts.items()])

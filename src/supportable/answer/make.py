@@ -67,7 +67,8 @@ def _decide_apart_from_limits(assessment: Assessment, judgement: Judgement, asid
 
 def with_asides(decision: Decision, asides: Asides, deployment: Deployment, context_for: ContextFor) -> Decision:
     """Add the releases that the input has beside those which were judged."""
-    if asides == NO_ASIDES and WITNESS_SYSTEM not in deployment.values and not deployment.is_disputed(SYSTEM):
+    has_other_releases = asides != NO_ASIDES or deployment.programs or WITNESS_SYSTEM in deployment.values
+    if not has_other_releases and not deployment.is_disputed(SYSTEM):
         return decision
     # Imported lazily for fast startup: most evidence has none.
     from supportable.answer.asides import add_asides

@@ -8,8 +8,6 @@ OTHER_GROUP = "cluster.name"
 """The field of an outsider that names another DAG of the organisation."""
 NO_MEMBER = "nodes"
 """The field of an outsider whose own files were set aside."""
-ONLY_INSTALLED = "only installed"
-"""The `Source.place` of an outsider that is only in a machine's list of packages. Stored outsiders are recognised by it."""
 
 
 class Remark(NamedTuple):

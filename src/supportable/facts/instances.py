@@ -23,10 +23,10 @@ def has_several_applications(deployment: Deployment) -> bool:
 
 def leave_application_open(deployment: Deployment) -> Deployment:
     """Return the facts by which rules may be ruled out beforehand. Each program is judged in place of the main application."""
-    if any(program.presence is not Presence.RUNNING for program in deployment.programs):
+    if any(program.presence is Presence.MENTIONED for program in deployment.programs):
         # It may be an operating system or a hypervisor too.
         return Deployment(deployment.name)
-    if not has_several_applications(deployment):
+    if not deployment.programs and not has_several_applications(deployment):
         return deployment
     return deployment.without((PRODUCT, TOPOLOGY, *OWN_FIELDS))
 

@@ -135,8 +135,8 @@ def _conclude_from_outputs(found: Findings, asides: Asides, written: set[str]) -
     found = choose_server_versions(found, written)
     found = found.plus(compare_servers(found, outsiders))
     resolved, remarks = _resolve_hints_and_lines(found, list(asides.remarks))
-    installed = list_installed_servers(found, resolved, written)
-    return resolved, asides._replace(remarks=tuple(remarks), outsiders=(*outsiders, *unclustered, *unlisted, *installed))
+    resolved = resolved.plus(list_installed_servers(found, resolved, written))
+    return resolved, asides._replace(remarks=tuple(remarks), outsiders=(*outsiders, *unclustered, *unlisted))
 
 
 def _count_explained_as_read(files: FileFindings, *, before: Findings, after: Findings) -> tuple[list[tuple[str, str]], list[Unread]]:

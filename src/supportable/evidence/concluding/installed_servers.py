@@ -10,14 +10,14 @@ from collections.abc import Collection
 
 from supportable.evidence.concluding.machines import Machines
 from supportable.evidence.findings import Findings
+from supportable.evidence.names import name_of
 from supportable.evidence.readers.reader import INSTALLED, Hint
-from supportable.facts.asides import ONLY_INSTALLED
-from supportable.facts.fact import Observation
 from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.programs import Presence, Program
 
 
-def list_installed_servers(found: Findings, resolved: Findings, written: Collection[str]) -> list[Observation]:
-    """Return their products and releases, with the machine if it is known.
+def list_installed_servers(found: Findings, resolved: Findings, written: Collection[str]) -> list[Program]:
+    """Return them as installed programs, with the machine if it is known.
 
     In `found`, each package is still a `Hint`: a value that may not count. `resolved` has what did count.
     `written` are the deployment files.
@@ -34,7 +34,6 @@ def list_installed_servers(found: Findings, resolved: Findings, written: Collect
     machines = Machines(found, written)
     servers = []
     for package in only_installed:
-        source = package.source._replace(place=ONLY_INSTALLED)
-        release = Observation(RELEASE, package.value, source, machines.name(package))
-        servers += [release, release._replace(field=PRODUCT, value=package.applications[0])]
+        name = name_of(RELEASE, package.value)
+        servers.append(Program(name, package.source, Presence.INSTALLED, node=machines.name(package) or ""))
     return servers

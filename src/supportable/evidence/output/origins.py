@@ -2,8 +2,7 @@
 
 An *observation* is what one source says about a field, and a *fact* is the result of all of them.
 
->>> from supportable.facts.programs import Program
-from supportable.facts.fact import Source
+>>> from supportable.facts.fact import Source
 >>> two_names = [Observation("cluster.name", "web", Source("a")), Observation("cluster.name", "db", Source("b"))]
 >>> origins("cluster.name", two_names).origins[0].why_unknown
 'sources-disagree'
@@ -23,6 +22,7 @@ from supportable.facts.deployment import Deployment, Item, Listing
 from supportable.facts.fact import Collected, Fact, Interpretation, Known, Listed, Observation, Unknown, Unsettled
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import item_key
+from supportable.facts.programs import Program
 
 _SHOWS_ONE = {"cluster.fencing_devices": "cluster.fence_agent"}
 """Counts, each with the field whose value shows that there is at least one."""

@@ -37,7 +37,9 @@ from supportable.facts.fact import (
     Unread,
     Unsettled,
 )
+from supportable.facts.field_names import RELEASE
 from supportable.facts.namesakes import mark_namesakes
+from supportable.facts.programs import Presence, Program
 from supportable.facts.snapshot import deployment_from, plain_of
 from supportable.facts.updating import without_foreign_release
 from supportable.serve.identifying.nodes import is_placeholder
@@ -188,9 +190,11 @@ def knowledge_from_json(text: str) -> Knowledge:
     collected = with_set_aside(collected, plain.get("set_aside", ()))
     collected = with_machines(collected, plain.get("machines", {}))
     unsettled = (*deployment.unsettled, *stored_configuration_losses(plain.get("lost", ())))
+    outsiders, installed = _separate_installed(_load_observations(plain.get("outsiders", ())))
+    deployment = deployment.with_programs((*deployment.programs, *installed))
     asides = Asides(
         mentioned=_load_observations(plain.get("mentioned", ())),
-        outsiders=_load_observations(plain.get("outsiders", ())),
+        outsiders=outsiders,
         keys=KeyNotes(texts=tuple(plain.get("notes", ()))),
     )
     read = tuple((file, reader) for file, reader in plain["read"])
@@ -209,6 +213,18 @@ def knowledge_from_json(text: str) -> Knowledge:
     )
     disputes = tuple(map(_load_dispute, plain.get("disputes", ())))
     return Knowledge(reading, tuple(plain["nobody_knows"]), plain["more_unread"], disputes)
+
+
+def _separate_installed(stored: Iterable[Observation]) -> tuple[tuple[Observation, ...], list[Program]]:
+    """Return the servers outside the cluster, and the installed programs, which were stored among them up to 0.8.0."""
+    outsiders, installed = [], []
+    for entry in stored:
+        if entry.source.place != "only installed":
+            outsiders.append(entry)
+        elif entry.field == RELEASE:
+            source = entry.source._replace(place=None)
+            installed.append(Program(name_of(RELEASE, entry.value), source, Presence.INSTALLED, node=entry.item or ""))
+    return tuple(outsiders), installed
 
 
 def _store_phrase(phrase: Interpretation) -> list[object]:
