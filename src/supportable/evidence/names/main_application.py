@@ -1,0 +1,102 @@
+"""Lets a program and the main application of a system change places.
+
+The main application has the facts `workload.*` and the rules on its cluster. A program is only a name, so the former main application
+keeps its release, updates and edition in that name:
+
+>>> server = Deployment("db").with_facts({PRODUCT: fact_for("postgresql"), RELEASE: fact_for("postgresql-12")})
+>>> changed = with_likeliest_main(server.with_programs([Program("SQL Server 2019", Source("db.yaml"))]))
+>>> changed.values[RELEASE], [program.name for program in changed.programs]
+('sql-server-2019', ['PostgreSQL 12'])
+"""
+
+from __future__ import annotations
+
+from supportable.evidence.names import name_of
+from supportable.evidence.names.applications import (
+    DESIGN,
+    OF_A_RELEASE,
+    can_run_beside,
+    name_application,
+    order_application,
+    read_application,
+    read_undated_product,
+)
+from supportable.evidence.names.written import OTHER, Facts
+from supportable.facts.deployment import Deployment, deployment_of
+from supportable.facts.fact import ABSENT, Source, fact_for
+from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE, SERVICE
+from supportable.facts.programs import Program
+from supportable.facts.restating import list_details
+from supportable.facts.updating import derive_again
+
+
+def read_program(program: Program) -> Facts:
+    """Return the facts that a program would have as the main application; none if no pack knows it."""
+    facts = read_application(program.full_name) or read_undated_product(program.full_name)
+    return facts if can_run_beside(facts) else {}
+
+
+def with_likeliest_main(deployment: Deployment) -> Deployment:
+    """Return the deployment with the application that its design is for as the main one, or else the first in a fixed ranking."""
+    on_all_nodes = [program for program in deployment.list_running_programs() if not program.node]
+    candidates = [program for program in on_all_nodes if read_program(program)]
+    # Where the nodes differ in their release, the cluster is evidently about that application.
+    if not candidates or deployment.nodes_by_release():
+        return deployment
+    design = _read_design(deployment)
+    likeliest = min(candidates, key=lambda program: order_application(read_program(program), design))
+    if PRODUCT not in deployment.facts and RELEASE not in deployment.facts:
+        return make_main(deployment, likeliest)
+    current = _read_main(deployment)
+    if PRODUCT not in current or RELEASE not in current:
+        return deployment
+    is_likelier = order_application(read_program(likeliest), design) < order_application(current, design)
+    return make_main(deployment, likeliest) if is_likelier else deployment
+
+
+def make_main(deployment: Deployment, program: Program) -> Deployment:
+    """Return the deployment with one of its programs, which `read_program` must know, as the main application."""
+    others = [other for other in deployment.programs if other != program]
+    others += _list_main_as_programs(deployment)
+    design = _read_design(deployment)
+    facts = {field: fact_for(value, program.source) for field, value in read_program(program).items() if field not in design}
+    details = [field for field in (PRODUCT, *OF_A_RELEASE, *list_details(PRODUCT)) if field not in design]
+    # The record of the words that named the former application would state it again.
+    words = [phrase for phrase in deployment.words if dict(phrase.fields).keys().isdisjoint((PRODUCT, RELEASE))]
+    changed = deployment.without(details).with_facts(facts).with_words(words).with_programs(others)
+    return derive_again(changed, newer=facts, before=deployment)
+
+
+def _list_main_as_programs(deployment: Deployment) -> list[Program]:
+    """Return the main application as a program, or as one for each node if the nodes name their own releases."""
+    if deployment.nodes_by_release():
+        programs = []
+        for node, view in zip(deployment.nodes, deployment.member_views(), strict=True):
+            if RELEASE in view:
+                source = _find_source(deployment_of("", {**deployment.facts, **node.facts}))
+                programs.append(Program(name_application(view), source, node=node.name))
+        return programs
+    main = _read_main(deployment)
+    if RELEASE in main:
+        return [Program(name_application(main), _find_source(deployment))]
+    if main.get(PRODUCT, OTHER) in (OTHER, ABSENT):
+        return []
+    return [Program(name_of(PRODUCT, main[PRODUCT]), _find_source(deployment))]
+
+
+def _find_source(deployment: Deployment) -> Source:
+    sources = [source for field in (NODE_RELEASE, RELEASE, PRODUCT) for source in deployment.fact(field).sources]
+    return sources[0] if sources else Source(deployment.name)
+
+
+def _read_main(deployment: Deployment) -> Facts:
+    return {field: deployment.values[field] for field in OF_A_RELEASE if field in deployment.values}
+
+
+def _read_design(deployment: Deployment) -> dict[str, str]:
+    """Return the topology and the cluster software, unless that was only inferred from the application."""
+    is_inferred = any(phrase.implied and SERVICE in dict(phrase.fields) for phrase in deployment.words)
+    design = {field: str(deployment.values[field]) for field in DESIGN if isinstance(deployment.values.get(field), str)}
+    if is_inferred:
+        design.pop(SERVICE, None)
+    return design
