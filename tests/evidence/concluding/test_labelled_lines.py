@@ -90,3 +90,10 @@ def test_later_output_takes_the_place_of_a_line():
 
         assert {node.values.get("nodes.os.release") for node in updated.nodes} - {None} == {"rhel-9"}
         assert updated.unattributed == ()
+
+
+def test_confirming_one_line_takes_no_other_away():
+    ticket = {"ticket.txt": "- Patroni version: 2.1.4\n- PostgreSQL version: 16\n"}
+
+    for files in (ticket, {**ticket, "reply.yaml": "workload.release: PostgreSQL 16\n"}):
+        assert read_files(files).deployment.values["cluster.version"] == "2.1.4"

@@ -43,10 +43,13 @@ def read_labelled_lines(remarks: Sequence[Remark], shown: Deployment, unrecognis
     all_values = [*lines.values(), *shown.node_views(), *({entry.field: entry.value} for entry in shown.unattributed)]
 
     stated: list[Observation] = []
+    gives_release = False
     for source, values in lines.items():
         if not any(_contradict(values, other) for other in all_values):
             stated += _observe(values, source._replace(place=LABELLED_LINE), fields_shown)
-    return stated if any(entry.field in (SYSTEM, RELEASE) for entry in stated) else []
+            # A release counts even if another file confirms it, or that file would take the other lines away.
+            gives_release |= SYSTEM in values or RELEASE in values
+    return stated if gives_release else []
 
 
 def _read_line(remark: Remark) -> Values:
