@@ -158,6 +158,11 @@ class Walk:
             self._read_unknown_key(key, node, prefix, item)
             return
         field = FIELDS.get(name)
+        is_empty = isinstance(node, Scalar) and not node.text.strip()
+        if is_empty and (field is None or name in PRODUCT_FIELDS):
+            # `name` is not quoted, because the user may have written an alias, such as `application`.
+            self.add_problem("this key has no value", key.place, "write one after it, or delete the line")
+            return
         if field is None:
             if not is_null(node):
                 self._read_group(name, node, item)
