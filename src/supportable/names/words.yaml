@@ -8,8 +8,8 @@ numbered:
   update: Update; U; Upd; SRU
 
 truth:
-  yes: yes; y; true; on; enabled; active; activated; ja; j; an; ein; aktiv; aktiviert; eingeschaltet; wahr; oui; vrai; sí; sim; 1; x
-  no: no; n; false; off; disabled; inactive; deactivated; nein; aus; inaktiv; deaktiviert; ausgeschaltet; falsch; non; faux; não; nee; 0; not enabled; not active; nicht aktiv
+  yes: yes; y; true; on; enabled; active; activated; ja; j; an; ein; aktiv; aktiviert; eingeschaltet; wahr; oui; vrai; activé; actif; sí; sim; 1; x
+  no: no; n; false; off; disabled; inactive; deactivated; nein; aus; inaktiv; deaktiviert; ausgeschaltet; falsch; non; faux; désactivé; inactif; não; nee; 0; not enabled; not active; nicht aktiv
 
 # Words for "absent". No service pack means service pack 0.
 absent:
@@ -18,7 +18,7 @@ absent:
 
 # Qualifiers such as "or later", which leave the adjacent release undetermined.
 open:
-  after: or later; or newer; or higher; or above; or greater; or later version; or later versions; or newer version; or higher version; and later; and newer; and higher; and above; and later versions; and up; upwards; onwards; oder neuer; oder höher; oder später; oder aktueller; und neuer; und höher; und später; or earlier; or older; or lower; and earlier; and older; oder älter; oder früher; und älter
+  after: or later; or newer; or higher; or above; or greater; or later version; or later versions; or newer version; or higher version; and later; and newer; and higher; and above; and later versions; and up; upwards; onwards; oder neuer; oder höher; oder später; oder aktueller; ou version ultérieure; und neuer; und höher; und später; or earlier; or older; or lower; and earlier; and older; oder älter; oder früher; und älter
   before: at least; minimum; min; mindestens; newer than; later than; older than; earlier than; before; up to; until; bis; vor; neuer als; älter als; not; no; without; nicht; kein; keine; ohne; except; außer
 
 # Of the words after a release, those that mean the releases before it.
@@ -43,7 +43,7 @@ parts:
 
 # Filler words.
 silent:
-  words: Microsoft; MS; Corporation; Corp; Inc; Ltd; GmbH; Edition; Editions; Version; Versions; Ver; V; Release; Rel; Build; the; a; an; of; on; in; with; for; and; from; by; to; at; is; are; runs; running; installed; auf; mit; für; und; von; im; in; unter; läuft; laufen; der; die; das; ein; eine; server; servers; software; product; system; systems; operating system; OS; Betriebssystem; Linux; GNU; based; cluster; clustered; Cluster Edition; nodes; node; Knoten; database; Datenbank; LTS; GDR; Final; Maipo; Ootpa; Plow; Santiago; Tikanga; Coughlan; Xenial Xerus; Bionic Beaver; Focal Fossa; Jammy Jellyfish; Noble Numbat; Desktop Experience; Full; Full Installation; Hypervisor; virtual machine; VM; guest; R; TM; C; N; 1607; 1809; 20H2; 21H2; 24H2; Copyright; Evaluation; Eval; Core-based Licensing; per core; Server CAL; multilanguage; English; German; Deutsch; Englisch
+  words: Microsoft; MS; Corporation; Corp; Inc; Ltd; GmbH; Edition; Editions; Version; Versions; Ver; V; Release; Rel; Build; the; a; an; of; on; in; with; for; and; from; by; to; at; is; are; runs; running; installed; auf; mit; für; und; von; im; in; unter; läuft; laufen; der; die; das; ein; eine; server; servers; software; product; system; systems; operating system; OS; Betriebssystem; Linux; GNU; based; cluster; clustered; Cluster Edition; nodes; node; Knoten; database; Datenbank; LTS; GDR; Final; Maipo; Ootpa; Plow; Santiago; Tikanga; Coughlan; Xenial Xerus; Bionic Beaver; Focal Fossa; Jammy Jellyfish; Noble Numbat; Desktop Experience; Expérience de bureau; Expérience utilisateur; Full; Full Installation; Hypervisor; virtual machine; VM; guest; R; TM; C; N; 1607; 1809; 20H2; 21H2; 24H2; Copyright; Evaluation; Eval; Version d'évaluation; Evaluierung; Evaluierungsversion; Core-based Licensing; per core; Server CAL; multilanguage; English; German; Deutsch; Englisch
 
 # Names that are recognised only as the value of their own field.
 weak:

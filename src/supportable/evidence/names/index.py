@@ -192,6 +192,11 @@ def _assign_releases(
             also.setdefault(release, tuple(pair for pair in also.get(series, ()) if pair[1][0] != SERIES))
             # A release's own names may follow the head too, unless they mean something else as well.
             releases[series].update((name, value) for name in names.get(release, ()) if len(values.get(name, ())) == 1)
+            if field == SYSTEM:
+                # The code name in `Debian Buster` may follow any other head: `Debian GNU/Linux buster`.
+                head = names[series][0].replace(SERIES, "")
+                endings = [name.removeprefix(head) for name in names.get(release, ()) if name.startswith(head)]
+                releases[series].update(dict.fromkeys(filter(str.isalpha, endings), value))
     return releases
 
 

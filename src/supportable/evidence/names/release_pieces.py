@@ -32,7 +32,7 @@ def match_release(text: AtomText, series: Sense, first: int, at: int) -> Piece |
     meanings: list[Meaning] = []
     last = at
     while release := _match_one_release(text, series, at, is_named=first < at):
-        meaning, last = release
+        meaning, last = _with_second_name(text, series, *release)
         meanings.append(meaning)
         at = _skip_connector(text, last)
         if at == last or text.prose:
@@ -43,6 +43,17 @@ def match_release(text: AtomText, series: Sense, first: int, at: int) -> Piece |
     return Piece(kind="release", first=first, last=last, meanings=tuple(meanings), about=(series,)) if meanings else None
 
 
+def _with_second_name(text: AtomText, series: Sense, meaning: Meaning, end: int) -> tuple[Meaning, int]:
+    """Extend a release over its code name after its number, or the reverse: `Debian 10.13 buster`, `Ubuntu noble 24.04`."""
+    at = end + (text.join(end, end + 1) == "lts")
+    is_one_a_word = text.join(at, at + 1).isalpha() or text.join(end - 1, end).isalpha()
+    second = _match_one_release(text, series, at, is_named=True) if is_one_a_word else None
+    field = series[0]
+    if second is None or second[0].fields[field] != meaning.fields[field]:
+        return meaning, end
+    return Meaning({**meaning.fields, **second[0].fields}, meaning.implied), second[1]
+
+
 def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool) -> tuple[Meaning, int] | None:
     """Try the first three readings of the module's list. Return the release, and where it ends."""
     field = series[0]
@@ -51,7 +62,9 @@ def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool
     # Reading 1. A release may have several atoms, so the longest is tried first: `2012 R2` before `2012`.
     for last in text.list_ends(at, 6):
         value = releases.get(text.join(at, last))
-        if value is None:
+        # Away from its product's name, a code name is an ordinary word: `Debian 12 stretch cluster`.
+        is_stray_word = field == "nodes.os.release" and text.join(at, last).isalpha() and not is_named
+        if value is None or is_stray_word:
             continue
         is_lone_number = last - at == 1 and text.atoms[at].number
         if not (is_lone_number and _is_count(text, at, is_named=is_named)):

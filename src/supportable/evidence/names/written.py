@@ -14,14 +14,16 @@ A *mention* is a name that `parsing.py` has recognised in the text; the offsets 
 2. A node's release with its update: `SQL Server 2019 CU15`.
 3. Names, for the field or for one of its `or_else` fields. Those take the values that people also write under its key: `RHEL 9.4 EUS`.
 
-Only if words stay unread, it goes on:
+A name without a release, such as `Oracle 11g`, gets one if all that it fits have ended. Only if words stay unread, it goes on:
 
 4. An application that ends with its operating system (`IIS 10.0`), or another one without rules (`nginx 1.22`).
 5. A third party's cluster software: `Acme (third-party)`.
 6. A range of operating systems: `Windows Server 2016 or later`.
 7. A release with a decoration: `RHEL 9.x`.
 8. An operating system in short: `Ubuntu 22`.
-9. A list of values: `IPMI, SBD`.
+9. An application in short: `PG13`.
+10. A setting with its key: `stonith-enabled=false`.
+11. A list of values: `IPMI, SBD`.
 
 Imports inside functions keep the start fast: a file of identifiers needs none of them.
 """
@@ -67,6 +69,9 @@ _AGENT_CLASS = "stonith:"
 _WITH_RELEASES = ("nodes.os.release", "workload.product", "workload.release")
 _DECORATION = re.compile(r"(?<=[0-9])\.[xX]\b| \((?!Beta|Preview|Planned|Unknown)[A-Z][a-z]+(?: [A-Z][a-z]+){0,2}\)$")
 """The `.x` of `9.x`, or a code name at the end, such as ` (Blue Onyx)`."""
+_SHORT_NAME = re.compile(r"(?P<name>[A-Za-z]+)[ _-]?(?P<rest>[1-9].*)")
+_WHOLE_SETTING = re.compile(r"(?P<key>[^=:]+)[=:] ?(?P<value>[^=:]+)")
+_SETTING = re.compile(r"(?<![\w-])(?P<key>[\w-]+)(?: ?[=:] ?| (?=true|false))(?P<value>[^ ,;=:]+)")
 _WITH_VERSION = re.compile(r"(.+?) v?([0-9][0-9.]*)")
 
 
@@ -137,6 +142,8 @@ def read_value(text: str, field: str, known: Mapping[str, Value] | None = None) 
     if field == NODE_RELEASE and (with_update := _read_with_update(text, known)):
         return with_update
     by_names = _with_product_of_release(_read_for_first_fitting_field(text, field, known or {}))
+    if ended := _read_ended_series(text, field, known or {}, by_names):
+        return ended
     if not by_names.unread:
         return by_names
     return _read_unusual_value(text, field, known or {}, by_names)
@@ -155,7 +162,7 @@ def read_named_version(text: str, field: str) -> WrittenValue | None:
 
 
 def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], by_names: WrittenValue) -> WrittenValue:
-    """Try readings 4 to 9 of the module's list. `by_names` is the result of reading 3, which stands if none of them fits."""
+    """Try readings 4 to 11 of the module's list. `by_names` is the result of reading 3, which stands if none of them fits."""
     if field == PRODUCT and is_system_role(text):
         return WrittenValue({PRODUCT: OTHER})
     if by_names.stated == {PRODUCT: OTHER}:
@@ -170,6 +177,10 @@ def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], by_na
         return plain
     if field == "nodes.os.release" and (spelled_out := _read_short_release(text, field, known)):
         return spelled_out
+    if field in (PRODUCT, RELEASE) and (in_full := _read_short_product(text, field, known)):
+        return in_full
+    if setting := _read_setting(text, field, known):
+        return setting
     parts = [part.strip() for part in BETWEEN_PARTS.split(text) if part.strip()]
     if len(parts) > 1 and FIELDS[field].or_else and field not in PRODUCT_FIELDS:
         return read_values(parts, field)
@@ -250,6 +261,39 @@ def _read_short_release(text: str, field: str, known: Mapping[str, Value]) -> Wr
     stated = {**value.stated, KERNEL: full.kernel} if full.kernel else value.stated
     implied = value.implied if full.minor is None else {**value.implied, MINOR: full.minor}
     return WrittenValue(stated, implied, assumption=full.assumption)
+
+
+def _read_ended_series(text: str, field: str, known: Mapping[str, Value], by_names: WrittenValue) -> WrittenValue | None:
+    """Read an application that has a major version and no release, as `Oracle 12c` does."""
+    has_only_major = str(by_names.stated.get("workload.version")).isdecimal() and RELEASE not in {**by_names.facts, **known}
+    if field not in (PRODUCT, RELEASE) or PRODUCT not in by_names.facts or not has_only_major:
+        return None
+    from supportable.evidence.names.ended_series import read_ended_series
+
+    return read_ended_series(text, by_names, lambda name: _read_for_first_fitting_field(name, field, known))
+
+
+def _read_short_product(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
+    """Read a number after a name that is too short for sentences, but is clear as a key or as an application."""
+    from supportable.evidence.names.aliases import meanings_of
+
+    short = _SHORT_NAME.fullmatch(text)
+    names = meanings_of(short["name"], "products") if short else ()
+    if short is None or not names:
+        return None
+    value = read_value(f"{names[0]} {short['rest']}", field, known)
+    return value if RELEASE in value.stated else None
+
+
+def _read_setting(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
+    """Read the value after a key that names the field. Other words are unread, such as `pcs property set` before the key."""
+    for setting in (_WHOLE_SETTING.fullmatch(text), *_SETTING.finditer(text)):
+        if setting and _is_name_of(field, setting["key"]):
+            value = read_value(setting["value"].strip("\"'"), field, known)
+            others = (text[: setting.start()].strip(" ,;"), text[setting.end() :].strip(" ,;"))
+            if value.stated:
+                return value._replace(unread=(*value.unread, *map(UnreadWords, filter(None, others))))
+    return None
 
 
 def _list_open_range(text: str, field: str) -> tuple[Facts, ...]:

@@ -19,7 +19,7 @@ values:
     - id: enterprise
       name: Enterprise
       full_name: Enterprise Edition
-      aliases: [Ent, EE, Enterprise CAL, Enterprise Core, Enterprise Edition Core-based Licensing]
+      aliases: [Ent, EE, Entreprise, Enterprise CAL, Enterprise Core, Enterprise Edition Core-based Licensing]
   replication.mechanism:
     - {id: third-party, name: third-party replication, formerly: another maker's replication, aliases: [third party, storage replication]}
   cluster.service:

@@ -82,11 +82,12 @@ values:
     - {id: azure-local, name: Azure Local, aliases: [Azure Stack HCI, AzureStack HCI, Azure Stack HCI OS]}
   nodes.os.edition:
     - {id: standard, name: Standard, full_name: Standard Edition, aliases: [Std, Standard Server, Standard x64 Edition]}
-    - {id: enterprise, name: Enterprise, full_name: Enterprise Edition, aliases: [Ent, EE, Enterprise Server, Enterprise x64 Edition]}
+    - {id: enterprise, name: Enterprise, full_name: Enterprise Edition, aliases: [Ent, EE, Entreprise, Enterprise Server, Enterprise x64 Edition]}
     - id: datacenter
       name: Datacenter
       full_name: Datacenter Edition
-      aliases: [Data Center, Datacentre, DC Edition, DTC, DCE, Datacenter Server, Datacenter x64 Edition, Rechenzentrum]
+      aliases: [Data Center, Datacentre, DC Edition, DTC, DCE, Datacenter Server, Datacenter x64 Edition, Rechenzentrum,
+        Centre de données]
     - {id: advanced-server, name: Advanced Server, aliases: [AS, Adv Server, Advanced]}
     - {id: web, name: Web, full_name: Web Edition, aliases: [Web Server Edition]}
     - {id: datacenter-azure-edition, name: Datacenter Azure Edition, aliases: [Azure Edition, Datacenter Azure]}

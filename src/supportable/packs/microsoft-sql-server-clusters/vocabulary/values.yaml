@@ -25,7 +25,7 @@ values:
       full_name: Express Edition
       aliases: [Express with Advanced Services, Express Edition with Advanced Services]
     - {id: web, name: Web, full_name: Web Edition}
-    - {id: developer, name: Developer, full_name: Developer Edition, aliases: [Dev, Dev Edition, Entwickleredition]}
+    - {id: developer, name: Developer, full_name: Developer Edition, aliases: [Dev, Dev Edition, Entwickleredition, Développeur]}
   workload.extended_support:
     - id: extended-security-updates
       name: Extended Security Updates
