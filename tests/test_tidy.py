@@ -130,6 +130,7 @@ OUTER = {
     "plan/stages": "request",
     "policy": "cache load pack_copies pack_revisions packs question vocabularies",
     "policy/folders": "installed_dates pack_files pack_writing updates",
+    "program_dates": "loading",
     "report": "sarif",
     "search": "index vectors",
     "timeline": "make",

@@ -1,0 +1,11 @@
+"""End dates of common programs and appliances, such as Tomcat or FortiOS. They are plain data, and no rule reads them.
+
+| module | job |
+| --- | --- |
+| `records` | products with their names, their release cycles, and what distributions ship |
+| `names` | takes a written name apart: words, version, and whose package it is |
+| `table` | finds the product for a whole name, in dictionaries |
+| `support` | says whose date counts on an operating system, and whether it has passed |
+| `renewing` | reads and writes the cycles, which come from endoflife.date |
+| `loading` | reads the files in `data/`, or their cached form |
+"""

@@ -1,0 +1,53 @@
+"""Reads the three files in `data/`. The result is cached, and prebuilt, so that a run parses no YAML."""
+
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from supportable.files.cache import cached
+from supportable.program_dates.records import Cycle, Distribution, LifeCycle, Product
+
+DATA = Path(__file__).parent / "data"
+
+
+class Data(NamedTuple):
+    """The contents of the files."""
+
+    products: list[Product]
+    life_cycles: dict[str, LifeCycle]
+    distributions: dict[str, Distribution]
+
+
+def load_data() -> Data:
+    """Return the shipped names and dates."""
+    return cached("program-dates", ("program_dates",), None, _read_files)
+
+
+def _read_files() -> Data:
+    # Imported lazily for fast startup: only a run without a cached result needs YAML.
+    import yaml
+
+    from supportable.program_dates.renewing import LOADER, read_life_cycles
+
+    products = yaml.load((DATA / "products.yaml").read_bytes(), LOADER)  # noqa: S506 - it makes only text, lists and mappings
+    distributions = {}
+    for entry in yaml.load((DATA / "distributions.yaml").read_bytes(), LOADER):  # noqa: S506 - likewise
+        distributions |= _read_distributions(entry)
+    life_cycles = read_life_cycles((DATA / "cycles.yaml").read_text(encoding="utf-8"))
+    return Data([_read_product(product, entry) for product, entry in products.items()], life_cycles, distributions)
+
+
+def _read_product(product: str, entry: dict[str, Any]) -> Product:
+    parts: dict[str, Any] = {}
+    for key, value in entry.items():
+        if isinstance(Product._field_defaults.get(key), bool):
+            parts[key] = value == "true"
+        else:
+            parts[key] = tuple(value) if isinstance(value, list) else value
+    return Product(product, **parts)
+
+
+def _read_distributions(entry: dict[str, Any]) -> dict[str, Distribution]:
+    ships: dict[str, tuple[Cycle, ...]] = dict.fromkeys(entry.get("lacks", ()), ())
+    for product, ends in entry["ships"].items():
+        ships[product] = tuple(Cycle(name, end) for name, end in ends.items())
+    return {system: Distribution(maintainer, entry["source"], entry["as_of"], ships) for system, maintainer in entry["systems"].items()}

@@ -1,0 +1,121 @@
+"""Takes the name of a program apart, without knowing any product.
+
+>>> parse_name("Apache Tomcat 8.5 Tomcat8 (remove only)")
+Name(words=('apache', 'tomcat'), versions=('8.5',), origin=<Origin.UNSTATED: ''>)
+>>> parse_name("PHP 8.1.33 (Remi)")
+Name(words=('php',), versions=('8.1.33',), origin=<Origin.VENDOR: 'vendor'>)
+>>> parse_package("php8.1-cli:amd64", "2:8.1.2-1ubuntu2.14")
+Package(name='php#-cli', version='8.1.2', origin=<Origin.DISTRIBUTION: 'distribution'>)
+"""
+
+import re
+from typing import NamedTuple
+
+from supportable.program_dates.records import Origin
+
+LONGEST_NAME = 200
+"""Longer text is no name. The limit also bounds the time of the patterns."""
+
+_VERSION = r"[0-9]{1,9}(?:\.[0-9]{1,9}){0,5}"
+_CODE_NAMES = "bionic|focal|jammy|noble|resolute|buster|bullseye|bookworm|trixie"
+# In a package's version. Vendors also write `.el8`, and Ubuntu itself `~22.04`, so only these prove anything.
+_VENDORS_MARK = re.compile(
+    rf"pgdg|\.remi\b|nodesource|sury|\.ngx\b|maria~|ppa[0-9]|\.gbp|[+~](?:{_CODE_NAMES}|ubuntu\.?[0-9]{{2}}\.[0-9]{{2}}|debian\.?[0-9])"
+)
+_DISTRIBUTIONS_MARK = re.compile(r"[0-9]ubuntu[0-9]|[+~]deb[0-9]+u[0-9]|[.+_]el[0-9]|\.amzn[0-9]")
+_IN_BRACKETS = r"\((?:from )?(?:the )?(?:{})(?:'s)?(?: own)?(?: package| repository| repo| build)?\)"
+_SAID_VENDORS = re.compile(_IN_BRACKETS.format("vendor|upstream|pgdg|remi|nodesource|sury|epel|ppa") + r"|\b(?:from )?pgdg\b(?![0-9.])")
+_SAID_DISTRIBUTIONS = re.compile(
+    _IN_BRACKETS.format("distribution|distro|os|appstream|red hat|rhel|rocky linux|almalinux|oracle linux|ubuntu|debian|suse")
+)
+_SET_ASIDE = re.compile(
+    r"""
+      \((?:tm|r)\) | [®™]
+    | (?<=[0-9])\ [^ ]+\ \(remove\ only\)     # Tomcat's installer adds the name of the service, which users choose.
+    | \(remove\ only\)
+    | (?<=[0-9])\ \([0-9.]+\)                 # a second number for the same release: "Erlang OTP 26.2 (14.2)"
+    | \b(?:x64|x86(?:[_-]64)?|amd64|arm64|aarch64|win64|win32|(?:32|64)[ -]?bits?)\b
+    | \b(?:sp|service\ pack|cu|build|patch|hotfix|fix\ pack)\ ?[0-9]+[a-z]?\b(?!\.)
+    | (?<=update)\ [0-9]+\b(?!\.)             # "Java 8 Update 381"
+    | \b(?:lts|ltsr|version|release|edition)\b
+    | \ -\ [a-z]{2}-[a-z]{2}$                 # the language of Office
+    """,
+    re.VERBOSE,
+)
+# The first choice has the names with a digit. What follows the numbers of a version is an update or a build: `8u462-b08`, `9.14.1P3`.
+_TOKEN = re.compile(rf"(?P<word>\b(?:k8s|f5|[mo]?365)\b)|(?:\bv)?(?P<version>{_VERSION})[^\s(),;/]*|(?P<other>[^\W\d_]+|[&+#]|\d)")
+_FIRST_VERSION = re.compile(rf"(?:[0-9]+:|v)?({_VERSION})")
+_PACKAGE_NAME = re.compile(r"[A-Za-z][A-Za-z0-9.+_-]*(?::[a-z0-9]+)?")
+_PACKAGE_VERSION = re.compile(r"[0-9]+:[0-9][^ ]*|[0-9][^ -]*-[^ ]+")
+_RPM = re.compile(r"(?P<name>[A-Za-z][^ ]*)-(?P<version>[0-9][^ -]*-[^ -]+)")
+_ARCHITECTURE = re.compile(r":[a-z0-9]+$|\.(?:x86_64|noarch|aarch64|i686|ppc64le|s390x)$")
+_NUMBER = re.compile(_VERSION)
+
+
+class Name(NamedTuple):
+    """The words of a name in lower case, and its versions, without what says nothing about the product."""
+
+    words: tuple[str, ...]
+    versions: tuple[str, ...] = ()
+    origin: Origin = Origin.UNSTATED
+
+
+class Package(NamedTuple):
+    """A package of a Linux system. Its name has `#` for each number."""
+
+    name: str
+    version: str
+    origin: Origin
+
+
+def parse_name(text: str) -> Name:
+    """Return the parts of a name as people write it, or as Windows lists it."""
+    if len(text) > LONGEST_NAME:
+        return Name(())
+    text = " ".join(text.casefold().replace("\N{RIGHT SINGLE QUOTATION MARK}", "'").split())
+    origin = find_origin(text)
+    text = _SAID_DISTRIBUTIONS.sub(" ", _SAID_VENDORS.sub(" ", text))
+    words, versions = [], []
+    for token in _TOKEN.finditer(_SET_ASIDE.sub(" ", text)):
+        if token["version"]:
+            versions.append(token["version"])
+        else:
+            words.append("and" if token[0] == "&" else token[0])
+    return Name(tuple(words), tuple(versions), origin)
+
+
+def parse_package(name: str, version: str) -> Package:
+    """Return the parts of a package. Without a vendor's mark, it is the distribution's."""
+    is_vendors = _VENDORS_MARK.search(version[:LONGEST_NAME].casefold())
+    pattern = _NUMBER.sub("#", _ARCHITECTURE.sub("", name[:LONGEST_NAME]))
+    return Package(pattern, read_version(version), Origin.VENDOR if is_vendors else Origin.DISTRIBUTION)
+
+
+def find_package(name: str, version: str) -> Package | None:
+    """Return the package, if a name and a version have the form of one: `nginx` with `1.24.0-2`, or a line of `rpm -qa` alone."""
+    if len(name) > LONGEST_NAME or len(version) > LONGEST_NAME:
+        return None
+    if _PACKAGE_NAME.fullmatch(name) and _PACKAGE_VERSION.fullmatch(version):
+        return parse_package(name, version)
+    line = None if version else _RPM.fullmatch(name)
+    return parse_package(line["name"], line["version"]) if line else None
+
+
+def read_version(text: str) -> str:
+    """Return the numbers at the start of a version, without a package's epoch.
+
+    >>> read_version("5:7.0.15-1~deb12u7"), read_version("v1.28"), read_version("n/a")
+    ('7.0.15', '1.28', '')
+    """
+    found = _FIRST_VERSION.match(text.strip().casefold())
+    return found[1] if found else ""
+
+
+def find_origin(text: str) -> Origin:
+    """Return whose package a name or a version says it is. A user's words outrank the marks in a version."""
+    text = text[:LONGEST_NAME].casefold()
+    if _SAID_DISTRIBUTIONS.search(text):
+        return Origin.DISTRIBUTION
+    if _SAID_VENDORS.search(text) or _VENDORS_MARK.search(text):
+        return Origin.VENDOR
+    return Origin.DISTRIBUTION if _DISTRIBUTIONS_MARK.search(text) else Origin.UNSTATED

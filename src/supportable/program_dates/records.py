@@ -1,0 +1,125 @@
+"""The records of the table of programs. Names and dates are apart, so that dates can be renewed or replaced without the names."""
+
+from collections.abc import Mapping
+from enum import StrEnum
+from typing import NamedTuple
+
+Numbers = tuple[int, ...]
+"""The numbers of a version: 8.5.100 is `(8, 5, 100)`."""
+
+ENDED = "0001-01-01"
+"""The end of a cycle that is over, where the source gives no day."""
+
+WITH_SYSTEM = "system"
+"""The end of a package that is maintained for as long as its distribution."""
+
+UNPROMISED = "unknown"
+"""The end of a package that a distribution ships without saying for how long, as in Ubuntu's "universe"."""
+
+
+class Cycle(NamedTuple):
+    """A release with all its updates, such as Tomcat 8.5. Its name has only numbers and dots."""
+
+    name: str
+    end: str = ""
+    """The last day of support; empty if none is announced; or `ENDED`."""
+    extended: str = ""
+    """The last day of paid extended support."""
+    is_long_term: bool = False
+
+
+class LifeCycle(NamedTuple):
+    """The cycles of one product, the address or file that gives them, and the day on which that was current."""
+
+    cycles: tuple[Cycle, ...]
+    source: str
+    as_of: str
+    is_own: bool = False
+    """Whether a user gave these dates. They then also outrank those of a distribution."""
+
+
+class Product(NamedTuple):
+    """The names of a product. `data/products.yaml` explains each part."""
+
+    id: str
+    title: str
+    vendor: str
+    names: tuple[str, ...] = ()
+    ordinary_names: tuple[str, ...] = ()
+    vendor_words: tuple[str, ...] = ()
+    editions: tuple[str, ...] = ()
+    packages: tuple[str, ...] = ()
+    vendor_packages: tuple[str, ...] = ()
+    lowest: str = "0"
+    builds: tuple[str, ...] = ()
+    drops_leading_one: bool = False
+    is_system_tool: bool = False
+    is_appliance: bool = False
+    has_rules: bool = False
+
+    def read_numbers(self, version: str) -> Numbers:
+        """Return the numbers of one of its versions. Java's 1.8.0 is 8.0."""
+        numbers = numbers_of(version)
+        if self.drops_leading_one and len(numbers) > 1 and numbers[0] == 1:
+            return numbers[1:]
+        return numbers
+
+    def is_plausible(self, version: str) -> bool:
+        """Return whether the product can have had a version. There never was an Office 16."""
+        return self.read_numbers(version) >= numbers_of(self.lowest)
+
+
+class Distribution(NamedTuple):
+    """What one release of a Linux distribution ships."""
+
+    maintainer: str
+    source: str
+    as_of: str
+    ships: Mapping[str, tuple[Cycle, ...]]
+    """All its cycles of a product; none if it lacks the product. For a product that is not here, we do not know."""
+
+
+class Origin(StrEnum):
+    """Whose package a program is."""
+
+    UNSTATED = ""
+    VENDOR = "vendor"
+    """The vendor's or a third party's, which ends with the vendor's release."""
+    DISTRIBUTION = "distribution"
+
+
+class Match(NamedTuple):
+    """What a name stands for. `version` has only numbers and dots, and is empty if the name has none."""
+
+    product: Product
+    version: str
+    origin: Origin = Origin.UNSTATED
+
+    @property
+    def numbers(self) -> Numbers:
+        """The version, as it is compared with cycles."""
+        return self.product.read_numbers(self.version)
+
+    @property
+    def name(self) -> str:
+        """The product's usual name, with the version."""
+        return f"{self.product.title} {self.version}".rstrip()
+
+
+def numbers_of(version: str) -> Numbers:
+    """Return the numbers of a version that has only numbers and dots.
+
+    >>> numbers_of("19.03"), numbers_of("")
+    ((19, 3), ())
+    """
+    return tuple(map(int, version.split("."))) if version else ()
+
+
+def begins_with(numbers: Numbers, start: Numbers) -> bool:
+    """Return whether a version is, or is an update of, a shorter one."""
+    return numbers[: len(start)] == start
+
+
+def overlaps(first: Numbers, second: Numbers) -> bool:
+    """Return whether one version includes the other, as 7 includes 7.4."""
+    return begins_with(first, second) or begins_with(second, first)

@@ -1,0 +1,95 @@
+"""Turns the releases of endoflife.date into cycles, and reads and writes `data/cycles.yaml`.
+
+>>> product = Product("tomcat", "Apache Tomcat", "Apache")
+>>> read_cycles(product, [{"releaseCycle": "11.0", "eol": False}, {"releaseCycle": "8.5", "eol": "2024-03-31"}])
+(Cycle(name='11.0', end='', extended='', is_long_term=False), Cycle(name='8.5', end='2024-03-31', extended='', is_long_term=False))
+"""
+
+import re
+from collections.abc import Iterable, Mapping
+
+import yaml
+
+from supportable.facts.dates import is_date
+from supportable.program_dates.records import ENDED, Cycle, LifeCycle, Product, begins_with, numbers_of
+
+LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
+"""It makes only text, lists and mappings, so 8.10 stays apart from 8.1."""
+
+_HEAD = """\
+# The release cycles of the programs in products.yaml. This file is generated; `supportable policy update --dates` renews the dates.
+# Each cycle has its last day, or `open` or `ended` where the source gives none; then any last day of paid support, and `lts`.
+"""
+_CYCLE_NAME = re.compile(r"([0-9]{1,9}(?:\.[0-9]{1,9})*)(?:-sp[0-9])?")
+_WRITTEN_ENDS = {"": "open", ENDED: "ended"}
+_READ_ENDS = {written: end for end, written in _WRITTEN_ENDS.items()}
+_LONG_TERM = "lts"
+
+
+def read_cycles(product: Product, releases: Iterable[Mapping[str, object]]) -> tuple[Cycle, ...]:
+    """Return the cycles in the `releases` of a product's file, without variants such as `2011-for-mac`, and without catch-all rows."""
+    cycles: dict[str, Cycle] = {}
+    for release in releases:
+        name = _CYCLE_NAME.fullmatch(str(release.get("releaseCycle")))
+        if name is None or not product.is_plausible(name[1]):
+            continue
+        end, extended = _read_end(release.get("eol")), _read_end(release.get("eoes"))
+        is_long_term = bool(_read_end(release.get("lts")))
+        cycles.setdefault(name[1], Cycle(name[1], end, extended if end and extended > end else "", is_long_term))
+    return tuple(cycle for cycle in cycles.values() if not _is_catch_all(cycle, cycles.values()))
+
+
+def _read_end(value: object) -> str:
+    text = str(value)
+    if is_date(text):
+        return text
+    return ENDED if text.lower() == "true" else ""
+
+
+def _is_catch_all(cycle: Cycle, cycles: Iterable[Cycle]) -> bool:
+    """Return whether a row without an end covers ended ones. Jenkins's `2` stands for the newest weekly release, not for 2.100."""
+    numbers = numbers_of(cycle.name)
+    covers_ended = any(other.end and begins_with(numbers_of(other.name), numbers) for other in cycles)
+    # .NET Framework 4.7 is a release of its own, beside 4.7.1.
+    return not cycle.end and len(numbers) == 1 and covers_ended
+
+
+def renew(old: LifeCycle, new: LifeCycle) -> LifeCycle:
+    """Return the new dates, with the old cycles that they lack."""
+    names = {cycle.name for cycle in new.cycles}
+    return new._replace(cycles=(*new.cycles, *(cycle for cycle in old.cycles if cycle.name not in names)))
+
+
+def write_life_cycles(life_cycles: Mapping[str, LifeCycle]) -> str:
+    """Return the text of `cycles.yaml`."""
+    products = {}
+    for product, life_cycle in sorted(life_cycles.items()):
+        cycles = {cycle.name: _write_cycle(cycle) for cycle in life_cycle.cycles}
+        products[product] = {"source": life_cycle.source, "as_of": life_cycle.as_of, "cycles": cycles}
+    return _HEAD + yaml.dump(products, Dumper=_PlainDumper, sort_keys=False)
+
+
+def _write_cycle(cycle: Cycle) -> str:
+    parts = [_WRITTEN_ENDS.get(cycle.end, cycle.end), cycle.extended, _LONG_TERM if cycle.is_long_term else ""]
+    return " ".join(filter(None, parts))
+
+
+class _PlainDumper(yaml.SafeDumper):
+    """Writes numbers and dates without quotes, since `LOADER` reads everything as text."""
+
+    yaml_implicit_resolvers = {}  # noqa: RUF012 - it overrides a class attribute of the library
+
+
+def read_life_cycles(text: str) -> dict[str, LifeCycle]:
+    """Return the dates in a text that `write_life_cycles` made."""
+    life_cycles = {}
+    for product, entry in yaml.load(text, LOADER).items():  # noqa: S506 - it makes only text, lists and mappings
+        cycles = tuple(_parse_cycle(name, written) for name, written in entry["cycles"].items())
+        life_cycles[product] = LifeCycle(cycles, entry["source"], entry["as_of"])
+    return life_cycles
+
+
+def _parse_cycle(name: str, written: str) -> Cycle:
+    end, *others = written.split()
+    extended = next(filter(is_date, others), "")
+    return Cycle(name, _READ_ENDS.get(end, end), extended, _LONG_TERM in others)

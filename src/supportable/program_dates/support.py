@@ -1,0 +1,228 @@
+"""Says whether a program is in support on a day. The date is that of whoever maintains it: its vendor, or the distribution.
+
+>>> from supportable.program_dates.table import shipped_table
+>>> table = shipped_table()
+>>> def find(name, system):
+...     support = find_support(table, table.match(name), system, "2027-01-05")
+...     return support.standing.value, support.end.day
+>>> find("PHP 7.4.33", "windows-server-2022")
+('ended', '2022-11-28')
+>>> find("PHP 7.4.33 (Red Hat's package)", "rhel-8")
+('supported', '2029-05-31')
+>>> find("PHP 7.4.33", "rhel-8")
+('whose-package', '2022-11-28')
+"""
+
+from collections.abc import Sequence
+from enum import StrEnum
+from typing import NamedTuple
+
+from supportable.program_dates.records import (
+    ENDED,
+    UNPROMISED,
+    WITH_SYSTEM,
+    Cycle,
+    LifeCycle,
+    Match,
+    Origin,
+    Product,
+    begins_with,
+    numbers_of,
+    overlaps,
+)
+from supportable.program_dates.table import ProgramTable
+
+_WITHOUT_PACKAGES = "windows"
+_NEVER = "9999-12-31"
+
+
+class Standing(StrEnum):
+    """What the dates say about a program."""
+
+    SUPPORTED = "supported"
+    ENDED = "ended"
+    WHOSE_PACKAGE = "whose-package"
+    """It has ended for the vendor or for the distribution, and the name does not say which of them maintains it."""
+    WHOSE_BUILD = "whose-build"
+    """Several vendors build it, such as Java, and their dates disagree."""
+    WHICH_VERSION = "which-version"
+    """The name covers cycles that disagree, or has no version."""
+    UNDATED = "undated"
+
+
+class End(NamedTuple):
+    """One maintainer's end of a release, and the source of that date."""
+
+    day: str
+    """The last day; empty if none is announced; `ENDED`; or `WITH_SYSTEM`."""
+    maintainer: str
+    source: str
+    as_of: str
+    extended: str = ""
+    is_distributions: bool = False
+
+    def is_over(self, day: str) -> bool:
+        """Return whether it has passed on a day."""
+        return _find_last_day(self.day) < day
+
+
+class Support(NamedTuple):
+    """The standing of a program. `release` is its cycle with the product's name, such as `Apache Tomcat 8.5`."""
+
+    standing: Standing
+    release: str
+    end: End | None = None
+    """The end that counts. If it is open whose package it is, the one that has passed."""
+    other_end: End | None = None
+    """The end that would count if the package were the other maintainer's, where the name leaves that open."""
+    target: str = ""
+    """The later release of the same maintainer that lasts longest, with the product's name."""
+
+
+def find_support(table: ProgramTable, match: Match, system: str, day: str, *, is_installed: bool = False) -> Support:
+    """Return the standing of a program on an operating system, such as `rhel-9`, which is empty if it is not known."""
+    product = match.product
+    life_cycle = table.life_cycles.get(product.id)
+    of_vendor = _find_vendors_support(table, match, day)
+    has_own_dates = life_cycle is not None and life_cycle.is_own
+    if has_own_dates or not may_be_distributions(match, system):
+        return of_vendor
+    if is_installed and product.is_system_tool:
+        return Support(Standing.UNDATED, of_vendor.release)
+    if is_unshipped(table, match, system):
+        return of_vendor
+
+    of_distribution = find_distributions_support(table, match, system, day)
+    # Only a distribution calls its build of Java plainly "OpenJDK".
+    is_distributions = match.origin is Origin.DISTRIBUTION or is_installed or bool(product.builds and of_distribution)
+    if not is_distributions:
+        return _combine(of_vendor, of_distribution)
+    if of_distribution:
+        return of_distribution
+    if of_vendor.standing is Standing.SUPPORTED and not is_installed:
+        return of_vendor
+    return Support(Standing.UNDATED, of_vendor.release)
+
+
+def may_be_distributions(match: Match, system: str) -> bool:
+    """Return whether a program can be a distribution's package at all."""
+    return bool(match.product.packages) and match.origin is not Origin.VENDOR and not system.startswith(_WITHOUT_PACKAGES)
+
+
+def is_unshipped(table: ProgramTable, match: Match, system: str) -> bool:
+    """Return whether a distribution is known not to ship this release."""
+    distribution = table.distributions.get(system)
+    if distribution is None or match.product.id not in distribution.ships:
+        return False
+    return not any(overlaps(match.numbers, numbers_of(cycle.name)) for cycle in distribution.ships[match.product.id])
+
+
+def find_distributions_support(table: ProgramTable, match: Match, system: str, day: str) -> Support | None:
+    """Return the standing of the distribution's own package of this release, if we have a date for it."""
+    distribution = table.distributions.get(system)
+    if distribution is None or not match.version:
+        return None
+    promised = [cycle for cycle in distribution.ships.get(match.product.id, ()) if cycle.end != UNPROMISED]
+    dates = LifeCycle(tuple(promised), distribution.source, distribution.as_of)
+    support = _judge_cycles(match, _find_cycles(match, promised), dates, distribution.maintainer, day)
+    return support._replace(end=support.end._replace(is_distributions=True)) if support.end else None
+
+
+def _combine(of_vendor: Support, of_distribution: Support | None) -> Support:
+    """Return the standing of a program that may be either's package."""
+    if of_vendor.end is None:
+        return of_vendor
+    if of_distribution is None:
+        return of_vendor._replace(standing=Standing.WHOSE_PACKAGE) if of_vendor.standing is Standing.ENDED else of_vendor
+    if of_vendor.standing is of_distribution.standing:
+        return of_vendor._replace(other_end=of_distribution.end)
+    if of_vendor.standing is Standing.ENDED:
+        return of_vendor._replace(standing=Standing.WHOSE_PACKAGE, other_end=of_distribution.end)
+    return of_distribution._replace(standing=Standing.WHOSE_PACKAGE, other_end=of_vendor.end)
+
+
+def _find_vendors_support(table: ProgramTable, match: Match, day: str) -> Support:
+    life_cycle = table.life_cycles.get(match.product.id)
+    if not match.version:
+        return Support(Standing.WHICH_VERSION, match.name)
+    if life_cycle is None:
+        return _compare_builds(table, match, day)
+    cycles = _find_cycles(match, life_cycle.cycles) or _find_older_cycle(match, life_cycle)
+    support = _judge_cycles(match, cycles, life_cycle, match.product.vendor, day)
+    if support.standing is Standing.ENDED and _may_be_later(match, life_cycle):
+        return Support(Standing.WHICH_VERSION, match.name)
+    return support
+
+
+def _compare_builds(table: ProgramTable, match: Match, day: str) -> Support:
+    """Return the standing on which all builds of a release agree: Java 7 has ended, whoever built it."""
+    supports = [_find_vendors_support(table, match._replace(product=table.products[build]), day) for build in match.product.builds]
+    ends = sorted((support.end for support in supports if support.end), key=lambda end: _find_last_day(end.day))
+    if not ends:
+        return Support(Standing.UNDATED, match.name)
+    release = f"{match.product.title} {match.numbers[0]}"
+    if ends[-1].is_over(day):
+        return Support(Standing.ENDED, release, ends[-1])
+    if ends[0].is_over(day):
+        return Support(Standing.WHOSE_BUILD, release, ends[0], ends[-1])
+    return Support(Standing.SUPPORTED, release, ends[0])
+
+
+def _find_cycles(match: Match, cycles: Sequence[Cycle]) -> list[Cycle]:
+    """Return the longest cycle that has the version, or else all that the version covers: PHP 7 covers 7.0 to 7.4."""
+    by_numbers = {match.product.read_numbers(cycle.name): cycle for cycle in cycles}
+    fitting = [numbers for numbers in by_numbers if begins_with(match.numbers, numbers)]
+    if fitting:
+        return [by_numbers[max(fitting, key=len)]]
+    return [cycle for numbers, cycle in by_numbers.items() if begins_with(numbers, match.numbers)]
+
+
+def _find_older_cycle(match: Match, life_cycle: LifeCycle) -> list[Cycle]:
+    """Return a cycle without a day for a version that is older than all listed ones, if the oldest of them is over."""
+    oldest = min(life_cycle.cycles, key=lambda cycle: match.product.read_numbers(cycle.name), default=None)
+    if oldest is None or _find_last_day(oldest.end) >= life_cycle.as_of:
+        return []
+    numbers = match.product.read_numbers(oldest.name)
+    if match.numbers > numbers:
+        return []
+    return [Cycle(".".join(map(str, match.numbers[: len(numbers)])), ENDED)]
+
+
+def _may_be_later(match: Match, life_cycle: LifeCycle) -> bool:
+    """Return whether a version covers the newest cycle, and so may be one that came out after the data: GitLab 19."""
+    newest = max(match.product.read_numbers(cycle.name) for cycle in life_cycle.cycles)
+    return len(match.numbers) < len(newest) and begins_with(newest, match.numbers) and not life_cycle.is_own
+
+
+def _judge_cycles(match: Match, cycles: Sequence[Cycle], dates: LifeCycle, maintainer: str, day: str) -> Support:
+    """Return the standing on which the cycles agree, with the last of their ends if all are over, and otherwise with the first."""
+    if not cycles:
+        return Support(Standing.UNDATED, match.name)
+    first, last = min(cycles, key=_find_end), max(cycles, key=_find_end)
+    has_ended = _find_end(last) < day
+    if not has_ended and _find_end(first) < day:
+        return Support(Standing.WHICH_VERSION, match.name)
+    cycle = last if has_ended else first
+    release = f"{match.product.title} {cycle.name}" if len(cycles) == 1 else match.name
+    end = End(cycle.end, maintainer, dates.source, dates.as_of, cycle.extended)
+    target = _choose_target(match.product, cycle, dates.cycles, day)
+    return Support(Standing.ENDED if has_ended else Standing.SUPPORTED, release, end, target=target)
+
+
+def _choose_target(product: Product, current: Cycle, cycles: Sequence[Cycle], day: str) -> str:
+    """Return the later release that lasts longest, a long-term one if there is any; empty if none outlasts the day and the current one."""
+    later = [cycle for cycle in cycles if product.read_numbers(cycle.name) > product.read_numbers(current.name)]
+    lasting = [cycle for cycle in later if _find_end(cycle) > max(day, _find_end(current))]
+    if not lasting:
+        return ""
+    best = max(lasting, key=lambda cycle: (cycle.is_long_term, _find_end(cycle), product.read_numbers(cycle.name)))
+    return f"{product.title} {best.name}"
+
+
+def _find_end(cycle: Cycle) -> str:
+    return _find_last_day(cycle.end)
+
+
+def _find_last_day(end: str) -> str:
+    """Return an end as a day that can be compared."""
+    return _NEVER if end in ("", WITH_SYSTEM) else end

@@ -1,0 +1,151 @@
+"""Finds the product that a whole name stands for. Names are looked up in dictionaries, so unused products cost nothing.
+
+Apart from versions, a name must be entirely: words of the vendor, a listed name, and edition words of that product.
+
+>>> shipped_table().match("Microsoft .NET Runtime - 6.0.36 (x64)", "48.144.23141").name
+'.NET 6.0.36'
+>>> shipped_table().match("Veeam Explorer for PostgreSQL", "12.3.2.3617") is None
+True
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from functools import cache, lru_cache
+from typing import NamedTuple
+
+from supportable.program_dates.loading import load_data
+from supportable.program_dates.names import Name, Package, find_origin, find_package, parse_name, parse_package, read_version
+from supportable.program_dates.records import Distribution, LifeCycle, Match, Origin, Product, begins_with, overlaps
+
+_MOST_WORDS = 16
+_MOST_REMEMBERED = 2**16
+
+Words = tuple[str, ...]
+
+
+class _Naming(NamedTuple):
+    """A product that has a listed name, and the words that may stand before and after it."""
+
+    product: Product
+    before: frozenset[str]
+    after: frozenset[str]
+    is_ordinary: bool
+
+
+class ProgramTable:
+    """Products by their id, their dates by the same id, and distributions by their release, such as `rhel-9`. It never changes."""
+
+    def __init__(self, products: Iterable[Product], life_cycles: Mapping[str, LifeCycle], distributions: Mapping[str, Distribution]):
+        self.products = {product.id: product for product in products}
+        self.life_cycles = life_cycles
+        self.distributions = distributions
+        self._namings: dict[Words, list[_Naming]] = {}
+        self._packages: dict[str, Product] = {}
+        for product in self.products.values():
+            self._add_names(product)
+        self._remembered = lru_cache(_MOST_REMEMBERED)(self._match)
+
+    def match(self, name: str, version: str = "") -> Match | None:
+        """Return what a name stands for: as people write it, as Windows lists it, or as a package. `version` is a column of its own."""
+        return self._remembered(name.strip(), version.strip())
+
+    def match_package(self, name: str, version: str) -> Match | None:
+        """Return what a line of a package list stands for. Only packages count there: `postgresql` is a client."""
+        return self._match_package(parse_package(name, version))
+
+    def find_product(self, name: str) -> Product | None:
+        """Return the product that has this name, without a version."""
+        namings = self._find_namings(parse_name(name).words)
+        return next((naming.product for naming, is_ordinary in namings if not is_ordinary), None)
+
+    def with_dates(self, life_cycles: Mapping[str, LifeCycle], products: Iterable[Product] = ()) -> ProgramTable:
+        """Return a table in which these dates replace ours. A new product's names outrank ours; a known one gains the further names."""
+        known = dict(self.products)
+        added = []
+        for product in products:
+            if ours := known.get(product.id):
+                known[product.id] = ours._replace(names=(*ours.names, product.title, *product.names))
+            else:
+                added.append(product)
+        return ProgramTable([*added, *known.values()], {**self.life_cycles, **life_cycles}, self.distributions)
+
+    def _add_names(self, product: Product) -> None:
+        before = frozenset(word for text in product.vendor_words for word in _split(text))
+        after = frozenset(word for text in product.editions for word in _split(text))
+        for name in dict.fromkeys((product.title, *product.names, *product.ordinary_names)):
+            naming = _Naming(product, before, after, name in product.ordinary_names)
+            self._namings.setdefault(_split(name), []).append(naming)
+        for package in (*product.packages, *product.vendor_packages):
+            self._packages.setdefault(package, product)
+
+    def _match(self, name: str, version: str) -> Match | None:
+        if package := find_package(name, version):
+            match = self._match_package(package)
+            # Windows' installers may have such a version too: `Grafana` with `10.2.3-1`. Packages are in lower case.
+            if match or (version and name.islower()):
+                return match
+        parsed = parse_name(name)
+        origin = parsed.origin or find_origin(version)
+        matches = []
+        for naming, is_ordinary in self._find_namings(parsed.words):
+            chosen = _choose_version(naming.product, parsed, read_version(version))
+            # "Node 2" and "Vault 1" are a machine and a room.
+            if chosen is not None and ("." in chosen or not is_ordinary):
+                matches.append(Match(naming.product, chosen, origin))
+        if matches:
+            # ".NET 4.8" is the Framework, since .NET has no such release.
+            return next(filter(self._has_cycle, matches), matches[0])
+        # Some scanners give a package's version without its release.
+        return self.match_package(name, version) if version else None
+
+    def _match_package(self, package: Package) -> Match | None:
+        product = self._packages.get(package.name)
+        if product is None or not package.version or not product.is_plausible(package.version):
+            return None
+        return Match(product, package.version, Origin.VENDOR if package.name in product.vendor_packages else package.origin)
+
+    def _find_namings(self, words: Words) -> Iterator[tuple[_Naming, bool]]:
+        """Yield the products that explain all the words, the longest name first, and whether only an ordinary word names them."""
+        if len(words) > _MOST_WORDS:
+            return
+        for length in range(len(words), 0, -1):
+            for start in range(len(words) - length + 1):
+                for naming in self._namings.get(words[start : start + length], ()):
+                    if naming.before.issuperset(words[:start]) and naming.after.issuperset(words[start + length :]):
+                        yield naming, naming.is_ordinary and start == 0
+
+    def _has_cycle(self, match: Match) -> bool:
+        life_cycle = self.life_cycles.get(match.product.id)
+        cycles = life_cycle.cycles if life_cycle else ()
+        return any(overlaps(match.numbers, match.product.read_numbers(cycle.name)) for cycle in cycles)
+
+
+@cache
+def shipped_table() -> ProgramTable:
+    """Return the table that comes with the program."""
+    return ProgramTable(*load_data())
+
+
+@cache
+def _split(name: str) -> Words:
+    return parse_name(name).words
+
+
+def _choose_version(product: Product, name: Name, column: str) -> str | None:
+    """Return the version; an empty one if none is given; `None` if the product cannot have it, or if the name has two releases."""
+    # The 2 of "Zabbix Agent 2" is no version.
+    named = [version for version in name.versions if product.is_plausible(version)]
+    is_column_usable = bool(column) and product.is_plausible(column)
+    if not named:
+        if is_column_usable:
+            return column
+        return None if name.versions or column else ""
+    longest = max(named, key=lambda version: len(product.read_numbers(version)))
+    numbers = product.read_numbers(longest)
+    if not all(begins_with(numbers, product.read_numbers(version)) for version in named):
+        return None
+    # Installers have numbers of their own, such as 48.144 for .NET 6. So the column counts only if it continues the name.
+    if is_column_usable and begins_with(product.read_numbers(column), numbers):
+        return column
+    return longest
