@@ -24,6 +24,8 @@ STORES = ("case/stores/places.py", "case/stores/postgresql.py")
 WORK = "exchange-cluster"  # a kind of work: exchanging the cluster software
 # These describe the output of commands, the headers of inventories and the words of people, and give examples to users of the API.
 ABOUT_FORMATS = ("names/", "language/search.yaml", "mcp/tools.yaml", "serve/api/")
+# The names and end dates of programs that have no rules.
+PROGRAM_DATES = "program_dates/data/"
 
 
 def strings_of(path):
@@ -60,7 +62,7 @@ def test_no_string_of_the_engine_names_a_product_or_vendor(vendor_name):
 def test_no_data_file_outside_the_packs_names_a_product_or_vendor(vendor_name):
     """The cost model has prices only. Comments may give examples."""
     names = [path.relative_to(SRC).as_posix() for path in SRC.rglob("*.yaml")]
-    checked = [name for name in names if not name.startswith(("packs/", *ABOUT_FORMATS))]
+    checked = [name for name in names if not name.startswith(("packs/", PROGRAM_DATES, *ABOUT_FORMATS))]
     texts = {name: repr(yaml.safe_load((SRC / name).read_text("utf-8"))) for name in checked}
 
     assert "plan/cost_model.yaml" in texts
