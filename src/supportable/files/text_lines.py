@@ -1,7 +1,7 @@
 """Splits a text table, such as a CSV export, into records with line numbers, regardless of encoding, line endings and quoting.
 
-A record is one row of the table. The lines `db1,"first` and `second"` are one record, `db1,"first second"`. An unclosed quote would swallow
-the rest of the file, so a multi-line record is accepted only if it has as many columns as the header.
+A record is one row of the table. The lines `db1,"first` and `second"` are one record, with `LINE_BREAK` between them. An unclosed quote
+would swallow the rest of the file, so a multi-line record is accepted only if it has as many columns as the header.
 """
 
 from __future__ import annotations
@@ -23,13 +23,15 @@ REPLACEMENT = "\ufffd"
 """Stands for bytes that do not fit the encoding."""
 CUT = "a line that is cut off within a character"
 LINES_IN_A_CELL = 1000
+LINE_BREAK = "\v"
+"""Stands for a line break inside a cell, so that a record stays on one line. It is white space too."""
 _SAMPLED_BYTES = 64 << 20
 _QUOTE = b'"'
 _OPENING_QUOTE = re.compile(r'(^|[,;\t|])\s*"')
 
 
 class Record(NamedTuple):
-    """One record on one line; line breaks inside cells become spaces. `wrong` explains why a line is not a valid record."""
+    """One record on one line; line breaks inside cells become `LINE_BREAK`. `wrong` explains why a line is not a valid record."""
 
     line: int
     text: str
@@ -125,7 +127,7 @@ def records(path: Path, encoding: Encoding, delimiter: str | None, columns: int 
             text = delimiter.join('"' + cell.replace('"', '""') + '"' for cell in cells_of(text, delimiter))
         elif has_odd_quotes and (delimiter is not None or _OPENING_QUOTE.search(text)):
             further_lines = find_closing_line()
-            joined = " ".join(part.removesuffix("\n") for _, part in list(ahead)[: further_lines + 1])
+            joined = LINE_BREAK.join(part.removesuffix("\n") for _, part in list(ahead)[: further_lines + 1])
             if not further_lines or (delimiter is not None and columns is not None and _count_cells(joined, delimiter) != columns):
                 ahead.popleft()
                 yield Record(number, text, wrong="a quote that is not closed at the end of the cell")

@@ -21,7 +21,17 @@ from typing import Any, NamedTuple
 
 from supportable.errors import InventoryError, Place
 from supportable.files.decoding import UTF_8, Encoding
-from supportable.files.text_lines import REPLACEMENT, cells_of, describe_reading, encoding_of, is_plain, opened, opened_text, records
+from supportable.files.text_lines import (
+    LINE_BREAK,
+    REPLACEMENT,
+    cells_of,
+    describe_reading,
+    encoding_of,
+    is_plain,
+    opened,
+    opened_text,
+    records,
+)
 from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
 from supportable.fleet.inventory.formats.later_tables import has_later_secrets, make_csv_cleaner
 from supportable.fleet.inventory.formats.uneven_rows import UnevenRows, is_footer
@@ -138,7 +148,7 @@ class CsvFile:
             f"quote = '\"', escape = '\"', strict_mode = true, null_padding = false, buffer_size = 8388608, "
             f"store_rejects = true, rejects_limit = 0, rejects_table = 'rejected', rejects_scan = 'rejected_scans'"
         )
-        select_list = ", ".join(f"c{form.names.index(name)}" for name in names)
+        select_list = ", ".join(f"replace(c{form.names.index(name)}, chr({ord(LINE_BREAK)}), chr(10))" for name in names)
         with explain_errors(self.place, "the file cannot be read as CSV"):
             connection = self._workspace.connect()
             try:
@@ -151,7 +161,7 @@ class CsvFile:
                 while recovered := list(islice(rows, BATCH_ROWS)):
                     arrays = []
                     for place in map(form.names.index, names):
-                        cells = [row[place] or None for row in recovered]
+                        cells = [row[place].replace(LINE_BREAK, "\n") or None for row in recovered]
                         arrays.append(pyarrow.array(cells, pyarrow.string()))
                     yield pyarrow.RecordBatch.from_arrays(arrays, names=list(names))
             finally:

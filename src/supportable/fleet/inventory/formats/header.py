@@ -12,7 +12,7 @@ from collections import Counter
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from supportable.files.text_lines import DELIMITERS, Record, cells_of
+from supportable.files.text_lines import DELIMITERS, LINE_BREAK, Record, cells_of
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.missing_header import FirstRow, is_caption
@@ -78,7 +78,8 @@ def _name_by_position(names: Sequence[str], mapped: Collection[str]) -> list[str
 
 def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:
     """Detect the header, choosing the delimiter that yields the best one."""
-    readable = [record for record in first if record.wrong is None]
+    # A title may be wrapped in its cell.
+    readable = [record._replace(text=record.text.replace(LINE_BREAK, " ").replace("\n", " ")) for record in first if record.wrong is None]
     first_line = readable[0].text.lstrip("\ufeff").strip().strip('"') if readable else ""
     if first_line.lower().startswith("sep=") and len(first_line) == 5:
         readable, delimiter = readable[1:], delimiter or first_line[4]

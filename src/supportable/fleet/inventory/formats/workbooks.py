@@ -17,6 +17,7 @@ from typing import Any, NamedTuple
 
 from supportable.errors import InventoryError, Place, nearest
 from supportable.files.installation import install_command
+from supportable.files.text_lines import LINE_BREAK
 from supportable.fleet.inventory.formats.sheet_gaps import EMPTY_ROWS_AT_MOST, close_gaps
 
 KINDS = (".xlsx", ".xlsm", ".xls", ".xlsb", ".ods")
@@ -68,7 +69,9 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
     csv_path = folder / f"{len(list(folder.iterdir()))}.sheet.csv"
     rows = _read_rows(sheets[chosen])
     with csv_path.open("w", encoding="utf-8", newline="") as text:
-        csv.writer(text, lineterminator="\n").writerows([cell_text(cell) for cell in row] for row in _pad_short_rows(rows))
+        writer = csv.writer(text, lineterminator="\n")
+        for row in _pad_short_rows(rows):
+            writer.writerow(cell_text(cell).replace("\n", LINE_BREAK) for cell in row)
     # If a sheet was named, the others were not loaded, and so are not known to be empty.
     empty_sheets = {title for title, sheet in sheets.items() if not sheet.has_rows}
     others = [title for title in titles if title not in (chosen, *empty_sheets)]
@@ -219,8 +222,8 @@ def _pad_short_rows(rows: Sequence[list[Any]]) -> Sequence[list[Any]]:
 def cell_text(cell: Any) -> str:
     """Return a cell as CSV holds it.
 
-    >>> cell_text(16.0), cell_text(datetime(2026, 12, 16)), cell_text("two\\nlines"), cell_text(True)
-    ('16', '2026-12-16', 'two lines', 'true')
+    >>> cell_text(16.0), cell_text(datetime(2026, 12, 16)), cell_text("two \\r\\n lines"), cell_text(True)
+    ('16', '2026-12-16', 'two\\nlines', 'true')
     """
     if isinstance(cell, bool):
         return str(cell).lower()
@@ -232,4 +235,4 @@ def cell_text(cell: Any) -> str:
         return cell.isoformat(" ", "seconds")
     if isinstance(cell, date | timedelta):
         return str(cell)
-    return " ".join(str(cell).split())
+    return "\n".join(" ".join(line.split()) for line in str(cell).splitlines() if line.strip())
