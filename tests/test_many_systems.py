@@ -205,7 +205,7 @@ def test_a_second_version_column_and_a_build_with_its_revision_are_read(run, tmp
     assert groups_and_notes(run, "a.csv")[0] == {"sql1": "fine", "mail1": "act-now"}
 
 
-def test_an_ended_release_in_free_text_is_quoted_once_and_changes_no_group(run, tmp_path):
+def test_an_ended_release_in_a_note_gives_unknown_and_only_the_release_is_quoted(run, tmp_path):
     ended = [
         "Exchange 2019 mailbox server",
         "SQL 2012 for ERP",
@@ -219,5 +219,6 @@ def test_an_ended_release_in_free_text_is_quoted_once_and_changes_no_group(run, 
 
     groups, notes = groups_and_notes(run, "a.csv")
 
-    assert groups.pop("old") == "act-now" and set(groups.values()) == {"fine"}
-    assert notes.count("in 4 cells of free text, such as `Exchange 2019 mailbox server` in `Description`") == 1, notes
+    assert groups.pop("old") == "act-now"
+    assert [groups[f"srv{number}"] for number in range(len(rows))] == ["unknown"] * len(ended) + ["fine"] * len(others)
+    assert "The releases in `Description` count too" in notes and "mailbox" not in notes

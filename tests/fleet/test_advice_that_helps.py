@@ -99,11 +99,12 @@ def test_a_mapping_that_leaves_out_releases_is_told_so(tmp_path):
     assert "The releases in `Runs` count too, such as `PostgreSQL 11`" in omission
 
 
-def test_a_second_application_is_reported_and_not_mixed_with_the_first(tmp_path):
+def test_a_second_application_is_not_mixed_with_the_first(tmp_path):
     content = "Host,OS,Database,Application\na,RHEL 9,PostgreSQL 17,MariaDB\nc,RHEL 9,MariaDB 11.4,MariaDB\n"
     systems, report = read(tmp_path / "a.csv", content + "d,RHEL 9,PostgreSQL 17 + MariaDB,\ne,RHEL 9,MySQL 5.0,\n")
 
-    assert "in 1 cell, such as `MariaDB` in `Application`" in report.omissions[0]
+    assert report.omissions == ()
+    assert (systems["a"]["workload.product"], systems["c"]["workload.release"]) == ("postgresql", "mariadb-11.4")
     assert (systems["d"]["workload.product"], systems["d"]["workload.release"]) == ("postgresql", "postgresql-17")
     assert systems["e"]["workload.product"] == "mysql"
 

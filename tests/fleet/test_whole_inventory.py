@@ -11,6 +11,7 @@ import openpyxl
 import pytest
 
 from console_in_process import console_in_process
+from planted_releases import save_rows
 from supportable.errors import InventoryError
 from supportable.evidence.archives.members import kind_of
 from supportable.evidence.file_text import text_of_beginning
@@ -109,13 +110,77 @@ def test_cluster_software_counts_beside_an_unknown_program(check, tmp_path):
     assert "Which cluster software" not in json.dumps(report["answers"]["questions"])
 
 
-def test_the_systems_whose_notes_have_an_ended_release_are_named(check, tmp_path):
+def test_an_ended_release_in_a_note_gives_unknown_unless_the_column_is_ignored(check, tmp_path):
     notes = "a,RHEL 9,do not use the Debian 9 image\nb,Windows Server 2022,still runs on SQL Express 2012\nc,RHEL 9,uses MySQL 8.4 now\n"
 
-    groups, report, _ = check(write(tmp_path / "a.csv", f"Host,OS,Comments\n{notes}"))
+    inventory = write(tmp_path / "a.csv", f"Host,OS,Comments\n{notes}")
 
-    assert set(groups.values()) == {"fine"}
-    assert report["notes"][-1].endswith("give it a column of its own. See a, b.")
+    groups, report, _ = check(inventory)
+
+    assert groups == {"a": "unknown", "b": "unknown", "c": "fine"}
+    assert "add `Comments: ignored`" in report["notes"][-1] and "still runs" not in json.dumps(report)
+    assert set(check(inventory, f"{MAPPING}  Comments: ignored\n")[0].values()) == {"fine"}
+
+
+TWO_COLUMNS = {
+    ("SQL Server 2022", "Acme 7"): "unknown",
+    ("", "Acme 7"): "unknown",
+    ("SQL Server 2022", "Payroll"): "unknown",
+    ("PostgreSQL 17", "MariaDB"): "unknown",
+    ("SQL Server 2022", "SQL Server Standard"): "fine",
+    ("IIS 10", "SQL Server 2022"): "fine",
+    ("PostgreSQL 17", "SQL Server 2022"): "fine",
+    ("SQL Server 2022", "Acme 7; MySQL 5.7"): "act-now",
+    ("SQL Server 2022", "Windows Server 2022"): "fine",
+}
+
+
+@pytest.mark.parametrize("extra", [None, "Database", "Application"])
+def test_two_columns_of_software_are_one_list_in_either_order(check, tmp_path, extra):
+    """`extra` is the column that a saved mapping marks so."""
+    pairs = [*TWO_COLUMNS, *(pair[::-1] for pair in TWO_COLUMNS), *(("; ".join(filter(None, pair)), "") for pair in TWO_COLUMNS)]
+    rows = "".join(f"s{number:02},Windows Server 2022,{first},{second}\n" for number, (first, second) in enumerate(pairs))
+    lines = [f"  {name}: {{names: products, extra: {str(name == extra).lower()}}}\n" for name in ("Database", "Application")]
+
+    groups, _, _ = check(write(tmp_path / "a.csv", f"Host,OS,Database,Application\n{rows}"), extra and MAPPING + "".join(lines))
+
+    assert [groups[key] for key in sorted(groups)] == [*TWO_COLUMNS.values()] * 3
+
+
+@pytest.mark.parametrize("form", ["csv", "xlsx", "json"])
+def test_line_breaks_separate_programs_and_nothing_else(check, tmp_path, form):
+    cells = [cell.replace("; ", "\n") for cell in LISTS]
+    rows = [{"Host": f"srv\n{number}", "OS": "Windows\nServer 2022", "Installed\nsoftware": cell} for number, cell in enumerate(cells)]
+
+    groups, _, _ = check(save_rows(tmp_path, rows, form))
+
+    assert groups == {f"srv {number}": group for number, group in enumerate(LISTS.values())}
+
+
+def test_the_version_of_a_tool_is_not_that_of_the_product_which_it_serves(check, tmp_path):
+    tools = [f"Veeam Explorer for {product},12.1.0.2131" for product in ("Microsoft SQL Server", "PostgreSQL", "Oracle")]
+    tools += ["Acme Sync for PostgreSQL,12.1", "Microsoft Exchange Web Services Managed API 2.2,15.0.913.18"]
+    rows = "".join(f"srv{number},Windows Server 2022,{tool}\n" for number, tool in enumerate(tools))
+    inventory = write(tmp_path / "a.csv", f"Host,OS,Software,Version\n{rows}")
+
+    groups, _, _ = check(inventory, f"{MAPPING}  Software: {{names: products, with: Version}}\n")
+
+    assert set(groups.values()) == {"unknown"}
+
+
+def test_a_version_beside_hardware_in_place_of_a_system_counts(check, tmp_path):
+    content = "Name,Version,Model\nvm1,2022 Standard,Windows\nvm2,22.04.1 LTS,Ubuntu\nhw1,2012 R2 Standard,RX200\nhw2,2022,RX300\n"
+
+    assert check(write(tmp_path / "a.csv", content))[0] == {"vm1": "fine", "vm2": "fine", "hw1": "act-now", "hw2": "unknown"}
+
+
+def test_no_count_is_stored_as_the_name_of_a_program(command, tmp_path):
+    programs = "; ".join(f"Acme {number}" for number in range(20))
+    inventory = write(tmp_path / "a.csv", f"Host,OS,Programs\na,RHEL 9,{programs}\n")
+
+    shown = " ".join(command("fleet", "check", inventory, "--as-of", DAY).stdout.split())
+
+    assert re.search(r"No dates for Acme 0, .* and \d+ more;", shown)
 
 
 def test_short_names_count_unless_they_are_part_of_another():

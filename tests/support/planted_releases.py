@@ -54,6 +54,33 @@ PLACES = (
     Place("DB Version", "{version}", releases=APPLICATIONS),
     Place("Hypervisor Version", "{version}", releases=("ESXi 6.7",)),
     Place("Type", "{}", filler="PowerEdge R{}"),
+    # Keys, names and mapped cells.
+    Place("Server", "shop on {}", filler="srv{}"),
+    Place("OS", "Windows Server 2022 with {}", filler="Windows Server 2022", releases=APPLICATIONS),
+    Place("hardware.model", "appliance with {}", filler="PowerEdge R{}"),
+    *(Place(header, "{} team", filler="Team {}") for header in ("Owner", "Customer", "Environment")),
+    # Notes.
+    *(Place(header, "{} mailbox server") for header in ("Description", "Notes", "Comments")),
+    *(Place("Notes", cell) for cell in ("runs {}; call Jim", "{} moved to rack 3", "moved from rack 3 with {}", "call Jim\n{}\nno reboot")),
+    *(Place("Notes", cell) for cell in ("{} to be removed", "{} not yet removed", "must be migrated from {}", "never upgraded from {}")),
+    *(Place("Notes", cell) for cell in ("was RHEL 6, now runs {}", "Tomcat was removed but {} stays", "reserved for {}")),
+    # Words for parts beside a server.
+    *(
+        Place(header, cell, releases=("SQL Server 2014", "SQL Server 2012", "MySQL 5.7"))
+        for header in ("Application", "Role")
+        for cell in (
+            "{} with Management Studio",
+            "{} incl. Reporting Services",
+            "{} Reporting Services",
+            "{} (client tools, documentation)",
+            "Utilities billing on {}",
+            "Utilities billing {}",
+            "{} client database",
+            "Acme 7\n{}\nODBC driver",
+        )
+    ),
+    # One word of a longer header.
+    *(Place(header, "{}") for header in ("Network monitoring", "Directory service", "Upgrade notes", "Old but running", "Pool software")),
 )
 NESTED_PLACES = (
     Place("packages", ["nginx 1.22", "{}"]),
@@ -62,12 +89,19 @@ NESTED_PLACES = (
     Place("middleware", {"name": "{product}", "version": "{version}"}),
 )
 HARMLESS_PLACES = (
-    *(Place(header, "{}") for header in ("Admin password", "Owner", "Customer", "Environment", "Host")),
+    Place("Admin password", "{}"),
+    *(Place(header, cell) for header in ("Owner", "Customer", "Environment", "Host") for cell in ("sql2014", "centos7 team")),
+    Place("Server", "sql2014", filler="srv{}"),
     *(Place(header, "{}") for header in ("Target OS", "Old database", "Original OS", "Previous version", "Compatibility level")),
     *(Place(header, "{}") for header in ("Domain functional level", "vCenter", "Template", "Patch group", "Folder", "Path")),
-    *(Place(header, "{}") for header in ("Resource pool", "DNS alias", "Datastore", "Network #1")),
+    *(Place(header, "{}") for header in ("Resource pool", "DNS alias", "Datastore", "Network #1", "Location", "Target OS version")),
     *(Place(header, "{}", releases=ENDED[8:11]) for header in ("Client OS", "Backup OS", "Licence", "Source OS", "Configured OS")),
-    Place("Description", "{} mailbox server"),
+    *(Place("Notes", cell) for cell in ("migrated from {}", "{} was removed", "{} (uninstalled)", "removed {} in May", "formerly {}")),
+    Place("Notes", "upgraded {} to 2022", releases=("SQL Server 2014", "Windows Server 2012")),
+    Place("Notes", "{} for the shop", releases=("SQL Server 2022", "PostgreSQL 17")),
+    Place("Role", "Veeam Explorer for {}", releases=("PostgreSQL 12.3.2.3617", "Oracle 12.1.0.2131")),
+    Place("Application", "{} Native Client", releases=("SQL Server 2012",)),
+    Place("Application", "Windows Server 2022"),
     *(Place("Role", cell) for cell in ("{} client", "ODBC driver for {}", "{} management tools", "Update for {}", "{} setup files")),
     *(Place("Role", cell) for cell in ("was {}", "replaces {}", "Shop (migrated from {})")),
     *(Place("Runs on", cell) for cell in ("esx1", "esxi6", "sql2014-01", "hr-sql2014", "Proxmox 3 nodes")),

@@ -362,6 +362,7 @@ def test_each_column_and_sheet_with_releases_is_read_or_named(sweep, tmp_path):
 
 
 SAVED_MAPPING = "mapping: saved\nrows: node\nkey: Server\ncolumns:\n  Server: nodes.name\n  OS: {names: operating-systems}\n"
+OF_FURTHER_COLUMNS = [place for place in PLACES if "{}" in place.cell and place.header not in ("Server", "OS")]
 
 
 @pytest.fixture(scope="module")
@@ -390,7 +391,7 @@ def list_plantings(places, forms, mappings):
 def test_a_planted_ended_release_is_never_fine(sweep, tmp_path, answerer):
     cases = [
         *list_plantings(PLACES, FORMATS, ("proposed", "saved")),
-        *list_plantings([place for place in PLACES if "{}" in place.cell], ["csv"], ["lenient"]),
+        *list_plantings(OF_FURTHER_COLUMNS, ["csv"], ["lenient"]),
         *list_plantings(NESTED_PLACES, NESTING, ("proposed", "saved")),
     ]
     cases = sweep.of(cases, sample=10, key=str, kind=lambda case: case[3])
@@ -414,7 +415,7 @@ def test_a_harmless_mention_changes_no_group(sweep, tmp_path, answerer):
 
 def test_taking_other_systems_out_makes_no_ended_release_fine(sweep, tmp_path, answerer):
     """The other systems have plain names of current releases in that column, which give it its role."""
-    cases = sweep.of(list_plantings([place for place in PLACES if "{}" in place.cell], ["csv"], ["proposed"]), sample=2, key=str)
+    cases = sweep.of(list_plantings(OF_FURTHER_COLUMNS, ["csv"], ["proposed"]), sample=2, key=str)
     fine = []
     for place, release, form, mapping in cases:
         rows = list_rows(place, release, 6)

@@ -183,7 +183,7 @@ def check_fleet(
         return FleetCheck(
             where=asked.inventory,
             issuers=issuers,
-            report=fleet.report().with_ended_mentions(endings.has_ended),
+            report=fleet.report(),
             says=clause_texts(issuers, strict),
             as_of=asked.as_of,
             known=asked.known,

@@ -114,7 +114,7 @@ def check_fleet(
         return FleetCheck(
             where=asked.inventory,
             issuers=issuers,
-            report=report.with_ended_mentions(endings.has_ended),
+            report=report,
             says=says,
             as_of=asked.as_of,
             known=asked.known,

@@ -49,17 +49,10 @@ desktops:
   - {name: Windows desktop, pattern: '(?i)\bwin(dows)?[ _-]?(xp|vista|7|8(\.1)?|1[01](?!\.0)|nt workstation)(?![\d])'}
   - {name: macOS desktop, pattern: '(?i)\bmac ?os'}
 
-# In a list of installed software, only the engine shows that a machine runs SQL Server. Its other parts have the same name and year.
+# Windows lists the servers of SQL Server among the installed software with the words in `engine`. They all have one life cycle.
 sql_server:
   name: '(?i)sql ?server|\bms ?sql'
-  engine: '(?i) database engine services'
-  other_parts: >-
-    (?ix)\b(native\ client|driver|odbc|ole\ ?db|setup\ (support|bootstrap|\(\w+)|(client|data|management)\ tools|
-    common\ files|shared\ (features|management)|engine\ shared|management\ (studio|objects)|
-    utilities|browser|vss\ writer|localdb|compact|clr\ types|t-sql|transact-sql|scriptdom|data-tier|policies|books\ online|
-    documentation|batch\ parser|connection\ info|dmf|xevent|diagnostics|full.text|distributed\ replay|data\ quality|master\ data|
-    (?<!with\ )(?<!and\ )(reporting|analysis|integration)\ services|development\ studio|backward\ compatibility|adomd|upgrade\ advisor|
-    migration\ assistant|(\d+|library|provider)\ for\ (microsoft\ )?sql\ server)\b
+  engine: '(?i) (database engine|reporting|analysis|integration) services'
 
 # The instance that is addressed by the name of its machine alone.
 default_instances: [MSSQLSERVER, default]

@@ -26,6 +26,7 @@ from supportable.pages.words import day_in_words, end_in_words, joined, printabl
 NO_FENCE_DEVICE = "no fence device is listed"
 FINISH_UPGRADE = "Finish the rolling upgrade."
 _OUTSIDERS_MAX = 5
+_UNDATED_MAX = 8
 _LOSSES_MAX = 3
 _QUOTED_MAX = 80
 _PARTS_OF_A_MACHINE = {
@@ -306,7 +307,7 @@ def describe_undated(software: Sequence[str]) -> str:
     >>> describe_undated(["Docker", "Tomcat 9"])
     'no dates for Docker and Tomcat 9'
     """
-    return f"no dates for {joined(software)}" if software else ""
+    return f"no dates for {joined(shortened(software, _UNDATED_MAX))}" if software else ""
 
 
 def _call_unknown(parts: Sequence[str]) -> str:

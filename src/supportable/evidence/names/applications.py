@@ -19,6 +19,7 @@ from enum import IntEnum
 from functools import partial
 
 from supportable.evidence.names import name_of, name_service_pack
+from supportable.evidence.names.product_parts import find_served_product
 from supportable.evidence.names.written import OTHER, Facts, read_value
 from supportable.facts.builds import CUMULATIVE_UPDATE, VERSION
 from supportable.facts.fact import ABSENT, Absence, Interpretation, Source, Value
@@ -39,6 +40,8 @@ _BETWEEN_NAMES = re.compile(r"[,;+&\n]| and ")
 """A slash is not among them, because `SQL Server 2016/2019` leaves open which one runs."""
 _BETWEEN_PROGRAMS = re.compile(r"[;|\n]|,(?!\d)|(?<!\d),|(?<!\+)\+(?!\+)")
 """In a list of any programs, the `+` of `C++` and the comma of `9,6` separate nothing."""
+_IN_BRACKETS = re.compile(r"\([^()\n]*\)|(?<!^)\[[^\[\]\n]*\]")
+"""A remark, as in `SQL Server 2019 (SSRS, SSIS)`. Square brackets at the start enclose a list instead."""
 _ALSO_IN_NAMES = re.compile(r"&| and | / (?=\D)")
 """These separate only beside a release: `Veeam Backup & Replication` is one name."""
 _NAME_LENGTH_MAX = 200
@@ -103,7 +106,27 @@ def is_unknown_software(name: str) -> bool:
     value = read_value(name[:_NAME_LENGTH_MAX], PRODUCT)
     if SERVICE in value.stated and not value.unread:
         return False
+    if value.unread and is_made_for_product(name):
+        return True
     return RELEASE not in value.stated and not FIELDS[RELEASE].family(str(value.stated.get(PRODUCT)))
+
+
+def is_made_for_product(name: str) -> bool:
+    """Return whether a name has the form "X for PRODUCT", in which the version is that of X.
+
+    >>> [is_made_for_product(name) for name in ("Veeam Explorer for PostgreSQL 12.1", "PostgreSQL 12 for the shop", "Acme for Windows")]
+    [True, False, False]
+    """
+    served = find_served_product(name[:_NAME_LENGTH_MAX])
+    if not served:
+        return False
+    own_words = name[:_NAME_LENGTH_MAX].removesuffix(served)
+    return _has_releases(served) and not _has_releases(own_words)
+
+
+def _has_releases(name: str) -> bool:
+    facts = read_value(name, PRODUCT).facts
+    return RELEASE in facts or bool(FIELDS[RELEASE].family(str(facts.get(PRODUCT))))
 
 
 def find_product(value: Value | Absence) -> Value | Absence:
@@ -128,15 +151,25 @@ def name_further(name: str, source: Source) -> Program | Interpretation:
 def split_list(text: str) -> list[str]:
     """Return the pieces of a list of programs, which need not be known.
 
-    >>> split_list("Backup & Replication 12; MySQL 5.7 and Tomcat, Visual C++")
-    ['Backup & Replication 12', 'MySQL 5.7', 'Tomcat', 'Visual C++']
+    >>> split_list("Backup & Replication 12; MySQL 5.7 and Tomcat (blue, green), Visual C++")
+    ['Backup & Replication 12', 'MySQL 5.7', 'Tomcat (blue, green)', 'Visual C++']
     """
     pieces = []
-    for piece in _BETWEEN_PROGRAMS.split(text):
-        parts = _ALSO_IN_NAMES.split(piece)
+    for piece in _split_outside_brackets(text, _BETWEEN_PROGRAMS):
+        parts = _split_outside_brackets(piece, _ALSO_IN_NAMES)
         has_release = len(parts) > 1 and any(read_application(part.strip()) for part in parts)
         pieces += parts if has_release else [piece]
     return [" ".join(piece.split()) for piece in pieces if piece.strip()]
+
+
+def _split_outside_brackets(text: str, separator: re.Pattern[str]) -> list[str]:
+    masked = _IN_BRACKETS.sub(lambda remark: "_" * len(remark[0]), text)
+    pieces = []
+    start = 0
+    for match in separator.finditer(masked):
+        pieces.append(text[start : match.start()])
+        start = match.end()
+    return [*pieces, text[start:]]
 
 
 def split_applications(text: str) -> list[str]:

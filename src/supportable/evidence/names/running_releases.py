@@ -2,6 +2,8 @@
 
 >>> [(found.name, found.is_alone) for found in list_running("HR + SQL Server 2016; MySQL 8.0 for the shop; was MySQL 5.7")]
 [('SQL Server 2016', True), ('MySQL 8.0', False)]
+
+Each release counts, unless the words directly beside it say that it is gone, or that it is only a part, such as a driver.
 """
 
 from __future__ import annotations
@@ -11,32 +13,42 @@ from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
 from supportable.evidence.names.applications import split_list
+from supportable.evidence.names.product_parts import is_add_on, is_only_part
 from supportable.evidence.names.release_names import RELEASE_FIELDS, is_only_release, locate_releases, read_release_name
 from supportable.evidence.names.written import Facts
 from supportable.facts.field_names import RELEASE, SYSTEM
 
+_NEAR = 80
+"""How many letters before and after a name are looked at."""
 _CODE = re.compile(r"(?i)(?:[a-z]|srv|server)[_-]?\d{4}")
 """An asset tag or a host, such as `E2010` or `srv2012`."""
 _TOO_SHORT = re.compile(r"(?i)[a-z]{1,2}[ _-]?\d\d?$")
 """Among other words, `OL 7` may be anything."""
 _ANY_SERVER, _NAME_BEFORE = re.compile(r"(?i)server\b"), re.compile(r"\b[A-Z]\w* $")
 """`Server 2016` is Windows, but not in `BizTalk Server 2016`."""
-_FORMERLY = re.compile(r"(?i)\b(?:was|replaces|formerly|(?<!be )(?<!being )(?<!not )(?:migrated|upgraded|moved) from)(?: on| an?)?:? *$")
-"""Before a name: `was `, `migrated from `, but not `will be migrated from `."""
-_PART_FOR = re.compile(r"(?i)\b(?:clients?|drivers?|tools?|updates?|hotfix|service pack|setup)\b.{0,20}\bfor *$")
-"""Before a name: `ODBC driver for `."""
-_PART = re.compile(r"(?i)[ _-]*(?:\w+[ _-])?(?:clients?|drivers?|tools?|odbc|jdbc|connector|libs|library|setup|installer)\b")
-"""After a name: ` Native Client`."""
-_NEXT_SUBJECT = re.compile(r"(?i) *\b(?:with|and|for|plus|on|as)\b.*")
-"""`SQL Server 2014 with client` names the server."""
+
+_MOVED = r"(?:upgraded|updated|migrated|moved|rebuilt|cloned|converted)"
+_REMOVED = r"(?:removed|uninstalled|decommissioned|retired|deinstalliert|entfernt|désinstallé|supprimé)"
+_FORMER_BEFORE = re.compile(
+    rf"(?i)\b(?:(?-i:[Ww]as)|replace[sd]|former(?:ly)?|previously|used to (?:run|be)|no longer (?:runs|has)|{_REMOVED}"
+    rf"|{_MOVED}(?: in place| away)? (?:from|off)|ehemals|früher|vorher|migriert von|anciennement|migré de(?:puis)?)"
+    r"(?: (?:on|ran|running|an?|the|old|template|of))*:? *$"
+)
+"""Before a name: `was `, `migrated from the old `. `WAS` is WebSphere."""
+_FORMER_AFTER = re.compile(rf"(?i) *[-:(]? *(?:(?:was|is|has been|now|already|wurde) )*(?:{_REMOVED}|replaced (?:by|with))\b")
+"""After a name: ` was removed`, ` (uninstalled)`."""
+_MOVED_BEFORE, _TARGET_AFTER = re.compile(rf"(?i)\b{_MOVED} $"), re.compile(rf"(?i)(?P<verb> (?:was )?{_MOVED})? to (?P<target>.+)")
+_NOT_DONE = re.compile(
+    r"(?i)\?|n't\b|\b(?:not|never|be|being|gets?|getting|will|if|once|until|when|next|soon|partly|partially|half|mostly|nicht|wird|pas)\b"
+)
+"""Beside those words, it says that the release is still there: `must be migrated from `, ` is removed next year`."""
 
 
 class Found(NamedTuple):
-    """The name of a release as it was written, whether a piece of the list is nothing else, and the words that complete it."""
+    """The name of a release as it was written, and whether a piece of the list is nothing else."""
 
     name: str
     is_alone: bool
-    following: str
 
     @property
     def releases(self) -> tuple[Facts, ...]:
@@ -59,13 +71,39 @@ def list_running(text: str) -> Iterator[Found]:
     """Yield each release, except a former one and that of a client, a driver, a tool or an update."""
     for piece in split_list(text):
         for start, end in locate_releases(piece):
-            name, before = piece[start:end], piece[max(start - 80, 0) : start]
-            following = _NEXT_SUBJECT.sub("", piece[end : end + 40])
-            if _CODE.fullmatch(name) or _FORMERLY.search(before):
-                continue
-            if _PART_FOR.search(before) or _PART.match(following):
+            name, before, after = piece[start:end], piece[max(start - _NEAR, 0) : start], piece[end : end + _NEAR]
+            if _CODE.fullmatch(name) or _is_former(before, name, after) or is_only_part(before, after) or is_add_on(before):
                 continue
             is_alone = is_only_release(piece, name)
             is_vague = _TOO_SHORT.match(name) or (_ANY_SERVER.match(name) and _NAME_BEFORE.search(before))
             if is_alone or not is_vague:
-                yield Found(name, is_alone, following)
+                yield Found(name, is_alone)
+
+
+def _is_former(before: str, name: str, after: str) -> bool:
+    """Return whether the words before or after a name say that this release is gone."""
+    # A later sentence is about something else.
+    before, after = before.rpartition(". ")[2], after.partition(". ")[0]
+    if _NOT_DONE.search(f"{before} {after}"):
+        return False
+    if _FORMER_BEFORE.search(before) or _FORMER_AFTER.match(after):
+        return True
+    move = _TARGET_AFTER.match(after)
+    if move is None or not (move["verb"] or _MOVED_BEFORE.search(before)):
+        return False
+    return _is_successor(name, move["target"])
+
+
+def _is_successor(name: str, target: str) -> bool:
+    """Return whether the words after "to" begin with a release that takes the place of this one.
+
+    >>> [_is_successor("SQL Server 2012", target) for target in ("2022", "PostgreSQL 17", "Windows Server 2022", "rack 3", "SP4")]
+    [True, True, False, False, False]
+    """
+    if target[:1].isdigit():
+        target = re.split(r"\d", name)[0] + target
+    start, end = next(locate_releases(target), (-1, -1))
+    if start != 0:
+        return False
+    old, new = read_release_name(name)[0], read_release_name(target[:end])[0]
+    return any(field in old and field in new and old[field] != new[field] for field in RELEASE_FIELDS)

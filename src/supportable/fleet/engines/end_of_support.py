@@ -21,7 +21,7 @@ from supportable.answer.judgement import make_judgement
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.field_names import NODES, OF_CLUSTER, PRODUCT, SYSTEM
+from supportable.facts.field_names import NODES, OF_CLUSTER, PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.answered import STATUSES, EndOfSupport, ProblemCount, ranked
 from supportable.fleet.answers_counted import DeploymentGroup, merge_groups
@@ -147,10 +147,6 @@ class EndOfSupportCounter:
             if isinstance(problem, Problem)
         ]
         return tuple(sorted(problem_counts, key=lambda problem: (STATUSES.index(problem.status), -problem.deployments, problem.text)))
-
-    def has_ended(self, release: dict[str, Any]) -> bool:
-        """Return whether regular support has ended for the release that these facts name."""
-        return any(isinstance(end, Problem) for end in self._look_up(release, is_of_node=SYSTEM in release))
 
     def _ends_by_row(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[_End, Any]]:
         """Yield each past or upcoming end of support with its row indices. `table` is a batch or an array of node structs."""

@@ -11,7 +11,7 @@ column means. `|doubts` is a column of the converted inventory, whose entries (m
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator
 from itertools import chain
 from pathlib import Path
 from typing import NamedTuple
@@ -20,7 +20,6 @@ from supportable.errors import Place
 from supportable.files.yaml_text import key_text
 from supportable.fleet.advised import Advised
 from supportable.fleet.left_out import LeftOut
-from supportable.fleet.noted_releases import FreeText, NotedReleases, describe_ended
 from supportable.fleet.rows import CONFIGURED_MARK, INFERRED_MARK, INSTANCE_FIELDS, assumption_in, list_instances
 from supportable.pages.numbers import many, number
 from supportable.pages.words import joined, shortened
@@ -101,16 +100,8 @@ class InventoryReport(NamedTuple):
     """Sentences about what the inventory states but no answer uses."""
     assumptions: tuple[str, ...] = ()
     """Sentences about what was assumed or inferred in reading it."""
-    free_text: FreeText = FreeText()
     left_out: tuple[LeftOut, ...] = ()
     """The parts that were not checked, without those that the user left out by naming another. Their texts are among the `omissions`."""
-    noted_systems: Mapping[str, Sequence[str]] = {}
-    """For each text in `free_text`, the keys of the first systems that have it."""
-
-    def with_ended_mentions(self, has_ended: Callable[[dict[str, object]], bool]) -> InventoryReport:
-        """Return the report with one more omission, if free text names releases that have ended."""
-        sentences = describe_ended(self.free_text, self.noted_systems, has_ended)
-        return self._replace(omissions=(*self.omissions, sentences)) if sentences else self
 
 
 class Tally:
@@ -128,7 +119,6 @@ class Tally:
         self.left_out: list[LeftOut] = []
         self.empty_cluster_note = ""
         """What an empty cell in the column of clusters was taken for."""
-        self.noted = NotedReleases()
         self.found_in: dict[str, str] = {}
         """For each column in which the search found releases that gave no fact, the first one."""
         self.nameless_versions: dict[str, str] = {}
@@ -158,7 +148,6 @@ class Tally:
         self.partly_read: Counter[str] = Counter()
         """For each column, the number of unrecognised cells that still gave a fact."""
         self._unchecked: Counter[tuple[str, str]] = Counter()
-        self._undated: Counter[tuple[str, str]] = Counter()
         self._called_other: Counter[str] = Counter()
         self._unmatched: Counter[tuple[str, str, str]] = Counter()
         self._duplicates = 0
@@ -215,10 +204,6 @@ class Tally:
         """Record a text that names a release which is not used."""
         self._unchecked[column, text] += rows
 
-    def undated(self, column: str, text: str, rows: int) -> None:
-        """Record a further application for which no pack has dates."""
-        self._undated[column, text] += rows
-
     def called_other(self, text: str, rows: int) -> None:
         """Record a name with a version that the mapping calls `other`."""
         if text in self._called_other or len(self._called_other) < DIFFERENT_AT_MOST:
@@ -246,12 +231,6 @@ class Tally:
             yield (
                 f"Not checked: the further product or release in {many(self._unchecked.total(), 'cell')}, such as `{text}` in `{column}`. "
                 "To check it, map only that column."
-            )
-        for (column, text), _ in self._undated.most_common(1):
-            shown = redact_with_accounts(" ".join(text.split()))[:SHOWN_AT_MOST]
-            yield (
-                f"Not checked: the further application in {many(self._undated.total(), 'cell')}, such as `{shown}` in `{column}`, "
-                "because no pack has its dates."
             )
         if self._called_other:
             names = [redact_with_accounts(text)[:SHOWN_AT_MOST] for text, _ in _most_frequent_first(self._called_other)[:_OTHERS_SHOWN]]
@@ -319,8 +298,6 @@ class Tally:
             configured_only=marks[CONFIGURED_MARK],
             assumptions=tuple(filter(None, [self.empty_cluster_note, *_describe_assumptions(marks)])),
             left_out=tuple(self.left_out),
-            free_text=self.noted.list_mentions(),
-            noted_systems=self.noted.systems,
             omissions=(*left_out_texts, *self.unread_parts, *self._describe_omissions(), *self.secrets),
         )
 

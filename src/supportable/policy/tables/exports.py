@@ -51,9 +51,9 @@ class Export(NamedTuple):
     """The name to propose for each version that several releases have."""
     exact_cells: re.Pattern[str] | None = None
     other_things: tuple[str, ...] = ()
-    """Words with which a header is about another time or thing than the system's software, as in `Target OS`."""
+    """The whole headers of columns about another time, thing or place. In `target *`, the star stands for any header of software."""
     second_things: tuple[str, ...] = ()
-    """Words that do so only beside another column of the same role, as in `Client OS`."""
+    """Words with which a header is about another thing if a second column has the same role, as in `Client OS`."""
 
 
 def exports() -> tuple[Export, ...]:

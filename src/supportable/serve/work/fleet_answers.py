@@ -71,7 +71,7 @@ def renew_fleet(fleet: sources.StoredFleet, question: PolicyQuery, policy: str, 
                 _add_endings(list(new_examples.values()), example_rows, endings)
             report_progress(len(systems))
         secret_keys = _restore_keys(systems, opened) if isinstance(opened, MappedRows) else {}
-        report = opened.report().with_ended_mentions(endings.has_ended)
+        report = opened.report()
         remarks = [*filter(None, [no_release(report)]), *report.omissions, *data_caveats(report)]
         notes = sources.Notes(remarks, is_partial=bool(report.left_out))
     summaries = [summary_of(answer, *examples[number]) for number, answer in enumerate(answering.answers(report_progress))]

@@ -57,12 +57,33 @@ def is_listed(name: str, role: str) -> bool:
 
 
 def is_about_other_thing(name: str) -> bool:
-    """Whether a header is about another time or thing than the system's software.
+    """Whether a header has words for another time or thing. A proposed mapping takes no fact from such a column.
 
     >>> [is_about_other_thing(name) for name in ("Old database", "targetos", "Network #1", "Nextcloud", "Golden gate")]
     [True, True, True, False, False]
     """
     return any(_has_words(name, words) for export in exports() for words in export.other_things)
+
+
+def is_other_thing(name: str) -> bool:
+    """Whether the packs list a whole header as that of another time, thing or place. Such a column is not searched for releases.
+
+    >>> [is_other_thing(name) for name in ("Target OS version", "Old database", "Network #1", "Network monitoring", "Upgrade notes")]
+    [True, True, True, False, False]
+    """
+    return any(_match_other_things().fullmatch(spelling) for spelling in spellings(name))
+
+
+@per_catalogue
+def _match_other_things() -> re.Pattern[str]:
+    roles = ("system", "system version", "product", "product version", "platform", "version")
+    software = "|".join(["db", *(header for role in roles for header in _header_ranks()[role])])
+    listed = [header.split("*") for export in exports() for header in export.other_things]
+    # One group for all headers keeps the expression short.
+    whole = "|".join(_fold_header("".join(parts)) for parts in listed)
+    before = "|".join(_fold_header(parts[0]) for parts in listed if len(parts) > 1 and parts[0])
+    after = "|".join(_fold_header(parts[-1]) for parts in listed if len(parts) > 1 and parts[-1])
+    return re.compile(f"(?:{whole})s?|(?:{before})(?:{software}){{1,2}}|(?:{software}){{1,2}}(?:{after})")
 
 
 def is_second_column(name: str, role: str, headers: Sequence[str]) -> bool:

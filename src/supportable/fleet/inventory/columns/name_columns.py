@@ -35,6 +35,7 @@ from supportable.fleet.inventory.columns.header_roles import (
 from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.columns.value_roles import TABLES, WITH_RELEASES, is_flag, owner_of
 from supportable.fleet.inventory.mapping.cell_values import (
+    NOTHING,
     Meaning,
     has_releases,
     is_numbered_name,
@@ -151,7 +152,8 @@ def extra_readings(
     for profile in profiles:
         if is_about_other_thing(profile.name):
             continue
-        for role in RELEASES:
+        # One operating system in a column of applications does not change what the column is.
+        for role in [role for role in RELEASES if profile.name in roles.get(role, ())] or RELEASES:
             if is_second_column(profile.name, role, headers):
                 continue  # Such as `Client OS` beside `OS`.
             table = tables[TABLES[role]]
@@ -208,15 +210,11 @@ def _read_with_versions(
     alone = Reading(profile.name)
     with_versions = [Reading(profile.name, {"with": name}) for name in versions]
     best = max([alone, *with_versions], key=count_releases)
-    if count_releases(best):
-        return best
-    is_reported = role == "product" and any(_is_worth_reporting(text, table) for text, _ in profile.values)
-    return alone if is_reported else None
-
-
-def _is_worth_reporting(application: str, table: NamesTable) -> bool:
-    """Whether a second application has a life cycle: a known one without its release, or an unknown one with it."""
-    return has_releases((table.meaning(application, whole=True) or {}).get(PRODUCT)) or is_numbered_name(application)
+    if role == "system":
+        return best if count_releases(best) else None
+    if is_flag(profile):
+        return None
+    return best._replace(unrecognised=_count_unrecognised(_read_texts(best, table, rows), table, {PRODUCT}))
 
 
 def _best_reading(
@@ -253,7 +251,9 @@ def _count_unrecognised(texts: Sequence[tuple[str, int, Meaning]], table: NamesT
     """Return the names that give none of these fields, with their numbers of rows. One text may list several applications."""
     unrecognised: Counter[str] = Counter()
     for text, count, _ in texts:
-        names = [name for name in table.split(text) if main_fields.isdisjoint(table.meaning(name) or {})]
+        # A driver is understood, although it gives no fact.
+        meanings = {name: table.meaning(name) for name in table.split(text)}
+        names = [name for name, meaning in meanings.items() if meaning != NOTHING and main_fields.isdisjoint(meaning or {})]
         unrecognised.update(dict.fromkeys(names, count))
     return tuple(unrecognised.most_common())
 

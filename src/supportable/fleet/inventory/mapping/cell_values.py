@@ -15,7 +15,9 @@ from collections.abc import Collection, Mapping
 from functools import partial
 from typing import NamedTuple
 
+from supportable.evidence.names.applications import split_list
 from supportable.evidence.names.descriptions import describe_choices
+from supportable.evidence.names.running_releases import list_running
 from supportable.evidence.names.table import SERIES
 from supportable.evidence.names.written import WrittenValue, read_value
 from supportable.evidence.readers.naming.windows_releases import WINDOWS_EVALUATION, server_builds
@@ -24,7 +26,7 @@ from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, PRODUCT
 from supportable.facts.fields import FIELDS, TOPICS, Field, fold
 from supportable.facts.vocabulary import all_names, per_catalogue
 from supportable.facts.written_dates import iso_date
-from supportable.fleet.inventory.mapping.installed_software import name_engine
+from supportable.fleet.inventory.mapping.installed_software import may_be_other_program, name_engine, names_only_parts
 from supportable.policy.tables.exports import exports
 
 Meaning = Mapping[str, Value | Absence]
@@ -106,13 +108,24 @@ def _read_cell(text: str, field: str, settable: tuple[str, ...], dates: str | No
     if field == SYSTEM and (server := _server_by_build(text)):
         return CellValue({field: server})  # `Windows NT Server 10.0.17763` is Windows Server 2019.
     if field in (PRODUCT, RELEASE):
-        text = name_engine(text)
-        if not text:
-            return CellValue(NOTHING)  # A driver or a tool, such as `SQL Server 2012 Native Client`.
+        return _read_program(name_engine(text), field, settable)
     if field in (HYPERVISOR, VIRTUAL):
         # No field holds the build of a hypervisor.
         text = _BUILD_AFTER_VERSION.sub("", text)
     return _read_everyday_name(text, field, settable)
+
+
+def _read_program(text: str, field: str, settable: tuple[str, ...]) -> CellValue:
+    """Read the name of an application. A driver, a tool or an operating system is none; the search for releases finds the system."""
+    is_one_name = len(split_list(text)) == 1
+    if is_one_name and names_only_parts(text):
+        return CellValue(NOTHING)
+    cell = _read_everyday_name(text, field, settable)
+    if is_one_name and cell.has_unread:
+        plain_releases = [found.releases[0] for found in list_running(text) if found.is_alone]
+        if any(SYSTEM in release and RELEASE not in release for release in plain_releases):
+            return CellValue(NOTHING)
+    return cell
 
 
 def _read_everyday_name(text: str, field: str, settable: tuple[str, ...]) -> CellValue:
@@ -139,7 +152,7 @@ def _read_everyday_name(text: str, field: str, settable: tuple[str, ...]) -> Cel
     # Recognising only the "64-bit" in `Photon OS (64-bit)` does not identify the system.
     lacks_identity = field in _IDENTIFYING and field not in facts
     is_unidentified = has_unread and (not value.stated or lacks_identity)
-    is_other_product = field == PRODUCT and _is_version_of_another(text, value)
+    is_other_product = field == PRODUCT and may_be_other_program(text, value)
     if facts and not (value.has_typo or is_unidentified or is_other_product):
         return CellValue(facts, has_unread, choices, assumption=value.assumption)
 
@@ -226,13 +239,6 @@ def _is_build_of(build: str, release: object) -> bool:
     if len({server.release for server in servers}) > 1:
         servers = [server for server in servers if server.version.split(".") == numbers[:3]]
     return any(server.release == release for server in servers)
-
-
-def _is_version_of_another(text: str, value: WrittenValue) -> bool:
-    """Whether an unknown name is followed by what looks like the release of a known product: `Acme 19c` is no Oracle Database."""
-    unknown_name = value.unread[0].words if value.unread else ""
-    begins_with_unknown_name = unknown_name[:1].isalpha() and text.startswith(unknown_name)
-    return begins_with_unknown_name and text.removeprefix(unknown_name).lstrip()[:1].isdigit()
 
 
 def may_be_absent(field: str) -> bool:

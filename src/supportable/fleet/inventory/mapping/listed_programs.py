@@ -27,7 +27,7 @@ def list_programs(text: str, read: Callable[[str], CellValue]) -> list[str]:
             names[-1] += f" {piece}"
         else:
             names.append(piece)
-    main = min(names, key=lambda name: _rank(read(name)))
+    main = min(names, key=lambda name: rank_program(read(name)))
     names.remove(main)
     return [main, *names]
 
@@ -43,7 +43,7 @@ def _continues_name(name: str, piece: str, read: Callable[[str], CellValue]) -> 
     return together is not None and alone.items() < together.items()
 
 
-def _rank(cell: CellValue) -> tuple[object, ...]:
+def rank_program(cell: CellValue) -> tuple[object, ...]:
     """Sort the main application first, then cluster software, then what was not recognised, and last a driver or a tool."""
     if cell.facts and PRODUCT in cell.facts:
         return (0, *order_application(cell.facts, design={}))

@@ -29,6 +29,7 @@ from supportable.fleet.inventory.mapping.cell_values import (
     CellValue,
     Meaning,
     has_releases,
+    is_placeholder,
     names_only_application,
     read_cell,
     truth_of,
@@ -119,7 +120,7 @@ class Column(NamedTuple):
     also: tuple[str, ...] = ()
     """Further fields that a cell can set where no other column does, such as the fence agent in a column about fencing."""
     is_extra: bool = False
-    """Whether only cells that name a release are read, and only where no other column gives one."""
+    """Whether only the names of products that have releases are read, because the column is about something else too."""
     is_mixed: bool = False
     """Whether some cells name an operating system and others an application. A mapping then has a `Column` for each kind."""
 
@@ -147,6 +148,11 @@ class Column(NamedTuple):
     def main_field(self) -> str:
         """The field that the cells were written for."""
         return (self.reads or self.fields)[0]
+
+    @property
+    def lists_programs(self) -> bool:
+        """Whether the cells name applications."""
+        return self.main_field in (PRODUCT, RELEASE)
 
     @property
     def plain(self) -> bool:
@@ -184,22 +190,28 @@ class Column(NamedTuple):
 
     def split(self, text: str) -> list[str]:
         """Return the programs that a cell of applications lists, the main one first; otherwise the cell."""
-        if self.main_field not in (PRODUCT, RELEASE) or self.has_own_meaning(text):
+        if not self.lists_programs or self.has_own_meaning(text):
             return [text]
         return list_programs(text, self._read_name)
 
     def list_further(self, text: str) -> list[str]:
         """Return the programs that a cell lists besides the main one: `IIS 10` for `SharePoint Server 2019; IIS 10`."""
-        names: list[str] = []
         others = self.split(text)[1:]
-        main = (self.meaning(text) or {}) if others else {}
+        return self._list_beside(others, self.meaning(text) or {}) if others else []
+
+    def list_all(self, text: str, main: Meaning) -> list[str]:
+        """Return the programs of a cell, in a row whose `main` application is in another column."""
+        return self._list_beside([name for name in self.split(text) if not is_placeholder(name)], main)
+
+    def _list_beside(self, others: list[str], main: Meaning) -> list[str]:
+        names: list[str] = []
         for name in others:
             facts = self._read_name(name).whole
             if facts and RELEASE in facts:
                 # These names are read again without the mapping, so its own words and bare versions are spelled out.
                 names.append(name if read_application(name) else name_application(facts))
             elif not (self.ignore_others or self.has_own_meaning(name) or self._can_go_unmentioned(name, main)):
-                names.append(name)
+                names.append(with_subject(self.of, name))
         return names
 
     def _can_go_unmentioned(self, name: str, main: Meaning) -> bool:
@@ -227,7 +239,8 @@ class Column(NamedTuple):
         if self.is_mixed and names_only_application(text.strip()) != (self.main_field == PRODUCT):
             return CellValue(NOTHING)  # The other `Column` of this name reads the cell.
         if self.reads:
-            return self._read_everyday_name(text.strip())
+            cell = self._read_everyday_name(text.strip())
+            return CellValue(NOTHING) if self._passes_over(text.strip(), cell) else cell
         if self.field is None:
             return CellValue({self.fields[0]: text.strip()}) if is_name_of_item(self.fields[0]) else CellValue(None, has_unread=True)
         if text.strip() == "none" and self.field.kind not in ("text", "boolean"):
@@ -236,6 +249,14 @@ class Column(NamedTuple):
             # "Clustered: yes" leaves the software open, and is not the name of one.
             return CellValue(None)
         return read_cell(text, self.field.name, self.settable, self.dates)
+
+    def _passes_over(self, text: str, cell: CellValue) -> bool:
+        """Whether an extra column of applications leaves a text to the search for releases, such as `moved from MySQL 5.7`."""
+        if not (self.is_extra and self.lists_programs):
+            return False
+        # With `of: SQL Server`, even `2099` is meant as a release.
+        is_bare_version = self.of is not None and text.startswith(tuple("123456789"))
+        return not is_bare_version and not has_releases((cell.whole or NOTHING).get(PRODUCT))
 
     def _read_everyday_name(self, text: str) -> CellValue:
         """Read a text as a name, dropping a minor release that may have lost a trailing zero."""

@@ -117,7 +117,11 @@ def draft_mapping(
         of_guests = {name for role in (*RELEASES, "notes") for name in roles.get(role, ())}
         unused = [profile for profile in unused if profile.name in of_guests]
     for role, reading in extra_readings(unused, roles, tables, rows):
-        lines[reading.column] = line_of_extra(role, reading, key.rows)
+        if role == "product" and reading.column in roles.get(role, ()) and "of" not in reading.more:
+            # All columns of applications are one list.
+            lines.update(lines_of_readings({role: reading}, roles, tables, key.rows))
+        else:
+            lines[reading.column] = line_of_extra(role, reading, key.rows)
         draft.taken.update(reading.columns)
     # As a last resort, a column such as `SQL installed` shows the application without its release.
     has_application = any(TABLES["product"] in line.target or "workload." in line.target for line in lines.values())

@@ -57,9 +57,10 @@ from supportable.fleet.inventory.rows.keyless import OWN_KEY, Keyless
 from supportable.fleet.inventory.rows.letter_case import ClusterSpellings
 from supportable.fleet.inventory.rows.members import ClusterOf
 from supportable.fleet.inventory.rows.misleading_rows import ManagedServices, configured_only, read_exact_names
+from supportable.fleet.inventory.rows.program_columns import find_side_cells
 from supportable.fleet.inventory.rows.release_search import ReleaseSearch
 from supportable.fleet.inventory.rows.retired_rows import RetiredRows
-from supportable.fleet.inventory.rows.translator import Translator, list_texts
+from supportable.fleet.inventory.rows.translator import Translated, Translator, list_texts
 from supportable.fleet.rows import CONFIGURED_MARK
 
 NO, YES = VALUES_FROM, VALUES_FROM + 1
@@ -144,7 +145,7 @@ class MappedRows:
 
     def _select_rows(self, batch: RawBatch, keyless: Keyless) -> tuple[RawBatch, Any]:
         """Return the rows that describe systems, with their keys. Repeated headers, totals, excluded and keyless rows are dropped."""
-        table, place = batch.columns, batch.place
+        table, place = self._unwrap_cells(batch.columns), batch.place
         # In a file without a header, the mapping may call the columns by the cells of a row, which is then no repeated header.
         if place not in self.inventory.missing_headers:
             table = without_headers(table, place, self.tally)
@@ -165,6 +166,17 @@ class MappedRows:
             if remaining is not None:
                 keys = keys.filter(remaining)
         return raw, keys
+
+    def _unwrap_cells(self, table: Any) -> Any:
+        """Replace line breaks by spaces, except in lists of programs, where they separate the names."""
+        import pyarrow
+        import pyarrow.compute as pc
+
+        lists = {column.name for column in self.mapping.columns if column.lists_programs} - set(self.mapping.key)
+        for number, field in enumerate(table.schema):
+            if field.name not in lists and pyarrow.types.is_string(field.type):
+                table = table.set_column(number, field, pc.replace_substring(table.column(number), "\n", " "))
+        return table
 
     def keys(self, raw: RawBatch) -> Any:
         """Return each row's key, or NULL if a part is missing. Parts are escaped so that different keys never collide."""
@@ -197,22 +209,20 @@ class MappedRows:
         by_field: dict[str, list[Cells]] = {}
         # What a column only implies, such as a version beside a name, fills gaps and never disputes another column.
         implied: dict[str, list[Cells]] = {}
+        arrays = {column.identity: self._complete_cells(column, table) for column in columns}
+        self._take_side_cells([column for column in columns if column.lists_programs], arrays, keys)
         # Extra columns come last, because they are used only where the others give no release.
         for column in sorted(columns, key=lambda column: column.is_extra):
-            array, exact_names = list_texts(column, table), read_exact_names(column, table)
-            if exact_names is not None:
-                array = texts_or(exact_names, array)
-            array = self._managed.without_versions(column, array, table)
-            if column.is_extra:
-                array = select_extra_cells(column, array, by_field, self.codes, self.tally, keys)
+            array, exact_names = arrays[column.identity], read_exact_names(column, table)
+            if column.is_extra and not column.lists_programs:
+                array = select_extra_cells(column, array, by_field.get(SYSTEM, ()), self.codes[SYSTEM], self.tally, keys)
             translated = self._translators[column.identity].translate(array, place)
             for field, cells in (translated.cells | self.everywhere.markers_for(column, array)).items():
                 target = implied if field in column.also else by_field
                 target.setdefault(field, []).append(cells)
-            for mark, rows in (*translated.doubts, *self._managed.doubts(column, table)):
+            self._record(translated, keys)
+            for mark, rows in self._managed.doubts(column, table):
                 self.tally.dispute(mark, keys.take(rows).to_pylist())
-            for role, rows in translated.roles:
-                self.tally.roles.setdefault(role, set()).update(keys.take(rows).to_pylist())
             if (configured := configured_only(column, table, translated.cells, exact_names)) is not None:
                 self.tally.dispute(CONFIGURED_MARK, keys.filter(configured).to_pylist())
         if IS_HOST in by_field and HYPERVISOR in by_field:
@@ -223,6 +233,33 @@ class MappedRows:
         for field, many in implied.items():
             result[field] = reduce(filled_from, [result[field], *many] if field in result else many)
         return result
+
+    def _complete_cells(self, column: Column, table: Any) -> Any:
+        """Return the texts to read for a column, with what its other columns add."""
+        array, exact_names = list_texts(column, table), read_exact_names(column, table)
+        if exact_names is not None:
+            array = texts_or(exact_names, array)
+        return self._managed.without_versions(column, array, table)
+
+    def _take_side_cells(self, columns: Sequence[Column], arrays: dict[tuple[str, tuple[str, ...]], Any], keys: Any) -> None:
+        """Record the programs that run beside the application of another column, and empty their cells in `arrays`."""
+        import numpy
+        import pyarrow.compute as pc
+
+        is_side = {column.identity: numpy.zeros(len(keys), bool) for column in columns}
+        for cell in find_side_cells(columns, [arrays[column.identity] for column in columns]):
+            self._record(self._translators[cell.column.identity].translate_side_cell(cell), keys)
+            is_side[cell.column.identity][cell.rows] = True
+        for identity, rows in is_side.items():
+            if rows.any():
+                arrays[identity] = pc.if_else(rows, None, text_column(arrays[identity]))
+
+    def _record(self, translated: Translated, keys: Any) -> None:
+        """Record the doubts and roles of a column under the keys of their rows."""
+        for mark, rows in translated.doubts:
+            self.tally.dispute(mark, keys.take(rows).to_pylist())
+        for role, rows in translated.roles:
+            self.tally.roles.setdefault(role, set()).update(keys.take(rows).to_pylist())
 
     def merge_cells(self, field: str, many: Sequence[Cells], keys: Any) -> Cells:
         """Merge what several columns say about one field. Where they disagree, it is unknown, and the key gets a doubt."""

@@ -12,9 +12,8 @@ from typing import Any
 
 from supportable.evidence.names.running_releases import Found, list_running
 from supportable.facts.field_names import RELEASE, SYSTEM
-from supportable.fleet.inventory.columns.header_roles import is_about_other_thing, is_listed, name_subject, subject_of
+from supportable.fleet.inventory.columns.header_roles import is_about_other_thing, is_listed, is_other_thing, name_subject, subject_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
-from supportable.fleet.inventory.mapping.installed_software import name_engine
 from supportable.redaction.text import redact_with_accounts
 
 _OF_NAMES = ("machine", "cluster", "customer", "owner", "environment", "instance")
@@ -22,9 +21,13 @@ _DEPTH_AT_MOST = 50
 
 
 def may_hold_software(header: str) -> bool:
-    """Whether a column, or a key of JSON, is searched: it holds no secrets or names, and is not about another time or thing."""
-    holds_names = any(is_listed(header, role) for role in _OF_NAMES)
-    return not (holds_names or is_secret_column(header) or is_about_other_thing(header))
+    """Whether a column, or a key of JSON, is searched: it holds no secrets, and is not listed as that of another time or thing."""
+    return not (is_secret_column(header) or is_other_thing(header))
+
+
+def holds_names(header: str) -> bool:
+    """Whether a column, or a key of JSON, has the names of machines, teams and the like. There, `sql2014` is a name and no release."""
+    return any(is_listed(header, role) for role in _OF_NAMES)
 
 
 def search_cell(text: str) -> list[Found]:
@@ -34,8 +37,7 @@ def search_cell(text: str) -> list[Found]:
         with suppress(ValueError, RecursionError):  # `[prod] MySQL 5.7` is no JSON.
             texts = list(_list_texts(json.loads(text, parse_float=str)))
     named = [found for part in texts for found in list_running(redact_with_accounts(part))]
-    relevant = [found for found in named if not is_about_other_thing(found.name)]
-    return [found for found in relevant if name_engine(found.name + found.following)]
+    return [found for found in named if not is_about_other_thing(found.name)]
 
 
 def find_role(found: Found) -> str:
@@ -66,7 +68,8 @@ def _list_texts_of_object(value: dict[str, Any], key: str, depth: int) -> Iterat
     # Inside a list of software, `name` is that of the program.
     members = {}
     for name, member in value.items():
-        if name.lower() == "name" or may_hold_software(name):
+        is_one_name = holds_names(name) and name.lower() != "name" and " " not in str(member)
+        if may_hold_software(name) and not is_one_name:
             members[name] = member
     version = ""
     for name, member in members.items():

@@ -1,11 +1,11 @@
-"""Search the cells of an inventory that gave no fact for releases, so that old software in an unmapped column is not overlooked.
+"""Search every cell of an inventory for releases that gave no fact, so that old software in a note, a name or an unmapped column counts.
 
 Each find is recorded in the tally as a *mark* on the key (the cluster or machine) of its row, with its words and its column. Whether
 the release has ended is decided later, when the system is judged:
 
 - A piece of a cell that is nothing but a release (`is_alone`) is judged, like `SQL Server 2016` in `HR system + SQL Server 2016`.
 - Any other mention, like `MySQL 8.0 for the shop`, prevents "supported" if the release has ended (`answer/programs/mentions.py`).
-- Notes may be out of date, so they are only quoted in the report, unless the whole note is one release.
+- In a note, commas also separate the parts of a sentence. So its releases are only mentioned, unless it has no other words.
 
 Arrow sorts out the cells that cannot name a release, and Python reads each of the others once. A column's *role* is what its header
 suggests: `machine`, `notes`, `system` (the operating system), `platform` (the hypervisor) and so on.
@@ -22,18 +22,24 @@ from supportable.evidence.names.applications import read_application, split_list
 from supportable.evidence.names.release_names import may_be_numbered, write_release_filter
 from supportable.evidence.names.running_releases import Found
 from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SYSTEM
-from supportable.fleet.inventory.cells import concatenated, text_column
-from supportable.fleet.inventory.columns.header_roles import is_listed, is_second_column, name_subject, roles_of, subject_of
+from supportable.fleet.inventory.cells import concatenated, text_column, texts_or
+from supportable.fleet.inventory.columns.header_roles import (
+    is_about_other_thing,
+    is_listed,
+    is_second_column,
+    name_subject,
+    roles_of,
+    subject_of,
+)
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.parquet_and_json import AS_TEXT
 from supportable.fleet.inventory.mapping.column_names import column_called, is_untitled
-from supportable.fleet.inventory.mapping.model import InventoryMapping
-from supportable.fleet.inventory.report import SHOWN_AT_MOST, Tally
-from supportable.fleet.inventory.rows.mentioned_releases import find_role, may_hold_software, search_cell
+from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
+from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.rows.mentioned_releases import find_role, holds_names, may_hold_software, search_cell
+from supportable.fleet.inventory.rows.misleading_rows import read_exact_names
 from supportable.fleet.inventory.rows.translator import list_texts
 from supportable.fleet.rows import mention_mark
-from supportable.language.moves import remove_former_systems
-from supportable.redaction.text import redact_with_accounts
 
 _SOFTWARE = {PRODUCT, RELEASE, SYSTEM, HYPERVISOR, "cluster.witness.os.release"}
 _VERSION = (
@@ -58,9 +64,6 @@ class ReleaseSearch:
         """Whether a piece of any cell was nothing but a release."""
         self._headers = list(inventory.columns())
         self._roles = roles_of(self._headers)
-        key_has_known_header = any(mapping.key[-1] in self._roles.get(role, ()) for role in ("machine", "cluster"))
-        self._guessed_key = mapping.key[-1] if mapping.is_proposed and not key_has_known_header else None
-        """A key that was proposed only because its cells are unique, such as `Role`. Unlike other keys, it is searched."""
         self._software_columns = [column for column in mapping.columns if _SOFTWARE.intersection(column.settable)]
         self._search_cached = lru_cache(_REMEMBERED_AT_MOST)(self._search_cell)
         self._read_cached = lru_cache(_REMEMBERED_AT_MOST)(self._read_cell)
@@ -68,11 +71,7 @@ class ReleaseSearch:
     def choose_columns(self, headers: Sequence[str]) -> list[str]:
         """Return the columns of a file that are searched. A mapped column of software is among them: its cells may say more."""
         mapping = self._mapping
-        exempt = [*mapping.ignored, *mapping.key, *(column.name for column in mapping.columns if column.plain)]
-        exempt = [name for name in exempt if name != self._guessed_key]
-        for column in mapping.columns:
-            # These only complete the mapped column.
-            exempt += filter(None, (column.minor_column, column.fallback_column, column.exact_column))
+        exempt = list(mapping.ignored)
         configured = self._roles.get("configured system", [])
         # The guest type in a virtual machine's settings adds nothing to a column with the real operating system.
         if any(name not in configured for name in self._roles.get("system", ())):
@@ -81,6 +80,7 @@ class ReleaseSearch:
         mapped = {column_called(column.name, headers) for column in self._software_columns}
         chosen = []
         for name in headers:
+            # A joined sheet describes other things, such as the hosts of these virtual machines.
             is_of_joined_sheet = mapping.join is not None and name.startswith(f"{mapping.join.sheet}.")
             if name in exempt or is_of_joined_sheet:
                 continue
@@ -103,6 +103,9 @@ class ReleaseSearch:
             rows = pc.indices_nonzero(is_candidate.slice(number * len(keys), len(keys)))
             if len(rows):
                 self._take_column(name, text_column(column.take(rows)), table.take(rows), keys.take(rows))
+        for mapped in self._software_columns:
+            if mapped.main_field == SYSTEM and mapped.ignore_others and mapped.version_column:
+                self._take_lone_versions(mapped, table, keys)
         for name, field in self._list_nameless_versions(cells.schema.names):
             self._doubt_versions(name, field, cells.column(name), table, keys)
 
@@ -116,9 +119,14 @@ class ReleaseSearch:
         for name in cells.schema.names:
             texts = self._convert_to_text(name, cells.column(name))
             if name in mapped:
-                # As the mapping reads it: with its column of versions appended, which is therefore not searched by itself.
+                # As the mapping reads it: with its column of versions appended.
                 yield name, text_column(list_texts(mapped[name], table))
-            elif texts is not None and name not in version_columns:
+            elif texts is not None and self._holds_names(name):
+                # Sorting out single words here spares reading the name of each machine.
+                yield name, pc.if_else(pc.match_substring_regex(texts, r"\S\s+\S"), texts, None)
+            elif texts is not None and name in version_columns:
+                yield name, texts
+            elif texts is not None:
                 is_version = pc.match_substring_regex(texts, _VERSION) if subject_of(name, "version") is not None else None
                 if may_be_numbered(name_subject(name)):
                     # `11.1` under `DB2 Version` becomes `DB2 11.1`.
@@ -129,6 +137,12 @@ class ReleaseSearch:
                 else:
                     yield name.removeprefix(AS_TEXT), texts
             texts_on_the_left = texts if name not in mapped else None
+
+    def _holds_names(self, name: str) -> bool:
+        """Whether one word such as `Oracle12c` may be the name of a host or a password in this column, and so is no release."""
+        is_read_as_software = any(column_called(column.name, [name]) == name for column in self._software_columns)
+        is_key = any(column_called(key, [name]) == name for key in (*self._mapping.key, self._mapping.machine or ""))
+        return is_untitled(name) or (not is_read_as_software and (is_key or holds_names(name)))
 
     def _convert_to_text(self, name: str, column: Any) -> Any:
         """Return a column as text, a nested one as JSON; `None` if it holds neither, such as dates."""
@@ -166,47 +180,41 @@ class ReleaseSearch:
             return
         facts_by_row = self._list_mapped_facts(table.filter(rows))
         for text, key, row_facts in zip(texts.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), facts_by_row, strict=True):
-            mentions = [found for found in self._search_cached(name, text) if not found.is_among(row_facts)]
-            if name in self._roles.get("notes", ()):
-                # The note `MySQL 5.7` counts like any cell. `MySQL 5.7 for the shop` is only quoted.
-                is_one_release = len(mentions) == 1 and mentions[0].is_alone and len(split_list(text)) == 1
-                if not is_one_release:
-                    self._quote_note(name, text, mentions, key)
-                    continue
-            for found in mentions:
-                self._tally.dispute(mention_mark(found.name, name, is_alone=found.is_alone), [key])
-                self._tally.found_in.setdefault(name, found.name)
-                self.has_found_plain_release |= found.is_alone
+            for found in self._search_cached(name, text):
+                if not found.is_among(row_facts):
+                    self._mark(found, name, key)
+
+    def _mark(self, found: Found, name: str, key: str) -> None:
+        self._tally.dispute(mention_mark(found.name, name, is_alone=found.is_alone), [key])
+        self._tally.found_in.setdefault(name, found.name)
+        self.has_found_plain_release |= found.is_alone
 
     def _search_cell(self, name: str, text: str) -> list[Found]:
         """Return the releases in a cell of the column `name`, without those that the mapping already reads from it or explains."""
-        # 1. Cut out what needs no search: the names that the user explained in the mapping, and what a note calls former.
+        # 1. Cut out the names that the user explained in the mapping.
         mapped_as = [column for column in self._mapping.columns if column_called(column.name, [name]) == name]
         if any(column.has_own_meaning(text) for column in mapped_as):
             return []
-        to_search = text
-        if mapped_as:
-            pieces = split_list(redact_with_accounts(text))
-            for column in mapped_as:
-                pieces = [piece for piece in pieces if not column.has_own_meaning(piece)]
-            to_search = "; ".join(pieces)
-        if name in self._roles.get("notes", ()):
-            to_search = remove_former_systems(to_search)
+        pieces = split_list(text)
+        unexplained = [piece for piece in pieces if not any(column.has_own_meaning(piece) for column in mapped_as)]
+        mentions = search_cell(text if unexplained == pieces else "; ".join(unexplained))
 
-        # 2. Search, and drop what may not run on this machine, such as the system under `Client OS` if there is also `OS`.
-        mentions = [found for found in search_cell(to_search) if not is_second_column(name, find_role(found), self._headers)]
-        if is_untitled(name) or name == self._guessed_key:
-            # Without a telling header, one word such as `Oracle12c` may be a password or the name of a host.
+        # 2. Drop what may not run on this machine, such as the system under `Client OS` if there is also `OS`.
+        mentions = [found for found in mentions if not is_second_column(name, find_role(found), self._headers)]
+        if self._holds_names(name):
             mentions = [found for found in mentions if " " in found.name]
+        if name in self._roles.get("notes", ()) and len(pieces) > sum(found.is_alone for found in mentions):
+            mentions = [found._replace(is_alone=False) for found in mentions]
+        if is_about_other_thing(name):
+            # The system under `OS after the upgrade` must not stand in for one that the row lacks.
+            mentions = [found._replace(is_alone=found.is_alone and find_role(found) == "product") for found in mentions]
 
-        # 3. Drop what is reported anyway. A mapped column reports each cell that it cannot read, unless it is told to pass over them.
+        # 3. Drop the alternatives in a cell that the answer quotes and judges as a whole, such as `CentOS 6/7` under `OS`.
         for column in mapped_as:
             if column in self._software_columns and not (column.is_extra or column.ignore_others):
-                # Only an unambiguous release that stands by itself adds to that report, and in a column of systems no other system.
-                unambiguous = [found for found in mentions if len(found.releases) == 1]
-                mentions = [found for found in unambiguous if found.is_alone]
+                mentions = [found for found in mentions if len(found.releases) == 1]
                 if column.main_field == SYSTEM:
-                    mentions = [found for found in mentions if SYSTEM not in found.releases[0]]
+                    mentions = [found for found in mentions if find_role(found) != "system"]
 
         # 4. Drop what the mapping reads from this very cell.
         cell_facts: set[tuple[str, object]] = set()
@@ -223,21 +231,28 @@ class ReleaseSearch:
 
     def _list_mapped_facts(self, table: Any) -> Iterator[set[tuple[str, object]]]:
         """Yield for each row the fields and values that its mapped cells of software give, and those that hold for the whole fleet."""
-        columns = [text_column(list_texts(column, table)).to_pylist() for column in self._software_columns]
+        columns = []
+        for column in self._software_columns:
+            texts, exact_names = text_column(list_texts(column, table)), read_exact_names(column, table)
+            columns.append((texts if exact_names is None else texts_or(exact_names, texts)).to_pylist())
         for row in range(table.num_rows):
             yield set(self._mapping.everywhere.items()).union(
                 *(self._read_cached(number, texts[row]) for number, texts in enumerate(columns))
             )
 
-    def _quote_note(self, name: str, text: str, found: Sequence[Found], key: str) -> None:
-        """Keep a note for the report if it names a definite release of an operating system or an application."""
-        definite = [mention for mention in found if len(mention.releases) == 1]
-        releases = [mention for mention in definite if find_role(mention) != "platform"]
-        if releases:
-            shown = " ".join(redact_with_accounts(text).split())[:SHOWN_AT_MOST]
-            # If the release is not in the shortened note, it is quoted instead.
-            shown = shown if releases[0].name in shown else releases[0].name
-            self._tally.noted.add(name, shown, [each.name for each in releases], key)
+    def _take_lone_versions(self, column: Column, table: Any, keys: Any) -> None:
+        """Mark the rows whose version stands beside no system: `2012 R2` where `Model` has hardware in place of `Windows`."""
+        import pyarrow.compute as pc
+
+        name = str(column.version_column)
+        versions = text_column(table.column(name))
+        rows = pc.match_substring_regex(versions, _VERSION).fill_null(False)
+        facts_by_row = self._list_mapped_facts(table.filter(rows))
+        for version, key, row_facts in zip(versions.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), facts_by_row, strict=True):
+            if SYSTEM not in dict(row_facts):
+                for found in search_cell(f"Server {version}"):
+                    # A bare `2019` may be the year of the hardware.
+                    self._mark(found._replace(is_alone=found.is_alone and not version.isdigit()), name, key)
 
     def _list_nameless_versions(self, headers: Sequence[str]) -> Iterator[tuple[str, str]]:
         """Yield the columns such as `DB Version`, each with the field that says what they are the version of."""

@@ -35,12 +35,11 @@ from supportable.fleet.inventory.mapping.cell_values import CellValue, is_number
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import Column
 from supportable.fleet.inventory.report import SHOWN_AT_MOST, Tally
+from supportable.fleet.inventory.rows.program_columns import SideCell
 from supportable.fleet.rows import assumed_mark, uncovered_mark, unread_mark
-from supportable.pages.words import shortened
 from supportable.redaction.text import WORDS, redact_with_accounts
 
 _REMEMBERED_AT_MOST = 100_000
-_UNKNOWN_NAMED = 8
 
 
 class Translated(NamedTuple):
@@ -69,6 +68,13 @@ class Translator:
         if self.column.plain and not pyarrow.types.is_decimal(array.type):
             return Translated({self.column.fields[0]: self._take_verbatim(array)})
         return self._translate_distinct(array)
+
+    def translate_side_cell(self, cell: SideCell) -> Translated:
+        """Return the doubts and roles of a cell whose programs all run beside the application of another column."""
+        names = self.column.list_all(cell.text, cell.main)
+        marks = self._mark_further(names, cell.text, len(cell.rows))
+        self._count_other_software(cell.text, len(cell.rows))
+        return Translated({}, tuple((mark, cell.rows) for mark in marks), tuple((role, cell.rows) for role in self._list_roles(names)))
 
     def _reset_cache(self) -> None:
         """Empty the cache. It is a table with one entry for each text, of which `_readings` and the lists by field are the columns.
@@ -129,7 +135,8 @@ class Translator:
                 cells[field] = Cells(numpy.asarray(entries, numpy.int64)[entry_of_row])
         roles: tuple[tuple[str, Any], ...] = ()
         if PRODUCT in self._values_by_field:
-            self._count_other_software(texts, positions)
+            for text, rows in zip(texts, numpy.bincount(positions, minlength=len(texts)).tolist(), strict=False):
+                self._count_other_software(text, rows)
             roles = tuple(self._find_roles(texts, positions))
         return Translated(cells, tuple(self._find_doubts(texts, positions)), roles)
 
@@ -140,29 +147,27 @@ class Translator:
         """
         import numpy
 
-        if self.column.ignore_others:
-            return
         for number, text in enumerate(texts):
             is_other = (self._readings[self._entry_of_text[text]].whole or {}).get(PRODUCT) == OTHER
             main = [self._main_program.get(text, text)] if is_other else []
-            for name in (*main, *self._further_programs.get(text, ())):
-                if is_system_role(name) and fold(name) not in self.column.translations:
-                    yield " ".join(name.split()), numpy.flatnonzero(positions == number)
+            for role in self._list_roles([*main, *self._further_programs.get(text, ())]):
+                yield role, numpy.flatnonzero(positions == number)
 
-    def _count_other_software(self, texts: list[str], positions: Any) -> None:
+    def _list_roles(self, names: list[str]) -> list[str]:
+        if self.column.ignore_others:
+            return []
+        return [" ".join(name.split()) for name in names if is_system_role(name) and fold(name) not in self.column.translations]
+
+    def _count_other_software(self, text: str, rows: int) -> None:
         """Count for the report the names with a version that read as the product `other`: `Acme 3`, if the mapping says so.
 
         They are not stored as facts, because that would multiply the distinct configurations to judge.
         """
-        import numpy
-
-        for text, rows in zip(texts, numpy.bincount(positions, minlength=len(texts)).tolist(), strict=False):
-            name = " ".join(self._main_program.get(text, text).split())
-            is_other = (self._readings[self._entry_of_text[text]].whole or {}).get(PRODUCT) == OTHER
-            if not rows or not is_other:
-                continue
-            if is_numbered_name(name) and not is_system_role(name):
-                self._tally.called_other(name, rows)
+        entry = self._look_up(text)
+        name = " ".join(self._main_program.get(text, text).split())
+        is_other = (self._readings[entry].whole or {}).get(PRODUCT) == OTHER
+        if rows and is_other and is_numbered_name(name) and not is_system_role(name):
+            self._tally.called_other(name, rows)
 
     def _find_doubts(self, texts: list[str], positions: Any) -> Iterator[tuple[str, Any]]:
         """Count the texts that were not understood, and yield their doubts, each with the numbers of its rows."""
@@ -184,23 +189,21 @@ class Translator:
             if not len(rows):
                 continue
             text = texts[number]
-            marks = [*self._mark_further(text, len(rows)), *self._mark_main(self._main_program.get(text, text), cells[number], len(rows))]
+            marks = [*self._mark_further(self._further_programs.get(text, []), text, len(rows))]
+            marks += self._mark_main(self._main_program.get(text, text), cells[number], len(rows))
             yield from ((mark, rows) for mark in marks)
 
-    def _mark_further(self, text: str, row_count: int) -> Iterator[str]:
-        """Yield a mark for each further program. The answer judges a release, and names any other as not checked."""
-        # Redact before splitting: a password with a separator in it would otherwise leave a piece that looks like a program.
+    def _mark_further(self, names: list[str], text: str, row_count: int) -> Iterator[str]:
+        """Yield a mark for each further program in the cell `text`. The answer judges a release, and names any other as not checked."""
         redacted = redact_with_accounts(text)
-        names = self._further_programs.get(text, []) if redacted == text else self.column.list_further(redacted)
-        unrecognised = [name for name in names if self.column.meaning(name) is None]
-        recognised = [name for name in names if name not in unrecognised]
-        applications = [name for name in recognised if not is_system_role(name)]  # `_find_roles` takes the roles.
-        if self.column.is_extra:
-            unrecognised = []  # `extra_columns.py` lists these.
-        for name in unrecognised:
-            self._tally.unknown(self.column.name, name, row_count)
-        for name in (*applications, *shortened(unrecognised, _UNKNOWN_NAMED)):
-            yield unread_mark(PRODUCT, name[:SHOWN_AT_MOST])
+        for name in names:
+            if self.column.meaning(name) is None:
+                # A password with a separator in it leaves a piece that looks like a program.
+                if redacted != text and name not in redacted:
+                    continue
+                self._tally.unknown(self.column.name, name, row_count)
+            if not is_system_role(name):  # `_list_roles` takes these.
+                yield unread_mark(PRODUCT, name[:SHOWN_AT_MOST])
 
     def _mark_main(self, text: str, cell: CellValue, row_count: int) -> Iterator[str]:
         """Yield the doubts for a cell's main name, and count its rows in the tally if it was not fully understood."""

@@ -111,13 +111,18 @@ exports:
         clustered, is clustered, is cluster, in cluster, geclustert,
       ]
       configured system: [os according to the configuration file, configured guest os, configured os]
-    # A header with one of these words is about another time or thing, so its releases are not the system's software.
+    # A column with one of these as its whole header is about another time, thing or place, and is not searched for releases.
+    # `*` stands for nothing, or for a header of software or versions: `target *` covers `Target`, `Target OS` and `Target OS version`.
     other_things: [
-      target, planned, recommended, desired, next, latest, upgrade, upgraded, migration, migrate, migrated, old, original, previous,
-      previously, prior, former, formerly, compatibility, compat, functional level, vcenter, vi sdk, template, patch group, folder,
-      directory, path, pool, alias, aliases, datastore, network,
+      target *, "* target", planned *, "* planned", recommended *, desired *, next *, latest *, upgrade *, upgrade to *, upgrade target *,
+      upgrade path, upgraded, upgraded from *, migration, migration target *, migrate, migrate to *, migrated, migrated from *, old *,
+      "* old", original *, previous *, previously, prior *, former *, formerly, "* compatibility", "* compatibility level", compat,
+      "* compat level", functional level, domain functional level, forest functional level, vcenter *, vcenter server *, vi sdk,
+      vi sdk server, vi sdk server type, vi sdk api version, "* template", vm template, patch group, folder, vm folder, directory,
+      log directory, snapshot directory, suspend directory, path, pool, resource pool, alias, aliases, dns alias, datastore, network,
+      location, room, rack, building, Standort, emplacement,
     ]
-    # So is a header with one of these, but only beside another column of its role. Alone, `Client OS` is the system's own.
+    # A header with one of these words is not searched either, but only beside another column of its role. Alone, `Client OS` counts.
     second_things: [client, backup, licence, license, source]
 
   - name: RVTools
