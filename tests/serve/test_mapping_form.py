@@ -92,3 +92,19 @@ def test_the_page_previews_the_clusters_and_lists_all_fields_once(console):
     assert sorted(row.split(",")[0].strip('"') for row in rows) == ["P", "c"] and "not-supported" in rows[0]
     assert "1 cluster, 2 rows; 1 row without a cluster" in page and "a, b" in page
     assert page.count('value="cluster.scsi_bus_sharing"') == 1
+
+
+@pytest.mark.system("waits for a console to judge an export")
+def test_a_list_of_guests_or_programs_waits_for_a_choice(console):
+    export = "Host,Name,OS\nh1,SQL Server 2014,Windows Server 2022\nh1,Payroll,Windows Server 2022\n"
+    page = console.pages.post("/fleets", files={"export": ("either.csv", export)}, follow_redirects=True).text
+    state = re.search('name="state" value="(.*?)"', page)[1]
+    as_programs, as_machines = map(html.unescape, re.findall('(?s)name="mapping" value="(.*?)"', page))
+
+    assert "key: Host" in as_programs and "key: Name" in as_machines
+    assert "not clear whether" in console.ready("/fleets/either/check").text
+
+    console.pages.post("/fleets/either/mapping", data={"form": "text", "state": state, "mapping": as_programs}).raise_for_status()
+    console.ready("/systems.csv")
+
+    assert [system["name"] for system in console.api.get("/systems?fleet=either").json()["items"]] == ["h1"]

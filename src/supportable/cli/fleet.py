@@ -59,7 +59,7 @@ from supportable.pages.numbers import many
 from supportable.pages.words import printable
 from supportable.report.rendering import render
 
-_NEEDS_REVIEW = re.compile(r"(# )?(sheet|key|without_key|instance|join|leave_out|everywhere):|# dates:|names:| *# .*\?$|  .*, of: ")
+_NEEDS_REVIEW = re.compile(r"---|# `|(# )?(sheet|key|without_key|instance|join|leave_out|everywhere):|# dates:|names:| *# .*\?$|  .*, of: ")
 """Matches the lines of a generated mapping that the user should confirm or complete, such as `key: cluster` or `# sheet: Hosts`."""
 
 

@@ -5,7 +5,7 @@
 patterns:
   machine: (primary|guest|short)?(server|host|computer|machine|device|node|vm|asset|display|endpoint|dns|netbios)+(fqdn|name)?
   instance: (sql|mssql|sqlserver|db|database)instance(name)?
-  system: (current|guest|installed|device|server|running|detected)?(os|operatingsystem|platform|distribution|distro)(full|pretty|display|name|caption|platform|type|family|description|distribution)*
+  system: (current|guest|installed|device|server|running|detected)?(os|operatingsystem|platform|distribution|distro)(full|pretty|display|name|caption|platform|type|family|description|distribution)*|(gast|server)?(systemedexploitation|betriebssystem)(du|de|des|la)*(pc|poste|serveur|machine|vm|installe|server|servers|rechner|rechners)?
   cluster: .*(cluster|wsfc|availabilitygroup).*
 
 # Parts of headers, as regular expressions.

@@ -10,7 +10,7 @@ from pathlib import Path
 from supportable.errors import InventoryError, Place
 from supportable.fleet.inventory.formats.opening import Inventory, open_inventory
 from supportable.fleet.inventory.formats.workbooks import KINDS, list_hidden_sheets, sheets_to_choose_from
-from supportable.fleet.inventory.mapping.load import load_mapping, read_mapping
+from supportable.fleet.inventory.mapping.load import list_choices, load_mapping, read_mapping
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.proposal.profiles import machines_with_releases, propose_mapping
 from supportable.fleet.inventory.proposal.untitled_columns import refuse_untitled_columns
@@ -27,7 +27,11 @@ def mapping_for(where: str, file: Path) -> InventoryMapping:
     if is_normalised(where):
         raise InventoryError("this command cannot read a normalised inventory", Place(where), "specify the inventory that it was made from")
     with open_unmapped(where) as inventory:
-        mapping = read_mapping(propose_mapping(inventory), "the proposed mapping")
+        proposal = propose_mapping(inventory)
+        if choices := list_choices(proposal):
+            hint = "`supportable fleet init` writes both mappings: save them with `-o map.yaml`, delete one, and use `--mapping map.yaml`"
+            raise InventoryError(f"it is not clear whether {' or '.join(choices)}", Place(where), hint)
+        mapping = read_mapping(proposal, "the proposed mapping")
         refuse_untitled_columns(inventory, mapping)
         return mapping._replace(is_proposed=True)
 

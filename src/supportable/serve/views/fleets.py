@@ -15,6 +15,7 @@ from hashlib import sha256
 
 from starlette.responses import Response
 
+from supportable.fleet.inventory.mapping.load import list_choices
 from supportable.serve import clock, standing
 from supportable.serve.refusals import Refusal, changed_meanwhile
 from supportable.serve.renewing.renewal import Pending
@@ -59,6 +60,8 @@ def _mapping_page(call: Call) -> Response:
     if call.sent.get("form") == "mapping" and call.sent.get("state") != _fingerprint(fleet):
         # The fields are numbered, so values entered for another mapping would end up in the wrong ones.
         call.sent = {}
+    if choices := list_choices(fleet.mapping):
+        return show(call, "fleet_mapping_choice", fleet=fleet, choices=choices, state=_fingerprint(fleet))
     text = MAPPING._replace(default=fleet.mapping)
     return show(
         call, "fleet_mapping", fleet=fleet, settings=settings_of(fleet), preview=preview_of(fleet), state=_fingerprint(fleet), text=text

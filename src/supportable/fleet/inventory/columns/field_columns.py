@@ -97,6 +97,10 @@ class ColumnProfile(NamedTuple):
     different: int
     filled: int
     rows: int
+    lists_installed: bool = False
+    """Whether it names the program, in a scanner's list with one row for each machine and program."""
+    describes_programs: bool = False
+    """Whether its cells differ in the rows of one machine of such a list, so that it says nothing about the machine."""
 
 
 class Proposal(NamedTuple):

@@ -30,6 +30,7 @@ WITH_RELEASES = ("system", "product")
 
 _NAMING_ROLES = ("machine", "cluster", "customer", "owner", "environment", "instance")
 """Roles whose values are often named after the software that runs there, which is not evidence of that software."""
+_OF_MACHINES = ("machine", "system", "system version", "platform", "hardware", "maker", "service", "status", "virtual")
 _LETTERS_AT_MOST = 120
 _FLAG_SHARE = 0.5
 _SHARES_WITHOUT_HEADER = {"system": 0.3, "product": 0.2}
@@ -47,7 +48,8 @@ def roles_from_profiles(profiles: Sequence[ColumnProfile], tables: Mapping[str, 
     if not roles["machine"] and not roles["cluster"]:
         roles["machine"] = roles.get("instance", [])[-1:]
     _add_software_columns(roles, filled, tables)
-    _add_versions(roles, list(filled))
+    _give_columns_to_programs(roles, filled)
+    _add_versions(roles, filled)
     return {role: names for role, names in roles.items() if names}
 
 
@@ -87,6 +89,16 @@ def _add_software_columns(roles: dict[str, list[str]], filled: Mapping[str, Colu
                 columns.append(name)
 
 
+def _give_columns_to_programs(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile]) -> None:
+    """In a scanner's list, make the programs the applications, and take the roles of a machine from the columns about them."""
+    for name, profile in filled.items():
+        if profile.lists_installed or profile.describes_programs:
+            for role in (*_OF_MACHINES, "product"):
+                roles[role] = [column for column in roles.get(role, ()) if column != name]
+        if profile.lists_installed:
+            roles["product"].insert(0, name)
+
+
 def _share_of_names(profile: ColumnProfile, table: NamesTable) -> float:
     """Return the share of a column's distinct texts that are names in the table."""
     return _share(profile, lambda text: _is_name_in_table(text, table))
@@ -99,15 +111,16 @@ def _lists_platforms(profile: ColumnProfile, hypervisors: NamesTable) -> bool:
     return _share(profile, lambda text: bool(hypervisors.meaning(text, whole=True))) > 0.5
 
 
-def _add_versions(roles: dict[str, list[str]], headers: Sequence[str]) -> None:
+def _add_versions(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile]) -> None:
     """Give each column of versions to the operating system or to the product; one of an agent or a firmware belongs to neither."""
+    headers = list(filled)
     assigned = {*roles.get("system version", ()), *roles.get("product version", ())}
     for name in headers:
         # The subject of "OS Version" is "os", and that of a plain "Version" is empty.
         subject = "" if name in roles.get("version", ()) else subject_of(name, "version")
         if subject is None or name in assigned:
             continue
-        role = owner_of(name, subject, roles, headers)
+        role = "product" if filled[name].describes_programs else owner_of(name, subject, roles, headers)
         if role is not None:
             roles.setdefault(f"{role} version", []).append(name)
     for name in roles["system"]:

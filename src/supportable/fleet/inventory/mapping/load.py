@@ -33,6 +33,8 @@ READ_AS_WORDS = {
     "exchange-editions": ("workload.edition",),
 }  # fmt: skip
 """The built-in tables that recognise everyday names, and the fields that each can set."""
+OR_ELSE = "---   # Only one of the two mappings is right. Delete the other, and this line.\n"
+"""Stands between two proposed mappings. Each begins with a comment that says how it reads the rows."""
 
 
 @per_catalogue
@@ -55,6 +57,9 @@ def load_mapping(path: Path) -> InventoryMapping:
 
 def read_mapping(text: str, file: str) -> InventoryMapping:
     """Parse the text of a mapping; raise `MappingError` with all its problems."""
+    if choices := list_choices(text):
+        hint = "choose one of the two mappings, and delete the other"
+        raise MappingError([ErrorDetail(f"it is not clear whether {' or '.join(choices)}", Place(file), hint)])
     problems = Problems()
     tree, yaml_problems = read_marked(text, file)
     problems.extend(yaml_problems)
@@ -64,3 +69,11 @@ def read_mapping(text: str, file: str) -> InventoryMapping:
     if problems or mapping is None:
         raise MappingError(problems)
     return mapping
+
+
+def list_choices(text: str) -> dict[str, str]:
+    """Return the two mappings between which a proposal leaves the choice, by their first comment; none for any other text."""
+    first, _, second = text.partition(OR_ELSE)
+    if not first.strip() or not second.strip():
+        return {}
+    return {mapping.partition("\n")[0].removeprefix("# "): mapping for mapping in (first, second)}

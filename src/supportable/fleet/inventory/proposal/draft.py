@@ -43,6 +43,8 @@ _INSTANCES_AT_MOST = 8
 _KEY_SHARE = 0.6
 NO_NAME = re.compile(r"(?i)[\d.:/,; ]+|[\da-f:-]{17,}")
 """Numbers, addresses and UUIDs."""
+_DATE = re.compile(r"(\d{4}([-./])\d\d?\2\d\d?|\d\d?([-./ ])(\d\d?|[^\W\d]{3,9}\.?)\3(\d\d){1,2}|[^\W\d]{3,9}\.? \d\d?, \d{4})([ T].*)?")
+"""`2018-10-09`, `9.10.2018`, `09-Oct-18` or `Oct 9, 2018`, with or without a time."""
 
 
 class MappingDraft(NamedTuple):
@@ -136,7 +138,8 @@ def _choose_layout(profiles: list[ColumnProfile], tables: Mapping[str, NamesTabl
     # Most columns of a hypervisor's export describe the hosts, such as their cluster and management version.
     proposals: dict[str, Proposal | None] = dict.fromkeys(headers)
     if not _is_export_of_hypervisor(profiles):
-        proposals = {profile.name: proposal_of(profile, tables) for profile in profiles}
+        # The publisher `VMware, Inc.` of a program is not the hypervisor.
+        proposals |= {profile.name: proposal_of(profile, tables) for profile in profiles if not profile.describes_programs}
     roles, others, spread = _detect_numbered_nodes(roles_from_profiles(profiles, tables), proposals)
     readings = best_readings(roles, tables, rows, headers)
     software_columns = {column for reading in readings.values() for column in reading.columns}
@@ -152,7 +155,9 @@ def _choose_layout(profiles: list[ColumnProfile], tables: Mapping[str, NamesTabl
     if spread:
         key = key._replace(rows="deployment")
 
-    instance = _choose_instance_columns(key, roles, readings, rows, _list_releases("product", readings, tables, rows))
+    instance = []
+    if not any(profile.lists_installed for profile in profiles):
+        instance = _choose_instance_columns(key, roles, readings, rows, _list_releases("product", readings, tables, rows))
     labels = _choose_labels(roles, key, rows)
     node_count = next((column for column in roles.get("count", ()) if _holds_integers(column, profiles)), None)
     # In `Node 1, Node 2, OS`, the first column is the key. It stays free, because it also names a node.
@@ -251,7 +256,7 @@ def _key_from_profiles(
 
     `fullest` is the number of values in the fullest column.
     """
-    with_values = [profile for profile in profiles if profile.values]
+    with_values = [profile for profile in profiles if profile.values and not _DATE.fullmatch(profile.values[0][0])]
     usable = {profile.name: profile for profile in with_values if not is_flag(profile)}
     machine_columns = [name for name, proposal in others.items() if _names_the_machine(proposal) and name in usable]
     candidates = [name for name in usable if name not in machine_columns]

@@ -13,20 +13,23 @@ from contextlib import suppress
 from pathlib import Path
 
 from supportable.errors import InventoryError, Place
+from supportable.files.yaml_text import key_text
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.header_roles import tool_of
+from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.columns.name_columns import (
     RELEASES,
     best_readings,
     major_and_minor_columns,
     version_columns,
 )
+from supportable.fleet.inventory.columns.scanner_lists import find_program_column, mark_programs
 from supportable.fleet.inventory.columns.secret_columns import describe_left_out
 from supportable.fleet.inventory.columns.value_roles import TABLES, roles_from_profiles
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.mapping.column_names import column_called
-from supportable.fleet.inventory.mapping.load import load_names
+from supportable.fleet.inventory.mapping.load import OR_ELSE, load_names
 from supportable.fleet.inventory.mapping.model import Join
 from supportable.fleet.inventory.proposal.cluster_columns import possible_host_clusters
 from supportable.fleet.inventory.proposal.writing import proposed_mapping
@@ -100,13 +103,27 @@ def rows_of(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS
 
 
 def propose_mapping(inventory: Inventory) -> str:
-    """Generate a starter mapping, as YAML with comments."""
-    table_or_file = inventory.where.rpartition("#")[2] or inventory.where
-    name = Path(table_or_file).name.split(".")[0] or "inventory"
-    profiles, tables = profile_columns(inventory), load_names()
+    """Generate a starter mapping, as YAML with comments. If a column may hold programs or machines, it is two mappings to choose from."""
+    profiles = profile_columns(inventory)
     if not any(profile.filled for profile in profiles):
         raise _explain_missing_rows(inventory)
-    proposal = proposed_mapping(name, profiles, tables, _sample_rows(inventory, profiles), _find_hosts_sheet(inventory), inventory.sheet)
+    rows = _sample_rows(inventory, profiles)
+    programs = find_program_column(roles_from_profiles(profiles, load_names()), rows)
+    if programs is None:
+        return _write_proposal(inventory, profiles, rows)
+    whole_rows = rows_of(inventory, [profile.name for profile in profiles if profile.values])
+    as_programs = _write_proposal(inventory, mark_programs(profiles, programs, whole_rows), whole_rows)
+    if programs.is_certain:
+        return as_programs
+    name, host = key_text(programs.name), key_text(programs.host)
+    as_machines = _write_proposal(inventory, profiles, rows)
+    return f"# `{name}` has the programs on each `{host}`\n{as_programs}{OR_ELSE}# `{name}` has the names of machines\n{as_machines}"
+
+
+def _write_proposal(inventory: Inventory, profiles: Sequence[ColumnProfile], rows: Sequence[Row]) -> str:
+    table_or_file = inventory.where.rpartition("#")[2] or inventory.where
+    name = Path(table_or_file).name.split(".")[0] or "inventory"
+    proposal = proposed_mapping(name, profiles, load_names(), rows, _find_hosts_sheet(inventory), inventory.sheet)
     if inventory.missing_headers:
         proposal += "# The inventory has no header, so columns are named by position. Map each one that describes the systems.\n"
     if secrets := inventory.secret_columns():

@@ -8,6 +8,8 @@ exports:
         Rechner, Rechnername, Servername, Maschine, Computername, Gerätename, VM-Name, nœud, serveur, nom du serveur, ordinateur,
         "nom de l'ordinateur", "nom d'hôte", nom, nodo, servidor, nombre del servidor, equipo, nombre de host, nombre, nome del server,
         nome host, nome, nome do servidor, knooppunt, servernaam, naam, nazwa, serwer, system name, ci name, resource name,
+        PSComputerName, hostIdentifier, host hostname, hardware name, nom PC, nom du PC, nom du poste, nom machine, nom de la machine,
+        nom serveur, PC-Name, Computer-Bezeichnung,
       ]
       cluster: [
         cluster, cluster id, cluster key, cluster name, failover cluster, failover cluster name, cluster ci, deployment, deployment id,
@@ -59,12 +61,26 @@ exports:
         application, app, application name, workload, product, clustered application, business application, installed product, Anwendung,
         Applikation, Produkt, Anwendungsname, Fachanwendung, application métier, produit, logiciel, aplicación, producto, applicazione,
         prodotto, aplicação, aplicativo, produto, applicatie, toepassing, software name, software, database, dbms, Datenbank,
-        installed software, applications, programs, apps, products, databases,
+        installed software, applications, programs, apps, products, databases, middleware, installed applications, installed programs,
+        program, Anwendungen, Applikationen, Programm, Programme, Produkte, Datenbanken, installierte Software, installierte Programme,
+        Softwarename, Programmname, logiciels, logiciels installés, nom du logiciel, nom logiciel, applicatif, applicatifs, intergiciel,
+        base de données, bases de données, SGBD, softwares,
+      ]
+      # Headers that have the programs in a list with one row for each machine and program, and may name machines elsewhere. Such lists:
+      # the registry's Uninstall keys (DisplayName, Publisher), Win32_Product (Name, Vendor), osquery's table `programs` (name, publisher),
+      # Configuration Manager's v_Add_Remove_Programs (DisplayName0) and v_GS_INSTALLED_SOFTWARE (ARPDisplayName0, ProductName0).
+      program: [
+        name, display name, ARP display name, package, package name, columns name, Anzeigename, Bezeichnung, Paket, nom, nom complet,
+        paquet, nombre, nome, naam, nazwa,
+      ]
+      # Lansweeper writes SoftwarePublisher, and Azure Migrate Provider.
+      publisher: [
+        publisher, software publisher, application publisher, vendor, software vendor, provider, Herausgeber, éditeur, logiciels éditeur,
       ]
       product version: [
         application version, app version, product version, product release, Anwendungsversion, Produktversion, Version der Anwendung,
         "version de l'application", version du produit, versión de la aplicación, "versione dell'applicazione", software version,
-        database version, db version,
+        database version, db version, Softwareversion, version du logiciel, logiciels version,
       ]
       customer: [
         company, customer, client, tenant, organisation, organization, entity, account, owner company, business unit, cust, Kunde, Mandant,
@@ -102,7 +118,7 @@ exports:
       ]
       notes: [
         annotation, notes, note, description, comment, comments, remarks, Beschreibung, Bemerkung, Kommentar, commentaire, descripción,
-        descrizione,
+        descrizione, Bemerkungen, Kommentare, Anmerkung, Anmerkungen, Notiz, Notizen, commentaires, remarque, remarques,
       ]
       instance: [
         instance name, instance, Instanz, Instanzname,

@@ -1,0 +1,88 @@
+"""Finds the column of programs in a scanner's list, which has one row for each machine and installed program.
+
+Under `Host,Name,OS`, `Name` may hold the programs on each host, or its guests. A guest has one host and its own operating system.
+A program is on several hosts, and has a version, a publisher or the name of a release.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
+
+from supportable.facts.field_names import RELEASE
+from supportable.fleet.inventory.columns.field_columns import ColumnProfile
+from supportable.fleet.inventory.columns.key_columns import Row
+from supportable.fleet.inventory.columns.name_columns import version_columns
+from supportable.fleet.inventory.mapping.load import load_names
+
+_REPEATED = 1.1
+"""With fewer rows for each name, a repeated one is an accident, such as a guest that has a replica."""
+_NAMES_TRIED = 500
+
+
+class ProgramColumn(NamedTuple):
+    """A column of programs, and that of their machines. Unless it `is_certain`, it may name machines itself."""
+
+    name: str
+    host: str
+    is_certain: bool
+
+
+def find_program_column(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> ProgramColumn | None:
+    """Return the column that may list installed programs. `roles` has the columns by what their headers and values suggest."""
+    candidates = [*roles.get("program", ()), *roles.get("product", ())]
+    # Of `Name` and `DisplayName`, the one with more different cells has the programs.
+    for name in sorted(dict.fromkeys(candidates), key=lambda name: -len({row[name] for row in rows})):
+        host = next((column for column in roles.get("machine", ()) if column != name), None)
+        if host is not None and (found := _judge_column(name, host, roles, rows)):
+            return found
+    return None
+
+
+def _judge_column(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> ProgramColumn | None:
+    """Return whether the cells of `name` are the programs of the machines in `host`; `None` if they are not."""
+    pairs = {(row[host], row[name]) for row in rows if row[host] and row[name]}
+    is_shared = len(pairs) > _REPEATED * len({program for _, program in pairs})
+    has_several = len(pairs) > _REPEATED * len({machine for machine, _ in pairs})
+    if not is_shared and not has_several:
+        return None
+    # `Caption` is the header of an operating system, but in a list of programs it repeats their names.
+    systems = [column for column in roles.get("system", ()) if any(row[column] != row[name] for row in rows)]
+    if any(_differs_on_machines(column, host, rows) for column in systems[:1]):
+        return None
+
+    versions = [column for column in version_columns(list(rows[0])) if _differs_on_machines(column, host, rows) or not has_several]
+    has_publishers = any(_differs_on_machines(column, host, rows) for column in roles.get("publisher", ()))
+    if name not in roles.get("program", ()):
+        # People write `Server,Application` too, and list only what runs.
+        return ProgramColumn(name, host, is_certain=True) if has_publishers and versions else None
+    if has_publishers or (is_shared and has_several and versions):
+        return ProgramColumn(name, host, is_certain=True)
+    return ProgramColumn(name, host, is_certain=is_shared) if _names_release(name, versions, rows) else None
+
+
+def mark_programs(profiles: Sequence[ColumnProfile], programs: ProgramColumn, rows: Sequence[Row]) -> list[ColumnProfile]:
+    """Return the profiles with the column of programs marked, and those that describe a program."""
+    marked = []
+    for profile in profiles:
+        describes_programs = bool(profile.values) and _differs_on_machines(profile.name, programs.host, rows)
+        marked.append(profile._replace(lists_installed=profile.name == programs.name, describes_programs=describes_programs))
+    return marked
+
+
+def _differs_on_machines(column: str, host: str, rows: Sequence[Row]) -> bool:
+    """Whether a column has different cells in the rows of one machine, and not only for a few machines, such as one that was upgraded."""
+    cells: dict[str | None, list[str | None]] = {}
+    for row in rows:
+        if row[column]:
+            cells.setdefault(row[host], []).append(row[column])
+    repeated = [set(of_machine) for of_machine in cells.values() if len(of_machine) > 1]
+    return 5 * sum(len(different) > 1 for different in repeated) > len(repeated)
+
+
+def _names_release(name: str, versions: Sequence[str], rows: Sequence[Row]) -> bool:
+    """Whether a cell, alone or with its version, names the release of an application. A single word such as `sql2014` is a machine."""
+    texts = [row[name] or "" for row in rows]
+    texts += [f"{row[name]} {row[version]}" for version in versions[:1] for row in rows if row[name] and row[version]]
+    products = load_names()["products"]
+    return any(RELEASE in (products.meaning(text) or {}) for text in [text for text in dict.fromkeys(texts) if " " in text][:_NAMES_TRIED])
