@@ -11,7 +11,10 @@ from collections.abc import Iterator, Sequence
 
 from supportable.ask.deployments.reading import parse
 from supportable.ask.text.asked_dates import DAY, find_dates
+from supportable.evidence.names.applications import split_list
 from supportable.evidence.names.free_text import list_named_releases
+from supportable.evidence.names.product_parts import is_only_part
+from supportable.evidence.names.release_names import locate_releases
 from supportable.evidence.phrases.idioms import blanked, text_of
 from supportable.facts.asides import Asides, Remark
 from supportable.facts.deployment import Deployment, Item
@@ -47,6 +50,8 @@ def _has_fact(deployment: Deployment, field: str) -> bool:
 
 def _read_remark(remark: Remark) -> dict[str, Observation]:
     """Return the values that a line names in so many words, by field. Of several systems, only the oldest application counts."""
+    if _names_only_parts(remark.text):
+        return {}
     # A target may need the words before it: "from Acme 8 to 9".
     has_target = names_move(remark.text) and " to " in remark.text.rpartition(" from ")[2]
     parsed = parse(_remove_times(remark.text if has_target else remove_former_systems(remark.text)))
@@ -60,6 +65,12 @@ def _read_remark(remark: Remark) -> dict[str, Observation]:
     if RELEASE not in values and applications:
         values[RELEASE] = min(applications, key=_rank_by_age)
     return {field: Observation(field, value, remark.source) for field, value in values.items()}
+
+
+def _names_only_parts(line: str) -> bool:
+    """Whether each release in a line is that of a client, a driver or the like: `SQL Server 2008 Setup Support Files`."""
+    are_parts = [is_only_part(piece[:start], piece[end:]) for piece in split_list(line) for start, end in locate_releases(piece)]
+    return bool(are_parts) and all(are_parts)
 
 
 def _rank_by_age(release: Value | Absence) -> int:

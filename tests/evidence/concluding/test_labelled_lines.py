@@ -6,6 +6,7 @@ import pytest
 
 from evidence_samples import PATRONI_LIST
 from supportable import Advisor
+from supportable.checking import interpreted
 from supportable.evidence.read import read_files
 from supportable.evidence.updating import with_reading
 from supportable.report.rendering import render
@@ -97,3 +98,17 @@ def test_confirming_one_line_takes_no_other_away():
 
     for files in (ticket, {**ticket, "reply.yaml": "workload.release: PostgreSQL 16\n"}):
         assert read_files(files).deployment.values["cluster.version"] == "2.1.4"
+
+
+@pytest.mark.parametrize(
+    ("text", "release"),
+    [
+        ('"Microsoft SQL Server 2022 (64-bit)",""\n"Microsoft SQL Server 2008 Setup Support Files","10.1.2731.0"\n', "sql-server-2022"),
+        ("Microsoft SQL Server 2012 Native Client\n", None),
+        ("The SQL Server 2019 setup failed on the second node.\n", "sql-server-2019"),
+    ],
+)
+def test_a_part_of_a_product_is_not_offered_as_the_application(text, release):
+    mentioned = interpreted(read_files({"list.txt": text})).asides.mentioned
+
+    assert {entry.field: entry.value for entry in mentioned}.get(RELEASE) == release
