@@ -37,6 +37,7 @@ SCANNERS = {
     "OCS Inventory": "hardware.NAME,OSNAME,softwares.NAME,softwares.VERSION,softwares.PUBLISHER",
     "GLPI in French": "Nom,Système d'exploitation - Nom,Logiciels - Nom,Logiciels - Version,Logiciels - Éditeur",
     "German": "Rechner,Betriebssystem,Anzeigename,Version,Herausgeber",
+    "display names of machines": "DisplayName,os,name,version,publisher",
     "no publisher": "hostname,os,name,version,x",
 }
 EITHER = "Host,Name,OS\nh1,SQL Server 2014,Windows Server 2022\nh1,Payroll,Windows Server 2022\nh2,Intranet,Windows Server 2022\n"
@@ -88,6 +89,7 @@ def test_a_part_of_such_a_list_gives_machines_too(tmp_path, rows):
 @pytest.mark.parametrize(
     "text",
     [
+        "Rack,DisplayName,OS\n1,a,RHEL 9\n2,b,RHEL 9\n",
         "Host,Name,OS\nh1,a,RHEL 9\nh1,b,RHEL 7\nh2,c,RHEL 9\n",
         "Host,Name,OS\nh1,a,RHEL 9\nh1,b,RHEL 9\nh2,c,RHEL 9\n",
         "Host,Name,OS\nh1,sql2014,RHEL 9\nh1,b,RHEL 9\nh2,c,RHEL 9\n",
@@ -97,6 +99,20 @@ def test_a_part_of_such_a_list_gives_machines_too(tmp_path, rows):
 )
 def test_guests_stay_the_machines(tmp_path, text):
     assert set(read_text(tmp_path, text)) == {line.split(",")[1] for line in text.splitlines()[1:]}
+
+
+def test_the_vendor_of_a_package_is_not_the_operating_system(tmp_path):
+    text = "hostname,name,version,vendor\na,mysql-server,5.7.44,Oracle\na,bash,4.2,CentOS\na,sed,4.2,CentOS\nb,bash,4.2,CentOS\n"
+
+    assert set(read_text(tmp_path, text)) == {"a", "b"}
+
+
+@pytest.mark.parametrize("names", ["7-Zip,Edge,Git", "app1,app2,app3"], ids=["programs", "guests with a replica"])
+def test_shared_names_without_versions_can_be_either(tmp_path, names):
+    shared, second, third = names.split(",")
+
+    with pytest.raises(InventoryError, match="not clear whether"):
+        read_text(tmp_path, f"Host,Name,OS\na,{shared},RHEL 7\na,{second},RHEL 7\nb,{shared},RHEL 9\nb,{third},RHEL 9\n")
 
 
 def test_a_list_that_can_be_either_is_not_checked_until_one_mapping_is_chosen(tmp_path):

@@ -33,7 +33,8 @@ def roles_of(columns: Sequence[str]) -> dict[str, list[str]]:
         spellings_by_column = {name: forms for name, forms in spellings_by_column.items() if forms[0] not in _HYPERVISOR_HEADERS}
     candidates = {role: _rank_columns(spellings_by_column, ranks) for role, ranks in _header_ranks().items()}
 
-    listed = {name for names in candidates.values() for name in names}
+    # `DisplayName` may have programs, and still fits the pattern for machines.
+    listed = {name for role, names in candidates.items() if role != "program" for name in names}
     unlisted = {name: forms[0] for name, forms in spellings_by_column.items() if name not in listed}
     for role in known_exports()["patterns"]:
         candidates[role] += [name for name, full_spelling in unlisted.items() if _matches_pattern(role, full_spelling)]

@@ -147,7 +147,7 @@ def extra_readings(
     # The cells of these are not taken for software: a machine may be named after its database.
     with_other_role: set[str] = set()
     for role, names in roles.items():
-        if role not in (*RELEASES, "product version", "notes"):
+        if role not in (*RELEASES, "product version", "notes", "program"):
             with_other_role.update(names)
     for profile in profiles:
         if is_about_other_thing(profile.name):

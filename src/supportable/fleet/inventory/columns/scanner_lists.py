@@ -42,23 +42,31 @@ def find_program_column(roles: Mapping[str, Sequence[str]], rows: Sequence[Row])
 def _judge_column(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> ProgramColumn | None:
     """Return whether the cells of `name` are the programs of the machines in `host`; `None` if they are not."""
     pairs = {(row[host], row[name]) for row in rows if row[host] and row[name]}
-    is_shared = len(pairs) > _REPEATED * len({program for _, program in pairs})
-    has_several = len(pairs) > _REPEATED * len({machine for machine, _ in pairs})
+    machines, programs = {machine for machine, _ in pairs}, {str(program) for _, program in pairs}
+    is_shared, has_several = len(pairs) > _REPEATED * len(programs), len(pairs) > _REPEATED * len(machines)
     if not is_shared and not has_several:
         return None
-    # `Caption` is the header of an operating system, but in a list of programs it repeats their names.
-    systems = [column for column in roles.get("system", ()) if any(row[column] != row[name] for row in rows)]
-    if any(_differs_on_machines(column, host, rows) for column in systems[:1]):
+    publishers = roles.get("publisher", ())
+    # These only seem to name operating systems: the vendor `CentOS`, and a `Caption` that repeats the program's name.
+    systems = [column for column in roles.get("system", ()) if column not in publishers and any(row[column] != row[name] for row in rows)]
+    if systems and _differs_on_machines(systems[0], host, rows):
         return None
 
     versions = [column for column in version_columns(list(rows[0])) if _differs_on_machines(column, host, rows) or not has_several]
-    has_publishers = any(_differs_on_machines(column, host, rows) for column in roles.get("publisher", ()))
+    has_publishers = any(_differs_on_machines(column, host, rows) for column in publishers)
     if name not in roles.get("program", ()):
         # People write `Server,Application` too, and list only what runs.
         return ProgramColumn(name, host, is_certain=True) if has_publishers and versions else None
-    if has_publishers or (is_shared and has_several and versions):
+    if has_publishers:
         return ProgramColumn(name, host, is_certain=True)
-    return ProgramColumn(name, host, is_certain=is_shared) if _names_release(name, versions, rows) else None
+    if _names_release(name, versions, rows):
+        return ProgramColumn(name, host, is_certain=is_shared)
+    if not (is_shared and has_several):
+        return None
+    if versions and any(" " in program for program in programs):
+        return ProgramColumn(name, host, is_certain=True)
+    # Packages, or guests with replicas. Only a column with more names than the hosts have would be taken for the machines.
+    return ProgramColumn(name, host, is_certain=False) if len(programs) > len(machines) else None
 
 
 def mark_programs(profiles: Sequence[ColumnProfile], programs: ProgramColumn, rows: Sequence[Row]) -> list[ColumnProfile]:
