@@ -151,7 +151,8 @@ def test_zones_are_availability_zones(line, value):
 
 def test_each_item_of_software_has_its_row():
     answer = check("nodes: 3|software: [PostgreSQL 17, Patroni, Ubuntu 24.04, Acme Watch]").answer
-    assert [row.layer for row in answer.stack] == ["application", "cluster", "operating-system", "component"]
+    assert [row.layer for row in answer.stack] == ["application", "application", "cluster", "operating-system"]
+    assert (answer.group, answer.undated_software) == ("unknown", ("Acme Watch",))
     assert check("os: RHEL 9|nodes: 2|software: Acme Watch").answer.stack[0].layer == "application"
 
 

@@ -13,7 +13,6 @@ from supportable.answer.caveats import EndKind
 from supportable.answer.endings import coming_ends
 from supportable.answer.problems.findings import Found
 from supportable.answer.steps.decide import decide, decide_status
-from supportable.answer.steps.put_into_words import put_into_words
 from supportable.facts.dates import next_date
 from supportable.policy.engine.compile import CODE_FALSE
 from variants import DAY, systems, variants
@@ -96,12 +95,12 @@ def test_a_failure_names_facts_for_which_its_rule_is_false(facts, found, status)
     assert (failure.judged.clause.id, CODE_FALSE) in {(outcome.clause.id, outcome.code) for outcome in context.run(context.known)}
 
 
-def test_a_certain_failure_needs_no_defaults():
-    """The speed of fleets rests on this."""
+def test_a_decision_has_all_rows_with_their_ends():
+    """A fleet adds no details, and its lists read the rows."""
     assessment, answer = assessed(WINDOWS | {"os": "Windows Server 2008 R2"})
 
-    assert put_into_words(decide(assessment, as_of=DAY)).headline == answer.headline
-    assert "assumed" not in vars(assessment)
+    rows = decide(assessment, as_of=DAY).stack
+    assert rows == answer.stack and rows[-1].ended == "2020-01-14"
 
 
 def test_each_release_of_a_mixed_cluster_has_its_own_end():

@@ -1,4 +1,4 @@
-"""An ended release that the status does not cover is named with its end, and changes no group."""
+"""An ended release beside the main application is named with its end: a package, a witness, or words that were not read."""
 
 import pytest
 
@@ -25,7 +25,7 @@ DPKG = "[root@srv04 ~]# dpkg -l\nDesired=Unknown/Install/Remove/Purge/Hold\nii  
 POSTGRESQL_12 = "postgresql12-server-12.22-1PGDG.rhel8.x86_64"
 GROUP = "application: SQL Server 2019 Enterprise\ntopology: availability group\nos: Windows Server 2019\nnodes: [sql1, sql2]\n"
 OLD_WITNESS = "witness: {kind: file share, os: Windows Server 2012 R2}\n"
-WITNESS_NOTE = "The witness server runs Windows Server 2012 R2. Support for Windows Server 2012 R2 ended on 10 October 2023."
+WITNESS_END = "Windows Server 2012 R2 ended on 10 October 2023 (on the witness)"
 
 
 @pytest.fixture
@@ -91,24 +91,33 @@ def test_the_only_installed_server_is_the_application(check):
     assert answer.group is Group.ACT_NOW and not any("is installed" in note for note in answer.notes)
 
 
-def test_an_ended_witness_server_is_named(check):
+def test_an_ended_witness_server_needs_action(check):
     answer = check(GROUP + OLD_WITNESS, "a.yaml")
 
-    assert (answer.group, answer.notes) == (Group.FINE, (WITNESS_NOTE,))
-    assert make_row(answer).cause == "Support has ended for Windows Server 2012 R2 on the witness server"
+    assert (answer.group, make_row(answer).cause) == (Group.ACT_NOW, WITNESS_END)
+    assert [(row.product, row.ended) for row in answer.stack[-2:]] == [
+        ("Windows Server 2019", ""),
+        ("Windows Server 2012 R2", "2023-10-10"),
+    ]
 
 
-@pytest.mark.parametrize("system", ["Windows Server 2022", "Windows 10", "other"])
-def test_another_witness_server_adds_no_line(check, system):
+def test_a_witness_that_ends_before_the_nodes_limits_the_yes(check):
+    answer = check(f"{GROUP}witness: {{kind: file share, os: Windows Server 2016}}\n", "a.yaml")
+
+    assert (answer.group, answer.until) == (Group.ENDS_SOON, "2027-01-12")
+
+
+@pytest.mark.parametrize("system", ["Windows Server 2019", "Windows Server 2022", "Windows 10", "other"])
+def test_another_witness_server_adds_no_row(check, system):
     answer = check(f"{GROUP}witness: {{kind: file share, os: {system}}}\n", "a.yaml")
 
-    assert not any("witness server runs" in note for note in answer.notes)
+    assert not answer.findings and not any(row.program for row in answer.stack)
 
 
 @pytest.mark.system("makes plans")
 @pytest.mark.parametrize(
     ("name", "text", "note"),
-    [("a.yaml", GROUP + OLD_WITNESS, WITNESS_NOTE), ("a.txt", f"{ORACLE}{RPM}{POSTGRESQL_12}\n", "PostgreSQL 12 is installed on srv04")],
+    [("a.yaml", GROUP + OLD_WITNESS, WITNESS_END), ("a.txt", f"{ORACLE}{RPM}{POSTGRESQL_12}\n", "PostgreSQL 12 is installed on srv04")],
     ids=["witness", "package"],
 )
 def test_a_plan_names_them_too(command, tmp_path, name, text, note):
@@ -124,27 +133,26 @@ def test_a_fleet_names_an_ended_witness_server(command, tmp_path):
 
     text = " ".join(command("fleet", "check", "a.csv", "--as-of", DAY, cwd=tmp_path).stdout.split())
 
-    assert "Fine: 2." in text and text.count("on the witness server") == 1
-    assert "Fine 2012 R2 Support has ended for Windows Server 2012 R2 on the witness server" in text
+    assert "Act now: 1." in text and "Fine: 1." in text and f"2012 R2 {WITNESS_END}" in text
 
 
 @pytest.mark.parametrize(
-    ("words", "note"),
+    ("words", "ended"),
     [
-        ("for SharePoint 2016", "Regular support has ended for SharePoint 2016. If you run it, check it separately."),
-        ("with frobnitz and MySQL 5.7", "Regular support has ended for MySQL 5.7. If you run it, check it separately."),
-        ("with frobnitz, witness on Windows Server 2012 R2", WITNESS_NOTE),
-        ("for SharePoint SE", NOTHING_ELSE),
-        ("with frobnitz, migrated from SQL Server 2012", NOTHING_ELSE),
+        ("for SharePoint 2016", ["SharePoint 2016"]),
+        ("with frobnitz and MySQL 5.7", ["MySQL 5.7"]),
+        ("with frobnitz, witness on Windows Server 2012 R2", ["Windows Server 2012 R2"]),
+        ("with frobnitz, migrated from SQL Server 2012", []),
     ],
 )
-def test_a_question_says_what_has_ended_among_what_it_set_aside(words, note):
+def test_a_question_says_what_has_ended_among_what_it_set_aside(words, ended):
     answer = ADVISOR.ask(f"SQL Server 2022 Always On on Windows Server 2022 {words}", as_of=DAY).answer
 
-    assert (answer.group, answer.notes) == (Group.UNKNOWN, (note,))
+    assert answer.group is not Group.FINE and [row.product for row in answer.stack if row.ended] == ended
+    assert all(name in answer.headline for name in ended) and (NOTHING_ELSE in answer.notes) == (not ended)
 
 
-def test_an_ended_release_in_a_note_is_another_problem(check):
+def test_an_ended_release_in_a_note_hides_no_unread_key(check):
     answer = check(f"{GROUP}frobnitz: yes\nnotes: also runs SharePoint 2016\n", "a.yaml")
 
-    assert "frobnitz" in answer.headline and "SharePoint 2016" in answer.notes[0] and NOTHING_ELSE not in answer.notes
+    assert "SharePoint 2016" in answer.headline and "`frobnitz`" in answer.unchecked_items and NOTHING_ELSE not in answer.notes

@@ -33,7 +33,7 @@ def test_a_role_does_not_replace_the_application(application, role):
 
 
 @pytest.mark.parametrize(
-    ("line", "is_quoted"),
+    ("line", "may_run"),
     [
         ("description: SQL Server 2014 cluster for orders", True),
         ("notes: [Exchange 2019 mailbox server]", True),
@@ -45,11 +45,11 @@ def test_a_role_does_not_replace_the_application(application, role):
         ("description: SQL Server 2022 for reporting, since 2016", False),
     ],
 )
-def test_an_ended_release_in_a_description_is_quoted_and_changes_nothing(line, is_quoted):
+def test_an_ended_release_in_a_description_withholds_the_yes_unless_it_is_former(line, may_run):
     advice = check(yaml=f"{WINDOWS}{line}\n")
 
-    assert advice.answer.group == "fine"
-    assert ("whose regular support has ended" in show(advice)) == is_quoted
+    assert advice.answer.group == ("unknown" if may_run else "fine")
+    assert ("only mentioned; ended" in show(advice)) == may_run
 
 
 @pytest.mark.sampled(one_in=5)

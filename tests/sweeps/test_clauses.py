@@ -7,7 +7,6 @@ import pytest
 import yaml
 
 from supportable import Advisor
-from supportable.answer.life_cycle.free_text import find_ended_releases
 from supportable.evidence.names import name_of
 from supportable.facts.fields import FIELDS
 from supportable.search.query import LONG_POST_WORDS
@@ -98,7 +97,7 @@ def test_a_pending_move_never_makes_an_ended_release_fine(sweep):
     for field in ("workload.release", "nodes.os.release"):
         for family in FIELDS[field].families:
             names = [name_of(field, release) for release in family]
-            ended = [name for name in names if find_ended_releases(name, DAY)]
+            ended = [name for name in names if any(row.ended for row in ask(f"Is {name} supported?").answer.stack)]
             if ended and ended[-1] != names[-1]:
                 cases |= {move.format(old=ended[-1], new=names[-1]): (field, move) for move in PENDING_MOVES}
     fine = [words for words in sweep.of(cases, sample=6, kind=cases.get) if ask(words).answer.group == "fine"]

@@ -22,7 +22,7 @@ from supportable.policy.engine.compile import Compiled, with_matrices
 
 def decide_apart_from_end(assessment: Assessment) -> PartialResult | None:
     """Return what the other rules say, or `None` if no life cycle has ended."""
-    if not assessment.evaluated.ended:
+    if not assessment.evaluated_with_programs.ended:
         return None
     apart = assess_apart_from_end(assessment)
     failures = apart.evaluated.certain
@@ -33,13 +33,14 @@ def decide_apart_from_end(assessment: Assessment) -> PartialResult | None:
     rules = review.with_defaults.judged if review else apart.evaluated.strict
     # A table of releases is about an application, which this system may not have.
     has_application = PRODUCT in apart.context.known.values
+    ended_programs = [program for program in assessment.programs if any(failure.judged.gives_end_date for failure in program.failures)]
     return PartialResult(
         status=status,
         objection=find_objection(problems, failures),
         table=find_table(rules, assumed, apart.context.known) if has_application else None,
         assumed=assumed,
         questions=list_questions(apart, status, (), None) if status == OPEN else (),
-        ended_releases=_count_ended_releases(list_ends(assessment)),
+        ended_releases=_count_ended_releases(list_ends(assessment)) + len(ended_programs),
     )
 
 
@@ -49,7 +50,7 @@ def _count_ended_releases(ends: Sequence[Problem]) -> int:
 
 def assess_apart_from_end(assessment: Assessment) -> Assessment:
     """Return the assessment of the same system with its ended life cycles counted as passed."""
-    if not assessment.evaluated.ended:
+    if not assessment.evaluated_with_programs.ended:
         return assessment
     last_days = {problem.last_day for problem in list_ends(assessment)}
 
@@ -58,7 +59,7 @@ def assess_apart_from_end(assessment: Assessment) -> Assessment:
         packs = tuple(_restore_tables(compiled, last_days) for compiled in context.packs)
         return context._replace(packs=packs, ignores_ends=True)
 
-    return assess(assessment.stated, context_for)
+    return assess(assessment.stated.with_programs(assessment.normalised.programs), context_for)
 
 
 def list_ends(assessment: Assessment) -> tuple[Problem, ...]:

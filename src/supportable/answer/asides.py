@@ -4,7 +4,7 @@ A mention is a release that a line in words names, such as "We run Ubuntu 18.04.
 question, never a fact. Only a mention that would be a problem changes the status: it withholds the yes.
 
 An outsider is a server outside the cluster, such as an Exchange 2013 server that is no member of the DAG. It is named if its
-support has ended. The witness server counts as one, and so does a server that is only in the list of packages.
+support has ended. So is a server that is only in the list of packages.
 """
 
 from __future__ import annotations
@@ -17,7 +17,6 @@ from supportable.answer.caveats import Outsiders, Whereabouts
 from supportable.answer.decision import Decision, Guess
 from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.life_cycle.disputed_releases import name_disputed_systems
-from supportable.answer.life_cycle.free_text import name_ended_releases
 from supportable.answer.locations import UNNAMED
 from supportable.answer.notes.likely_system import system_name
 from supportable.answer.notes.ranking import QUESTIONS_MAX
@@ -31,8 +30,7 @@ from supportable.facts.asides import NO_MEMBER, OTHER_GROUP, Asides, KeyNotes
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, Item, derive
 from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, Unsettled, Value
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM, WITNESS_SYSTEM
-from supportable.facts.fields import FIELDS
+from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
 from supportable.facts.programs import Presence
 from supportable.facts.single_server import implies_cluster, is_machine
 from supportable.pages.words import joined
@@ -59,7 +57,6 @@ def add_asides(decision: Decision, asides: Asides, deployment: Deployment, conte
         outsiders=tuple(_find_ended_outsiders(asides.outsiders, deployment, context_for, decision.as_of)),
         other_groups=tuple(dict.fromkeys(other_groups)),
         keys=keys,
-        ended_in_notes=tuple(name_ended_releases(keys.texts, deployment, decision.as_of).items()),
         disputed_systems=name_disputed_systems(deployment),
     )
     non_members = tuple(str(entry.item) for entry in asides.outsiders if entry.field == NO_MEMBER)
@@ -149,7 +146,7 @@ def _name_products(values: Mapping[str, Value | Absence]) -> str:
 
 
 def _list_outside_releases(outsiders: Sequence[Observation], deployment: Deployment) -> dict[_OutsideRelease, list[str]]:
-    """Return the releases of the other servers, of installed packages and of the witness, each with the machines that are named."""
+    """Return the releases of the other servers and of installed packages, each with the machines that are named."""
     of_other_servers = Whereabouts.OUTSIDE if deployment.node_list.complete else Whereabouts.SAME_LISTING
     machines: dict[_OutsideRelease, list[str]] = {}
     for entry in outsiders:
@@ -163,10 +160,6 @@ def _list_outside_releases(outsiders: Sequence[Observation], deployment: Deploym
             names = machines.setdefault(_OutsideRelease(RELEASE, str(release), Whereabouts.PACKAGES), [])
             if program.node and program.node not in names:
                 names.append(program.node)
-    # A witness may also run a desktop system or a NAS's, which have no life cycle here.
-    witness = deployment.values.get(WITNESS_SYSTEM)
-    if witness in FIELDS[SYSTEM].values:
-        machines[_OutsideRelease(SYSTEM, str(witness), Whereabouts.WITNESS)] = []
     return machines
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from supportable.answer.evaluation.context import Context, ContextFor, context_of
@@ -12,15 +12,13 @@ from supportable.answer.life_cycle.end_dates import EndDate, earliest_first
 from supportable.answer.life_cycle.stream_ends import with_stream_ends
 from supportable.answer.parts import Assumption
 from supportable.answer.problems.findings import Failure
-from supportable.answer.programs.judging import JudgedProgram
-from supportable.answer.programs.placing import place_each_alone
+from supportable.answer.programs.judging import JudgedProgram, UndatedProgram, judge_dated_programs, list_undated_programs
 from supportable.answer.steps.assume import Assumed, assume, collect_assumptions, takes_defaults
 from supportable.answer.steps.evaluate import Evaluated, evaluate
 from supportable.answer.steps.normalise import Normalised, normalise
 from supportable.answer.steps.statuses import Statuses, decide_statuses
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import ROLLING
-from supportable.facts.programs import Presence
 
 if TYPE_CHECKING:
     from supportable.answer.steps.doubts import Doubt
@@ -74,12 +72,13 @@ class Assessment:
 
     @cached_property
     def programs(self) -> tuple[JudgedProgram, ...]:
-        """The programs that run beside the main application."""
-        running = [program for program in self.normalised.programs if program.presence is Presence.RUNNING]
-        if not running:
-            return ()
-        placed = place_each_alone(running, self.stated)
-        return tuple(JudgedProgram(program, assess(alone, self.normalised.context_for)) for program, alone in placed)
+        """The programs with end dates, each judged alone."""
+        return judge_dated_programs(self, partial(assess, context_for=self.normalised.context_for))
+
+    @cached_property
+    def undated_programs(self) -> tuple[UndatedProgram, ...]:
+        """The programs that run, and have no end dates."""
+        return list_undated_programs(self.normalised.programs, self.stated)
 
     @cached_property
     def evaluated_with_programs(self) -> Evaluated:

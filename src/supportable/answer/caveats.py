@@ -112,7 +112,6 @@ class Whereabouts(Enum):
     SAME_LISTING = auto()
     """The members are not known, so its servers are only known to be listed with them."""
     PACKAGES = auto()
-    WITNESS = auto()
 
 
 class Outsiders(NamedTuple):
@@ -207,8 +206,6 @@ class Caveats(NamedTuple):
     other_groups: tuple[str, ...] = ()
     outsiders: tuple[Outsiders, ...] = ()
     keys: KeyNotes = KeyNotes()
-    ended_in_notes: tuple[tuple[str, str], ...] = ()
-    """The name of each ended release that only a note or description has, with that text."""
     bought_ahead: tuple[BoughtAhead, ...] = ()
     unfinished_upgrade: HalfUpgraded | None = None
     states: tuple[ClusterState, ...] = ()

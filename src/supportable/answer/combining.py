@@ -196,7 +196,6 @@ def _join_words(parts: Sequence[TypedWords]) -> TypedWords:
         warnings=_unite(part.warnings for part in parts),
         not_checked=_unite(part.not_checked for part in parts),
         acceptable=_unite(part.acceptable for part in parts),
-        ended=_unite(part.ended for part in parts),
     )
 
 

@@ -45,8 +45,6 @@ class TypedWords(NamedTuple):
     acceptable: tuple[str, ...] = ()
     is_partly_read: bool = False
     """Whether one of the `quoted` clauses also gave a fact."""
-    ended: tuple[str, ...] = ()
-    """The names of the ended releases that only unread words have. `Answer` has them among its notes."""
     undated_software: tuple[str, ...] = ()
 
     @property

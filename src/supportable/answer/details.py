@@ -1,21 +1,15 @@
-"""Adds to a decision what only a single system shows: all rows, passed checks and documents. The status stays.
-
-A row of the stack says who supports one product, and until when. For a cluster on CentOS 7, the decision has no rows, because
-it is not supported. Here it gets them, and that of CentOS gets the day on which its support ended.
-"""
+"""Adds to a decision what only a single system shows: passed checks, documents and notes on its evidence. The status stays."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from supportable.answer.assessment import Assessment
-from supportable.answer.assuming.oldest_node import only_nodes
 from supportable.answer.assuming.traps import find_traps
 from supportable.answer.caveats import EndKind, InvalidWaiver
 from supportable.answer.coverage.completeness import passed_checks_of
 from supportable.answer.coverage.other_systems import what_runs
 from supportable.answer.decision import Decision, Details
-from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.judgement import Judgement
 from supportable.answer.life_cycle.end_dates import EndDate
@@ -26,10 +20,8 @@ from supportable.answer.notes.precedence import find_contradictions
 from supportable.answer.notes.third_party import component_notes
 from supportable.answer.notes.update_level import update_level
 from supportable.answer.parts import PassedCheck
-from supportable.answer.problem import Problem
-from supportable.answer.problems.findings import problems_of
 from supportable.answer.problems.recommendations import advice_of
-from supportable.answer.stack_row import StackRow, with_program_rows
+from supportable.answer.stack_row import StackRow
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
@@ -53,7 +45,7 @@ def add_details(decision: Decision, assessment: Assessment, judgement: Judgement
         details = details._replace(if_cluster_software=note)
     states = tuple(find_cluster_states(assessment.stated)) if decision.status == SUPPORTED else ()
     deadlines = assessment.list_deadlines(decision.as_of)
-    stack = _list_dated_rows(decision, assessment)
+    stack = decision.stack
     if decision.status == SUPPORTED and deadlines:
         stack = _show_expiry(stack, deadlines[0])
     return decision._replace(
@@ -64,13 +56,6 @@ def add_details(decision: Decision, assessment: Assessment, judgement: Judgement
         evidence=evidence_notes(decision, judgement.deployment, judgement.unread, judgement.silent),
         details=details,
     )
-
-
-def _list_dated_rows(decision: Decision, assessment: Assessment) -> tuple[StackRow, ...]:
-    """Return the rows of all products, each with the day on which its support ended."""
-    rows = [_date_ended_row(row, decision.problems_of(""), assessment) for row in assessment.statuses.stack]
-    further = [_date_ended_row(other.row, decision.problems_of(other.name), other.assessment) for other in assessment.programs]
-    return with_program_rows(rows, further)
 
 
 def _show_expiry(stack: tuple[StackRow, ...], expiry: EndDate) -> tuple[StackRow, ...]:
@@ -93,27 +78,6 @@ def _show_expiry(stack: tuple[StackRow, ...], expiry: EndDate) -> tuple[StackRow
 def _list_invalid_waivers(judgement: Judgement) -> tuple[InvalidWaiver, ...]:
     invalid = [status for status in judgement.waivers if not status.counts]
     return tuple(dict.fromkeys(InvalidWaiver(status.waiver.issuer, status.waiver.reference, status.reason) for status in invalid))
-
-
-def _date_ended_row(row: StackRow, problems: Sequence[Problem], assessment: Assessment) -> StackRow:
-    """Return the row with the day on which support ended on its own nodes."""
-    # Other dated rules are about another product, or about a minor release, which the row outlasts.
-    life_cycles = {failure.judged.clause.id for failure in assessment.failures if failure.judged.gives_end_date}
-    of_release = life_cycles.intersection(row.clauses)
-    of_row = [problem for problem in problems if problem.clause in of_release]
-    dated = [problem for problem in of_row if problem.last_day]
-    if dated and row.nodes is not None:
-        # One rule gives the dates of all releases, also of one whose support is extended.
-        clauses = {problem.clause for problem in dated}
-        on_its_nodes = Evaluator(only_nodes(assessment.stated, row.nodes))
-        dated = []
-        for failure in assessment.failures:
-            if failure.judged.clause.id in clauses and not failure.bought and failure.may_concern(row.nodes):
-                dated += problems_of(failure, on_its_nodes)
-    # Once all support has ended, the headline gives that day.
-    final = [problem for problem in dated if not any(map(problem.is_earlier_phase_of, dated))]
-    days = [problem.last_day for problem in final if problem.last_day]
-    return row._replace(ended=min(days, default=""))
 
 
 def _find_details(assessment: Assessment, judgement: Judgement, decision: Decision, fine: Sequence[PassedCheck]) -> Details:

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 
 from supportable.answer.combining import all_of, rank
 from supportable.answer.decision import Decision
 from supportable.answer.judgement import Judgement
 from supportable.answer.next_step import NextStep
 from supportable.answer.points import Worst
-from supportable.answer.stack_row import Layer, StackRow
+from supportable.answer.stack_row import Layer
 from supportable.answer.status import ONE_SYSTEM
 from supportable.facts.dates import NO_DATE
 from supportable.facts.field_names import TOPOLOGY
@@ -49,8 +49,7 @@ def combine_instances(by_name: Mapping[str, Decision]) -> Decision:
     """Return the decision for instances that come oldest first. Each has a row, and the worst is named unless all agree."""
     names = order_instances(by_name)
     worst = by_name[names[0]]
-    shared = _find_further_rows(by_name.values())
-    whole = all_of({name: _name_rows(by_name[name], name, shared) for name in names})
+    whole = all_of({name: _name_rows(by_name[name], name) for name in names})
     whole = whole._replace(about=ONE_SYSTEM, next_steps=_choose_next_steps(by_name.values()))
     if whole.point is None:
         return whole
@@ -72,15 +71,9 @@ def _choose_next_steps(oldest_first: Iterable[Decision]) -> tuple[NextStep, ...]
     return tuple(by_product.values())
 
 
-def _find_further_rows(decisions: Iterable[Decision]) -> list[StackRow]:
-    """Return the rows of the applications that run beside all instances, such as PostgreSQL beside two of SQL Server."""
-    first, *others = (decision.stack[1:] for decision in decisions)
-    return [row for row in first if all(row in stack for stack in others)]
-
-
-def _name_rows(decision: Decision, name: str, shared: Sequence[StackRow]) -> Decision:
+def _name_rows(decision: Decision, name: str) -> Decision:
     rows = []
     for row in decision.stack:
-        is_own = row.layer is Layer.APPLICATION and row not in shared
+        is_own = row.layer is Layer.APPLICATION and not row.program
         rows.append(row._replace(product=f"{row.product}, {name}") if is_own else row)
     return decision._replace(stack=tuple(rows))

@@ -23,7 +23,7 @@ from supportable.evidence.read import Reading
 from supportable.facts.asides import NO_ASIDES, Asides
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import SYSTEM, WITNESS_SYSTEM
+from supportable.facts.field_names import SYSTEM
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import for_topics
 from supportable.policy.question import PolicyQuery
@@ -67,8 +67,7 @@ def _decide_apart_from_limits(assessment: Assessment, judgement: Judgement, asid
 
 def with_asides(decision: Decision, asides: Asides, deployment: Deployment, context_for: ContextFor) -> Decision:
     """Add the releases that the input has beside those which were judged."""
-    has_other_releases = asides != NO_ASIDES or deployment.programs or WITNESS_SYSTEM in deployment.values
-    if not has_other_releases and not deployment.is_disputed(SYSTEM):
+    if asides == NO_ASIDES and not deployment.programs and not deployment.is_disputed(SYSTEM):
         return decision
     # Imported lazily for fast startup: most evidence has none.
     from supportable.answer.asides import add_asides
@@ -79,7 +78,7 @@ def with_asides(decision: Decision, asides: Asides, deployment: Deployment, cont
 def add_outlook(decision: Decision, assessment: Assessment, judgement: Judgement) -> Decision:
     """Add what needs further runs of the rules: the releases to move to, and the result apart from an end of support."""
     decision = decision._replace(next_steps=find_next_steps(decision, assessment, judgement.waivers))
-    if not assessment.evaluated.ended:
+    if not assessment.evaluated_with_programs.ended:
         return decision
     # Imported lazily for fast startup: most systems are in support.
     from supportable.answer.apart_from_end import decide_apart_from_end

@@ -5,7 +5,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from supportable.answer.locations import Location
-from supportable.facts.programs import Program
+from supportable.facts.programs import Presence, Program
 
 
 class Layer(StrEnum):
@@ -54,7 +54,7 @@ class StackRow(NamedTuple):
     loaded: bool | None = None
     """Whether the first place in `where` shows a component loaded or only installed; `None` if it is just named."""
     ended: str = ""
-    """The last day of support of its release, if that has passed."""
+    """The last day of support of its release, if that has passed; also under a waiver."""
     lacks_version: bool = False
     """Whether it is a hypervisor with known releases, of which none was named."""
     is_left_out: bool = False
@@ -67,12 +67,18 @@ class StackRow(NamedTuple):
     """The program of the deployment that it stands for; `None` for the main application and what that runs on."""
 
     @property
+    def is_only_mentioned(self) -> bool:
+        """Whether it is a release that the input names among other words, so that it may not run here."""
+        return self.program is not None and self.program.presence is Presence.MENTIONED
+
+    @property
     def first_end(self) -> str | None:
         """The last day of support if nothing is changed."""
         return self.earlier_end or self.until
 
 
 def with_program_rows(stack: Sequence[StackRow], of_programs: Sequence[StackRow]) -> tuple[StackRow, ...]:
-    """Return a stack with the rows of programs below those of the main one."""
-    applications = [row for row in stack if row.layer is Layer.APPLICATION]
-    return (*applications, *of_programs, *stack[len(applications) :])
+    """Return a stack with the rows of programs, each below the system's own of its layer."""
+    if not of_programs:
+        return tuple(stack)
+    return tuple(sorted((*stack, *of_programs), key=lambda row: list(Layer).index(row.layer)))

@@ -25,13 +25,11 @@ class KeyNotes(NamedTuple):
 
     unread: tuple[str, ...] = ()
     guesses: tuple[tuple[str, str], ...] = ()
-    texts: tuple[str, ...] = ()
-    """The notes and descriptions that have a number, and so may name a release."""
 
     def join(self, other: "KeyNotes") -> "KeyNotes":
         """Return the notes of two files."""
         unread, guesses = dict.fromkeys(self.unread + other.unread), dict.fromkeys(self.guesses + other.guesses)
-        return KeyNotes(tuple(unread), tuple(guesses), self.texts + other.texts)
+        return KeyNotes(tuple(unread), tuple(guesses))
 
 
 class Asides(NamedTuple):

@@ -69,6 +69,8 @@ class Field(NamedTuple):
     """The numbers that rules test with `below` or `at_least`."""
     family_aliases: tuple[tuple[str, str], ...] = ()
     """The name that a second pack gives to a family, with the one in `family_names`."""
+    runs_on: str = ""
+    """For a field that is `like` a release: the other machine of the system that runs it, such as `the witness`."""
 
     @property
     def listing(self) -> str | None:

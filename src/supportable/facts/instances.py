@@ -5,6 +5,7 @@ from typing import NamedTuple
 from supportable.facts.builds import CUMULATIVE_UPDATE, SERVICE_PACK, VERSION
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODES, PRODUCT, RELEASE, TOPOLOGY, VERSION_ON_NODE
+from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence
 
 EXPRESS = "express"
@@ -23,8 +24,10 @@ def has_several_applications(deployment: Deployment) -> bool:
 
 def leave_application_open(deployment: Deployment) -> Deployment:
     """Return the facts by which rules may be ruled out beforehand. Each program is judged in place of the main application."""
-    if any(program.presence is Presence.MENTIONED for program in deployment.programs):
-        # It may be an operating system or a hypervisor too.
+    is_mentioning = any(program.presence is Presence.MENTIONED for program in deployment.programs)
+    has_unread_words = bool(deployment.unchecked) or any(phrase.is_unread for phrase in deployment.words)
+    if is_mentioning or has_unread_words or any(FIELDS[field].runs_on for field in deployment.values):
+        # A mention, unread words or another machine may have any product, also an operating system.
         return Deployment(deployment.name)
     if not deployment.programs and not has_several_applications(deployment):
         return deployment

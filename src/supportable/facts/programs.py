@@ -26,12 +26,13 @@ class Program(NamedTuple):
     name: str
     """The user's words for the product and its release, such as `SQL Server 2012 Express`; never a whole note."""
     source: Source
-    """Its `place` is the key or column."""
     presence: Presence = Presence.RUNNING
     version: str = ""
     """The version as written, if the input has it apart from the name, as a list of packages does."""
     node: str = ""
     """The one node that has it; empty for all nodes."""
+    column: str = ""
+    """The column that has it, if it is from an inventory."""
 
     @property
     def full_name(self) -> str:

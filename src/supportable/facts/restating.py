@@ -107,6 +107,18 @@ def with_product(values: Stated) -> Stated:
     return {PRODUCT: product, **values} if product else values
 
 
+def with_product_of_nodes(deployment: Deployment) -> Deployment:
+    """Return the deployment with the application's product, where only the releases of some nodes name it."""
+    if PRODUCT in deployment.facts:
+        return deployment
+    by_release = deployment.nodes_by_release()
+    products = {product_of(release) for release in by_release}
+    if len(products) != 1 or (product := products.pop()) is None:
+        return deployment
+    first_node = next(iter(by_release.values()))[0]
+    return deployment.with_facts({PRODUCT: Known(product, first_node.fact(NODE_RELEASE).sources)})
+
+
 def product_of(release: object) -> str | None:
     """Return the application that has a release.
 

@@ -74,7 +74,10 @@ def deployment_from(plain: Mapping[str, Any]) -> Deployment:
     for entry in plain.get("not_understood", ()):
         source = Source(*entry["source"])
         if entry["field"] in _PRESENCE_BY_TAG:
-            programs.append(Program(entry["words"], source, _PRESENCE_BY_TAG[entry["field"]]))
+            presence = _PRESENCE_BY_TAG[entry["field"]]
+            # Only inventories had mentions.
+            column = source.place if presence is Presence.MENTIONED else None
+            programs.append(Program(entry["words"], source, presence, column=column or ""))
         else:
             unread.append(Interpretation(entry["words"], entry["meanings"], (), source, field=entry["field"]))
     deployment = mark_namesakes(deployment_of(plain["name"], _facts_from(plain["facts"]), listings, loose))
@@ -91,13 +94,14 @@ def _program(program: Program) -> dict[str, Any]:
         "version": redact_with_accounts(program.version),
         "presence": program.presence.value,
         "node": program.node,
+        "column": program.column,
         "source": list(program.source),
     }
 
 
 def _program_from(plain: Mapping[str, Any]) -> Program:
     source, presence = Source(*plain["source"]), Presence(plain["presence"])
-    return Program(plain["name"], source, presence, version=plain["version"], node=plain["node"])
+    return Program(plain["name"], source, presence, version=plain["version"], node=plain["node"], column=plain["column"])
 
 
 def _record(record: Unsettled) -> dict[str, Any]:

@@ -37,7 +37,7 @@ def with_mentions(deployment: Deployment, mentions: Sequence[CellMention], sourc
             nodes = deployment.nodes or [item_of(deployment.name, {})]
             deployment = deployment.with_nodes([node.with_facts({**known, **node.facts}) for node in nodes])
         else:
-            program = Program(mention.name, source._replace(place=mention.column), Presence.MENTIONED)
+            program = Program(mention.name, source._replace(place=mention.column), Presence.MENTIONED, column=mention.column)
             deployment = deployment.with_programs((*deployment.programs, program))
     return deployment
 

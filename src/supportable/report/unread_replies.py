@@ -7,6 +7,7 @@ instead, such as "write the number of nodes, or a list of their names".
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.names.acceptance import can_accept, complete_word, spell_name
+from supportable.evidence.names.applications import is_unknown_software
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.facts.deployment import Deployment
@@ -40,8 +41,8 @@ def advise_on_values(unknown: Sequence[str], deployment: Deployment) -> Iterator
         if is_unknown and not words.fields and not can_accept(words, deployment):
             by_advice.setdefault(_advise(words.field, deployment), []).append(f"`{written}`")
     for program in deployment.list_running_programs():
-        if program.full_name in unknown:
-            by_advice.setdefault("add its service pack or update to the name", []).append(f"`{program.full_name}`")
+        if program.full_name in unknown and not is_unknown_software(program.full_name):
+            by_advice.setdefault("add its release, service pack or update to the name", []).append(f"`{program.full_name}`")
     for advice, quoted in by_advice.items():
         yield f"For {joined(quoted)}, {advice}."
 

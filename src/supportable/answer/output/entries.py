@@ -180,7 +180,7 @@ def action_entries(answer: Answer, follow_up: FollowUp, *, full: bool = False) -
 
 def _has_application_ended(answer: Answer) -> bool:
     """Its newest update may then be only for those who bought an extension, and is no fix."""
-    return any(row.layer is Layer.APPLICATION and row.ended for row in answer.stack)
+    return any(row.layer is Layer.APPLICATION and row.ended and not row.program for row in answer.stack)
 
 
 def _list_dated_below(answer: Answer) -> set[str]:

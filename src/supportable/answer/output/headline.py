@@ -25,6 +25,8 @@ from supportable.answer.output.notes import (
     describe_losses,
     describe_machine,
     describe_newer_releases,
+    describe_undated,
+    list_undated_programs,
 )
 from supportable.answer.output.problem_order import order_problems
 from supportable.answer.output.unchecked_words import IN_HEADLINE_MAX, find_clauses, list_in_headline, mention_not_checked
@@ -278,7 +280,8 @@ def _draft_open(decision: Decision) -> _Draft:
     assumed = {assumption.fields for assumption in decision.assumed}
     only_confirms = all(question.fields in assumed for question in decision.questions)
     if words.not_understood and only_confirms:
-        text = f"{MORE_INFORMATION}: {_say_unrecognised(words)} and could change the result"
+        reason = _say_undated(decision) or f"{_say_unrecognised(words)} and could change the result"
+        text = f"{MORE_INFORMATION}: {reason}"
         return _Draft(text, MORE_INFORMATION, _say_what_else_was_found(decision), InHeadline(words=_list_quoted(words)))
     if not decision.questions or (words.warnings and only_confirms):
         return _Draft(MORE_INFORMATION, MORE_INFORMATION)
@@ -291,13 +294,10 @@ def _draft_open(decision: Decision) -> _Draft:
 
 def _say_what_else_was_found(decision: Decision) -> tuple[str, ...]:
     """Return the line below a headline that quotes unread words."""
-    if ended := decision.words.ended:
-        it = "it" if len(ended) == 1 else "them"
-        return (f"Regular support has ended for {joined(ended)}. If you run {it}, check {it} separately.",)
     # Each of these ended releases has a note of its own.
     caveats = decision.caveats
     may_have_ended = any(release.ended for release in caveats.open_releases)
-    if caveats.ended_in_notes or caveats.outsiders or may_have_ended:
+    if caveats.outsiders or may_have_ended:
         return ()
     return ("No other problem was found.",)
 
@@ -315,7 +315,7 @@ def _ask_first_question(decision: Decision) -> _Draft:
     elif with_levels and first.fields == (SYSTEM,):
         opening = f"{MORE_INFORMATION}: support for `{with_levels[0]}` depends on the exact version."
     elif decision.words.not_understood:
-        opening = f"{MORE_INFORMATION}: {_say_unrecognised(decision.words)}."
+        opening = f"{MORE_INFORMATION}: {_say_undated(decision) or _say_unrecognised(decision.words)}."
         says = says._replace(words=_list_quoted(decision.words))
     elif decision.caveats.lacks_fence_device:
         opening = f"{MORE_INFORMATION}: {NO_FENCE_DEVICE}."
@@ -424,6 +424,14 @@ def _draft_supported(decision: Decision, condition: str) -> _Draft:
     if caveats and not bought:
         return _Draft(f"{status}, but {caveats[0]}", status, notes[1:])
     return _Draft(_say_who_supports(decision, is_last=True), status, notes)
+
+
+def _say_undated(decision: Decision) -> str:
+    """Name the programs without dates, if nothing else was left unread: "no dates for Acme ERP"."""
+    programs = list_undated_programs(decision)
+    if len(programs) < len(decision.words.not_understood):
+        return ""
+    return describe_undated(shortened(programs, IN_HEADLINE_MAX))
 
 
 def _say_unrecognised(typed: TypedWords) -> str:

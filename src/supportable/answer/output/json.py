@@ -109,6 +109,10 @@ def _row(row: StackRow) -> dict[str, Any]:
     }
     if row.loaded is not None:
         plain["loaded"] = row.loaded
+    if row.ended:
+        plain["ended"] = row.ended
+    if row.program:
+        plain["program"] = str(row.program.presence)
     return plain
 
 

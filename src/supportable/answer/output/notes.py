@@ -7,7 +7,6 @@ the full answer or a system's row in a list.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from textwrap import shorten
 
 from supportable.answer.caveats import End, EndedFixes, EndKind, Machine, Outsiders, PossibleEdition, SupersededUpdate, Whereabouts
 from supportable.answer.decision import Decision
@@ -28,7 +27,6 @@ FINISH_UPGRADE = "Finish the rolling upgrade."
 _OUTSIDERS_MAX = 5
 _UNDATED_MAX = 8
 _LOSSES_MAX = 3
-_QUOTED_MAX = 80
 _PARTS_OF_A_MACHINE = {
     SYSTEM: "its operating system",
     PRODUCT: "its application",
@@ -45,9 +43,6 @@ def list_notes(decision: Decision, of_headline: Sequence[str]) -> Iterator[str]:
         yield describe_faults(decision.caveats.faults)
     for line, field in decision.caveats.keys.guesses:
         yield printable(f"`{line}` was read as the {label(field)}.")
-    for release, text in decision.caveats.ended_in_notes:
-        quoted = shorten(text, _QUOTED_MAX, placeholder=" ...")
-        yield printable(f"`{quoted}` names {release}, whose regular support has ended. If it runs here, state it under its own key.")
     yield from of_headline
     yield from (STATE_NOTES[state] for state in decision.caveats.states)
     if upgrade := decision.caveats.unfinished_upgrade:
@@ -114,7 +109,6 @@ def list_row_warnings(decision: Decision) -> tuple[str, ...]:
     # What an offer covers is too long for a row.
     texts += describe_caveats(decision._replace(caveats=caveats._replace(offer_scope="")))
     texts += decision.words.warnings
-    texts += [f"a note names {release}, whose regular support has ended" for release, _ in caveats.ended_in_notes]
     texts += map(_warn_of_outsiders, caveats.outsiders)
     if unread := decision.evidence.without_facts:
         texts.append(f"not read: {joined(shortened(unread, _LOSSES_MAX))}")
@@ -225,8 +219,6 @@ def _describe_outsiders(outsiders: Outsiders) -> str:
     servers, release, problem, whereabouts = outsiders
     unless = f", unless {problem.unless}" if problem.unless else ""
     ended = f"{problem.text.rstrip('.')}{unless}."
-    if whereabouts is Whereabouts.WITNESS:
-        return f"The witness server runs {release}. {ended}"
     if whereabouts is Whereabouts.PACKAGES:
         return f"{release} is installed{_say_on(servers)}, but is not known to run. {ended}"
     names = joined(shortened(servers, _OUTSIDERS_MAX))
@@ -237,8 +229,6 @@ def _describe_outsiders(outsiders: Outsiders) -> str:
 
 def _warn_of_outsiders(outsiders: Outsiders) -> str:
     ended = f"support has ended for {outsiders.release}"
-    if outsiders.whereabouts is Whereabouts.WITNESS:
-        return f"{ended} on the witness server"
     if outsiders.whereabouts is Whereabouts.PACKAGES:
         return f"{ended}, which is installed{_say_on(outsiders.servers)}"
     return f"{ended}{_say_on(outsiders.servers)}"
@@ -274,6 +264,8 @@ def describe_machine(decision: Decision) -> str:
     if limits:
         text += f", but {', and '.join(limits)}"
     unknown = [_PARTS_OF_A_MACHINE[field] for field in machine.unknown]
+    if undated := list_undated_programs(decision):
+        text += f"; {describe_undated(shortened(undated, _LOSSES_MAX))}"
     if machine.may_be_clustered:
         unknown.append("whether it is in a cluster")
     return f"{text}; {_call_unknown(unknown)}" if unknown else text
@@ -299,6 +291,11 @@ def describe_machine_gap(decision: Decision) -> str:
     if decision.caveats.may_lack_fixes:
         return _call_unknown(["whether its minor release still gets fixes"])
     return describe_undated(software)
+
+
+def list_undated_programs(decision: Decision) -> list[str]:
+    """Return the names of the programs that have no dates, and were not accepted."""
+    return [row.product for row in decision.stack if row.program and row.product in decision.words.undated_software]
 
 
 def describe_undated(software: Sequence[str]) -> str:

@@ -13,6 +13,7 @@ from supportable.answer.status import LIMITED, NOT_SUPPORTED
 from supportable.facts.component_tables import component_kinds
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import SERVICE
+from supportable.facts.programs import Presence
 from supportable.pages.status import TONES, label_of
 from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Basis
@@ -74,7 +75,7 @@ def describe_short_stack(answer: Answer, *, merge: bool = True) -> list[RowText]
     rows = [row for row in answer.stack if not is_unchecked_component(row)]
     texts = {row: _short_row(row, answer) for row in rows}
     clusters = [row for row in rows if row.layer is Layer.CLUSTER]
-    systems = [row for row in rows if row.layer is Layer.OPERATING_SYSTEM]
+    systems = [row for row in rows if row.layer is Layer.OPERATING_SYSTEM and not row.program]
     if merge and len(clusters) == len(systems) == 1:
         cluster, system = texts[clusters[0]], texts[systems[0]]
         if (cluster.vendor, cluster.status) == (system.vendor, system.status):
@@ -90,7 +91,9 @@ def is_unchecked_component(row: StackRow) -> bool:
 
 def _short_row(row: StackRow, answer: Answer) -> RowText:
     text = _describe_row(row, answer)._replace(layer="", found="")
-    if row.ended and row.status is not RowStatus.LIMITED:
+    if row.is_only_mentioned:
+        return text
+    if row.ended and row.status not in (RowStatus.LIMITED, RowStatus.SUPPORTED):
         status = f"ended {day_in_words(row.ended)}" + (", unless extended" if row.status is RowStatus.OPEN else "")
         return text._replace(status=status, tone=Group.ACT_NOW.tone)
     return text._replace(tone=Group.ENDS_SOON.tone) if is_soon(row.first_end, answer.as_of) else text
@@ -118,7 +121,10 @@ def _layer(row: StackRow) -> str:
 def product_on_nodes(row: StackRow) -> str:
     """Return the product of a row, with its nodes unless it runs on all."""
     nodes = nodes_named(row.nodes or ())
-    return f"{row.product} on {nodes}" if nodes else row.product
+    is_installed = row.program is not None and row.program.presence is Presence.INSTALLED
+    if nodes:
+        return f"{row.product} installed on {nodes}" if is_installed else f"{row.product} on {nodes}"
+    return f"{row.product} (installed)" if is_installed else row.product
 
 
 def _found(row: StackRow) -> str:
@@ -140,6 +146,10 @@ def _choose_tone(row: StackRow) -> str:
 def _status(row: StackRow, answer: Answer) -> str:
     if _depends_on_version(row):
         return "version not given"
+    if row.is_only_mentioned:
+        return _describe_mention(row)
+    if row.status is RowStatus.NOT_CHECKED and row.program and not row.vendor:
+        return "not checked: no dates here"
     if row.status is RowStatus.NOT_CHECKED:
         return "not checked: vendor left out" if row.is_left_out else "not checked: no rule here"
     if row.status is RowStatus.SUPPORTED:
@@ -150,6 +160,12 @@ def _status(row: StackRow, answer: Answer) -> str:
     label = label_of(row.status, findings).lower()
     is_a_grade = any(finding.basis is Basis.GRADE and finding.status == LIMITED for finding in findings)
     return f"{label} until {day_in_words(row.until)}" if row.until and is_a_grade else label
+
+
+def _describe_mention(row: StackRow) -> str:
+    if row.ended:
+        return f"only mentioned; ended {day_in_words(row.ended)}"
+    return f"only mentioned; ends {day_in_words(row.until)}" if row.until else "only mentioned"
 
 
 def _describe_support(row: StackRow, answer: Answer) -> str:

@@ -1,65 +1,111 @@
-"""Decides whether a release that a system's row only mentions withholds the yes.
+"""Decides whether a release that the input only mentions withholds the yes.
 
-The cell `MySQL 8.0 for the shop` under `Role` gives no fact. If MySQL 8.0 has ended or ends soon, the system is in doubt; if it is
-current, the mention costs nothing. That depends on the day, so it is decided here and not while the inventory is read.
+The note `MySQL 8.0 for the shop` gives no fact. If MySQL 8.0 has ended or ends soon, the system is in doubt; if it is current, the
+mention costs nothing. That depends on the day, so it is decided here and not while the input is read.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 from supportable.answer.assessment import Assessment, assess
+from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.groups import is_soon
-from supportable.answer.problems.fails_for_all import ANY_APPLICATION
-from supportable.answer.problems.trying import supposing
+from supportable.answer.locations import location_of
+from supportable.answer.problems.order import problems_in_order
+from supportable.answer.programs.placing import place_release
+from supportable.answer.stack_row import Layer, RowStatus, StackRow
+from supportable.answer.steps.ended_rows import add_day_of_end
 from supportable.evidence.names.release_names import read_release_name
+from supportable.evidence.names.running_releases import Found, list_running
+from supportable.evidence.names.secondary import is_desktop
 from supportable.evidence.names.written import Facts
-from supportable.facts.deployment import Deployment, derive
-from supportable.facts.fact import Obstacle, Unsettled
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, CLOUD, PRODUCT, SYSTEM_EXTENDED_SUPPORT
-from supportable.facts.programs import Program
+from supportable.facts.fact import USER_INPUT, Obstacle, Source, Unsettled
+from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.programs import Presence, Program
 from supportable.files.yaml_text import key_text
 from supportable.pages.words import day_in_words
 
-_OF_PURCHASES = (APPLICATION_EXTENDED_SUPPORT, SYSTEM_EXTENDED_SUPPORT, CLOUD)
-"""Extended support may be stated, or come with the platform, as Extended Security Updates do in Azure."""
+_LAYER_BY_FIELD = {RELEASE: Layer.APPLICATION, SYSTEM: Layer.OPERATING_SYSTEM}
 
 
-def doubt_mentions(assessment: Assessment, *, as_of: str) -> Iterator[Unsettled]:
-    """Yield a doubt for each mentioned release that is not known to be current."""
-    for mention in assessment.normalised.mentioned:
-        if state := _describe_state(mention, assessment, as_of):
-            column = mention.source.place or ""
-            ignoring = f"`{key_text(column)}: ignored`"
-            checking = f"To have `{mention.name}` checked, give its product and version a cell of their own."
-            remedy = f"{checking} Otherwise add {ignoring} to the mapping's columns."
-            reason = f"in `{column}` {state}"
-            yield Unsettled((PRODUCT,), reason, mention.source, words=mention.name, remedy=remedy, obstacle=Obstacle.MENTIONED)
+class DoubtfulMention(NamedTuple):
+    """A mentioned release that is not known to be current: the doubt that the answer words, and its row."""
+
+    doubt: Unsettled
+    row: StackRow
 
 
-def _describe_state(mention: Program, assessment: Assessment, as_of: str) -> str:
-    """Return why a mention matters, such as "has ended"; nothing if it does not."""
-    releases = read_release_name(mention.name)
+def judge_mentions(mentions: Iterable[Program], system: Assessment, *, as_of: str) -> Iterator[DoubtfulMention]:
+    """Yield each mention that matters. One that only repeats a release of the system does not."""
+    judged = [system, *(program.assessment for program in system.programs)]
+    stated = [fact for each in judged for view in each.stated.node_views() for fact in view.items()]
+    by_name: dict[str, Program] = {}
+    for mention in mentions:
+        by_name.setdefault(mention.full_name.casefold(), mention)
+    for mention in by_name.values():
+        if not Found(mention.full_name, is_alone=False).is_among(stated):
+            yield from _judge_mention(mention, system, as_of)
+
+
+def find_mentions(texts: Iterable[tuple[str, Source]]) -> list[Program]:
+    """Return the releases that unread words name. Each text comes with its source."""
+    mentions = []
+    for text, source in texts:
+        # "The clients are Windows 8.1" is not about the servers.
+        found = [name for name in list_running(text) if not any(map(is_desktop, name.releases))]
+        mentions += [Program(release.name, source, Presence.MENTIONED) for release in found]
+    return mentions
+
+
+def _judge_mention(mention: Program, system: Assessment, as_of: str) -> Iterator[DoubtfulMention]:
+    row = StackRow(Layer.APPLICATION, mention.full_name, None, status=RowStatus.OPEN, where=(location_of(mention.source),), program=mention)
+    releases = read_release_name(mention.full_name)
     if not releases:
-        # `11.2.0.4` under `DB Version`, in a sheet that names no database.
-        return "is the version of an unnamed product"
+        if mention.name[:1].isdigit():
+            # `11.2.0.4` under `DB Version`, in a sheet that names no database.
+            yield DoubtfulMention(_doubt(mention, "is the version of an unnamed product"), row)
+        return
 
-    alone = [_assess_alone(release, assessment) for release in releases]
+    alone = [assess(place_release(release, system.stated, mention.source), system.normalised.context_for) for release in releases]
     have_ended = [bool(each.evaluated.ended) for each in alone]
-    if any(have_ended):
-        return "has ended" if all(have_ended) else "may have ended"
+    if all(have_ended):
+        # Of several releases, the last is the one that ended last.
+        yield DoubtfulMention(_doubt(mention, "has ended"), _complete_row(row, releases[-1], alone[-1]))
+    elif any(have_ended):
+        yield DoubtfulMention(_doubt(mention, "may have ended"), row._replace(layer=_find_layer(releases[0])))
+    else:
+        ends = [end for each in alone for end in each.end_dates if end.ends_support]
+        if day := min((end.day for end in ends if is_soon(end.day, as_of, end.soon_days)), default=None):
+            row = _complete_row(row, releases[0], alone[0])._replace(until=day)
+            yield DoubtfulMention(_doubt(mention, f"ends on {day_in_words(day)}"), row)
 
-    ends = [end for each in alone for end in each.end_dates if end.ends_support]
-    near_days = [end.day for end in ends if is_soon(end.day, as_of, end.soon_days)]
-    return f"ends on {day_in_words(min(near_days))}" if near_days else ""
+
+def _find_layer(release: Facts) -> Layer:
+    return next((layer for field, layer in _LAYER_BY_FIELD.items() if field in release), Layer.PLATFORM)
 
 
-def _assess_alone(release: Facts, assessment: Assessment) -> Assessment:
-    """Return the assessment of a machine that has nothing but this release and the system's purchases."""
-    purchases = assessment.stated.keeping(lambda field, _: field in _OF_PURCHASES)
-    machine = Deployment(purchases.name, purchases.facts, values=purchases.values)
-    if purchases.nodes:
-        machine = machine.with_all_nodes(purchases.nodes[:1])
-    # An operating system's life-cycle rules need the application, which may have its own rules.
-    supposed = supposing(machine, {PRODUCT: ANY_APPLICATION, **release})
-    return assess(derive(supposed), assessment.normalised.context_for)
+def _complete_row(row: StackRow, release: Facts, alone: Assessment) -> StackRow:
+    """Return the row of a mention with the layer, the vendor and the end that the release has alone."""
+    layer = _find_layer(release)
+    problems = problems_in_order(alone.evaluated.ended, Evaluator(alone.stated))
+    for own in alone.statuses.stack:
+        if own.layer is layer:
+            return row._replace(layer=layer, vendor=own.vendor, ended=add_day_of_end(own, problems, alone).ended)
+    return row._replace(layer=layer)
+
+
+def _doubt(mention: Program, state: str) -> Unsettled:
+    """Return the doubt about a mention whose `state` is such as "has ended", with the remedy that fits its kind of input."""
+    name, source = mention.full_name, mention.source
+    if mention.column:
+        state = f"in `{mention.column}` {state}"
+        checking = f"To have `{name}` checked, give its product and version a cell of their own."
+        remedy = f"{checking} Otherwise add `{key_text(mention.column)}: ignored` to the mapping's columns."
+    elif source.file == USER_INPUT:
+        remedy = f'If it runs here, write "It also runs {name}". Otherwise leave it out.'
+    else:
+        key = "software" if any(RELEASE in release for release in read_release_name(name)) else "nodes"
+        remedy = f"If `{name}` runs here, list it under `{key}` in the deployment file. If it is gone, write `(removed)` after it."
+    return Unsettled((PRODUCT,), state, source, words=name, remedy=remedy, obstacle=Obstacle.MENTIONED)

@@ -1,54 +1,127 @@
-"""Says how to judge the applications that run beside the main one, such as the SQL Server Express of a backup tool on an Exchange server.
+"""Lists the programs of a system, and puts each on machines of its own, so that the rules can judge it alone.
 
-Each is assessed alone on the system's machines, without the cluster. Of that assessment, only the application's own end dates count, and
-the rules on its operating system: all else is the main application's business.
+The SQL Server Express of a backup tool on an Exchange cluster is assessed on the cluster's operating system, without the cluster. Of
+that assessment, only its own end dates count, and the rules on its operating system: all else is the main application's business.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
+from supportable.answer.problems.fails_for_all import ANY_APPLICATION
 from supportable.answer.problems.trying import supposing
-from supportable.evidence.names.applications import OF_A_RELEASE, order_application, read_application
+from supportable.evidence.names import name_of
+from supportable.evidence.names.applications import OF_A_RELEASE, find_product, order_application, read_application
 from supportable.evidence.names.written import Facts
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, CLOUD, HYPERVISOR, NODES, OF_THE_SYSTEM, RELEASE
-from supportable.facts.programs import Program
+from supportable.facts.fact import Source
+from supportable.facts.field_names import (
+    APPLICATION_EXTENDED_SUPPORT,
+    CLOUD,
+    HYPERVISOR,
+    NODES,
+    OF_THE_SYSTEM,
+    PRODUCT,
+    RELEASE,
+    SYSTEM,
+    SYSTEM_EXTENDED_SUPPORT,
+)
+from supportable.facts.fields import FIELDS
+from supportable.facts.item_names import item_key, placeholder_name
+from supportable.facts.programs import Presence, Program
 
 _OF_PURCHASES = (APPLICATION_EXTENDED_SUPPORT, CLOUD, HYPERVISOR)
 """Extended support may be stated, or come with the platform, as Extended Security Updates do in Azure."""
 
 
-def place_each_alone(programs: Sequence[Program], stated: Deployment) -> Iterator[tuple[Program, Deployment]]:
-    """Yield each program once, with a deployment that has no other. The order does not depend on the input's."""
-    by_facts: dict[frozenset[object], tuple[Facts, Program]] = {}
+class PlacedProgram(NamedTuple):
+    """A program, a deployment that has it `alone`, and the `field` of its release there."""
+
+    program: Program
+    alone: Deployment
+    field: str = RELEASE
+    nodes: tuple[str, ...] | None = None
+    """The nodes that have it, or the other machine; `None` for all nodes."""
+    is_on_other_machine: bool = False
+
+
+def place_applications(programs: Iterable[Program], stated: Deployment) -> Iterator[PlacedProgram]:
+    """Yield each release that a pack knows once, on its nodes. The order does not depend on the input's."""
+    alike: dict[frozenset[object], list[Program]] = {}
     for program in programs:
-        facts = {field: value for field, value in read_application(program.name).items() if field in OF_A_RELEASE}
+        facts = _read_release(program)
         is_the_main_one = facts.items() <= stated.values.items()
         if not is_the_main_one:
-            by_facts.setdefault(frozenset(facts.items()), (facts, program))
+            alike.setdefault(frozenset(facts.items()), []).append(program)
 
-    machines = _without_cluster(stated)
-    for application, program in sorted(by_facts.values(), key=lambda pair: order_application(pair[0], design={})):
-        yield program, derive(supposing(machines, application, source=program.source))
+    for same in sorted(alike.values(), key=lambda same: order_application(_read_release(same[0]), design={})):
+        program, nodes = choose_surest(same), list_nodes(same, stated)
+        alone = supposing(_without_cluster(stated, nodes), _read_release(program), source=program.source)
+        yield PlacedProgram(program, derive(alone), nodes=nodes)
 
 
-def _without_cluster(stated: Deployment) -> Deployment:
-    """Return one machine for each operating system of a deployment, with the purchases and without an application."""
+def choose_surest(same: Iterable[Program]) -> Program:
+    """Return the one of several records of a program that stands for all."""
+    return min(same, key=lambda program: list(Presence).index(program.presence))
+
+
+def list_nodes(same: Iterable[Program], stated: Deployment) -> tuple[str, ...] | None:
+    """Return the nodes that several records of one program name; `None` if that is all of them."""
+    names = tuple(dict.fromkeys(program.node for program in same))
+    keys = {item_key(NODES, name) for name in names}
+    is_everywhere = "" in names or all(item_key(NODES, node.name) in keys for node in stated.nodes)
+    return None if is_everywhere else names
+
+
+def _read_release(program: Program) -> Facts:
+    return {field: value for field, value in read_application(program.full_name).items() if field in OF_A_RELEASE}
+
+
+def _without_cluster(stated: Deployment, names: Iterable[str] | None) -> Deployment:
+    """Return one machine for each operating system of these nodes, with the purchases and without an application."""
     bare = stated.keeping(lambda field, _: field.startswith(OF_THE_SYSTEM) or field in _OF_PURCHASES)
-    distinct = {frozenset(node.values.items()): node for node in reversed(bare.nodes)}
+    keys = {item_key(NODES, name) for name in names or ()}
+    nodes = [node for node in bare.nodes if item_key(NODES, node.name) in keys] or bare.nodes
+    distinct = {frozenset(node.values.items()): node for node in reversed(nodes)}
     machines = Deployment(stated.name, bare.facts, values=bare.values)
     if not distinct:
         return machines
     return machines.with_all_nodes(reversed(distinct.values()))
 
 
-def is_own_rule(rule: ClauseOutcome) -> bool:
-    """Return whether a rule dates the application, or says on which operating systems it runs."""
+def place_other_machines(stated: Deployment) -> Iterator[PlacedProgram]:
+    """Yield the releases that facts give for other machines of the system, such as its witness, unless the nodes have them too."""
+    for name, value in stated.values.items():
+        definition = FIELDS[name]
+        if not definition.runs_on or not isinstance(value, str):
+            continue
+        field = definition.like
+        # A witness may also run a desktop system or a NAS's, which have no life cycle here.
+        if value not in FIELDS[field].values or any(view.get(field) == value for view in stated.member_views()):
+            continue
+        source = next(iter(stated.fact(name).sources), Source(stated.name))
+        release = {SYSTEM: value} if field == SYSTEM else {PRODUCT: find_product(value), RELEASE: value}
+        program = Program(name_of(field, value), source, node=definition.runs_on)
+        yield PlacedProgram(program, place_release(release, stated, source), field, nodes=(definition.runs_on,), is_on_other_machine=True)
+
+
+def place_release(release: Facts, stated: Deployment, source: Source) -> Deployment:
+    """Return a machine that has nothing but a release of any kind of product, and the system's purchases."""
+    purchases = stated.keeping(lambda field, _: field in (APPLICATION_EXTENDED_SUPPORT, SYSTEM_EXTENDED_SUPPORT, CLOUD))
+    machine = Deployment(purchases.name, purchases.facts, values=purchases.values)
+    if purchases.nodes:
+        machine = machine.with_all_nodes([purchases.nodes[0]._replace(name=placeholder_name(1))])
+    # An operating system's life-cycle rules need the application, which may have its own rules.
+    return derive(supposing(machine, {PRODUCT: ANY_APPLICATION, **release}, source=source))
+
+
+def is_own_rule(rule: ClauseOutcome, field: str) -> bool:
+    """Return whether a rule dates the release in a field, or says on which operating systems that application runs."""
     if rule.clause.life_cycle:
-        return release_field(rule) == RELEASE
-    names_the_application = not set(OF_A_RELEASE).isdisjoint(rule.fields)
-    requires_nothing_else = all(field in (NODES, *OF_A_RELEASE) or field.startswith(OF_THE_SYSTEM) for field in rule.required)
+        return release_field(rule) == field
+    names_the_application = field == RELEASE and not set(OF_A_RELEASE).isdisjoint(rule.fields)
+    requires_nothing_else = all(name in (NODES, *OF_A_RELEASE) or name.startswith(OF_THE_SYSTEM) for name in rule.required)
     return names_the_application and requires_nothing_else

@@ -7,10 +7,11 @@ The first two functions are the table of statuses: the first line that fits deci
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from typing import TYPE_CHECKING
 
 from supportable.answer.assessment import Assessment, assess
 from supportable.answer.caveats import HalfUpgraded
-from supportable.answer.decision import Decision, Guess, Knowledge, TypedWords
+from supportable.answer.decision import Decision, Guess, Knowledge
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.life_cycle.general_fixes import with_general_fixes
 from supportable.answer.life_cycle.hosts import mark_ends_of_hosts
@@ -19,18 +20,22 @@ from supportable.answer.life_cycle.minor_fixes import assume_included_stream, na
 from supportable.answer.notes.hints import open_question
 from supportable.answer.notes.releases import find_knowledge, join_knowledge
 from supportable.answer.notes.unknown_edition import name_lifting_edition
-from supportable.answer.parts import OpenQuestion
+from supportable.answer.parts import OpenQuestion, PassedCheck
 from supportable.answer.problem import Problem, needs_action
 from supportable.answer.problems.lifted import bought_checks, waived_checks
 from supportable.answer.problems.order import problems_in_order
 from supportable.answer.stack_row import Layer, StackRow, with_program_rows
 from supportable.answer.status import Status
+from supportable.answer.steps.ended_rows import add_day_of_end
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.open_points import list_assumptions, list_questions, list_unchecked_products
 from supportable.answer.steps.qualifiers import choose_expiry, find_caveats, find_forbidden_elsewhere, find_lone_machine
-from supportable.answer.steps.typed_words import review_typed_words
-from supportable.facts.fact import Unsettled
+from supportable.answer.steps.typed_words import list_unread_texts, list_vague_programs, review_typed_words
 from supportable.facts.field_names import ROLLING, SYSTEM
+from supportable.facts.programs import Presence
+
+if TYPE_CHECKING:
+    from supportable.answer.programs.mentions import DoubtfulMention
 
 
 def status_by_known_facts(evaluated: Evaluated) -> Status | None:
@@ -81,8 +86,10 @@ def decide_status(assessment: Assessment) -> Status:
     if any(not words.fields for words in assessment.stated.words):
         return Status.OPEN
 
-    # The name of a further application does not show whether it is in support.
-    if any(application.is_undecided for application in assessment.programs):
+    # The name of a program does not show whether it is in support.
+    if any(program.is_undecided for program in assessment.programs):
+        return Status.OPEN
+    if any(not program.is_accepted for program in assessment.undated_programs):
         return Status.OPEN
 
     # Input that was only half read might break a rule.
@@ -102,6 +109,7 @@ def _is_supported_apart_from(software: Collection[str], assessment: Assessment, 
     names = [row.product for row in list_unchecked_products(assessment)]
     names += [words.words for words in assessment.stated.words if not words.fields]
     names += [doubt.record.words for doubt in assessment.doubts]
+    names += list_vague_programs(assessment)
     if any(name not in software for name in names):
         return False
     return not find_caveats(assessment, Status.SUPPORTED, (), None, as_of=as_of).may_lack_fixes
@@ -111,7 +119,7 @@ def decide(assessment: Assessment, *, as_of: str) -> Decision:
     """Return the decision with what a fleet shows. For a single system, `make.complete_decision` adds the rest."""
     context, evaluated = assessment.context, assessment.evaluated
     status = decide_status(assessment)
-    mentions = _doubt_mentions(assessment, as_of=as_of)
+    mentions = _judge_mentions(assessment, as_of=as_of)
     if mentions and status is Status.SUPPORTED:
         status = Status.OPEN
     problems = _list_problems(assessment, as_of=as_of)
@@ -127,8 +135,7 @@ def decide(assessment: Assessment, *, as_of: str) -> Decision:
     questions = list_questions(assessment, status, caveats.editions, guess)
     caveats = caveats._replace(unfinished_upgrade=_find_half_upgraded(assessment, problems, questions))
 
-    # Rows, gaps and deadlines need step 3. A fleet is faster if they are read only where it shows them.
-    stack = _list_rows(assessment) if status in (Status.SUPPORTED, Status.NOT_COVERED) else ()
+    stack = _list_rows(assessment, problems, mentions)
     gaps = assessment.statuses.gaps if status is Status.NOT_COVERED else ()
     deadlines = () if needs_action(status, problems) else assessment.list_deadlines(as_of)
 
@@ -136,7 +143,9 @@ def decide(assessment: Assessment, *, as_of: str) -> Decision:
     is_in_support = status is Status.SUPPORTED or lone_machine is not None
     assumed_updates = tuple(assume_included_stream(context, as_of=as_of)) if is_in_support else ()
 
-    words = _add_undecided_names(review_typed_words(assessment, status, as_of=as_of), assessment)
+    words = review_typed_words(assessment, status)
+    if mentions:
+        words = words._replace(acceptable=())  # Accepting something would not lead to a verdict.
     return Decision(
         status=status,
         as_of=as_of,
@@ -149,7 +158,7 @@ def decide(assessment: Assessment, *, as_of: str) -> Decision:
         # What is wrong, and what a purchase or a waiver has lifted.
         findings=tuple(name_lifting_edition(problem, caveats.editions) for problem in problems),
         forbidden_elsewhere=find_forbidden_elsewhere(assessment),
-        fine=(*bought_checks(assessment.evaluated_with_programs.failures), *waived_checks(context, evaluated.strict)),
+        fine=(*bought_checks(assessment.evaluated_with_programs.failures), *_list_waived_checks(assessment)),
         # How long the status holds.
         ends=tuple(deadline.as_end() for deadline in deadlines),
         expiry=choose_expiry(assessment, status, problems, lone_machine, as_of=as_of),
@@ -164,23 +173,43 @@ def decide(assessment: Assessment, *, as_of: str) -> Decision:
         unchecked=list_unchecked_products(assessment) if status is Status.NOT_COVERED else (),
         newer=evaluated.newer,
         lost=evaluated.lost,
-        doubts=(*mentions, *(doubt.record for doubt in assessment.doubts)),
+        doubts=(*(mention.doubt for mention in mentions), *(doubt.record for doubt in assessment.doubts)),
         words=words,
         is_otherwise_supported=not mentions and _is_supported_apart_from(words.undated_software, assessment, as_of=as_of),
     )
 
 
-def _doubt_mentions(assessment: Assessment, *, as_of: str) -> tuple[Unsettled, ...]:
-    if not assessment.normalised.mentioned:
+def _judge_mentions(assessment: Assessment, *, as_of: str) -> tuple[DoubtfulMention, ...]:
+    """Return the mentioned releases that matter. Words that were not read mention those that they name, even if they were accepted."""
+    normalised = assessment.normalised
+    mentioned = [program for program in normalised.programs if program.presence is Presence.MENTIONED]
+    numbered = [(text, source) for text, source in list_unread_texts(normalised) if any(map(str.isdigit, text))]
+    if not mentioned and not numbered:
         return ()
-    # Imported lazily for fast startup: only the rows of inventories have mentions.
-    from supportable.answer.programs.mentions import doubt_mentions
+    # Imported lazily for fast startup: most input mentions no release.
+    from supportable.answer.programs.mentions import find_mentions, judge_mentions
 
-    return tuple(doubt_mentions(assessment, as_of=as_of))
+    return tuple(judge_mentions([*mentioned, *find_mentions(numbered)], assessment, as_of=as_of))
 
 
-def _list_rows(assessment: Assessment) -> tuple[StackRow, ...]:
-    return with_program_rows(assessment.statuses.stack, [application.row for application in assessment.programs])
+def _list_rows(assessment: Assessment, problems: Sequence[Problem], mentions: Sequence[DoubtfulMention]) -> tuple[StackRow, ...]:
+    """Return the rows of all products and programs, each with the day on which its support ended."""
+    own_problems = [problem for problem in problems if not problem.application]
+    rows = [add_day_of_end(row, own_problems, assessment) for row in assessment.statuses.stack]
+    of_programs = []
+    for program in assessment.programs:
+        its_problems = [problem for problem in problems if problem.application == program.name]
+        of_programs.append(add_day_of_end(program.row, its_problems, program.assessment))
+    of_programs += [program.row for program in assessment.undated_programs]
+    return with_program_rows(rows, [*of_programs, *(mention.row for mention in mentions)])
+
+
+def _list_waived_checks(assessment: Assessment) -> tuple[PassedCheck, ...]:
+    checks = list(waived_checks(assessment.context, assessment.evaluated.strict))
+    for program in assessment.programs:
+        own_rules = [judged for judged in program.assessment.evaluated.strict if judged.clause.id in program.row.clauses]
+        checks += waived_checks(program.assessment.context, own_rules)
+    return tuple(dict.fromkeys(checks))
 
 
 def _find_knowledge(assessment: Assessment) -> Knowledge:
@@ -191,22 +220,13 @@ def _find_knowledge(assessment: Assessment) -> Knowledge:
     return knowledge
 
 
-def _add_undecided_names(words: TypedWords, assessment: Assessment) -> TypedWords:
-    """Count the name of a further application as not specific enough, if no date follows from it."""
-    names = tuple(application.name for application in assessment.programs if application.is_undecided)
-    if not names:
-        return words
-    return words._replace(not_understood=(*words.not_understood, *names), ambiguous=(*words.ambiguous, *names))
-
-
 def _list_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]:
     """Return the problems of all applications and of what they run on, first those that decide the status."""
     problems = list(_list_own_problems(assessment, as_of=as_of))
     if not assessment.programs:
         return tuple(problems)
-    for application in assessment.programs:
-        alone = _list_own_problems(application.assessment, as_of=as_of)
-        problems += [problem._replace(application=application.name) for problem in alone if application.owns(problem.clause)]
+    for program in assessment.programs:
+        problems += program.claim_problems(_list_own_problems(program.assessment, as_of=as_of))
     counting = {failure.judged.clause.id for failure in assessment.evaluated_with_programs.counting}
     return tuple(sorted(problems, key=lambda problem: _order_problem(problem, counting)))
 

@@ -9,9 +9,11 @@ from supportable.answer.evaluation.context import Context, ContextFor
 from supportable.answer.life_cycle.release_sets import ReleaseSet, with_release_sets
 from supportable.answer.mixed.kinds import Kind, list_kinds
 from supportable.facts.deployment import Deployment
+from supportable.facts.fact import Interpretation
 from supportable.facts.field_names import WITH_LIFE_CYCLES
 from supportable.facts.instances import INSTANCE
-from supportable.facts.programs import Presence, Program
+from supportable.facts.programs import Program
+from supportable.facts.restating import with_product_of_nodes
 
 
 class Normalised(NamedTuple):
@@ -31,11 +33,8 @@ class Normalised(NamedTuple):
     """The kinds of member, if the nodes differ."""
     programs: tuple[Program, ...] = ()
     """The software beside the main application. The deployment no longer has it."""
-
-    @property
-    def mentioned(self) -> list[Program]:
-        """The programs that the input only mentions."""
-        return [program for program in self.programs if program.presence is Presence.MENTIONED]
+    accepted_words: tuple[Interpretation, ...] = ()
+    """The records of the `accepted` statements."""
 
     @property
     def stated(self) -> Deployment:
@@ -58,6 +57,7 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
     # `words` has each written value, with the `fields` that it gave facts for.
     has_unread_values = any(written.is_unread for written in deployment.words)
     accepted: tuple[str, ...] = ()
+    accepted_values: list[Interpretation] = []
     if has_unread_values:
         # Imported lazily for fast startup: most input is read completely.
         from supportable.answer.coverage.unread_storage import doubt_storage
@@ -70,7 +70,7 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
         deployment = doubt_storage(deployment)
         deployment = deployment.with_words([written for written in deployment.words if written not in accepted_values])
 
-    filled = fill_missing_nodes(deployment)
+    filled = fill_missing_nodes(with_product_of_nodes(deployment))
     stated = filled.deployment
     has_instances = any(written.source.place == INSTANCE for written in stated.words)
     if has_instances or any(map(stated.is_disputed, WITH_LIFE_CYCLES)):
@@ -90,4 +90,5 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
     stated = with_oldest_version(stated)
     context = context_for(stated)
     kinds = list_kinds(stated, context.known, context_for)
-    return Normalised(filled._replace(deployment=stated), context, context_for, release_sets, accepted, kinds, programs)
+    filled = filled._replace(deployment=stated)
+    return Normalised(filled, context, context_for, release_sets, accepted, kinds, programs, tuple(accepted_values))

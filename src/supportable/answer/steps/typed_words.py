@@ -9,18 +9,23 @@ from __future__ import annotations
 from supportable.answer.assessment import Assessment
 from supportable.answer.decision import TypedWords
 from supportable.answer.parts import Understood
-from supportable.answer.status import NOT_COVERED, OPEN, Status
+from supportable.answer.status import NOT_COVERED, Status
+from supportable.answer.steps.normalise import Normalised
 from supportable.facts.deployment import Deployment
+from supportable.facts.fact import USER_INPUT, Source
 from supportable.facts.field_names import PRODUCT, SERVICE
 
 _USUALLY_INFERRED = frozenset({SERVICE, "workload.replicas"})
 """Inferring these needs no warning in the headline. The row of the cluster software says that it is assumed."""
 
 
-def review_typed_words(assessment: Assessment, status: Status, *, as_of: str) -> TypedWords:
+def review_typed_words(assessment: Assessment, status: Status) -> TypedWords:
     """Return how the typed words were read, with what the status leaves out and what else the user could accept."""
     stated = assessment.stated
     words = sort_typed_words(stated)
+    undated = [program.name for program in assessment.undated_programs if not program.lacks_release and not program.is_accepted]
+    vague = list_vague_programs(assessment)
+    words = words._replace(not_understood=(*words.not_understood, *vague, *undated), ambiguous=(*words.ambiguous, *vague))
     has_unchecked_input = stated.accepted or stated.unchecked or words.not_understood
     if not has_unchecked_input and status is not NOT_COVERED:
         return words
@@ -28,8 +33,27 @@ def review_typed_words(assessment: Assessment, status: Status, *, as_of: str) ->
     from supportable.answer.steps.unchecked import add_clauses, list_acceptable, list_not_checked
 
     words = words._replace(not_checked=list_not_checked(assessment), acceptable=list_acceptable(assessment, status))
-    words = add_clauses(words, stated)._replace(undated_software=_list_undated_software(stated))
-    return words._replace(ended=_name_ended_releases(words, stated, as_of)) if status is OPEN else words
+    return add_clauses(words, stated)._replace(undated_software=(*_list_undated_software(stated), *undated))
+
+
+def list_unread_texts(normalised: Normalised) -> list[tuple[str, Source]]:
+    """Return what the user wrote that gave no fact, each with its source. Words of a sentence come with their whole clause."""
+    stated = normalised.stated
+    # `AIX 7.2` stands for several releases, and the answer asks which.
+    open_releases = [release_set.words for release_set in normalised.release_sets]
+    texts = [(clause, Source(USER_INPUT)) for clause in stated.unchecked if not any(words in clause for words in open_releases)]
+    for phrase in (*stated.words, *normalised.accepted_words):
+        is_in_clause = any(phrase.words in clause for clause in stated.unchecked)
+        # Words with a `text` have several possible meanings.
+        if phrase.is_unread and not (phrase.text or phrase.disputed or is_in_clause or phrase.words in open_releases):
+            texts.append((phrase.words, phrase.source))
+    return texts
+
+
+def list_vague_programs(assessment: Assessment) -> list[str]:
+    """Return the names of the programs that are not specific enough for a date."""
+    names = [program.name for program in assessment.programs if program.is_undecided]
+    return names + [program.name for program in assessment.undated_programs if program.lacks_release]
 
 
 def _list_undated_software(deployment: Deployment) -> tuple[str, ...]:
@@ -45,20 +69,6 @@ def _list_undated_software(deployment: Deployment) -> tuple[str, ...]:
     from supportable.evidence.names.applications import is_unknown_software
 
     return tuple(dict.fromkeys(filter(is_unknown_software, names)))
-
-
-def _name_ended_releases(words: TypedWords, deployment: Deployment, as_of: str) -> tuple[str, ...]:
-    """Return the ended releases that unread words name, such as `SharePoint 2016` in a question about SQL Server."""
-    without_facts = [phrase for phrase in deployment.words if not phrase.fields]
-    # Words with several meanings, such as `Windows Server 2012 or later`, name no one release.
-    unread = [phrase.words for phrase in without_facts if not phrase.text]
-    numbered = [text for text in (*unread, *words.quoted) if any(map(str.isdigit, text))]
-    if not numbered:
-        return ()
-    # Imported lazily for fast startup: few unread words have a number.
-    from supportable.answer.life_cycle.free_text import name_ended_releases
-
-    return tuple(name_ended_releases(numbered, deployment, as_of))
 
 
 def sort_typed_words(deployment: Deployment) -> TypedWords:

@@ -13,6 +13,7 @@ def list_not_checked(assessment: Assessment) -> tuple[NotChecked, ...]:
     if not assessment.stated.accepted:
         return ()
     names = list(assessment.normalised.accepted)
+    names += [program.name for program in assessment.undated_programs if program.is_accepted]
     if review := assessment.assumed.review:
         names += review.completeness.accepted
     return tuple(NotChecked(name, accepted=True) for name in dict.fromkeys(names))
@@ -26,6 +27,7 @@ def list_acceptable(assessment: Assessment, status: Status) -> tuple[str, ...]:
     stated = assessment.stated
     unread = [words for words in stated.words if can_accept(words, stated)]
     names = [spell_name(name_statement(words, stated)) for words in unread]
+    names += [spell_name(program.name) for program in assessment.undated_programs if not program.lacks_release and not program.is_accepted]
     if review := assessment.assumed.review:
         names += review.completeness.acceptable
     return tuple(dict.fromkeys(names))

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.facts.field_names import RELEASE, SYSTEM
 from supportable.facts.fields import FIELDS, LISTINGS, USES, Field, ListingKind
 from supportable.facts.ways import ASK
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
@@ -37,6 +38,7 @@ FIELD: Keys = {
     "values": one_or_several(either(TEXT, mapping(OWN_VALUE))),
     "families": by_name(ANY_TEXTS),
     "like": TEXT,
+    "runs_on": TEXT,
     "from": ANY_TEXTS,
     "names": by_name(mapping(VALUE_NAMES)),
     "none_is": ANY_TEXT,
@@ -90,6 +92,7 @@ def parse_field(key: Scalar, entry: Table, problems: Problems) -> Field:
         family_names=family_names,
         feature=flag_of(entry, "feature", problems),
         like=like,
+        runs_on=_parse_runs_on(entry, problems),
         takes=None if takes_all_values else tuple(texts_of(entry, "from", problems)),
         label=text_or_empty(entry, "label"),
         keys=tuple(texts_of(entry, "keys", problems)),
@@ -152,4 +155,13 @@ def parse_topic(key: Scalar, entry: Table, problems: Problems) -> Field:
         )
     name, question = text_of(entry, "name", problems), text_or_empty(entry, "question")
     formerly = tuple(texts_of(entry, "formerly", problems))
-    return Field(USES + key.text, kind, name, ASK, like=like if like in FIELDS else "", question=question, formerly=formerly)
+    topic = Field(USES + key.text, kind, name, ASK, like=like if like in FIELDS else "", question=question, formerly=formerly)
+    return topic._replace(runs_on=_parse_runs_on(entry, problems))
+
+
+def _parse_runs_on(entry: Table, problems: Problems) -> str:
+    machine = text_or_empty(entry, "runs_on")
+    if machine and text_or_empty(entry, "like") not in (RELEASE, SYSTEM):
+        problems.add("only a release can run on another machine", place_of(entry, "runs_on"), f"add `like: {RELEASE}` or `like: {SYSTEM}`")
+        return ""
+    return machine

@@ -45,7 +45,7 @@ _CONTEXT: Keys = dict.fromkeys(("when", "near", "unless", "also", "sets", "uses"
 _OF_WORDS: Keys = {**_CONTEXT, **dict.fromkeys(("implies", "denied", "differ", "cue", "weak"), ANYTHING)}
 TOPIC: Keys = {
     "name": required(ANYTHING),
-    **dict.fromkeys(("formerly", "kind", "like", "question", "means", "ordinary", "includes", "phrases"), ANYTHING),
+    **dict.fromkeys(("formerly", "kind", "like", "runs_on", "question", "means", "ordinary", "includes", "phrases"), ANYTHING),
     "change": mapping(CHANGE),
     **_OF_WORDS,
 }

@@ -22,7 +22,7 @@ from supportable.facts.unsettled import find_doubted, list_unsettled
 from supportable.facts.updating import with_newer
 from supportable.pages.words import day_in_words
 from supportable.report.fact_words import NOT_KNOWN, fact_label, is_derived, value_in_words
-from supportable.serve.storage.knowledge import Knowledge, notes_to_store, with_collected
+from supportable.serve.storage.knowledge import Knowledge, with_collected
 from supportable.upgrades.unfinished import differ_in
 
 _State = dict[tuple[Any, ...], Any]
@@ -189,8 +189,6 @@ def listing_in_words(listing: Listing) -> str:
 
 def is_same(old: Knowledge, new: Knowledge) -> bool:
     """Whether two states are identical, including their sources."""
-    if notes_to_store(old) != notes_to_store(new):
-        return False
     return _take_apart(old) == _take_apart(new) and not any(_newly_set_aside(old.reading.deployment, new.reading.deployment))
 
 

@@ -18,10 +18,9 @@ from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
 from supportable.evidence.names import name_of
-from supportable.evidence.names.free_text import list_named_releases
 from supportable.evidence.read import Reading
 from supportable.evidence.waiver import Ending, Waiver
-from supportable.facts.asides import Asides, KeyNotes
+from supportable.facts.asides import Asides
 from supportable.facts.assembly import fact_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import (
@@ -126,7 +125,6 @@ def knowledge_to_json(known: Knowledge) -> str:
     optional = {
         "mentioned": _store_observations(reading.asides.mentioned),
         "outsiders": _store_observations(reading.asides.outsiders),
-        "notes": notes_to_store(known),
         "collected": dates_to_store(reading.deployment),
         "lost": losses_to_store(reading.deployment),
         "set_aside": set_aside_to_store(reading.deployment),
@@ -137,12 +135,6 @@ def knowledge_to_json(known: Knowledge) -> str:
     text = json.dumps(plain, separators=(",", ":"))
     check_size((len(listing.items) for listing in reading.deployment.listings.values()), len(text))
     return text
-
-
-def notes_to_store(known: Knowledge) -> list[str]:
-    """Return the releases that notes name, as shortened quotations. The other words may be secrets."""
-    notes = known.reading.asides.keys.texts
-    return list(dict.fromkeys(f"... {name_of(field, release)} ..." for note in notes for field, release in list_named_releases(note)))
 
 
 def has_deployment_file(read: Iterable[tuple[str, str]]) -> bool:
@@ -191,11 +183,10 @@ def knowledge_from_json(text: str) -> Knowledge:
     collected = with_machines(collected, plain.get("machines", {}))
     unsettled = (*deployment.unsettled, *stored_configuration_losses(plain.get("lost", ())))
     outsiders, installed = _separate_installed(_load_observations(plain.get("outsiders", ())))
-    deployment = deployment.with_programs((*deployment.programs, *installed))
+    deployment = deployment.with_programs((*deployment.programs, *installed, *_list_noted_releases(plain)))
     asides = Asides(
         mentioned=_load_observations(plain.get("mentioned", ())),
         outsiders=outsiders,
-        keys=KeyNotes(texts=tuple(plain.get("notes", ()))),
     )
     read = tuple((file, reader) for file, reader in plain["read"])
     unread = tuple(Unread(*entry) for entry in plain["unread"])
@@ -213,6 +204,13 @@ def knowledge_from_json(text: str) -> Knowledge:
     )
     disputes = tuple(map(_load_dispute, plain.get("disputes", ())))
     return Knowledge(reading, tuple(plain["nobody_knows"]), plain["more_unread"], disputes)
+
+
+def _list_noted_releases(plain: Mapping[str, Any]) -> list[Program]:
+    """Return the releases that the notes of a deployment file named. Up to 0.8.0, each was stored as `... NAME ...`."""
+    files = [file for file, reader in plain["read"] if reader == "deployment-file"]
+    source = Source(files[0] if files else plain["deployment"]["name"])
+    return [Program(note.strip(". "), source, Presence.MENTIONED) for note in plain.get("notes", ())]
 
 
 def _separate_installed(stored: Iterable[Observation]) -> tuple[tuple[Observation, ...], list[Program]]:

@@ -104,7 +104,11 @@ def test_a_guessed_file_has_the_facts_of_the_usual_one():
         ("os: Windows Server 2019|workload: SQL Server 2019 Standard|ha: availability group|replicas: 4", "not-supported", "supports two"),
         ("os: Windows Server 2022|db: SQL Server 2022 Standard|cluster: Always On|nodes: 3", "not-supported", "3 replicas"),
         ("type: Pacemaker|hosts: [{os: RHEL 8.10, count: 2}, {os: RHEL 9.6}]", "not-supported", "different releases"),
-        (f"{SQL.replace('application', 'database')}|application: Acme Billing", "supported", "`Acme Billing` itself was not checked"),
+        (
+            f"{SQL.replace('application', 'database')}|application: Acme Billing|accept_unchecked: [Acme Billing]",
+            "supported",
+            "1 item accepted",
+        ),
         (f"{SQL}|storage: [iSCSI, SAS]|file_system: [NTFS, ReFS]", "supported", "Microsoft"),
         (f"{SQL}|type: FCI|storage: local disks", "not-supported", "needs shared storage"),
         (f"{SQL}|type: FCI|storage: local disks|third_party: [SIOS DataKeeper]", "supported", "Microsoft"),

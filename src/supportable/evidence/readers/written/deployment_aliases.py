@@ -21,7 +21,7 @@ from supportable.errors import ErrorDetail
 from supportable.evidence.names.aliases import choose_field, is_read_whole, letters_of, meanings_of
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.written import read_value
-from supportable.evidence.readers.written.deployment_applications import separate_applications
+from supportable.evidence.readers.written.deployment_applications import choose_among_nodes, separate_applications
 from supportable.evidence.readers.written.deployment_details import EDITION, EDITIONS, VERSION, KeyLine
 from supportable.evidence.readers.written.deployment_facts import Line
 from supportable.evidence.readers.written.deployment_hosts import (
@@ -75,6 +75,7 @@ class _File:
         self.readings: list[Interpretation | Program] = []
         """The programs, and what the answer will say about how lines were read, or that they were not."""
         self.renamed: list[KeyLine] = []
+        self.unknown_software: list[Scalar] = []
         lines = self._drop_false_node_lists(read_lines(tree.pairs, ""))
         list_lines = [line for line in lines if line.field == NODES]
         self.lines = [line for line in lines if line.field != NODES]
@@ -106,9 +107,10 @@ class _File:
 
     def rewrite(self) -> Rewritten:
         lines = self._set_other_applications_aside(list(self._read_names(self.lines)))
-        self.main_lines = self._choose_application(lines)
+        lines = self._choose_application(lines)
+        self.main_lines = [*lines, *choose_among_nodes(lines, self.node_lines)]
         self.products_with_release = _list_released_products([*self.main_lines, *self.node_lines])
-        lines = list(self._keep_released_product(self.main_lines))
+        lines = list(self._keep_released_product(lines))
         lines = self._without_parts_of_hosts(lines)
         pairs = self._write(_merge_components(lines), "")
         pairs += [(Scalar(NODES, nodes.place), self._rewrite_nodes(nodes)) for nodes in self.node_lists]
@@ -131,6 +133,7 @@ class _File:
             with_products=tuple(with_products),
             guesses=tuple(guesses),
             aliases=(*aliases, *self.node_keys),
+            unknown_software=tuple(self.unknown_software),
         )
 
     def _without_parts_of_hosts(self, lines: list[KeyLine]) -> list[KeyLine]:
@@ -156,7 +159,9 @@ class _File:
     def _rewrite_node(self, item: Node) -> Node:
         if not isinstance(item, Table):
             return item
-        lines = self._set_other_applications_aside(read_lines(item.pairs, IN_NODE), above=self.main_lines)
+        name = item.get("name")
+        node = name.text if isinstance(name, Scalar) else ""
+        lines = self._set_other_applications_aside(read_lines(item.pairs, IN_NODE), above=self.main_lines, node=node)
         lines = list(self._keep_released_product(lines))
         for line in lines:
             if line.field == VOTER:
@@ -185,9 +190,10 @@ class _File:
             if is_guessed_name and not self.has_application and _names_whole(line, RELEASE):
                 yield line.rewrite(PRODUCT)
 
-    def _set_other_applications_aside(self, lines: list[KeyLine], above: Sequence[KeyLine] = ()) -> list[KeyLine]:
-        """Return the lines without the releases that run beside the main application."""
-        kept, programs = separate_applications(lines, above)
+    def _set_other_applications_aside(self, lines: list[KeyLine], above: Sequence[KeyLine] = (), node: str = "") -> list[KeyLine]:
+        """Return the lines without the programs that run beside the main application."""
+        kept, programs, unknown = separate_applications(lines, above, node)
+        self.unknown_software += unknown
         self.readings += programs
         return kept
 

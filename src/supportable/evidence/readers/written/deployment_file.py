@@ -21,12 +21,12 @@ from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.written.deployment_facts import Entry
 from supportable.evidence.readers.written.deployment_keys import (
-    NOTES,
     REMARKS,
     Rewritten,
     has_usual_keys,
     is_null,
 )
+from supportable.evidence.readers.written.deployment_mentions import list_mentions
 from supportable.evidence.readers.written.deployment_recognition import recognises
 from supportable.evidence.readers.written.deployment_replicas import count_third_replica
 from supportable.evidence.readers.written.deployment_walk import Walk
@@ -99,19 +99,7 @@ def key_notes(evidence: Evidence) -> KeyNotes:
     if written.remarks:
         walk.read()  # This fills `read_keys`.
     unread = [key for key in written.unread_keys if key not in walk.read_keys]
-    return KeyNotes(tuple(dict.fromkeys((*_remark_keys(tree), *unread))), written.guesses, tuple(_list_free_texts(written.tree)))
-
-
-def _list_free_texts(node: Node, *, is_note: bool = False) -> Iterator[str]:
-    """Yield the lines of the author's notes that have a digit in them."""
-    if isinstance(node, Table):
-        for key, child in node.pairs:
-            yield from _list_free_texts(child, is_note=is_note or key.text.casefold() in NOTES)
-    elif isinstance(node, Items):
-        for item in node.items:
-            yield from _list_free_texts(item, is_note=is_note)
-    elif is_note:
-        yield from (line.strip() for line in node.text.splitlines() if any(map(str.isdigit, line)))
+    return KeyNotes(tuple(dict.fromkeys((*_remark_keys(tree), *unread))), written.guesses)
 
 
 def _remark_keys(node: Node | None) -> Iterator[str]:
@@ -179,7 +167,7 @@ def _observe(walk: Walk) -> Iterator[Entry]:
     # If the rewriting already says how a line was read, the walk's interpretation of its value would repeat that.
     explained = {_identify(reading) for reading in written.readings if isinstance(reading, Interpretation)}
     kept = (entry for entry in found if not (isinstance(entry, Interpretation) and _identify(entry) in explained))
-    return chain(written.readings, kept)
+    return chain(written.readings, kept, () if walk.in_pack else list_mentions(written.tree, walk.left.keys))
 
 
 def _identify(reading: Interpretation) -> tuple[object, ...]:

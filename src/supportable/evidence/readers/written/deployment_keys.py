@@ -31,6 +31,8 @@ _OWN_GROUPS = ("workload.", "cluster.", "nodes.", "nodes.os.")
 COUNTS_OF_APPLICATIONS = ("workload.databases", "workload.instances")
 """These keys take a number, or the names of what is counted. People also list products there."""
 _TAKE_APPLICATIONS = ("application", "workload", PRODUCT, *COUNTS_OF_APPLICATIONS)
+_SECOND_NUMBERED_NAME = re.compile(r"[,;+] ?[^,;+]{1,80} v?\d")
+"""As in `SQL Server 2022, Tomcat 9`."""
 USUAL_AT_TOP = ("application", "os", "virtual", "cloud")
 
 
@@ -52,6 +54,8 @@ class Rewritten(NamedTuple):
     """The keys such as `memory` that became `notes`. Unlike the author's own notes, they are read."""
     with_products: tuple[tuple[Scalar, Node], ...] = ()
     """The lines such as `backup` that became items of `third_party`, and say more than a name."""
+    unknown_software: tuple[Scalar, ...] = ()
+    """The names of the programs that no pack knows. A rule may still be about having one on the nodes, such as Outlook."""
 
 
 def full_name(prefix: str, key: str) -> str | None:
@@ -125,8 +129,8 @@ def _is_usual(prefix: str, key: str, node: Node) -> bool:
 
 def _lists_releases(node: Node) -> bool:
     if isinstance(node, Items):
-        return any(isinstance(item, Scalar) and read_application(item.text) for item in node.items)
-    return isinstance(node, Scalar) and bool(split_applications(node.text))
+        return len(node.items) > 1 or any(isinstance(item, Scalar) and read_application(item.text) for item in node.items)
+    return isinstance(node, Scalar) and bool(_SECOND_NUMBERED_NAME.search(node.text) or split_applications(node.text))
 
 
 def _is_plain_setting(prefix: str, key: str, node: Node) -> bool:

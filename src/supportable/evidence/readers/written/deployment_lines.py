@@ -21,12 +21,13 @@ from supportable.evidence.names.aliases import (
     product_key,
 )
 from supportable.evidence.names.keys import feature_called
+from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_details import VERSION, KeyLine, join_details
 from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD, NOTES, full_name, is_null
 from supportable.evidence.readers.written.deployment_node_lists import Pair, split_nodes
 from supportable.evidence.readers.written.deployment_values import DESCRIPTION, IN_NODE, NAME, USES, read_single_value
 from supportable.facts.component_tables import products_in
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODES, PRODUCT, SYSTEM, TOPOLOGY, VIRTUAL
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODES, PRODUCT, RELEASE, SYSTEM, TOPOLOGY, VIRTUAL
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, THIRD_PARTY, UNCLEAR, topic_called
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
@@ -142,7 +143,12 @@ def _split_names(line: KeyLine, meanings: tuple[str, ...]) -> list[KeyLine]:
     for gap in _BETWEEN_NAMES.finditer(text):
         names = text[: gap.start()], text[gap.end() :]
         fields = [choose_field(name, (*meanings, _STORE)) or "" for name in names]
-        if all(fields) and fields[0] != fields[1] and all(map(is_read_whole, names, fields)):
+        if not all(fields) or fields[0] == fields[1] or not all(map(is_read_whole, names, fields)):
+            continue
+        # The gap may lie within the name of a release: `SQL` is a product, and `Server 2022` another.
+        release = read_value(text, line.field).stated.get(RELEASE)
+        of_parts = {read_value(name, field).stated.get(RELEASE) for name, field in zip(names, fields, strict=True)}
+        if release is None or of_parts - {None} == {release}:
             return list(map(line.rewrite, fields, names))
     return []
 

@@ -63,6 +63,7 @@ class Walk:
         self.problems = problems
         self.in_pack = in_pack
         self.facts = WrittenFacts(problems, is_strict=is_strict or in_pack)
+        self.facts.unknown_software += written.unknown_software
         self.shorthand = Shorthand()
         self.left = LeftLines([], [], [], [])
         self.remarks = {key.place: key for key in written.remarks}

@@ -108,6 +108,7 @@ fields:
     question: Which operating system does the witness server run?
     collect: {how: "run `Get-CimInstance Win32_OperatingSystem` on the witness", platform: windows}
     like: nodes.os.release
+    runs_on: the witness
     from: windows-nt-4.0
   cluster.shared_volumes:
     kind: boolean

@@ -30,6 +30,7 @@ topics:
     name: release of the primary group in a distributed availability group
     formerly: release of the writable group of a distributed availability group
     like: workload.release
+    runs_on: the primary group
     sets: {workload.distributed_availability_group: true}
     phrases: ["{workload.release} [global] primary", "primary [(is|runs)] [on] {workload.release}"]
     when: {workload.distributed_availability_group: true}
@@ -39,6 +40,7 @@ topics:
     name: Windows release of the other replicas
     formerly: release of Windows under the other replicas
     like: nodes.os.release
+    runs_on: the other replicas
     phrases: ["{nodes.os.release=windows}"]
     when: {any: [{workload.distributed_availability_group: true}, {cluster.service: none}]}
     near: ["{=<linux-release>}", "{=(windows [server]|ws|win) {year}}"]

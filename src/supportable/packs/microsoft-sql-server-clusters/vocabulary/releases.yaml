@@ -16,10 +16,10 @@ terms:
 topics:
   restore-from: {name: restoring a backup of, like: workload.release}
   attach-from: {name: attaching a database of, like: workload.release}
-  log-shipping-from: {name: log shipping from, like: workload.release}
+  log-shipping-from: {name: log shipping from, like: workload.release, runs_on: the source of log shipping}
   log-shipping-from-service-pack: {name: service pack of the log shipping primary, formerly: service pack of the primary of log shipping, kind: integer}
   replication-with: {name: transactional replication with, like: workload.release}
-  mirroring-with: {name: database mirroring with another release, like: workload.release}
+  mirroring-with: {name: database mirroring with another release, like: workload.release, runs_on: the mirroring partner}
   system-database-restore:
     name: restoring system databases on another release
     phrases: ["(system <database>|(master|model) [<database>]|msdb)"]

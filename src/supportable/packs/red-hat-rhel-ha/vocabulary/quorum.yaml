@@ -50,6 +50,7 @@ topics:
   quorum-server-release:
     name: operating system of the quorum server
     like: nodes.os.release
+    runs_on: the quorum server
     sets: {cluster.quorum_devices: 1}
     phrases: ["{=<daemon> (run|be|is|stay|on) [still] [(run|on)] [on]} {nodes.os.release=rhel}", "{nodes.os.release=rhel} {=<daemon>}"]
     near: ["{nodes.os.release=rhel} ... {nodes.os.release=rhel}"]

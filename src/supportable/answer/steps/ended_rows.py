@@ -1,0 +1,50 @@
+"""Part of step 4: gives a row of the stack the day on which its support ended, such as 30 June 2024 for CentOS 7."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from supportable.answer.assessment import Assessment
+from supportable.answer.assuming.oldest_node import only_nodes
+from supportable.answer.evaluation.evaluator import Evaluator
+from supportable.answer.problem import Problem
+from supportable.answer.problems.findings import Failure, problems_of
+from supportable.answer.stack_row import StackRow
+from supportable.policy.engine.clauses import Level
+from supportable.policy.engine.compile import CODE_FALSE
+
+
+def add_day_of_end(row: StackRow, problems: Sequence[Problem], assessment: Assessment) -> StackRow:
+    """Return a row with the day on which support ended on its own nodes, also if a waiver lifts that. `problems` are the assessment's."""
+    # Other dated rules are about another product, or about a minor release, which the row outlasts.
+    life_cycles = {failure.judged.clause.id for failure in assessment.failures if failure.judged.gives_end_date}
+    of_release = life_cycles.intersection(row.clauses)
+    of_row = [problem for problem in problems if problem.clause in of_release]
+    dated = [problem for problem in of_row if problem.last_day]
+    if dated and row.nodes is not None and row.program is None:
+        # One rule gives the dates of all releases, also of one whose support is extended.
+        clauses = {problem.clause for problem in dated}
+        on_its_nodes = Evaluator(only_nodes(assessment.stated, row.nodes))
+        dated = []
+        for failure in assessment.failures:
+            if failure.judged.clause.id in clauses and not failure.bought and failure.may_concern(row.nodes):
+                dated += problems_of(failure, on_its_nodes)
+    dated += _list_waived_ends(row, assessment)
+    # Once all support has ended, the headline gives that day.
+    final = [problem for problem in dated if not any(map(problem.is_earlier_phase_of, dated))]
+    days = [problem.last_day for problem in final if problem.last_day]
+    return row._replace(ended=min(days, default=""))
+
+
+def _list_waived_ends(row: StackRow, assessment: Assessment) -> list[Problem]:
+    """Return the problems that the row's life cycle would have without its waiver."""
+    waived = assessment.context.waived.keys() & row.clauses
+    if not waived:
+        return []
+    has_own_nodes = row.nodes is not None and row.program is None
+    evaluator = Evaluator(only_nodes(assessment.stated, row.nodes or ()) if has_own_nodes else assessment.stated)
+    problems = []
+    for judged in assessment.evaluated.strict:
+        if judged.clause.id in waived and judged.code == CODE_FALSE and judged.clause.life_cycle:
+            problems += problems_of(Failure(judged, Level.FULL), evaluator)
+    return problems

@@ -1,0 +1,43 @@
+"""Finds the releases that a deployment file names without stating them: in its notes, and under keys that nothing reads.
+
+`notes: also runs SQL Server 2012 Express for the door system` mentions one program. Only its name is kept, because the other words
+could be secrets.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from supportable.evidence.readers.written.deployment_facts import LeftKey
+from supportable.evidence.readers.written.deployment_keys import NOTES
+from supportable.facts.fact import Source
+from supportable.facts.programs import Presence, Program
+from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+
+
+def list_mentions(tree: Table, unknown_keys: Iterable[LeftKey]) -> Iterator[Program]:
+    """Yield each release that may still run. The answer ignores those that are current, and those that the file also states."""
+    texts = list(_list_texts(tree, is_wanted=False))
+    for line in unknown_keys:
+        texts += _list_texts(line.value, is_wanted=True)
+    numbered = [text for text in texts if any(map(str.isdigit, text.text))]
+    if not numbered:
+        return
+    # Imported lazily for fast startup: few notes have a number.
+    from supportable.evidence.names.running_releases import list_running
+
+    for text in numbered:
+        source = Source(text.place.file, text.place.line)
+        yield from (Program(found.name, source, Presence.MENTIONED) for found in list_running(text.text))
+
+
+def _list_texts(node: Node, *, is_wanted: bool) -> Iterator[Scalar]:
+    """Yield the values below a key for notes, or with `is_wanted` all values."""
+    if isinstance(node, Table):
+        for key, child in node.pairs:
+            yield from _list_texts(child, is_wanted=is_wanted or key.text.casefold() in NOTES)
+    elif isinstance(node, Items):
+        for item in node.items:
+            yield from _list_texts(item, is_wanted=is_wanted)
+    elif is_wanted:
+        yield node

@@ -1,0 +1,121 @@
+"""An ended release that a deployment file gives for its system is never Fine, wherever it stands, and every program has its row."""
+
+import re
+
+import pytest
+
+from supportable import Advisor, read_files
+from supportable.answer.groups import Group
+from supportable.facts.snapshot import deployment_from, plain_of
+
+DAY = "2027-01-05"
+ADVISOR = Advisor()
+CLUSTER = "name: db\nos: Windows Server 2022\ncluster: WSFC\n"
+SQL = f"{CLUSTER}nodes: [a, b]\napplication: SQL Server 2022\n"
+ENDED = {"SQL Server 2012": "2022-07-12", "PostgreSQL 12": "2024-11-21", "MySQL 5.7": "2023-10-31"}
+RUNNING = [
+    SQL + "software: [{}]",
+    SQL + "software: [Acme 3, {}]\naccept_unchecked: [Acme 3, {}]",
+    CLUSTER + "nodes: 2\napplications: [SQL Server 2022, {}, Acme 3]",
+    CLUSTER + "application: SQL Server 2022\nnodes: [{{name: a}}, {{name: b, software: [{}]}}]",
+    CLUSTER + "nodes: [{{name: a, application: SharePoint SE}}, {{name: b, database: {}}}]",
+    CLUSTER + "nodes: [{{name: a}}, {{name: b, database: {}}}]",
+]
+MENTIONED = [
+    SQL + "notes: also runs {} for the door system",
+    SQL + "description: |\n  Orders.\n  Reports come from {}.",
+    SQL + "owner: the {} team",
+    SQL + "legacy_db: {}\naccept_unchecked: [legacy_db]",
+    SQL + "legacy: {{database: {}}}\naccept_unchecked: [legacy]",
+    SQL + "uses: [link to {}]\naccept_unchecked: [link to {}]",
+    CLUSTER + "application: SQL Server 2022\nnodes: [{{name: a}}, {{name: b, notes: has {} too}}]",
+]
+
+
+def read(text):
+    return read_files({"a.yaml": text})
+
+
+def check(text, **files):
+    return ADVISOR.check(read_files({"a.yaml": text, **files}), as_of=DAY).answer
+
+
+def ends_of(answer):
+    return {row.product: row.ended for row in answer.stack if row.ended}
+
+
+@pytest.mark.parametrize("name", ENDED)
+@pytest.mark.parametrize("text", RUNNING + MENTIONED)
+def test_an_ended_release_is_never_fine_and_has_its_own_row(text, name):
+    answer = check(text.format(name, name))
+
+    assert answer.group is (Group.ACT_NOW if text in RUNNING else Group.UNKNOWN)
+    assert ends_of(answer) == {name: ENDED[name]}
+
+
+@pytest.mark.parametrize("text", RUNNING + MENTIONED)
+def test_a_stored_deployment_keeps_its_programs(text):
+    deployment = read(text.format("MySQL 5.7", "MySQL 5.7")).deployment
+
+    assert deployment_from(plain_of(deployment)).programs == deployment.programs
+
+
+@pytest.mark.parametrize(
+    "note", ["migrated from SQL Server 2012", "MySQL 5.7 (removed)", "PostgreSQL 17 for the wiki", "SQL Server 2022 since 2023"]
+)
+def test_a_harmless_note_changes_no_word(note):
+    answer, plain = check(f"{SQL}notes: {note}"), check(f"{SQL}notes: orders")
+
+    assert (answer.group, answer.headline, answer.stack) == (Group.FINE, plain.headline, plain.stack)
+
+
+def test_of_a_note_only_the_release_is_kept():
+    reading = read(f"{SQL}notes: SQL Server 2012 for payroll, sa / Winter#2026")
+
+    assert [program.name for program in reading.deployment.programs] == ["SQL Server 2012"]
+    assert "Winter" not in ADVISOR.check(reading, as_of=DAY).render(full=True)
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "software: [SQL Server 2022, Acme 3]",
+        "applications: [SQL Server 2022, Acme 3]",
+        "application: SQL Server 2022, Acme 3",
+        "application: SQL Server 2022\nsoftware: [Acme 3]",
+        "application: SQL Server 2022\ndatabase: Acme 3",
+        "application: Acme 3\ndatabase: SQL Server 2022",
+    ],
+)
+def test_software_without_dates_is_unknown_until_it_is_accepted(lines):
+    text = f"{CLUSTER}nodes: 2\n{lines}\n"
+    answer, accepted = check(text), check(f"{text}accept_unchecked: [Acme 3]")
+
+    assert (answer.group, answer.headline) == (Group.UNKNOWN, "More information needed: no dates for Acme 3")
+    assert answer.acceptable == ("Acme 3",) and answer.is_unknown_only_for_software
+    assert accepted.group is Group.FINE and [row.product for row in accepted.stack if row.program] == ["Acme 3"]
+
+
+@pytest.mark.parametrize("line", ["software: [Exchange SE, Outlook]", "application: Exchange SE\nsoftware: [Microsoft Office 2019]"])
+def test_a_rule_on_having_a_program_on_the_nodes_still_applies(line):
+    assert check(f"{CLUSTER}nodes: 2\ntopology: DAG\n{line}\n").group is Group.ACT_NOW
+
+
+def test_the_source_of_log_shipping_runs():
+    answer = ADVISOR.ask("SQL Server 2016 on Windows Server 2022, log shipping to SQL Server 2022", as_of=DAY).answer
+
+    assert (answer.group, ends_of(answer)) == (Group.ACT_NOW, {"SQL Server 2016": "2026-07-14"})
+
+
+def test_a_waived_program_shows_its_end_and_the_date_of_the_waiver(command):
+    text = "name: db\nos: RHEL 9\ncluster: none\nsoftware: [Oracle Database 19c, PostgreSQL 12]\n"
+    (problem,) = check(text).findings
+    digest = re.search(r"([0-9a-f]{12}):", command("explain", problem.clause).stdout)[1]
+    letter = "reference: T-1, approver: support, reason: moving, granted: 2026-12-01, until: 2027-09-30+00:00"
+    waiver = f"waivers: [{{issuer: {problem.issuer}, clause: {problem.clause}, clause_digest: '{digest}', {letter}}}]"
+
+    advice = ADVISOR.check(read_files({"a.yaml": text, "waivers.yaml": waiver}), as_of=DAY)
+
+    (row,) = [row for row in advice.answer.stack if row.program]
+    assert (row.ended, row.first_end) == ("2024-11-21", "2027-09-30")
+    assert "supported by waiver until 30 September 2027" in advice.render(width=200)
