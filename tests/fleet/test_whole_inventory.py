@@ -189,6 +189,12 @@ def test_short_names_count_unless_they_are_part_of_another():
     assert [[found.name for found in search_cell(text)] for text in texts] == [["Server 2008 R2"], ["WS2012"], ["SQL 2014"], [], []]
 
 
+def test_a_name_ends_before_the_next_one():
+    texts = ("We run SQL Server 2019 and PostgreSQL 12 here", "has MariaDB 10.4 and Db2 11.5 too", "shop with MySQL 5.7 on RHEL 9")
+
+    assert [len(search_cell(text)) for text in texts] == [2, 2, 2]
+
+
 def test_a_mention_counts_from_the_day_on_which_its_end_is_near(check, tmp_path):
     inventory = write(tmp_path / "a.csv", "Host,OS,Role\nshop,RHEL 9,PostgreSQL 14 for the shop\n")
 

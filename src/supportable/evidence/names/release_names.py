@@ -34,6 +34,8 @@ from supportable.facts.vocabulary import per_catalogue, table
 RELEASE_FIELDS = (RELEASE, SYSTEM, HYPERVISOR_VERSION, *SUITE_VERSIONS)
 
 _BEFORE_NUMBER = ("v", "version", "release", "edition")
+_JOINING = frozenset({"and", "or", "on", "in", "with", "plus", "und", "oder", "auf", "mit", "et", "ou", "sur", "avec"})
+"""These end a name: `SQL Server 2019 and PostgreSQL 12` has two."""
 _WORD = re.compile(r"[^\s,;|+()\[\]\"]*[^\s,;|+()\[\]\"'.:!?]")
 _LETTERS_AT_MOST = 200
 _DETAILS_AT_MOST = 5
@@ -195,6 +197,8 @@ def _may_be_detail(word: str, before: str) -> bool:
     if word[0].isdigit():
         return len(word) <= 2 and before.rstrip()[-1:].isalpha()
     letters = re.sub(r"\d\d?$", "", word).lower()
+    if letters in _JOINING:
+        return False
     is_short = len(letters) <= 3 and letters.isalpha()
     if is_short or letters in index().values:
         return True
