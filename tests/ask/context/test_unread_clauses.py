@@ -130,7 +130,6 @@ def test_a_doubt_withholds_the_yes_of_a_row_but_not_its_date(command):
         ("Proxmox VE 9 cluster", "we came over from Hyper-V", "supported"),
         ("Proxmox VE 9 cluster", "we used to run VMware", "open"),
         (HEALTHY, "we migrated off SQL Server 2012 last year", "supported"),
-        ("RHEL 9 Pacemaker cluster", "we never moved away from RHEL 7", "open"),
     ],
 )
 def test_a_former_product_is_quoted_and_takes_no_row(system, clause, status):
@@ -139,6 +138,13 @@ def test_a_former_product_is_quoted_and_takes_no_row(system, clause, status):
 
     assert list_dates(words) == list_dates(system)
     assert (answer.status, answer.findings) == (status, ()) and clause in answer.headline
+
+
+def test_a_product_that_was_never_left_is_mentioned():
+    answer = ask("RHEL 9 Pacemaker cluster, we never moved away from RHEL 7").answer
+
+    assert (answer.status, answer.findings) == ("open", ())
+    assert [row.product for row in answer.stack if row.is_only_mentioned] == ["RHEL 7"]
 
 
 def test_a_former_product_neither_hides_a_fault_nor_makes_one():

@@ -41,7 +41,10 @@ def list_unread_texts(normalised: Normalised) -> list[tuple[str, Source]]:
     stated = normalised.stated
     # `AIX 7.2` stands for several releases, and the answer asks which.
     open_releases = [release_set.words for release_set in normalised.release_sets]
-    texts = [(clause, Source(USER_INPUT)) for clause in stated.unchecked if not any(words in clause for words in open_releases)]
+    # A remark beside a question, such as "We have SQL Server 2014", is quoted and costs no verdict. Once accepted, it would be lost.
+    remarks = [] if stated.accepted else stated.list_remarks()
+    clauses = [clause for clause in stated.unchecked if clause not in remarks]
+    texts = [(clause, Source(USER_INPUT)) for clause in clauses if not any(words in clause for words in open_releases)]
     for phrase in (*stated.words, *normalised.accepted_words):
         is_in_clause = any(phrase.words in clause for clause in stated.unchecked)
         # Words with a `text` have several possible meanings.
