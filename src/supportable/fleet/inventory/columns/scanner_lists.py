@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.facts.field_names import RELEASE
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.key_columns import Row
-from supportable.fleet.inventory.columns.name_columns import version_columns
+from supportable.fleet.inventory.columns.name_columns import Reading, names_release, version_columns
 from supportable.fleet.inventory.mapping.load import load_names
 
 _REPEATED = 1.1
 """With fewer rows for each name, a repeated one is an accident, such as a guest that has a replica."""
+_FEW = 0.2
 _NAMES_TRIED = 500
 
 
@@ -40,20 +40,20 @@ def find_program_column(roles: Mapping[str, Sequence[str]], rows: Sequence[Row])
 
 
 def _judge_column(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> ProgramColumn | None:
-    """Return whether the cells of `name` are the programs of the machines in `host`; `None` if they are not."""
+    """Return the column `name` if it may have the programs of the machines in `host`. The first sign that fits decides."""
     pairs = {(row[host], row[name]) for row in rows if row[host] and row[name]}
-    machines, programs = {machine for machine, _ in pairs}, {str(program) for _, program in pairs}
-    is_shared, has_several = len(pairs) > _REPEATED * len(programs), len(pairs) > _REPEATED * len(machines)
-    if not is_shared and not has_several:
-        return None
-    publishers = roles.get("publisher", ())
-    # These only seem to name operating systems: the vendor `CentOS`, and a `Caption` that repeats the program's name.
-    systems = [column for column in roles.get("system", ()) if column not in publishers and any(row[column] != row[name] for row in rows)]
-    if systems and _differs_on_machines(systems[0], host, rows):
+    machines = {machine for machine, _ in pairs}
+    programs = {str(program) for _, program in pairs}
+    is_shared = len(pairs) > _REPEATED * len(programs)
+    has_several = len(pairs) > _REPEATED * len(machines)
+    if not (is_shared or has_several) or _has_several_systems(name, host, roles, rows):
         return None
 
-    versions = [column for column in version_columns(list(rows[0])) if _differs_on_machines(column, host, rows) or not has_several]
-    has_publishers = any(_differs_on_machines(column, host, rows) for column in publishers)
+    versions = version_columns(list(rows[0]))
+    if has_several:
+        # That of the operating system is the same in all rows of a machine.
+        versions = [column for column in versions if _differs_on_machines(column, host, rows)]
+    has_publishers = any(_differs_on_machines(column, host, rows) for column in roles.get("publisher", ()))
     if name not in roles.get("program", ()):
         # People write `Server,Application` too, and list only what runs.
         return ProgramColumn(name, host, is_certain=True) if has_publishers and versions else None
@@ -67,6 +67,16 @@ def _judge_column(name: str, host: str, roles: Mapping[str, Sequence[str]], rows
         return ProgramColumn(name, host, is_certain=True)
     # Packages, or guests with replicas. Only a column with more names than the hosts have would be taken for the machines.
     return ProgramColumn(name, host, is_certain=False) if len(programs) > len(machines) else None
+
+
+def _has_several_systems(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> bool:
+    """Whether the rows of one host have different operating systems, as its guests do."""
+    for column in roles.get("system", ()):
+        # These only seem to name operating systems: the vendor `CentOS`, and a `Caption` that repeats the program's name.
+        repeats_name = all(row[column] == row[name] for row in rows)
+        if not repeats_name and column not in roles.get("publisher", ()):
+            return _differs_on_machines(column, host, rows)
+    return False
 
 
 def mark_programs(profiles: Sequence[ColumnProfile], programs: ProgramColumn, rows: Sequence[Row]) -> list[ColumnProfile]:
@@ -85,12 +95,14 @@ def _differs_on_machines(column: str, host: str, rows: Sequence[Row]) -> bool:
         if row[column]:
             cells.setdefault(row[host], []).append(row[column])
     repeated = [set(of_machine) for of_machine in cells.values() if len(of_machine) > 1]
-    return 5 * sum(len(different) > 1 for different in repeated) > len(repeated)
+    differing = sum(len(different) > 1 for different in repeated)
+    return differing > _FEW * len(repeated)
 
 
 def _names_release(name: str, versions: Sequence[str], rows: Sequence[Row]) -> bool:
     """Whether a cell, alone or with its version, names the release of an application. A single word such as `sql2014` is a machine."""
     texts = [row[name] or "" for row in rows]
-    texts += [f"{row[name]} {row[version]}" for version in versions[:1] for row in rows if row[name] and row[version]]
-    products = load_names()["products"]
-    return any(RELEASE in (products.meaning(text) or {}) for text in [text for text in dict.fromkeys(texts) if " " in text][:_NAMES_TRIED])
+    if versions:
+        texts += [Reading(name, {"with": versions[0]}).text(row) or "" for row in rows]
+    several_words = [text for text in dict.fromkeys(texts) if " " in text]
+    return any(names_release("product", text, load_names()["products"]) for text in several_words[:_NAMES_TRIED])
