@@ -148,7 +148,7 @@ def test_the_facts_name_it(command, tmp_path):
 
     printed = command("facts", "a.yaml", cwd=tmp_path).stdout
 
-    assert "Further applications: PostgreSQL 12" in printed and "Not recognised" not in printed
+    assert "\n  PostgreSQL 12 runs\n      a.yaml:2" in printed and "Not recognised" not in printed
 
 
 @pytest.mark.system("makes a plan")

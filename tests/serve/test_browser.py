@@ -74,6 +74,8 @@ def signed_in(browser, console, scripts):
 @pytest.fixture(scope="module")
 def viewer(browser, console):
     console.keep("shown", [("today.yaml", FENCING_OFF), ("notes.txt", b"hello")])
+    programs = ["MySQL 5.7", *({"name": f"Acme Tool {number}", "presence": "installed"} for number in range(7))]
+    console.api.post("/deployments/shown/readings", json={"programs": programs}).raise_for_status()
     console.enter(console.open_case("mail"), kind="act", party="support-provider", act="request-removal")
     console.api.post("/fleets", files={"export": ("shown.csv", INVENTORY)})
     with consoles_time(), open_database(console.database) as database:
@@ -173,6 +175,42 @@ def test_an_administrator_uploads_files_and_fixes_a_problem(page, request):
     expect(page.locator(".answer-line")).to_contain_text("Fencing (STONITH) is disabled")
     page.get_by_role("status").get_by_role("button", name="Undo").click()
     expect(page.locator(".answer-line")).to_contain_text("Supported by Red Hat")
+
+
+def test_an_administrator_keeps_the_list_of_programs(page, console, request):
+    """The user adds a program, finds the system by it, changes it, makes it the main application, removes the other and undoes that."""
+    name = f"programs-{len(request.node.name)}"
+    facts = {"application": "SQL Server 2022", "os": "Windows Server 2022", "nodes": [f"{name}-a", f"{name}-b"]}
+    console.api.post("/deployments", json={"name": name, "facts": facts}).raise_for_status()
+    notice = page.get_by_role("status")
+
+    def open_row(text):
+        row = page.locator("details.fact", has=page.locator("summary", has_text=text)).last
+        row.locator("summary").click()
+        return row
+
+    page.goto(f"/deployments/{name}/evidence")
+    row = open_row("Anything else")
+    row.get_by_label("Name and release").fill("PostgreSQL 12")
+    press(row, "Add the program")
+    expect(page.locator(".answer-line")).to_contain_text("PostgreSQL 12 ended")
+
+    page.goto("/systems")
+    page.get_by_label("Product").select_option("PostgreSQL 12")
+    press(page, "Apply")
+    press(page, name, "link")
+    press(page, "Add, change or remove programs", "link")
+
+    row = open_row("PostgreSQL 12")
+    row.get_by_label("Name and release").fill("PostgreSQL 17")
+    row.get_by_label("Name and release").press("Enter")
+    expect(notice).to_contain_text("PostgreSQL 12 → PostgreSQL 17")
+    press(open_row("PostgreSQL 17"), "Make it the main application")
+    expect(notice).to_contain_text("SQL Server 2022 → PostgreSQL 17")
+    press(open_row("SQL Server 2022"), "Remove")
+    expect(notice).to_contain_text("SQL Server 2022 → removed")
+    notice.get_by_role("button").click()
+    expect(notice).to_contain_text("Undone. Program: SQL Server 2022")
 
 
 def test_a_support_engineer_follows_the_case(page, console, request):

@@ -12,8 +12,9 @@ from supportable.evidence.names.written import absent_text
 from supportable.evidence.node_reports.losses import find_losses
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import Absence, Interpretation, Obstacle, Unknown, Unsettled, Value
-from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, SOFTWARE, UNCLEAR, in_order
+from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, PROGRAMS, UNCLEAR, in_order
 from supportable.facts.namesakes import unmark
+from supportable.facts.programs import Program
 from supportable.facts.unsettled import list_unsettled, spell_doubt
 from supportable.facts.updating import derive_again
 
@@ -33,13 +34,19 @@ def values_from(deployment: Deployment) -> dict[str, object]:
         for item, member in zip(items, listing.items, strict=True):
             _store_nested(item, f"{name}.", member.values)
         values[name] = items if listing.complete else {"partial": True, "items": items}
-    if programs := deployment.list_running_programs():
-        values[SOFTWARE] = [program.full_name for program in programs]
+    if deployment.programs:
+        values[PROGRAMS] = list(map(write_program, deployment.programs))
     if deployment.accepted:
         values[ACCEPT_UNCHECKED] = list(deployment.accepted)
     if unclear := list(_write_unclear(deployment)):
         values[UNCLEAR] = unclear
     return dict(unmark(values))
+
+
+def write_program(program: Program) -> dict[str, str]:
+    """Return a program as an item of `programs`."""
+    parts = {"name": program.name, "version": program.version, "presence": program.presence.value, "node": program.node}
+    return {key: text for key, text in parts.items() if text}
 
 
 def _write_unclear(deployment: Deployment) -> Iterator[Mapping[str, object]]:

@@ -20,7 +20,7 @@ from supportable.facts.deployment import Deployment, Item, Listing, deployment_o
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, REMARK, USER_INPUT, Fact, Interpretation, Listed, Observation, Source, Unsettled, Value
 from supportable.facts.field_names import NODE_RELEASE, NODES, RELEASE
-from supportable.facts.fields import FIELDS, LISTINGS, UNCLEAR
+from supportable.facts.fields import FIELDS, LISTINGS, PROGRAMS, UNCLEAR
 from supportable.facts.item_names import item_key
 from supportable.facts.node_releases import agreed_release
 from supportable.facts.programs import Program
@@ -67,6 +67,11 @@ def deployment_from(values: Mapping[str, object], *, name: str = "my cluster") -
 def check_values(values: Mapping[str, object]) -> None:
     """Raise `DeploymentFileError` for any mistake, even an unknown key or a value of the wrong kind."""
     _read_tree(_build_tree(values), is_strict=True)
+
+
+def read_programs(items: Sequence[object]) -> list[Program]:
+    """Return the programs in a list like that under `programs` in a file; raise `DeploymentFileError` for any mistake."""
+    return [entry for entry in _read_tree(_build_tree({PROGRAMS: items}), is_strict=True) if isinstance(entry, Program)]
 
 
 def _without_empty(values: Mapping[str, object], depth: int = 0) -> Mapping[str, object]:

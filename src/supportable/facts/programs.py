@@ -9,6 +9,8 @@ from typing import NamedTuple
 
 from supportable.facts.fact import Source
 
+NAME_MAX = 200
+
 
 class Presence(StrEnum):
     """What the input says about a program, the surest first. The value is stored."""
@@ -18,6 +20,11 @@ class Presence(StrEnum):
     """It is in a list of packages, or in a scanner's export."""
     MENTIONED = "mentioned"
     """It is named among other words, as in a note. Such a program may also be an operating system or a hypervisor."""
+
+    @property
+    def words(self) -> str:
+        """What follows the name of a program in a sentence."""
+        return {Presence.RUNNING: "runs", Presence.INSTALLED: "is installed", Presence.MENTIONED: "is only mentioned"}[self]
 
 
 class Program(NamedTuple):
@@ -38,3 +45,8 @@ class Program(NamedTuple):
     def full_name(self) -> str:
         """The name, followed by the version if it has that apart."""
         return f"{self.name} {self.version}" if self.version else self.name
+
+    def describe(self) -> str:
+        """Return what the input says of it, such as `MySQL 5.7 is installed on db1`."""
+        sentence = f"{self.full_name} {self.presence.words}"
+        return f"{sentence} on {self.node}" if self.node else sentence

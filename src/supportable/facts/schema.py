@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import Any
 
 from supportable.facts.fields import FIELDS, LISTINGS, NOT_SET, THIRD_PARTY, Field
+from supportable.facts.programs import NAME_MAX, Presence
 
 Schema = dict[str, Any]
 
@@ -48,11 +49,25 @@ def facts_schema() -> Schema:
     properties |= {name: child for name, child in tree.items() if name not in LISTINGS}
     properties |= {name: _listing(name) for name in LISTINGS}
     properties["uses"] = _uses()
+    properties["software"] = {"anyOf": [WORD, list_of(WORD)], "description": "names of products; each is read in its own role"}
+    properties["programs"] = {**list_of(program_schema()), "description": "what the machines have beside the main application"}
     properties["assumed"] = {"type": "object", "description": "values that nobody has confirmed, by the full names of their fields"}
     properties["unclear"] = {"type": "array", "description": "words of a saved question that were not fully understood"}
     properties["accept_unchecked"] = {**list_of(WORD), "description": "unread statements and uncovered features to leave unchecked"}
     properties["notes"] = {"description": "your own remarks, which are not checked"}
     return closed_object(properties)
+
+
+def program_schema() -> Schema:
+    """Return the schema of an item of `programs`."""
+    name = {"type": "string", "minLength": 1, "maxLength": NAME_MAX, "description": "its name and release, such as `PostgreSQL 12`"}
+    parts = {
+        "name": name,
+        "version": {**WORD, "description": "its version, unless the name has it"},
+        "presence": {"enum": [presence.value for presence in Presence], "default": Presence.RUNNING.value},
+        "node": {**WORD, "description": "the one node that has it; by default all nodes"},
+    }
+    return {"anyOf": [name, closed_object(parts, ("name",))]}
 
 
 def _uses() -> Schema:

@@ -55,7 +55,7 @@ def plain_of(deployment: Deployment) -> dict[str, Any]:
         **({"accepted": list(deployment.accepted)} if deployment.accepted else {}),
         **({"unchecked": list(map(redact_with_accounts, deployment.unchecked))} if deployment.unchecked else {}),
         **({"other_names": [list(named) for named in deployment.other_names]} if deployment.other_names else {}),
-        **({"programs": list(map(_program, deployment.programs))} if deployment.programs else {}),
+        **({"programs": list(map(plain_program, deployment.programs))} if deployment.programs else {}),
     }
     return dict(unmark(values))
 
@@ -70,7 +70,7 @@ def deployment_from(plain: Mapping[str, Any]) -> Deployment:
         for entry in plain["unattributed"]
     )
     unread = []
-    programs = list(map(_program_from, plain.get("programs", ())))
+    programs = list(map(program_from, plain.get("programs", ())))
     for entry in plain.get("not_understood", ()):
         source = Source(*entry["source"])
         if entry["field"] in _PRESENCE_BY_TAG:
@@ -88,7 +88,8 @@ def deployment_from(plain: Mapping[str, Any]) -> Deployment:
     return deployment._replace(unsettled=unsettled, from_question=deployment.name == QUESTION, other_names=other_names)
 
 
-def _program(program: Program) -> dict[str, Any]:
+def plain_program(program: Program) -> dict[str, Any]:
+    """Return a program as JSON-compatible values."""
     return {
         "name": redact_with_accounts(program.name),
         "version": redact_with_accounts(program.version),
@@ -99,7 +100,8 @@ def _program(program: Program) -> dict[str, Any]:
     }
 
 
-def _program_from(plain: Mapping[str, Any]) -> Program:
+def program_from(plain: Mapping[str, Any]) -> Program:
+    """Rebuild a program from the output of `plain_program`."""
     source, presence = Source(*plain["source"]), Presence(plain["presence"])
     return Program(plain["name"], source, presence, version=plain["version"], node=plain["node"], column=plain["column"])
 

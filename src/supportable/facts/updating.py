@@ -23,7 +23,7 @@ from supportable.facts.fields import TOPIC_LIST, TOPICS
 from supportable.facts.health import forget_faults
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import mark_namesakes
-from supportable.facts.programs import Program
+from supportable.facts.programs import Presence, Program
 from supportable.facts.reported_versions import gather_versions, separate_versions
 from supportable.facts.restating import DETAILS, find_foreign_releases, list_details, make_room, restate
 from supportable.facts.topic_spellings import without_outdated
@@ -92,14 +92,14 @@ def derive_again(changed: Deployment, *, newer: Collection[str], before: Deploym
 def without_foreign_release(deployment: Deployment) -> Deployment:
     """Return the deployment without a release of another application than its own, so that the right one is asked for.
 
-    The version and the updates go too, because they may have come with it. Typed words that named it stay, as a program.
+    The version and the updates go too, because they may have come with it. Typed words that named it stay, as a mentioned program.
     """
     foreign = find_foreign_releases(deployment)
     if not foreign:
         return deployment
     fields = (RELEASE, NODE_RELEASE, *list_details(RELEASE), *list_details(NODE_RELEASE))
     naming = [phrase for phrase in deployment.words if dict(phrase.fields).get(RELEASE) in foreign]
-    programs = [Program(phrase.words, phrase.source) for phrase in naming]
+    programs = [Program(phrase.words, phrase.source, Presence.MENTIONED) for phrase in naming]
     rest = deployment.without(fields).with_words(phrase for phrase in deployment.words if phrase not in naming)
     return derive_again(rest.with_programs((*deployment.programs, *programs)), newer=(), before=deployment)
 

@@ -51,8 +51,9 @@ class RowAnswerer:
         deployment = derive(deployment)
         context_for = partial(context_among_many, packs=self._packs_for(deployment), memory=self._memory)
         answer = answer_in_context(deployment, context_for, as_of=self._as_of, names_releases=self.names_releases)
-        # No report of a fleet shows these, and rows with equal answers are counted together.
-        return answer._replace(fine=(), stack=(), understood=())
+        # No report of a fleet shows these. Only the stack says which programs a system has.
+        stack = answer.stack if any(row.program for row in answer.stack) else ()
+        return answer._replace(fine=(), stack=stack, understood=())
 
     def _packs_for(self, deployment: Deployment) -> list[Compiled]:
         """Return the packs, with a placeholder for each in which no clause can apply, as in `check`."""

@@ -124,7 +124,10 @@ def focus_reply(advice: Advice) -> Reply:
 
 
 def facts_in_words(deployment: Deployment) -> Iterator[str]:
-    """Yield `FIELD: VALUES` for each field that is known, with the distinct values of all nodes. No line of the evidence is quoted."""
+    """Yield `FIELD: VALUES` for each field that is known, with the distinct values of all nodes, and then the programs.
+
+    No line of the evidence is quoted.
+    """
     nodes = deployment.nodes
     names = [node.name for node in nodes if node.name not in UNNAMED_NODES]
     if names:
@@ -135,3 +138,4 @@ def facts_in_words(deployment: Deployment) -> Iterator[str]:
         values = [facts[field] for facts in fact_sets if field in facts]
         texts = [absent if value is ABSENT else str(value).lower() for value in values]
         yield f"{field}: {', '.join(dict.fromkeys(texts))}"
+    yield from dict.fromkeys(f"program: {program.describe()}" for program in deployment.programs)

@@ -20,7 +20,8 @@ arguments:
     type: object
     description: >-
       Every fact that the user stated, structured like a deployment file. The usual product names are accepted, and "none" means
-      that something is absent. `nodes` is a number or a list of nodes; `nodes.FIELD` applies to every node; `uses` lists topics. Example:
+      that something is absent. `nodes` is a number or a list of nodes; `nodes.FIELD` applies to every node; `uses` lists topics, and
+      `programs` the other software on the machines, such as ["PostgreSQL 12"]. Example:
       {"workload": "SQL Server 2022 Enterprise", "workload.topology": "FCI", "cluster.service": "WSFC", "nodes": 2,
       "nodes.os": "Windows Server 2022", "nodes.hypervisor": "vSphere 8", "uses": ["bitlocker"]}. Write versions as strings.
 

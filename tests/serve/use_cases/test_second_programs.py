@@ -62,5 +62,5 @@ def test_a_stored_release_of_another_product_is_asked_for_again():
     reading = knowledge_from_json(FOREIGN_RELEASE.read_text()).reading
     advice = Advisor().check(reading, as_of="2026-12-26")
     assert advice.question.field == "workload.release"
-    assert [row.product for row in advice.answer.stack[:2]] == ["SQL Server", "PostgreSQL 16"]
+    assert [program.describe() for program in reading.deployment.programs] == ["PostgreSQL 16 is only mentioned"]
     assert reading.deployment.values["workload.product"] == "sql-server" and "workload.version" not in reading.deployment.values

@@ -73,7 +73,7 @@ def _find_same_product(row: StackRow, others: Sequence[StackRow]) -> StackRow:
 def describe_short_stack(answer: Answer, *, merge: bool = True) -> list[RowText]:
     """Return the rows without unchecked components. With `merge`, cluster software and system share a row if both say the same."""
     rows = [row for row in answer.stack if not is_unchecked_component(row)]
-    texts = {row: _short_row(row, answer) for row in rows}
+    texts = {row: describe_row_briefly(row, answer) for row in rows}
     clusters = [row for row in rows if row.layer is Layer.CLUSTER]
     systems = [row for row in rows if row.layer is Layer.OPERATING_SYSTEM and not row.program]
     if merge and len(clusters) == len(systems) == 1:
@@ -89,7 +89,8 @@ def is_unchecked_component(row: StackRow) -> bool:
     return row.layer is Layer.COMPONENT and row.status is RowStatus.NOT_CHECKED
 
 
-def _short_row(row: StackRow, answer: Answer) -> RowText:
+def describe_row_briefly(row: StackRow, answer: Answer) -> RowText:
+    """Return a row without its layer and place. If its support has ended, that is its status."""
     text = _describe_row(row, answer)._replace(layer="", found="")
     if row.is_only_mentioned:
         return text

@@ -37,12 +37,14 @@ from supportable.ask.starter_file.field_lines import (
     write_tree,
     write_value,
 )
+from supportable.evidence.exported_values import write_program
 from supportable.facts.deployment import Deployment, Item, values_of
 from supportable.facts.derived import conclude, rules
 from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Interpretation, Unsettled, Value
-from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, SOFTWARE, THIRD_PARTY, UNCLEAR, USES, topics_in
+from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, PROGRAMS, THIRD_PARTY, UNCLEAR, USES, topics_in
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.named_components import Found, listed, named
+from supportable.facts.programs import Presence
 from supportable.facts.unsettled import list_unsettled, spell_doubt
 from supportable.pages.words import printable
 from supportable.policy.tables.choices import Choice
@@ -87,7 +89,7 @@ def start_file(
     groups = _build_groups(stated, whole, prompts)
     is_short = not partial and all(node.values == nodes[0].values for node in nodes)
     lines += _write_short_form(groups, nodes, prompts) if is_short else write_tree(groups, indent=0)
-    lines += _write_further_applications(stated)
+    lines += _write_programs(stated)
     lines += _write_topics(stated)
     lines += _write_components(stated)
     lines += _write_assumed(assumed)
@@ -204,10 +206,16 @@ def _write_assumed(assumed: Mapping[str, Value | Absence]) -> Iterator[str]:
         yield f"  {field}: {write_value(field, value)}"
 
 
-def _write_further_applications(deployment: Deployment) -> Iterator[str]:
-    names = [write_text(program.full_name) for program in deployment.list_running_programs()]
-    if names:
-        yield add_comment(f"{SOFTWARE}: [{', '.join(names)}]", "what else runs on these machines")
+def _write_programs(deployment: Deployment) -> Iterator[str]:
+    """Yield the section `programs`. One that runs on all nodes needs only its name."""
+    if deployment.programs:
+        yield add_comment(f"{PROGRAMS}:", "what else these machines have")
+    for program in deployment.programs:
+        if program.presence is Presence.RUNNING and not program.node:
+            yield f"  - {write_text(program.full_name)}"
+        else:
+            parts = [f"{key}: {write_text(text)}" for key, text in write_program(program).items()]
+            yield f"  - {{{', '.join(parts)}}}"
 
 
 def _write_unclear(doubts: Sequence[Unsettled], deployment: Deployment) -> Iterator[str]:

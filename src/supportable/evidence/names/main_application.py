@@ -11,6 +11,8 @@ keeps its release, updates and edition in that name:
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import (
     DESIGN,
@@ -23,9 +25,9 @@ from supportable.evidence.names.applications import (
 )
 from supportable.evidence.names.written import OTHER, Facts
 from supportable.facts.deployment import Deployment, deployment_of
-from supportable.facts.fact import ABSENT, Source, fact_for
+from supportable.facts.fact import ABSENT, Fact, Source, fact_for
 from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE, SERVICE
-from supportable.facts.programs import Program
+from supportable.facts.programs import Presence, Program
 from supportable.facts.restating import list_details
 from supportable.facts.updating import derive_again
 
@@ -56,14 +58,50 @@ def with_likeliest_main(deployment: Deployment) -> Deployment:
 
 def make_main(deployment: Deployment, program: Program) -> Deployment:
     """Return the deployment with one of its programs, which `read_program` must know, as the main application."""
-    others = [other for other in deployment.programs if other != program]
-    others += _list_main_as_programs(deployment)
     design = _read_design(deployment)
     facts = {field: fact_for(value, program.source) for field, value in read_program(program).items() if field not in design}
+    return _replace_main(deployment.with_programs(other for other in deployment.programs if other != program), facts)
+
+
+def without_main(deployment: Deployment) -> Deployment:
+    """Return the deployment with its main application, if it names one, as a program."""
+    return _replace_main(deployment, {}) if _list_main_as_programs(deployment) else deployment
+
+
+def prefer_as_main(deployment: Deployment, application: Facts) -> Deployment:
+    """Return the deployment with this application as the main one if it has that release, or else with another of that product."""
+
+    def rate(facts: Facts) -> int:
+        if PRODUCT not in application or facts.get(PRODUCT) != application[PRODUCT]:
+            return 0
+        return 2 if facts.get(RELEASE) == application.get(RELEASE) else 1
+
+    candidates = [program for program in deployment.programs if can_be_main(program, deployment)]
+    closest = max(candidates, key=lambda program: rate(read_program(program)), default=None)
+    if closest is None or rate(read_program(closest)) <= rate(_read_main(deployment)):
+        return deployment
+    return make_main(deployment, closest)
+
+
+def can_be_main(program: Program, deployment: Deployment) -> bool:
+    """Return whether a pack knows a program, and it runs on all nodes."""
+    is_on_all_nodes = not program.node or [node.name for node in deployment.nodes] == [program.node]
+    return program.presence is Presence.RUNNING and is_on_all_nodes and bool(read_program(program))
+
+
+def is_main(program: Program, deployment: Deployment) -> bool:
+    """Return whether a program only names the main application once more."""
+    facts = {field: value for field, value in read_program(program).items() if field in OF_A_RELEASE}
+    return bool(facts) and facts.items() <= deployment.values.items()
+
+
+def _replace_main(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployment:
+    programs = (*deployment.programs, *_list_main_as_programs(deployment))
+    design = _read_design(deployment)
     details = [field for field in (PRODUCT, *OF_A_RELEASE, *list_details(PRODUCT)) if field not in design]
     # The record of the words that named the former application would state it again.
     words = [phrase for phrase in deployment.words if dict(phrase.fields).keys().isdisjoint((PRODUCT, RELEASE))]
-    changed = deployment.without(details).with_facts(facts).with_words(words).with_programs(others)
+    changed = deployment.without(details).with_facts(facts).with_words(words).with_programs(programs)
     return derive_again(changed, newer=facts, before=deployment)
 
 

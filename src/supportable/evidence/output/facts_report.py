@@ -10,6 +10,7 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from supportable.evidence.exported_values import write_program
 from supportable.evidence.output.formatting import collect, describe_file_read, shown
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Fact, Known, Unknown, Unread
@@ -29,6 +30,7 @@ def render(
     lines += _render_known_facts(deployment.facts, own_fields, indent="")
     for listing in LISTINGS:
         lines += _render_listing(deployment, listing, width)
+    lines += _render_programs(deployment)
 
     lines += ["", "Unknown facts and how to find them"]
     for name in own_fields:
@@ -64,6 +66,14 @@ def _render_listing(deployment: Deployment, listing: str, width: int) -> Iterato
         yield from _render_known_facts(item.facts, _list_fields(listing), indent="    ") or ["    no further facts"]
 
 
+def _render_programs(deployment: Deployment) -> Iterator[str]:
+    if deployment.programs:
+        yield from ("", "Programs beside the main application")
+    for program in deployment.programs:
+        yield f"  {printable(program.describe())}"
+        yield f"      {printable(str(program.source))}"
+
+
 def _render_unknown_of_listing(deployment: Deployment, listing: str, width: int) -> Iterator[str]:
     members = deployment.listing(listing)
     if not members.complete:
@@ -87,11 +97,7 @@ def _render_unread_files(unread: tuple[Unread, ...], width: int) -> Iterator[str
 
 
 def _render_words(deployment: Deployment, width: int) -> Iterator[str]:
-    """Yield what the input named without giving a fact: applications beside the main one, and values that were not recognised."""
-    further = [program.full_name for program in deployment.list_running_programs()]
-    if further:
-        yield from wrap_lines(printable(f"Further applications: {', '.join(further)}"), width, 0, 2)
-        yield ""
+    """Yield the values that were not recognised."""
     given_for_fields = [words for words in deployment.words if words.field]
     unread = [words.words for words in given_for_fields if words.is_unread]
     if unread:
@@ -103,7 +109,7 @@ def _has_findings(deployment: Deployment) -> bool:
     """Return whether any file showed something, as one that is cut short still can."""
     has_items = any(members.items for members in deployment.listings.values())
     has_sources = any(fact.sources for fact in deployment.facts.values())
-    return has_items or has_sources or bool(deployment.unattributed)
+    return has_items or has_sources or bool(deployment.unattributed or deployment.programs)
 
 
 def _render_known_facts(facts: Mapping[str, Fact], names: list[str], indent: str) -> list[str]:
@@ -125,7 +131,7 @@ def _render_if_unknown(name: str, fact: Fact, width: int) -> Iterator[str]:
 
 
 def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...]) -> str:
-    """Return the same as JSON: `{"facts": [{field, item, state, value, reason, sources}], "listings": ...}`."""
+    """Return the same as JSON: `{"facts": [{field, item, state, value, reason, sources}], "listings": ..., "programs": ...}`."""
     own_fields = [*_list_fields(None), *topics_in(deployment.facts)]
     facts = [_fact_as_json(name, None, deployment.fact(name)) for name in own_fields]
     for listing in LISTINGS:
@@ -137,6 +143,7 @@ def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unrea
         listings[listing] = {"complete": members.complete, "items": [item.name for item in members.items], "reason": members.reason}
 
     document: dict[str, object] = {"schema": "supportable/facts/1", "deployment": deployment.name, "facts": facts, "listings": listings}
+    document["programs"] = [{**write_program(program), "source": program.source._asdict()} for program in deployment.programs]
     document["read"] = [{"file": file, "reader": reader} for file, reader in read]
     document["unread"] = [{"file": skipped.file, "reason": skipped.reason} for skipped in unread]
     document["unattributed"] = [{"field": entry.field, "source": str(entry.source)} for entry in deployment.unattributed]

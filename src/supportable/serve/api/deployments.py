@@ -15,6 +15,7 @@ from typing import Any
 from starlette.responses import Response
 
 from supportable.advisor import Advice
+from supportable.evidence.exported_values import write_program
 from supportable.evidence.plain_values import deployment_from
 from supportable.pages.status import plain_status
 from supportable.serve.api.facts import export_facts
@@ -25,10 +26,11 @@ from supportable.serve.sources.readings import system_of
 from supportable.serve.storage import selection
 from supportable.serve.storage.knowledge import check_size
 from supportable.serve.use_cases import deployments, intake, steps, support_calendar, system_sources, systems, waivers
-from supportable.serve.use_cases.deployments import ADDING, FEWER, MACHINE, NAME, OWNER, DeploymentStatus, SavedDeployment
+from supportable.serve.use_cases.deployments import ADDING, FEWER, MACHINE, NAME, OWNER, PROGRAMS, DeploymentStatus, SavedDeployment
 from supportable.serve.use_cases.fact_rows import fact_groups
 from supportable.serve.use_cases.intake import EVIDENCE_MAX, FACTS, FILES, PASTED
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS
+from supportable.serve.use_cases.program_rows import ProgramRow, list_program_rows
 from supportable.serve.use_cases.questions import ANSWERS, AS_OF, FIELD, ITEM, RULE, VALUE, WORDS, answers_of
 from supportable.serve.web.calls import MEDIA, Call, Route
 from supportable.serve.web.inputs import Input
@@ -140,7 +142,7 @@ def _write_and_reply(call: Call, write: Callable[[Call], SavedDeployment]) -> Re
 
 
 def add_reading(call: Call) -> Response:
-    """Add evidence, answers, a correction or a new name. New facts replace old ones. If nothing changes, no reading is added."""
+    """Add evidence, answers, a correction, programs or a name. New facts replace old ones. If nothing changes, no reading is added."""
     return _write_and_reply(call, deployments.update)
 
 
@@ -174,7 +176,7 @@ def list_readings(call: Call) -> Response:
 
 
 def list_facts(call: Call) -> Response:
-    """List the facts that the answer uses, each with its origin and the values that it can be changed to."""
+    """List the facts that the answer uses, each with its origin and the values that it can be changed to, and the programs."""
     stored = deployments.load(call, number=call["reading"])
     groups = fact_groups(stored.known.reading.deployment, is_saved=True)
     origins = {} if call["reading"] else system_sources.sources_of_facts(call, stored, groups)
@@ -186,7 +188,21 @@ def list_facts(call: Call) -> Response:
             fact["from"] = list(map(source_json, origins.get((row.field, row.items), ())))
             fact["choices"] = [choice.text for choice in row.form.question.choices] if row.form else []
             facts.append(fact)
-    return reply({"facts": facts})
+    programs = list_program_rows(stored.known.reading.deployment, deployments.advice_for(call, stored.known).answer)
+    givers = {} if call["reading"] else system_sources.sources_of_programs(call, stored, programs)
+    return reply({"facts": facts, "programs": [_program_json(entry, givers.get(entry.program, ())) for entry in programs]})
+
+
+def _program_json(entry: ProgramRow, givers: Iterable[system_sources.SystemSource]) -> dict[str, Any]:
+    row = entry.row
+    return {
+        **write_program(entry.program),
+        "status": row.status if row else None,
+        "until": row.first_end if row else None,
+        "ended": row.ended or None if row else None,
+        "sources": [{"file": source.file, "line": source.line} for source in entry.files],
+        "from": list(map(source_json, givers)),
+    }
 
 
 def get_plan(call: Call) -> Response:
@@ -228,7 +244,7 @@ ROUTES = (
     Route(
         f"POST {_DEPLOYMENT_PATH}/readings",
         add_reading,
-        (*_FACT_INPUTS, FIELD, VALUE, ITEM, *ADDING),
+        (*_FACT_INPUTS, FIELD, VALUE, ITEM, PROGRAMS, *ADDING),
         body_max=EVIDENCE_MAX,
         response="Deployment",
         status=201,

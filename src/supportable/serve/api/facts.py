@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.evidence.exported_values import values_from
+from supportable.evidence.names.main_application import can_be_main
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import NOT_UNDERSTOOD, USER_INPUT, Source, Unsettled
-from supportable.facts.field_names import SERVICE, TOPOLOGY
+from supportable.facts.field_names import RELEASE, SERVICE, TOPOLOGY
+from supportable.facts.fields import SOFTWARE
 
 _NO_SOFTWARE = Unsettled((SERVICE,), NOT_UNDERSTOOD, Source(USER_INPUT), words="cluster software not named")
 
@@ -19,4 +21,9 @@ def export_facts(deployment: Deployment) -> dict[str, object]:
     if SERVICE not in deployment.facts and any(field.startswith(("cluster.", TOPOLOGY)) for field in deployment.values):
         # The cluster software is unknown, and the answer asks for it. From plain values it would be inferred, so mark it as open.
         deployment = deployment._replace(unsettled=(*deployment.unsettled, _NO_SOFTWARE))
-    return values_from(deployment)
+    values = values_from(deployment)
+    # No field is removed within v1, and this one had the further applications before `programs`.
+    applications = [program.full_name for program in deployment.programs if can_be_main(program, deployment)]
+    if applications and RELEASE in deployment.values:
+        values[SOFTWARE] = applications
+    return values

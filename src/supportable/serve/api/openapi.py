@@ -22,11 +22,12 @@ import yaml
 from starlette.responses import Response
 
 from supportable.facts.fields import FIELDS, LISTINGS, USES
-from supportable.facts.schema import facts_schema
+from supportable.facts.schema import facts_schema, program_schema
 from supportable.serve.api import audit, cases, deployments, fleets, nodes, policies, risks, sources, systems
 from supportable.serve.api.errors import refusals_of
 from supportable.serve.api.replies import reply
 from supportable.serve.storage.schema import TENANT
+from supportable.serve.use_cases.deployments import PROGRAMS
 from supportable.serve.use_cases.fleets import MAPPING
 from supportable.serve.use_cases.intake import FACTS
 from supportable.serve.use_cases.questions import ANSWERS, FIELD, VALUE
@@ -61,12 +62,14 @@ _SCHEMAS_BY_KIND: dict[str, dict[str, Any]] = {
     "number": {"type": "integer", "minimum": 1},
     "flag": {"type": "boolean"},
     "object": {"type": "object"},
+    "list": {"type": "array"},
     "file": _FILE,
     "files": {"type": "array", "items": _FILE},
 }
 _SCHEMAS_BY_NAME: dict[str, dict[str, Any]] = {
     FACTS.name: {"$ref": f"{_REF_PREFIX}Facts"},
     ANSWERS.name: {"$ref": f"{_REF_PREFIX}Answers"},
+    PROGRAMS.name: {"items": program_schema(), "maxItems": PROGRAMS.maximum},
     MAPPING.name: {"contentMediaType": "application/yaml", "contentSchema": {"$ref": f"{_REF_PREFIX}Mapping"}},
 }
 _HEALTH = {

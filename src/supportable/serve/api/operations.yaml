@@ -19,7 +19,7 @@ update_deployment:
   may_be_empty: true
 add_reading:
   example: {field: nodes.hypervisor, value: VMware, item: web2}
-  any_of: [files, pasted, facts, answers, name, field]
+  any_of: [files, pasted, facts, answers, name, field, programs]
   refuses: {409: "The name is taken, or a complete list of nodes lacks a known one and `fewer_nodes` is not set."}
 undo_reading:
   example: {step: 2}

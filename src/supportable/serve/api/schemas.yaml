@@ -119,7 +119,7 @@ ReadingChanges:
     properties: {what: *text, before: *text, after: *text, field: *text, items: {type: array, items: *text}}
 FactList:
   type: object
-  required: [facts]
+  required: [facts, programs]
   properties:
     facts:
       type: array
@@ -133,9 +133,25 @@ FactList:
           items: {type: array, items: *text, description: The nodes or other items that have this value; empty for all.}
           origin: {enum: [read, stated, inferred]}
           note: {type: string, description: Why it is inferred or not known.}
-          sources: {type: array, items: {type: object, required: [file, line], properties: {file: *text, line: {type: [integer, "null"]}}}}
-          from: {type: array, items: {$ref: "#SystemSource"}, description: The sources of the system that give it; empty for an earlier reading.}
+          sources: &lines {type: array, items: {type: object, required: [file, line], properties: {file: *text, line: {type: [integer, "null"]}}}}
+          from: &givers {type: array, items: {$ref: "#SystemSource"}, description: The sources of the system that give it; empty for an earlier reading.}
           choices: {type: array, items: *text, description: "The values that a reading accepts as `value`; empty for a number, version, date or text."}
+    programs:
+      type: array
+      description: The software beside the main application, with today's state of each.
+      items:
+        type: object
+        required: [name, presence, status, until, ended, sources, from]
+        properties:
+          name: *text
+          version: {type: string, description: Only if the source has it apart from the name.}
+          presence: {enum: [running, installed, mentioned]}
+          node: {type: string, description: Only if it is not on all nodes.}
+          status: {enum: [supported, limited, not-supported, open, not-checked, null], description: That of its row in the answer's `stack`; null if it has none.}
+          until: {type: [string, "null"], description: "The last day of its support, or of its waiver."}
+          ended: {type: [string, "null"], description: "The last day of its support, if that has passed."}
+          sources: *lines
+          from: *givers
 Reading:
   type: object
   required: [number, at, person, how, name, status, headline, digest]

@@ -49,6 +49,7 @@ def matched(old: Deployment, new: Deployment, *, fewer: bool) -> Deployment:
     """
     nodes, new_list = list(old.nodes), new.node_list
     old_keys, new_keys = set(map(_key, nodes)), set(map(_key, new_list.items))
+    new_names = {}
     for new_node in new_list.items:
         if _key(new_node) in old_keys:
             continue
@@ -57,10 +58,12 @@ def matched(old: Deployment, new: Deployment, *, fewer: bool) -> Deployment:
         if candidates:
             best = min(candidates, key=partial(_count_differences, new_node))
             nodes[nodes.index(best)] = best._replace(name=new_node.name)
+            new_names[best.name] = new_node.name
     gone = [node.name for node in nodes if _key(node) not in new_keys]
     if new_list.complete and gone and not fewer:
         hint = "confirm their removal; to describe only some nodes, write `nodes: {partial: true, items: [...]}`"
         raise Refusal(409, f"the new list of nodes is complete, but does not include: {', '.join(gone)}", hint)
+    old = old.with_programs(program._replace(node=new_names.get(program.node, program.node)) for program in old.programs)
     return old.with_nodes(nodes) if nodes else old
 
 

@@ -18,10 +18,12 @@ from supportable.facts.deployment import Deployment, Listing, deployment_of, ite
 from supportable.facts.fact import Fact, ReportUse
 from supportable.facts.field_names import OF_CLUSTER, ON_NODE
 from supportable.facts.fields import in_order
+from supportable.facts.programs import Presence, Program
 from supportable.facts.unsettled import find_doubted, list_unsettled
 from supportable.facts.updating import with_newer
 from supportable.pages.words import day_in_words
 from supportable.report.fact_words import NOT_KNOWN, fact_label, is_derived, value_in_words
+from supportable.serve.sources.program_changes import compare_programs
 from supportable.serve.storage.knowledge import Knowledge, with_collected
 from supportable.upgrades.unfinished import differ_in
 
@@ -29,6 +31,7 @@ _State = dict[tuple[Any, ...], Any]
 """A state taken apart, so that each part can be reverted by itself. The first element of a key is the kind of part:
 
     ("name",)                          the deployment's name
+    ("chosen main",)                   the program that somebody made the main application
     ("fact", field)                    a fact of the whole cluster
     ("listing", listing)               a list such as "nodes", without its items
     ("item", listing, item)            True: the list has this item
@@ -71,6 +74,7 @@ def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
     changed = {change.field for change in changes}
     changes += [change for change in _doubts_changed(before, after) if change.field not in changed]
     changes += [change for change in _unknown_marks_changed(old, new) if change.field not in changed]
+    changes += _programs_changed(before, after)
     changes += _waivers_changed(old, new)
     changes += _words_changed(before, after)
     return changes
@@ -107,10 +111,6 @@ def _words_changed(old: Deployment, new: Deployment) -> Iterator[Change]:
         if remark not in new.unchecked:
             yield Change(f"“{remark}”", "not checked", "removed")
 
-    was, now = _describe_further_applications(old), _describe_further_applications(new)
-    if was != now:
-        yield Change("further applications", was, now)
-
     # This is searched as text, because a saved file has the whole part of the sentence around an unrecognised word.
     still_unrecognised = "\n".join(phrase.words for phrase in new.words if not phrase.fields)
     for phrase in old.words:
@@ -118,8 +118,14 @@ def _words_changed(old: Deployment, new: Deployment) -> Iterator[Change]:
             yield Change(f"“{phrase.words}”", "not recognised", "removed")
 
 
-def _describe_further_applications(deployment: Deployment) -> str:
-    return ", ".join(program.full_name for program in deployment.list_running_programs()) or "none"
+def _programs_changed(old: Deployment, new: Deployment) -> Iterator[Change]:
+    for before, after in compare_programs(old.programs, new.programs):
+        yield Change("program", _describe_program(before) if before else NOT_KNOWN, _describe_program(after) if after else "removed")
+
+
+def _describe_program(program: Program) -> str:
+    name = program.full_name if program.presence is Presence.RUNNING else f"{program.full_name} ({program.presence})"
+    return f"{name} on {program.node}" if program.node else name
 
 
 def _is_only_on_nodes(field: str, deployment: Deployment) -> bool:
@@ -198,9 +204,12 @@ def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledg
     # No later step has changed anything.
     if current == new:
         return before
+    # If the step changed PostgreSQL 12 to 16, and a later one 16 to 17, then 12 does not come back beside it.
+    replaced = compare_programs(before.reading.deployment.programs, after.reading.deployment.programs)
+    changed_again = {("programs", change.before) for change in replaced if change.after and ("programs", change.after) not in current}
     for key in {**old, **new}:
         step_changed_it = old.get(key) != new.get(key)
-        if step_changed_it and new.get(key) == current.get(key):
+        if step_changed_it and new.get(key) == current.get(key) and key not in changed_again:
             current[key] = old.get(key)
     undone = _put_together({key: value for key, value in current.items() if value is not None}, now)
 
@@ -215,6 +224,7 @@ def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledg
 def _take_apart(known: Knowledge) -> _State:
     reading, deployment = known.reading, known.reading.deployment
     state: _State = {("name",): deployment.name, **{("fact", field): fact for field, fact in deployment.facts.items()}}
+    state[("chosen main",)] = known.chosen_main
     for name, listing in deployment.listings.items():
         state["listing", name] = listing._replace(items=())
         for item in listing.items:
@@ -228,6 +238,7 @@ def _take_apart(known: Knowledge) -> _State:
         "unsettled": list_unsettled(deployment),
         "unattributed": deployment.unattributed,
         "nobody_knows": known.marked_unknown,
+        "overruled": known.overruled,
         **{name: getattr(reading, name) for name in ("read", "unread", "waivers", "silent")},
     }
     return state | {(name, member): True for name, members in sets.items() for member in members}
@@ -258,7 +269,8 @@ def _put_together(state: _State, like: Knowledge) -> Knowledge:
         waivers=tuple({waiver.clause: waiver for waiver in reversed(members("waivers"))}.values()),
         silent=members("silent"),
     )
-    return like._replace(reading=reading, marked_unknown=members("nobody_knows"))
+    chosen_main = state.get(("chosen main",))
+    return like._replace(reading=reading, marked_unknown=members("nobody_knows"), overruled=members("overruled"), chosen_main=chosen_main)
 
 
 def derived_again(deployment: Deployment) -> Deployment:

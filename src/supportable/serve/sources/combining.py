@@ -33,6 +33,7 @@ from supportable.facts.updating import outdated_by, stated_facts, stated_fields,
 from supportable.serve.identifying.citations import is_live
 from supportable.serve.identifying.nodes import is_host_name, matched
 from supportable.serve.sources.changes import derived_again
+from supportable.serve.sources.program_edits import apply_edits
 from supportable.serve.storage.knowledge import Knowledge, has_deployment_file, without_assumed
 
 _Facts = Mapping[str, Fact]
@@ -59,13 +60,18 @@ def combined(known: Knowledge, live: Live) -> Knowledge:
     if not any(live):
         own_facts = by_people.reading.deployment
         return with_deployment(by_people, derived_again(own_facts)._replace(words=own_facts.words, collected=own_facts.collected))
-    live_facts = _without_cleared(_merge_live_sources(live), known)
+    live_facts = _without_cleared(with_edits(_merge_live_sources(live), known), known)
     if live_facts.reading.deployment.facts or len(live_facts.reading.deployment.nodes) > 1:
         # The live sources show more than one machine's own facts, so "no cluster" is assumed no longer.
         by_people = with_deployment(by_people, without_assumed(by_people.reading.deployment))
     # A node that people only counted takes the name that a source gives it.
     by_people = with_deployment(by_people, matched(by_people.reading.deployment, live_facts.reading.deployment, fewer=True))
     return on_top(by_people, live_facts)
+
+
+def with_edits(live_facts: Knowledge, known: Knowledge) -> Knowledge:
+    """Return the facts of live sources after what people did to their programs."""
+    return with_deployment(live_facts, apply_edits(live_facts.reading.deployment, known))
 
 
 def on_top(upper: Knowledge, lower: Knowledge) -> Knowledge:
@@ -143,8 +149,9 @@ def with_deleted_cleared(old: Knowledge, edited: Knowledge) -> Knowledge:
 
 
 def without_nodes(known: Knowledge, nodes: Collection[str]) -> Knowledge:
-    """Return facts without some nodes, given by their host names."""
+    """Return facts without some nodes, given by their host names, and without the programs on those."""
     deployment = known.reading.deployment
+    deployment = deployment.with_programs(program for program in deployment.programs if item_key("nodes", program.node) not in nodes)
     remaining = [node for node in deployment.nodes if item_key("nodes", node.name) not in nodes]
     return with_deployment(known, deployment.with_nodes(remaining)) if nodes else known
 
@@ -278,7 +285,12 @@ def _with_files_of(known: Knowledge, other: Knowledge) -> Knowledge:
             keys=one.asides.keys.join(two.asides.keys),
         ),
     )
-    return Knowledge(reading, known.marked_unknown, max(known.more_unread, other.more_unread), known.disputes + other.disputes)
+    return known._replace(
+        reading=reading,
+        more_unread=max(known.more_unread, other.more_unread),
+        disputes=known.disputes + other.disputes,
+        overruled=known.overruled + other.overruled,
+    )
 
 
 def with_deployment(known: Knowledge, deployment: Deployment) -> Knowledge:

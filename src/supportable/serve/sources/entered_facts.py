@@ -19,6 +19,7 @@ from supportable.serve import clock
 from supportable.serve.identifying.citations import is_live
 from supportable.serve.identifying.nodes import matched
 from supportable.serve.sources.combining import every_fact, giving_way, with_chosen_facts, with_deployment
+from supportable.serve.sources.program_edits import end_edits, with_chosen_main
 from supportable.serve.storage.knowledge import Dispute, Knowledge, without_assumed
 
 _Place = tuple[str, str, str]
@@ -93,6 +94,8 @@ def weigh(sent: Deployment, stored: Deployment, times: EntryTimes) -> Weighed:
 
 def give_way_to_report(known: Knowledge, reported: Deployment, times: EntryTimes) -> Knowledge:
     """Return what people added, without what a node's report replaces."""
+    reported = with_chosen_main(reported, known)
+    known = end_edits(known, reported.programs)
     weighed = weigh(reported, matched(known.reading.deployment, reported, fewer=True), times)
     # Where an entered fact won, `weigh` has copied it to the report's side. It must not replace itself.
     entered_winners = list_entered(weighed.sent) - list_entered(reported)

@@ -22,6 +22,8 @@ from supportable.serve.identifying.identity import identity_of_row, node_names
 from supportable.serve.sources import combining
 from supportable.serve.sources.changes import changes_between
 from supportable.serve.sources.combining import Live
+from supportable.serve.sources.program_changes import list_missing
+from supportable.serve.sources.program_edits import end_edits, with_chosen_main
 from supportable.serve.sources.readings import How, Readings, SavedDeployment
 from supportable.serve.storage import joined, names, reports, sources
 from supportable.serve.storage.answers import NO_OWNER, listed_owner
@@ -174,7 +176,7 @@ def _keep_or_delete_sourceless(readings: Readings, stored: SavedDeployment, deta
             # The row goes on changing elsewhere. Its names stay, so that it is found again when the owners agree.
             nodes = Listing(tuple(item_of(node.name, {}) for node in copy.reading.deployment.nodes))
             copy = Knowledge(Reading(deployment_of("", {}, {NODES: nodes}), (), ()))
-        known = combining.on_top(known, copy)
+        known = combining.on_top(known, combining.with_edits(copy, known))
     readings.write(with_live(readings, stored, known), how=How.LOST)
 
 
@@ -234,7 +236,8 @@ def _drop_replaced_facts(known: Knowledge, before: Joined, after: Joined) -> Kno
         without_copy = combining.without_sources(known, lambda source: source._replace(file="") == copied)
         read = tuple((file, reader) for file, reader in without_copy.reading.read if reader != "export")
         return without_copy._replace(reading=without_copy.reading._replace(read=read))
-    old, new = (joined_knowledge(row).reading.deployment for row in (before, after))
+    old, new = (with_chosen_main(joined_knowledge(row).reading.deployment, known) for row in (before, after))
+    known = end_edits(known, list_missing(new.programs, among=old.programs))
     known = combining.giving_way(known, combining.changed_part(old, new))
     return combining.without_nodes(known, set(node_names(old)).difference(node_names(new)))
 

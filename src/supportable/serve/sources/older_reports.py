@@ -27,9 +27,10 @@ from supportable.facts.updating import outdated_by, stated_facts
 from supportable.serve import clock
 from supportable.serve.identifying.citations import is_live
 from supportable.serve.sources.combining import every_fact, without_sources
+from supportable.serve.sources.program_changes import identify_subject
 from supportable.serve.storage import reports
 from supportable.serve.storage.collection_dates import date_report
-from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, with_collected
+from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, with_collected, with_programs
 
 
 def set_older_aside(sent: Knowledge, stored: Knowledge) -> Knowledge:
@@ -39,7 +40,7 @@ def set_older_aside(sent: Knowledge, stored: Knowledge) -> Knowledge:
     overtaken = [report for report in compared if report.newer and report.record.use is not ReportUse.OUTSIDE]
     if not overtaken:
         return sent
-    remaining = _drop_outdated(sent, stored.reading.deployment, overtaken)
+    remaining = _drop_outdated(without_outdated_programs(sent, stored), stored.reading.deployment, overtaken)
     still_cited = [source for _, fact in every_fact(remaining.reading.deployment) for source in fact.sources]
     contradicted_sources = list(_find_contradicted(sent.reading.deployment, stored.reading.deployment))
 
@@ -61,6 +62,27 @@ def set_older_aside(sent: Knowledge, stored: Knowledge) -> Knowledge:
             # as a folder in front.
             updated_records[record] = updated_records[record]._replace(source=Source(f"{record.date}/{record.source.file}"))
     return with_collected(remaining, (updated_records.get(record, record) for record in sent.reading.deployment.collected))
+
+
+def without_outdated_programs(known: Knowledge, other: Knowledge) -> Knowledge:
+    """Return a state without the programs of its reports for which a newer report of the same machine is among `other`.
+
+    A program stays unless that has the whole of the same file, such as the list of packages, or names its product again.
+    """
+    programs = known.reading.deployment.programs
+    if not programs:
+        return known
+    compared = [_Overtaken(record, known, other) for record in known.reading.deployment.collected]
+    replaced = [report for report in compared if report.has_newer_of_machine]
+    outdated = set()
+    for report in replaced:
+        newer = [program for program in other.reading.deployment.programs if _cites([program.source], report.newer)]
+        restated = set(map(identify_subject, newer))
+        for program in programs:
+            is_shown_anew = identify_subject(program) in restated or program.source.file in report.covered_files
+            if report.holds(program.source) and is_shown_anew:
+                outdated.add(program)
+    return with_programs(known, (program for program in programs if program not in outdated))
 
 
 def current_part(report: reports.Report, stored: Knowledge) -> Deployment:

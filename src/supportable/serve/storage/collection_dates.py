@@ -47,13 +47,14 @@ def incomplete_reports(deployment: Deployment) -> list[tuple[str, ...]]:
 
 
 def _cited_uploads(deployment: Deployment) -> list[Collected]:
-    """Return each upload that a fact still cites. The last of one folder counts."""
+    """Return each upload that a fact or a program still cites. The last of one folder counts."""
     uploaded = {record.folder: record for record in deployment.collected if not is_live(record.source)}
     if not uploaded:
         return []
     facts = [*deployment.facts.values(), *(fact for node in deployment.nodes for fact in node.facts.values())]
     files = {source.file for fact in facts for source in fact.sources}
     files.update(observation.source.file for observation in deployment.unattributed)
+    files.update(program.source.file for program in deployment.programs)
     current = [record for record in uploaded.values() if record.use.is_current]
     return [record for record in current if any(map(record.holds, files))]
 

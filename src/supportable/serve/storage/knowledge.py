@@ -39,7 +39,7 @@ from supportable.facts.fact import (
 from supportable.facts.field_names import RELEASE
 from supportable.facts.namesakes import mark_namesakes
 from supportable.facts.programs import Presence, Program
-from supportable.facts.snapshot import deployment_from, plain_of
+from supportable.facts.snapshot import deployment_from, plain_of, plain_program, program_from
 from supportable.facts.updating import without_foreign_release
 from supportable.serve.identifying.nodes import is_placeholder
 from supportable.serve.refusals import Refusal
@@ -58,6 +58,7 @@ from supportable.serve.storage.collection_dates import (
 BYTES_MAX = 2_000_000
 ITEMS_MAX = 100
 """The limit for one list, such as nodes. Deployments are judged in the server's process, so their size bounds its response time."""
+PROGRAMS_MAX = 2_000
 FILES_LISTED = 300
 
 
@@ -72,19 +73,31 @@ class Dispute(NamedTuple):
         return field == self.entered.field and fact == fact_of(self)
 
 
+class Overruled(NamedTuple):
+    """A program of an export or a report that somebody removed, or changed to the `replacement`."""
+
+    program: Program
+    replacement: Program | None
+
+
 class Knowledge(NamedTuple):
-    """A reading, the fields answered with "nobody knows", and the number of unread files beyond those that the reading lists."""
+    """A reading, the fields answered with "nobody knows", and the number of unread files beyond those that the reading lists.
+
+    `chosen_main` is the program that somebody made the main application.
+    """
 
     reading: Reading
     marked_unknown: tuple[str, ...] = ()
     more_unread: int = 0
     disputes: tuple[Dispute, ...] = ()
+    overruled: tuple[Overruled, ...] = ()
+    chosen_main: Program | None = None
 
 
 def has_facts(deployment: Deployment) -> bool:
     """Whether a deployment has any fact."""
     items = [item for listing in deployment.listings.values() for item in listing.items]
-    if without_assumed(deployment).facts or deployment.unattributed:
+    if without_assumed(deployment).facts or deployment.unattributed or deployment.list_running_programs():
         return True
     return any(item.facts or not is_placeholder(item) for item in items)
 
@@ -99,6 +112,11 @@ def without_assumed(deployment: Deployment) -> Deployment:
 def renamed(known: Knowledge, name: str) -> Knowledge:
     """Return the same facts under another deployment name."""
     return known._replace(reading=known.reading._replace(deployment=known.reading.deployment.with_name(name)))
+
+
+def with_programs(known: Knowledge, programs: Iterable[Program]) -> Knowledge:
+    """Return the same facts with exactly these programs."""
+    return known._replace(reading=known.reading._replace(deployment=known.reading.deployment.with_programs(programs)))
 
 
 def with_collected(known: Knowledge, collected: Iterable[Collected]) -> Knowledge:
@@ -130,6 +148,8 @@ def knowledge_to_json(known: Knowledge) -> str:
         "set_aside": set_aside_to_store(reading.deployment),
         "machines": machines_to_store(reading.deployment),
         "disputes": _disputes_to_store(known),
+        "overruled": [list(map(_store_program, entry)) for entry in known.overruled],
+        "chosen_main": _store_program(known.chosen_main),
     }
     plain.update({key: value for key, value in optional.items() if value})
     text = json.dumps(plain, separators=(",", ":"))
@@ -203,7 +223,17 @@ def knowledge_from_json(text: str) -> Knowledge:
         asides=asides,
     )
     disputes = tuple(map(_load_dispute, plain.get("disputes", ())))
-    return Knowledge(reading, tuple(plain["nobody_knows"]), plain["more_unread"], disputes)
+    overruled = tuple(Overruled(program_from(program), _load_program(replacement)) for program, replacement in plain.get("overruled", ()))
+    chosen_main = _load_program(plain.get("chosen_main"))
+    return Knowledge(reading, tuple(plain["nobody_knows"]), plain["more_unread"], disputes, overruled, chosen_main)
+
+
+def _store_program(program: Program | None) -> object:
+    return plain_program(program) if program else None
+
+
+def _load_program(stored: Mapping[str, Any] | None) -> Program | None:
+    return program_from(stored) if stored else None
 
 
 def _list_noted_releases(plain: Mapping[str, Any]) -> list[Program]:

@@ -22,12 +22,15 @@ from supportable.answer.groups import SOON_DAYS, Group, group_for, is_soon
 from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.answer.problem import Problem
 from supportable.answer.problems.comparing import find_new_or_worse, not_among
+from supportable.answer.stack_row import Layer, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED, Status
 from supportable.evidence.names import name_of
+from supportable.evidence.names.applications import read_application
 from supportable.facts import field_names
 from supportable.facts.dates import NO_DATE, add_days
 from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
+from supportable.facts.programs import Presence
 from supportable.fleet.answered import ENDED, IN_SUPPORT, refined_status
 from supportable.fleet.answers_compared import change_between, has_only_older_doubts, weigh_groups
 from supportable.fleet.known_fields import KnownFields, describe_loss, known_fields, lost_fields
@@ -123,6 +126,10 @@ class Summary(NamedTuple):
     may_lack_fixes: bool = False
     asked_fields: tuple[str, ...] = ()
     """The fields of all its questions."""
+    programs: tuple[str, ...] = ()
+    """For display: what runs beside `product`."""
+    program_names: tuple[str, ...] = ()
+    """The products and releases of all programs that have a row, by which a filter finds it too."""
 
     @property
     def plain_status(self) -> str:
@@ -179,7 +186,7 @@ class Summary(NamedTuple):
             PROBLEM: [problem.words for problem in self.problems],
             RISK: [problem.risk for problem in self.problems],
             QUESTION: (*first_question, *self.not_covered),
-            PRODUCT: self.products,
+            PRODUCT: (*self.products, *self.program_names),
         }
         undated = {(kind, "", term(text)) for kind, texts in texts_by_kind.items() for text in texts}
         # These two have no text: they only let SQL tell the group (`groups.py`).
@@ -221,6 +228,8 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
         problems_by_text.setdefault(problem.text, finding_of(problem))
     asked_fields = [field for question in answer.questions for field in question.fields]
     main_products = releases or other_releases or products
+    program_rows = _list_program_rows(answer)
+    running = [_list_filter_names(row)[-1] for row in program_rows if row.program is None or row.program.presence is Presence.RUNNING]
     return Summary(
         status=listed_status(answer),
         headline=answer.headline,
@@ -239,7 +248,22 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
         blind_spots=answer.blind_spots,
         may_lack_fixes=answer.may_lack_fixes,
         asked_fields=tuple(dict.fromkeys(asked_fields)),
+        programs=tuple(name for name in dict.fromkeys(running) if name not in main_products),
+        program_names=tuple(dict.fromkeys(name for row in program_rows for name in _list_filter_names(row))),
     )
+
+
+def _list_program_rows(answer: Answer) -> list[StackRow]:
+    """Return the rows of the programs. With them comes that of the main application, which the answer may have chosen among them."""
+    if not any(row.program for row in answer.stack):
+        return []
+    return [row for row in answer.stack if row.program or row.layer is Layer.APPLICATION]
+
+
+def _list_filter_names(row: StackRow) -> list[str]:
+    """Return the product of a row and then its release, without the updates and the edition."""
+    facts = read_application(row.product)
+    return [name_of(field, facts[field]) for field in (field_names.PRODUCT, field_names.RELEASE)] if facts else [row.product]
 
 
 def find_due_of_routes(answers: Iterable[Answer], day: str) -> str:

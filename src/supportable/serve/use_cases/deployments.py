@@ -20,6 +20,7 @@ from supportable.advisor import Advice
 from supportable.answer.endings import Ending
 from supportable.answer.evaluation.questions import is_known
 from supportable.answer.groups import Group
+from supportable.evidence.plain_values import read_programs
 from supportable.evidence.read import Reading
 from supportable.pages.status import plain_status
 from supportable.plan.stages.unread_words import list_unread_words
@@ -32,12 +33,13 @@ from supportable.serve.sources import combining, joining, live_sources
 from supportable.serve.sources.changes import changes_between, is_same
 from supportable.serve.sources.disputes import Side, settle_disputes
 from supportable.serve.sources.entry_times import date_entries
+from supportable.serve.sources.program_edits import set_programs
 from supportable.serve.sources.readings import NAME_MAX, Readings
 from supportable.serve.sources.readings import SavedDeployment as SavedDeployment
 from supportable.serve.storage import joined, reports, sources
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Row
-from supportable.serve.storage.knowledge import Knowledge, renamed
+from supportable.serve.storage.knowledge import PROGRAMS_MAX, Knowledge, renamed
 from supportable.serve.storage.summaries import with_end_of_answer
 from supportable.serve.use_cases import intake, merging
 from supportable.serve.use_cases.chosen_facts import join_chosen, read_chosen
@@ -54,6 +56,9 @@ OWNER = Input("owner", "Owner", maximum=200, help="A customer or a team. Lists c
 REPLACE = Input("replace", "Replace all existing facts", "flag")
 MACHINE = Input("machine", "Name of the machine", maximum=120, help="Only needed if the output does not identify its machine.")
 FEWER = Input("fewer_nodes", "Remove nodes that are not in the new list", "flag")
+PROGRAMS = Input(
+    "programs", "Programs", "list", default=None, maximum=PROGRAMS_MAX, help="The whole list, as in `facts`. Any that it lacks is removed."
+)
 ADDING = (MACHINE, FEWER, REPLACE)
 HOLDS = Input("holds", "Source that holds", required=True, choices={side.value: side.value for side in Side})
 
@@ -169,8 +174,8 @@ def make_name_unique(call: Call, name: str, owner: str) -> str:
 def update(call: Call) -> SavedDeployment:
     """Add the facts of a request to the requested deployment.
 
-    They are applied in this order, so the later ones win: files or pasted output, typed words, answers, and the correction of one
-    `field`.
+    They are applied in this order, so the later ones win: files or pasted output, typed words, answers, the correction of one
+    `field`, and the whole list of `programs`.
     """
     stored = load(call)
     if call.given.get("output"):
@@ -184,13 +189,15 @@ def update(call: Call) -> SavedDeployment:
 
     has_typed_answer = any(map(call.given.get, ("said", "field", "value")))
     typed = typed_answer(call, advice_for(call, stored.known)) if has_typed_answer else {}
-    field, name = call.given.get("field"), call.given.get("name")
+    field, name, programs = call.given.get("field"), call.given.get("name"), call.given.get("programs")
     # With a `field`, what was typed is a correction. Otherwise it answers the next question.
     answers = {**answers_of(call), **({} if field else typed)}
     if sent is not None:
         how, known = sent.how, _apply_sent(call, stored, sent)
     elif answers or field:
         how, known = "answered", intake.with_sent_words(stored.known, "")
+    elif programs is not None:
+        how, known = "corrected", stored.known
     elif name:
         how, known = "renamed", intake.with_sent_words(stored.known, "")
     else:
@@ -200,6 +207,8 @@ def update(call: Call) -> SavedDeployment:
         if how == "answered" and is_known(field, stored.known.reading.deployment):
             how = "corrected"
         known = corrected(known, field, typed, item=call["item"])
+    if programs is not None:
+        known = set_programs(known, read_programs(programs))
     return save_changed(call, stored, stored._replace(name=name or stored.name, known=known), how=how)
 
 

@@ -10,26 +10,31 @@ stay.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Iterator, Mapping
 
 from supportable.ask.starter_file.writing import COMMANDS_HINT, is_saved_as_unknown
+from supportable.evidence.names.main_application import prefer_as_main, without_main
+from supportable.evidence.names.written import OTHER
 from supportable.evidence.node_reports.later_reports import place_reports
 from supportable.evidence.plain_values import Answers, with_answers
 from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
 from supportable.facts.asides import Asides
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of, values_of
-from supportable.facts.fact import Fact, ReportUse
-from supportable.facts.field_names import NODES, RELEASE, SYSTEM
-from supportable.facts.fields import UNKNOWN_KEY
+from supportable.facts.fact import ABSENT, PASTED_TEXT, Fact, ReportUse
+from supportable.facts.field_names import NODES, PRODUCT, RELEASE, SYSTEM, TOPOLOGY
+from supportable.facts.fields import SOFTWARE, UNKNOWN_KEY
 from supportable.facts.item_names import item_key
+from supportable.facts.programs import Presence, Program
 from supportable.facts.reported_versions import place_versions
 from supportable.facts.single_server import drop_second_node
 from supportable.facts.updating import stated_fields, with_newer, words_left
 from supportable.serve.identifying.citations import report_folder
 from supportable.serve.identifying.nodes import is_placeholder, matched, named
 from supportable.serve.sources.entered_facts import EntryTimes, list_entered, weigh
-from supportable.serve.sources.older_reports import set_older_aside
+from supportable.serve.sources.older_reports import set_older_aside, without_outdated_programs
+from supportable.serve.sources.program_changes import identify_subject
+from supportable.serve.sources.program_edits import set_programs
 from supportable.serve.storage.knowledge import Dispute, Knowledge, has_deployment_file, without_assumed
 from supportable.serve.use_cases.upgrade_requests import list_requests
 
@@ -43,9 +48,9 @@ def add_evidence(old: Knowledge, new: Knowledge, times: EntryTimes, *, machine: 
     `times` says when people entered the old facts. `machine` names the machine of output that does not identify it. With `fewer`,
     nodes that the new list lacks are removed.
     """
-    before = old.reading
-    placed = new._replace(reading=_place_among_nodes(new.reading, before.deployment))
-    after = set_older_aside(placed, old).reading
+    placed = new._replace(reading=_place_among_nodes(new.reading, old.reading.deployment))
+    before = without_outdated_programs(old, placed).reading
+    after = _keep_main_application(set_older_aside(placed, old).reading, before.deployment)
 
     sent_again = {file for file, _ in (*after.read, *after.unread)}
     still_read = [(file, reader) for file, reader in before.read if file not in sent_again]
@@ -68,7 +73,26 @@ def add_evidence(old: Knowledge, new: Knowledge, times: EntryTimes, *, machine: 
             keys=after.asides.keys if has_deployment_file(after.read) else before.asides.keys,
         ),
     )
-    return Knowledge(reading, old.marked_unknown, new.more_unread, old.disputes + disputes)
+    return old._replace(reading=reading, more_unread=new.more_unread, disputes=old.disputes + disputes)
+
+
+def _keep_main_application(reading: Reading, old: Deployment) -> Reading:
+    """Return new evidence in which another product than the main application is a program, unless it is meant to replace that.
+
+    It is meant so under a key such as `application`, beside a topology, and in a new version of the file that named the old one.
+    """
+    new = reading.deployment
+    is_listed = any(phrase.words.casefold().startswith(f"{SOFTWARE}:") for phrase in new.words)
+    is_command_output = bool(reading.read) and not has_deployment_file(reading.read)
+    if not (is_listed or is_command_output) or old.values.get(PRODUCT, OTHER) in (OTHER, ABSENT):
+        return reading
+    new = prefer_as_main(new, old.values)
+    files = {file for file, _ in reading.read if file != PASTED_TEXT}
+    is_file_replaced = any(source.file in files for source in old.fact(PRODUCT).sources)
+    is_other_product = new.values.get(PRODUCT) not in (None, old.values[PRODUCT])
+    if not is_other_product:
+        return reading._replace(deployment=new)
+    return reading if is_file_replaced or TOPOLOGY in new.values else reading._replace(deployment=without_main(new))
 
 
 def _merge_facts(
@@ -95,9 +119,21 @@ def _merge_facts(
         if not phrase.fields and not is_gone_with_its_file:
             unrecognised.append(phrase)
     typed = (*unrecognised, *list_requests(old), *new.words)
-    still_listed = [program for program in old.programs if program.source.file not in sent_again]
-    merged = merged.with_programs((*still_listed, *new.programs))
+    merged = merged.with_programs((*_list_remaining_programs(earlier, merged, new, sent_again), *new.programs))
     return merged._replace(words=typed, collected=(*old.collected, *new.collected)), weighed.disputes
+
+
+def _list_remaining_programs(old: Deployment, merged: Deployment, new: Deployment, sent_again: Collection[str]) -> Iterator[Program]:
+    """Yield the old programs whose file and node are still there."""
+    removed_nodes = {item_key(NODES, node.name) for node in old.nodes} - {item_key(NODES, node.name) for node in merged.nodes}
+    restated = set(map(identify_subject, new.programs))
+    for program in old.programs:
+        is_replaced = program.source.file in sent_again
+        if program.source.file == PASTED_TEXT:
+            # Every pasted text has this name, whatever it is about.
+            is_replaced &= identify_subject(program) in restated
+        if not is_replaced and item_key(NODES, program.node) not in removed_nodes:
+            yield program
 
 
 def _place_among_nodes(reading: Reading, old: Deployment) -> Reading:
@@ -168,7 +204,7 @@ def apply_edit(old: Knowledge, written: Knowledge, *, text: str) -> Knowledge:
     """Replace the facts with those of an edited deployment file. An unchanged fact keeps its source.
 
     Anything that the file does not show is preserved: waivers, lists other than nodes, disputed
-    facts, and whether a list is partial.
+    facts, whether a list is partial, and the programs that are only installed or mentioned.
     """
     before = old.reading.deployment
     after = written.reading.deployment
@@ -188,8 +224,9 @@ def apply_edit(old: Knowledge, written: Knowledge, *, text: str) -> Knowledge:
     deployment = before.with_own_facts(_keep_sources(before.facts, after.facts))
     typed = (*not_deleted, *list_requests(before), *after.words)
     deployment = deployment._replace(listings=listings, words=typed, unsettled=(*missed, *after.unsettled))
-    deployment = deployment._replace(accepted=after.accepted, unchecked=after.unchecked, programs=after.programs)
-    return old._replace(reading=old.reading._replace(deployment=deployment))
+    deployment = deployment._replace(accepted=after.accepted, unchecked=after.unchecked)
+    not_shown = [program for program in before.programs if program.presence is not Presence.RUNNING]
+    return set_programs(old._replace(reading=old.reading._replace(deployment=deployment)), [*not_shown, *after.programs])
 
 
 def _edit_nodes(before: Listing, after: Listing) -> Listing:

@@ -27,7 +27,7 @@ from supportable.serve.sources.changes import changes_between
 from supportable.serve.sources.entered_facts import give_way_to_report
 from supportable.serve.sources.entry_times import date_entries
 from supportable.serve.sources.membership import Membership, Placement, names_cluster, placement_of
-from supportable.serve.sources.older_reports import current_part
+from supportable.serve.sources.older_reports import current_part, without_outdated_programs
 from supportable.serve.sources.readings import NAME_MAX, How, SavedDeployment
 from supportable.serve.storage import joined, keys, refused_reports, reports
 from supportable.serve.storage.answers import listed_owner
@@ -215,6 +215,7 @@ def _add_report(call: Call, stored: SavedDeployment, report: Report, sent: Knowl
     if report.node in earlier and not earlier[report.node].known:
         # Earlier versions copied a report's facts, which cite files in a folder with the node's name.
         known = combining.without_sources(known, lambda source: source.file.startswith(f"{report.node}/"))
+    known = without_outdated_programs(known, combining.with_deployment(sent, reported))
     known = give_way_to_report(known, reported, date_entries(readings, stored.id))
     if reported.node_list.complete:
         known = combining.only_nodes_of(known, reported)

@@ -9,20 +9,23 @@ This module checks rights, so only what the sender may see takes part. `sources/
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from functools import partial
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cache, partial
 from itertools import chain, islice
 from typing import NamedTuple
 
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Fact, Source
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key
+from supportable.facts.programs import Program
 from supportable.serve.access import audit, visibility
 from supportable.serve.identifying.citations import Origin, is_live, origin_of, report_folder, row_source
 from supportable.serve.identifying.identity import node_names
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.sources import combining, joining, live_sources, matching
 from supportable.serve.sources.matching import Offer
+from supportable.serve.sources.program_changes import identify_program
 from supportable.serve.sources.readings import How, SavedDeployment, system_of
 from supportable.serve.storage import joined, names, reports
 from supportable.serve.storage.answers import NO_OWNER
@@ -30,6 +33,7 @@ from supportable.serve.storage.names import Named
 from supportable.serve.storage.selection import System
 from supportable.serve.use_cases import deployments, node_reports, report_refusals
 from supportable.serve.use_cases.fact_rows import FactRow
+from supportable.serve.use_cases.program_rows import ProgramRow
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
 
@@ -110,13 +114,29 @@ def sources_of(call: Call, stored: SavedDeployment) -> list[SystemSource]:
 def sources_of_facts(call: Call, stored: SavedDeployment, groups: Mapping[str, Sequence[FactRow]]) -> dict[_RowKey, list[SystemSource]]:
     """Return the sources of each row of facts by its field and items; for what people added, who did so and when."""
     live = {source.origin: source for source in sources_of(call, stored) if source.kind in (EXPORT, REPORT)}
-    facts, added = dict(combining.every_fact(stored.known.reading.deployment)), _find_who_added(call, stored)
+    facts, added = dict(combining.every_fact(stored.known.reading.deployment)), _find_who_added(call, stored, _list_facts)
     sources_by_row = {}
     for row in chain.from_iterable(groups.values()):
         citations = _list_citations(stored, row, facts)
         sources = (live.get(origin_of(source)) if is_live(source) else added.get(place) for place, source in citations)
         sources_by_row[row.field, row.items] = list(dict.fromkeys(filter(None, sources)))
     return sources_by_row
+
+
+def sources_of_programs(call: Call, stored: SavedDeployment, rows: Sequence[ProgramRow]) -> dict[Program, list[SystemSource]]:
+    """Return the sources of each row of programs, in the same way."""
+    if not rows:
+        return {}
+    live = [source for source in sources_of(call, stored) if source.kind in (EXPORT, REPORT)]
+    added = _find_who_added(call, stored, _list_entered_programs)
+    sources_by_program = {}
+    for row in rows:
+        by_people = added.get(identify_program(row.program))
+        # A release that a row only mentions cites its column in place of the row's key.
+        folders = {origin_of(source).folder for source in row.sources if is_live(source)}
+        of_live = [source for source in live if source.origin.folder in folders]
+        sources_by_program[row.program] = [by_people, *of_live] if by_people else of_live
+    return sources_by_program
 
 
 def _list_citations(stored: SavedDeployment, row: FactRow, facts: Mapping[_Place, Fact]) -> list[tuple[_Place, Source]]:
@@ -139,13 +159,23 @@ def _list_places(stored: SavedDeployment, row: FactRow) -> list[_Place]:
     return [(listing, item_key(listing, item), row.field) for item in items]
 
 
-def _find_who_added(call: Call, stored: SavedDeployment) -> dict[_Place, SystemSource]:
-    """Return, for each fact and list, the latest step in which somebody added it."""
+def _list_facts(deployment: Deployment) -> Mapping[_Place, object]:
+    lists = {(name, "", ""): listing.sources for name, listing in deployment.listings.items()}
+    return {**dict(combining.every_fact(deployment)), **lists}
 
+
+def _list_entered_programs(deployment: Deployment) -> Mapping[_Place, object]:
+    return {identify_program(program): program.source for program in deployment.programs if not is_live(program.source)}
+
+
+def _find_who_added(
+    call: Call, stored: SavedDeployment, list_parts: Callable[[Deployment], Mapping[_Place, object]]
+) -> dict[_Place, SystemSource]:
+    """Return, for each part of a deployment such as a fact, the latest step in which somebody added it."""
+
+    @cache
     def facts_after(number: int) -> Mapping[_Place, object]:
-        deployment = deployments.load(call, stored.id, number=number).known.reading.deployment
-        lists = {(name, "", ""): listing.sources for name, listing in deployment.listings.items()}
-        return {**dict(combining.every_fact(deployment)), **lists}
+        return list_parts(deployments.load(call, stored.id, number=number).known.reading.deployment)
 
     sources: dict[_Place, SystemSource] = {}
     steps = [step for step in deployments.history(call, stored.id) if step["how"] not in _ADDING_NOTHING]

@@ -21,6 +21,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fields import ACCEPT_UNCHECKED
 from supportable.policy.engine.topics import for_topics
 from supportable.serve.use_cases.fact_rows import Form, fact_groups, forms_for
+from supportable.serve.use_cases.program_rows import list_program_rows
 from supportable.serve.use_cases.questions import FREE_TEXT_ANSWER
 from supportable.words_and_files import TEXT
 
@@ -71,6 +72,7 @@ def answer_values(
         "unused": unread_texts,
         "assumptions": with_forms(advice.answer.assumed, deployment),
         "facts": facts,
+        "programs": list_program_rows(deployment, advice.answer) if facts else [],
         "sources": list(_cited_documents(advisor, advice, link)),
     }
 

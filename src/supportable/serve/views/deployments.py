@@ -26,12 +26,25 @@ from supportable.serve.sources.disputes import list_disputes
 from supportable.serve.sources.readings import system_of
 from supportable.serve.storage import joined
 from supportable.serve.storage.database import Row
-from supportable.serve.use_cases import cases, deployments, intake, merging, report_refusals, risks, steps, system_sources, waivers
+from supportable.serve.storage.knowledge import with_programs
+from supportable.serve.use_cases import (
+    cases,
+    deployments,
+    intake,
+    merging,
+    programs,
+    report_refusals,
+    risks,
+    steps,
+    system_sources,
+    waivers,
+)
 from supportable.serve.use_cases.deployments import ADDING, FEWER, MACHINE, NAME, OWNER, SavedDeployment
 from supportable.serve.use_cases.fact_rows import common_folder, fact_groups, question_forms
 from supportable.serve.use_cases.intake import EVIDENCE_MAX, FILES, PASTED
 from supportable.serve.use_cases.listed_products import LISTS, NODE_COUNT, list_inputs
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS, list_plan_options
+from supportable.serve.use_cases.program_rows import list_program_rows
 from supportable.serve.use_cases.questions import ANSWERS, FIELD, FREE_TEXT_ANSWER, ITEM, OUTPUT, TICKED, VALUE
 from supportable.serve.views.answer import Target, answer_values, with_forms
 from supportable.serve.views.frame import PAGE, ROWS, SAVE, SURE, go_to, show, show_report
@@ -209,9 +222,20 @@ def _evidence_tab(call: Call) -> Response:
     target = None if earlier else _form_target(stored, "evidence")
     fact_sources = {} if earlier else system_sources.sources_of_facts(call, stored, facts)
     values = {"facts": facts, "earlier": earlier, "target": target, "folder": _evidence_folder(stored), "fact_sources": fact_sources}
+    values |= _program_values(call, stored, is_current=not earlier)
     if earlier:
         values["step"] = next(row for row in deployments.history(call, stored.id) if row["number"] == earlier)
     return show(call, "deployment_evidence", fields=(FILES, _TEXT, *ADDING), **values, **in_frame(call, stored))
+
+
+def _program_values(call: Call, stored: SavedDeployment, *, is_current: bool) -> dict[str, Any]:
+    deployment = stored.known.reading.deployment
+    rows = list_program_rows(deployment, deployments.advice_for(call, stored.known).answer)
+    return {
+        "programs": rows,
+        "program_sources": system_sources.sources_of_programs(call, stored, rows) if is_current else {},
+        "program_fields": partial(programs.list_fields, deployment) if is_current else None,
+    }
 
 
 def _history_tab(call: Call) -> Response:
@@ -250,7 +274,8 @@ def _download_waiver_request(call: Call) -> Response:
 
 def _edit_tab(call: Call) -> Response:
     stored = deployments.load(call)
-    deployment_file = deployments.advice_for(call, stored.known).deployment_file()
+    shown = with_programs(stored.known, stored.known.reading.deployment.list_running_programs())
+    deployment_file = deployments.advice_for(call, shown).deployment_file()
     written = _WRITTEN._replace(default=merging.prepare_edit(stored.known, deployment_file))
     name = NAME._replace(default=stored.name, required=True)
     owner = deployments.owner_field(call)._replace(default=deployments.owner_of(call, stored.id))
@@ -341,6 +366,7 @@ ROUTES = (
     Route(f"POST {_DEPLOYMENT_PATH}/merge", _step_handler(steps.merge), (steps.OTHER, *_MERGING), back=_show_other_deployment),
     Route(f"GET {_DEPLOYMENT_PATH}/evidence", _evidence_tab, (_READING,)),
     Route(f"POST {_DEPLOYMENT_PATH}/evidence", _update, _MORE_EVIDENCE, body_max=EVIDENCE_MAX, back=_evidence_tab),
+    Route(f"POST {_DEPLOYMENT_PATH}/programs", _step_handler(programs.edit, "evidence"), programs.FORM, back=_evidence_tab),
     Route(f"GET {_DEPLOYMENT_PATH}/history", _history_tab, (PAGE,)),
     Route(f"GET {_DEPLOYMENT_PATH}/waivers", _waivers_tab),
     Route(f"POST {_DEPLOYMENT_PATH}/waivers", _update, _MORE_EVIDENCE, back=_waivers_tab),

@@ -38,7 +38,7 @@ class Upload(NamedTuple):
 
 
 class Input(NamedTuple):
-    """One input. `kind` is line, text, day, moment, number, flag, object, file or files; `choices` maps values to labels."""
+    """One input. `kind` is line, text, day, moment, number, flag, object, list, file or files; `choices` maps values to labels."""
 
     name: str
     label: str
@@ -148,6 +148,18 @@ def object_of(sent: Any) -> dict[str, Any]:
     return parsed
 
 
+def _parse_list(sent: Any, field: Input) -> list[Any]:
+    """Return a JSON array, given as one or, in a form, as text."""
+    try:
+        parsed = json.loads(sent) if isinstance(sent, str) else sent
+    except (ValueError, RecursionError) as error:
+        raise UsageError(f"invalid JSON: {describe_parse_error(error)}", hint="send one JSON array") from None
+    if not isinstance(parsed, list) or len(parsed) > field.maximum:
+        raise UsageError(f"expected a JSON array of at most {field.maximum:,} items")
+    _check_json(parsed, DEPTH_MAX)
+    return parsed
+
+
 def _check_json(value: Any, depth: int) -> None:
     """Refuse JSON that is nested more than `depth` further levels, or has a forbidden character in a key or a value."""
     if depth < 0:
@@ -178,6 +190,7 @@ _PARSERS: dict[str, Callable[[Any, Input], Any]] = {
     "number": _parse_number,
     "flag": _parse_flag,
     "object": lambda sent, _: object_of(sent),
+    "list": _parse_list,
     "file": _parse_files,
     "files": _parse_files,
 }

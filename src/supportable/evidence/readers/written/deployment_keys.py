@@ -11,7 +11,7 @@ from supportable.errors import ErrorDetail
 from supportable.evidence.names.applications import read_application, split_applications
 from supportable.facts.fact import Interpretation
 from supportable.facts.field_names import PRODUCT, RELEASE
-from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, UNCLEAR, field_groups
+from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, PROGRAMS, UNCLEAR, field_groups
 from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
@@ -102,7 +102,7 @@ def _may_name_two_products(table: Table) -> bool:
 
 def _is_usual(prefix: str, key: str, node: Node) -> bool:
     name = prefix + key
-    if key in NOTES or name in ("uses", ASSUMED, UNCLEAR, ACCEPT_UNCHECKED):
+    if key in NOTES or name in ("uses", PROGRAMS, ASSUMED, UNCLEAR, ACCEPT_UNCHECKED):
         return True
     if name == "nodes":
         return _are_usual_nodes(node)

@@ -28,7 +28,7 @@ from supportable.evidence.readers.written.deployment_node_lists import Pair, spl
 from supportable.evidence.readers.written.deployment_values import DESCRIPTION, IN_NODE, NAME, USES, read_single_value
 from supportable.facts.component_tables import products_in
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODES, PRODUCT, RELEASE, SYSTEM, TOPOLOGY, VIRTUAL
-from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, THIRD_PARTY, UNCLEAR, topic_called
+from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, PROGRAMS, THIRD_PARTY, UNCLEAR, topic_called
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 _HEAD_KEYS = ("type", "product", "engine", "software", "kind", "family", "name", "vendor", "provider")
@@ -92,7 +92,7 @@ def _read_line(line: KeyLine) -> Iterator[KeyLine]:
 
 def _is_never_rewritten(line: KeyLine, usual: str | None) -> bool:
     key = line.key.text
-    is_reserved = key.casefold() in NOTES or key in (USES, ASSUMED, UNCLEAR, ACCEPT_UNCHECKED)
+    is_reserved = key.casefold() in NOTES or key in (USES, ASSUMED, UNCLEAR, ACCEPT_UNCHECKED) or line.prefix + key == PROGRAMS
     is_site = line.prefix == IN_NODE and key.casefold() in _SITE_KEYS
     is_other_listing = usual in LISTINGS and usual != NODES
     return is_reserved or is_site or is_other_listing

@@ -9,11 +9,11 @@ import re
 
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.top_keys import top_key_test
-from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS
+from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, PROGRAMS, SOFTWARE
 
 _KEYS = {name.partition(".")[0] for name in FIELDS} | {"deployment", "uses", ACCEPT_UNCHECKED}
 _MAIN_KEYS = {"deployment", "workload", "cluster", "nodes"}
-_SHORT_KEYS = {"application", "os"}
+_SHORT_KEYS = {"application", "os", PROGRAMS}
 """Too common to show a deployment file, but no sign against one."""
 _has_key = top_key_test(_KEYS)
 _TOP_KEY = re.compile(r"""(?m)^["']?([\w.-]{1,80})["']?[ \t]*:(?:\s|$)""")
@@ -21,6 +21,8 @@ _PROGRAM = re.compile(r"(?m)\A#!/|^[A-Z_]{1,80} ?[:?+]?=|^\.PHONY:|^[\w.-]{1,80}
 """A script's first line, an assignment, or a rule of a Makefile with its command."""
 _SHORT_YAML = re.compile(r"(?:(?:[a-z][\w -]{0,40}:(?: [^\n]*+)?|[ #-][^\n]*+|)\r?(?:\n|\Z)){1,60}+")
 """Text whose keys begin in lower case, unlike the labels in a mail or in the output of a command."""
+_LIST_OF_SOFTWARE = re.compile(rf"(?:{SOFTWARE}|{PROGRAMS}):(?: *+\[.*\]|(?: *+\r?\n *+- .*+)++)")
+"""A text that is nothing but this one list, as somebody pastes it to add to a system."""
 _GUESSED_KEY = re.compile(r"""(?m)^[\s{"']{0,20}[A-Za-z][\w -]{0,40}["']?:""")
 
 
@@ -38,6 +40,8 @@ def recognises(evidence: Evidence) -> bool:
         foreign_keys = keys - _KEYS - _SHORT_KEYS
         if not keys.isdisjoint(_MAIN_KEYS) or len(foreign_keys) <= len(keys & _KEYS):
             return True
+    if _LIST_OF_SOFTWARE.fullmatch(evidence.text.strip()):
+        return True
     if is_named_so and _has_only_fields(head):
         return True
     # What is left may be a short file that has only guessed keys, such as `database`.

@@ -25,6 +25,7 @@ from supportable.evidence.readers.written.deployment_keys import (
     full_name,
     is_null,
 )
+from supportable.evidence.readers.written.deployment_programs import record_programs
 from supportable.evidence.readers.written.deployment_shorthand import Shorthand
 from supportable.facts.fact import ABSENT, Interpretation, Listed, Observation, Source, Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, VIRTUAL
@@ -33,6 +34,7 @@ from supportable.facts.fields import (
     ASSUMED,
     FIELDS,
     LISTINGS,
+    PROGRAMS,
     THIRD_PARTY,
     TOPICS,
     UNCLEAR,
@@ -102,6 +104,8 @@ class Walk:
                 self.add_problem("`deployment` must be a name", node.place, "write `deployment: NAME`")
         elif key.text == "uses":
             self._read_topics(node)
+        elif key.text == PROGRAMS:
+            record_programs(node, self.facts)
         elif key.text not in (ASSUMED, UNCLEAR, ACCEPT_UNCHECKED):  # `read` takes these last.
             name = full_name("", key.text)
             if name and name in LISTINGS:

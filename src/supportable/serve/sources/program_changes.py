@@ -1,0 +1,66 @@
+"""Compares two lists of a system's programs, for its history and for the edits that people make.
+
+>>> from supportable.facts.fact import Source
+>>> old, new = ([Program(name, Source("a.yaml")) for name in names] for names in (["Tomcat 9", "MySQL 5.7"], ["MySQL 8.4"]))
+>>> [(before.name, after and after.name) for before, after in compare_programs(old, new)]
+[('Tomcat 9', None), ('MySQL 5.7', 'MySQL 8.4')]
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from supportable.evidence.names.main_application import read_program
+from supportable.facts.field_names import NODES, PRODUCT
+from supportable.facts.item_names import item_key
+from supportable.facts.programs import Program
+
+_FROM_THE_VERSION_ON = re.compile(r" v?\d.*")
+
+
+class ProgramChange(NamedTuple):
+    """A program that was added (no `before`), removed (no `after`), or replaced by another of its product."""
+
+    before: Program | None
+    after: Program | None
+
+
+def identify_program(program: Program) -> tuple[str, str, str]:
+    """Return a key that the records of one program share, whatever their source."""
+    return program.full_name.casefold(), program.presence, item_key(NODES, program.node)
+
+
+def identify_product(program: Program) -> str:
+    """Return a key that all releases of a program's product share. If no pack knows it, that is its name without the version."""
+    return str(read_program(program).get(PRODUCT) or _FROM_THE_VERSION_ON.sub("", program.name).casefold())
+
+
+def identify_subject(program: Program) -> tuple[str, str, str]:
+    """Return a key that a program shares with the record that replaces it, when its source names a newer release."""
+    return identify_product(program), program.presence, item_key(NODES, program.node)
+
+
+def list_missing(programs: Iterable[Program], *, among: Iterable[Program]) -> list[Program]:
+    """Return the programs that another list lacks, each once."""
+    seen = set(map(identify_program, among))
+    missing = []
+    for program in programs:
+        if identify_program(program) not in seen:
+            seen.add(identify_program(program))
+            missing.append(program)
+    return missing
+
+
+def compare_programs(old: Iterable[Program], new: Iterable[Program]) -> list[ProgramChange]:
+    """Return the differences. A program that only has another source has not changed."""
+    old, new = list(old), list(new)
+    added: dict[str, list[Program]] = {}
+    for program in list_missing(new, among=old):
+        added.setdefault(identify_product(program), []).append(program)
+    changes = []
+    for removed in list_missing(old, among=new):
+        successors = added.get(identify_product(removed))
+        changes.append(ProgramChange(removed, successors.pop(0) if successors else None))
+    return changes + [ProgramChange(None, program) for programs in added.values() for program in programs]

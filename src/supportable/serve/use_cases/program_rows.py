@@ -1,0 +1,61 @@
+"""Builds the table of a system's programs: the software beside its main application, each with what the answer says of it.
+
+A program that changes nothing, such as a mention of a current release, has no row in the answer. Here it has one, without a state.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from supportable.answer.answer import Answer
+from supportable.answer.output.stack_words import RowText, describe_row_briefly
+from supportable.answer.stack_row import StackRow
+from supportable.evidence.names.main_application import can_be_main, is_main, read_program
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import USER_INPUT, Source
+from supportable.facts.programs import Presence, Program
+from supportable.serve.sources.program_changes import identify_program
+
+
+class ProgramRow(NamedTuple):
+    """A program, all that name it (`sources`), and the answer's `row` for it, with its `words`.
+
+    `number` is its place in the deployment's list, from 1. It is 0 for one that follows from other facts, such as a witness's system.
+    """
+
+    program: Program
+    number: int
+    sources: tuple[Source, ...]
+    row: StackRow | None
+    words: RowText | None
+    can_be_main: bool = False
+
+    @property
+    def files(self) -> list[Source]:
+        """Those of its sources that are files."""
+        return [source for source in self.sources if source.file != USER_INPUT]
+
+
+def list_program_rows(deployment: Deployment, answer: Answer) -> list[ProgramRow]:
+    """Return each program once: those that run first, and otherwise by name."""
+    judged = {_identify_release(row.program): row for row in answer.stack if row.program}
+    rows: dict[object, ProgramRow] = {}
+    for number, program in enumerate(deployment.programs, 1):
+        if is_main(program, deployment):
+            continue
+        if first := rows.get(identify_program(program)):
+            rows[identify_program(program)] = first._replace(sources=(*first.sources, program.source))
+        else:
+            row = judged.get(_identify_release(program))
+            words = describe_row_briefly(row, answer) if row else None
+            rows[identify_program(program)] = ProgramRow(program, number, (program.source,), row, words, can_be_main(program, deployment))
+    listed = set(map(_identify_release, deployment.programs))
+    for release, row in judged.items():
+        if row.program and release not in listed:
+            rows[release] = ProgramRow(row.program, 0, (row.program.source,), row, describe_row_briefly(row, answer))
+    return sorted(rows.values(), key=lambda entry: (list(Presence).index(entry.program.presence), identify_program(entry.program)))
+
+
+def _identify_release(program: Program) -> object:
+    """The answer has one row for all spellings of a release, and for all nodes that have it."""
+    return frozenset(read_program(program).items()) or program.full_name.casefold()
