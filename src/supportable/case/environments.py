@@ -156,8 +156,9 @@ def _list_absent(case: CaseFile, present: Sequence[Component]) -> tuple[str, ...
 
 def _snapshot_of(environment: Deployment, case: CaseFile, store: CaseStore) -> bytes:
     """Return the bytes that a case stores of an environment. If it has the same facts in an earlier form, that form stays."""
-    # The first forms had no `other_names`.
-    forms = {canonical(plain_of(environment)), canonical(plain_of(environment._replace(other_names=())))}
+    # Up to 0.8.0, only the programs that run were stored. The first forms had no `other_names` either.
+    earlier = environment.with_programs(environment.list_running_programs())
+    forms = {canonical(plain_of(form)) for form in (environment, earlier, earlier._replace(other_names=()))}
     for stored in case.ledger.environments.values():
         if canonical(plain_of(stored_deployment(store, stored.digest))) in forms:
             return store.content(stored.digest)

@@ -83,6 +83,7 @@ def names_of(
 
     # These come last, so that the names above have the same pseudonyms as in packets of earlier versions.
     other_names = [named for deployment in deployments for named in deployment.other_names]
+    other_names += [("node", program.node) for deployment in deployments for program in deployment.programs if program.node]
     for text in all_texts:
         other_names += names_in_paths(text)
     _add_other_names(names, other_names)
