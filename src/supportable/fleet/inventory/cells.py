@@ -17,7 +17,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.versions import version_key
 from supportable.fleet.inventory.mapping.cell_values import WHOLE_WITH_POINT
-from supportable.fleet.inventory.mapping.model import is_name_of_item
+from supportable.fleet.inventory.mapping.model import Column, is_name_of_item
 from supportable.fleet.inventory.report import Tally
 
 UNKNOWN, IS_ABSENT, VALUES_FROM = 0, 1, 2
@@ -110,6 +110,19 @@ def texts_or(array: Any, other: Any) -> Any:
     import pyarrow.compute as pc
 
     return pc.coalesce(text_column(array), text_column(other))
+
+
+def list_texts(column: Column, table: Any) -> Any:
+    """Return the cells of a column, completed by the columns in its `or` and `with`."""
+    array = table.column(column.name)
+    if column.fallback_column is not None:
+        array = texts_or(array, table.column(column.fallback_column))
+    if column.version_column is None:
+        return array
+    versions = table.column(column.version_column)
+    if column.minor_column is not None:
+        versions = concatenated(whole_numbers(versions), whole_numbers(table.column(column.minor_column)), ".")
+    return concatenated(array, versions)
 
 
 def non_empty(array: Any) -> Any:

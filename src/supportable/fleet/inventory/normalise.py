@@ -20,7 +20,7 @@ from supportable.fleet.inventory.proposal.profiles import likely_release_column
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.foreign_roles import doubt_foreign_roles
 from supportable.fleet.inventory.rows.grouping import batches_of_deployments, batches_of_nodes
-from supportable.fleet.inventory.rows.lost_rows import name_lost_rows
+from supportable.fleet.inventory.rows.lost_rows import locate_cells, name_lost_rows
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.rows.unread_parts import (
     describe_exact_columns,
@@ -48,6 +48,9 @@ class Fleet(MappedRows):
                 doubt_foreign_roles(batch, self.tally)
                 yield batch
         self._record_left_out()
+        self.tally.places = locate_cells(self.inventory.sources, self.mapping, self.tally.list_hidden_cells())
+        if self.tally.places:
+            self.tally.note("values that could be passwords are not shown, but named by the first line that has them")
         self.tally.unread_parts += self.retired_rows.describe()
         if self.tally.without_release == self.tally.deployments > 0:
             self.tally.likely_column = likely_release_column(self.inventory)

@@ -27,7 +27,7 @@ def mapping_for(where: str, file: Path) -> InventoryMapping:
     if is_normalised(where):
         raise InventoryError("this command cannot read a normalised inventory", Place(where), "specify the inventory that it was made from")
     with open_unmapped(where) as inventory:
-        proposal = propose_mapping(inventory)
+        proposal = propose_mapping(inventory, shows_cells=False)
         if choices := list_choices(proposal):
             hint = "`supportable fleet init` writes both mappings: save them with `-o map.yaml`, delete one, and use `--mapping map.yaml`"
             raise InventoryError(f"it is not clear whether {' or '.join(choices)}", Place(where), hint)

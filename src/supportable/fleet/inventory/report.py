@@ -11,7 +11,7 @@ column means. `|doubts` is a column of the converted inventory, whose entries (m
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain
 from pathlib import Path
 from typing import NamedTuple
@@ -28,6 +28,7 @@ from supportable.redaction.text import redact_with_accounts
 EXAMPLES_AT_MOST = 1000
 DIFFERENT_AT_MOST = 100_000
 SHOWN_AT_MOST = 200
+NOT_SHOWN = "[not shown]"
 _ASSUMPTIONS_SHOWN = 4
 _OTHERS_SHOWN = 3
 ALONE, SOME_ALONE, INSTANCES = "ungrouped", "partly-ungrouped", "by-instance"
@@ -108,6 +109,8 @@ class Tally:
     """The running counts while an inventory is read."""
 
     def __init__(self, columns_not_mapped: Iterable[str] = (), files_ignored: Iterable[str] = ()) -> None:
+        self.show: Callable[[str, str], str] = lambda _text, _cell: NOT_SHOWN
+        """Returns what may be shown of a text in a cell. Nothing may, until the mapping is known (`formats/noted_secrets.py`)."""
         self.rows = 0
         self.deployments = 0
         self.without_release = 0
@@ -144,6 +147,9 @@ class Tally:
         self.lost = False
         """Whether any skipped row could have been a node."""
         self._unknown: Counter[tuple[str, str]] = Counter()
+        self._cell_of_unknown: dict[tuple[str, str], str] = {}
+        self.places: Mapping[tuple[str, str], str] = {}
+        """By column and cell, where those of `list_hidden_cells` first stand, such as `line 4`."""
         self._not_listed = 0
         self.partly_read: Counter[str] = Counter()
         """For each column, the number of unrecognised cells that still gave a fact."""
@@ -192,13 +198,38 @@ class Tally:
         """Record deployments whose node list may be missing a skipped row."""
         self._incomplete_lists += deployments
 
-    def unknown(self, column: str, text: str, rows: int) -> None:
-        """Record an unrecognised text."""
+    def unknown(self, column: str, text: str, rows: int, cell: str = "") -> None:
+        """Record an unrecognised text. If it is only a piece of a cell, `cell` is all of it."""
         key = (column, text[:SHOWN_AT_MOST])
         if key in self._unknown or len(self._unknown) < DIFFERENT_AT_MOST:
             self._unknown[key] += rows
+            self._cell_of_unknown.setdefault(key, cell or text)
         else:
             self._not_listed += rows
+
+    def list_hidden_cells(self) -> set[tuple[str, str]]:
+        """Return the column and cell of each unrecognised text that the report lists without showing it."""
+        return {(name.column, cell) for name, cell in self._show_unknown() if not is_shown(name.text)}
+
+    def _show_unknown(self) -> Iterator[tuple[UnknownName, str]]:
+        """Yield the most frequent unrecognised texts as they may be shown, each with its cell."""
+        for (column, text), rows in sorted(self._unknown.items(), key=lambda entry: (-entry[1], entry[0]))[:EXAMPLES_AT_MOST]:
+            cell = self._cell_of_unknown[column, text]
+            yield UnknownName(column, self.show(text, cell), rows), cell
+
+    def _list_unknown_names(self) -> list[UnknownName]:
+        """Return the unrecognised texts for the report, the most frequent first. A hidden one is named by its place."""
+        shown, hidden = [], []
+        for name, cell in self._show_unknown():
+            if is_shown(name.text):
+                shown.append(name)
+            elif place := self.places.get((name.column, cell)):
+                hidden.append(name._replace(text=f"{name.text.removesuffix(']')}: {place}]"))
+            else:
+                hidden.append(name)
+        # The order of the hidden texts would tell something about them.
+        hidden.sort(key=lambda name: (name.column, len(name.text), name.text))
+        return sorted([*shown, *hidden], key=lambda name: -name.rows)
 
     def unchecked(self, column: str, text: str, rows: int) -> None:
         """Record a text that names a release which is not used."""
@@ -233,7 +264,7 @@ class Tally:
                 "To check it, map only that column."
             )
         if self._called_other:
-            names = [redact_with_accounts(text)[:SHOWN_AT_MOST] for text, _ in _most_frequent_first(self._called_other)[:_OTHERS_SHOWN]]
+            names = [self.show(text, text) for text, _ in _most_frequent_first(self._called_other)[:_OTHERS_SHOWN]]
             more = f" and {number(len(self._called_other) - len(names))} more" if len(self._called_other) > len(names) else ""
             yield f"Not checked, because the mapping says `other`: {', '.join(names)}{more}."
         for (sheet, column, text), _ in self._unmatched.most_common(1):
@@ -270,9 +301,7 @@ class Tally:
 
     def report(self) -> InventoryReport:
         """Return the counts, most frequent first."""
-        names = sorted(self._unknown.items(), key=lambda entry: (-entry[1], entry[0]))
         marks = Counter(chain.from_iterable(self.disputed.values()))
-        unknown_names = [UnknownName(column, redact_with_accounts(text), rows) for (column, text), rows in names[:EXAMPLES_AT_MOST]]
         duplicate_keys = sorted(self._duplicate_keys, key=lambda duplicate: (-duplicate.rows, duplicate.key, duplicate.item or ""))
         left_out_texts = [part.text for part in self.left_out]
         return InventoryReport(
@@ -281,7 +310,7 @@ class Tally:
             rows_set_aside=sum(self._reasons.values()),
             set_aside=tuple(self._skipped_rows),
             reasons=_most_frequent_first(self._reasons),
-            unknown_names=tuple(unknown_names),
+            unknown_names=tuple(self._list_unknown_names()),
             unknown_cells=sum(self._unknown.values()) + self._not_listed,
             names_not_listed=self._not_listed,
             duplicates=self._duplicates,
@@ -300,6 +329,11 @@ class Tally:
             left_out=tuple(self.left_out),
             omissions=(*left_out_texts, *self.unread_parts, *self._describe_omissions(), *self.secrets),
         )
+
+
+def is_shown(text: str) -> bool:
+    """Whether a result of `show_cell` is the text itself, and not its placeholder."""
+    return not text.endswith(NOT_SHOWN)
 
 
 def _describe_assumptions(marks: Counter[str]) -> Iterator[str]:

@@ -20,7 +20,6 @@ from supportable.facts.fields import fold
 from supportable.fleet.inventory.cells import non_empty, text_column
 from supportable.fleet.inventory.mapping.model import ROW_INDEX, ROW_NUMBER, InventoryMapping
 from supportable.fleet.inventory.report import Tally
-from supportable.redaction.text import redact
 
 _SUMS = (
     "(grand |sub[ -]?|sous-)?totals?|gesamt(summe|zahl|anzahl|ergebnis)?|insgesamt|(zwischen|end)?summe|ergebnis|total[ei]|totales|"
@@ -113,7 +112,7 @@ def without_totals(table: Any, naming: Sequence[str], place: Place, tally: Tally
         if label := _label_of(cells, naming):
             kept[row] = False
             reason = "a total, a footer or a separator line"
-            tally.set_aside(place, f"{reason}: `{redact(label)}`", reason, lost=False)
+            tally.set_aside(place, f"{reason}: `{tally.show(label, label)}`", reason, lost=False)
     return table if kept.all() else table.filter(pyarrow.array(kept))
 
 

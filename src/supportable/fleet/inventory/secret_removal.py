@@ -2,10 +2,11 @@
 
 Under the header `Server,OS,Password`, the row `db1,RHEL 8,hunter2` becomes `db1,RHEL 8,`. There are three kinds of column:
 
-- needed: the mapping (the user's file that says what each column means) reads it, so it stays, except after a label such as `Password:`;
+- needed: the mapping (the user's file that says what each column means) reads it, so it stays;
 - secret: its header names a secret, so it is emptied;
 - any other: its cells go through `redact`, which hides what looks like a secret, such as `password=...`.
 
+In any column, a cell that is noted like a secret, as in `Root password,hunter2`, keeps only its facts (`stored_notes.py`).
 The main table's header and the line numbers stay. A file that is known to have no secrets keeps its bytes.
 """
 
@@ -17,7 +18,7 @@ import gzip
 import json
 import re
 import zipfile
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice, pairwise
 from pathlib import Path
@@ -29,7 +30,7 @@ from supportable.files.text_lines import CUT, Record, cells_of, encoding_of, joi
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
 from supportable.fleet.inventory.formats.json_documents import leads_to_next_page
-from supportable.fleet.inventory.formats.later_tables import LaterTables, make_csv_cleaner
+from supportable.fleet.inventory.formats.later_tables import LaterTables
 from supportable.fleet.inventory.formats.opening import kind_of
 from supportable.fleet.inventory.formats.secret_labels import may_be_label
 from supportable.fleet.inventory.formats.uneven_rows import is_footer
@@ -37,27 +38,26 @@ from supportable.fleet.inventory.formats.workbooks import KINDS, SheetCells, cel
 from supportable.fleet.inventory.formats.workspace import explain_errors
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import InventoryMapping
+from supportable.fleet.inventory.stored_notes import find_notes_in_file, find_notes_in_rows
 from supportable.redaction.text import SECRET, redact
 
 _JSON_STRING = re.compile(r'("[^"\\\n]*(?:\\.[^"\\\n]*)*")(\s*:\s*)?')
 """A string with its quotes, and the colon after it if it is a key."""
+_JSON_NUMBER = re.compile(r"[\d.]+")
 
 
-def remove_secrets(path: Path, mapping: InventoryMapping | None, proposal: InventoryMapping | None = None) -> None:
-    """Rewrite a file without its secrets, except in the columns that the mapping needs.
-
-    Without a mapping, the one that was proposed for the file tells the data of a machine from a noted secret.
-    """
+def remove_secrets(path: Path, mapping: InventoryMapping | None) -> None:
+    """Rewrite a file without its secrets, except in the columns that the mapping needs."""
     needed = _list_needed_columns(mapping) if mapping else set()
     with explain_errors(Place(path.name), "the file cannot be read"):
         if path.suffix.lower() in KINDS:
-            _clean_workbook(path, needed, mapping or proposal)
+            _clean_workbook(path, needed, mapping)
         elif kind_of(path) == "parquet":
-            _clean_parquet(path, needed)
+            _clean_parquet(path, needed, find_notes_in_file(path, mapping))
         elif kind_of(path) == "json":
-            _clean_json(path, needed)
+            _clean_json(path, needed, find_notes_in_file(path, mapping))
         else:
-            _clean_csv(path, needed, mapping or proposal)
+            _clean_csv(path, needed, mapping)
 
 
 def _list_needed_columns(mapping: InventoryMapping) -> set[str]:
@@ -126,9 +126,13 @@ def _clean_free_row(row: Sequence[Any]) -> list[Any]:
     return [_redact_cell(cell) for cell in _hide_labelled(row)]
 
 
+def _replace_notes(row: Sequence[Any], notes: Mapping[str, str]) -> list[Any]:
+    return [notes.get(cell_text(cell).strip(), cell) for cell in row]
+
+
 def _clean_workbook(path: Path, needed: Collection[str], mapping: InventoryMapping | None) -> None:
     sheets = read_all_sheets(path)
-    cleaned = [sheet._replace(rows=_clean_sheet(sheet.rows, needed, mapping)) for sheet in sheets]
+    cleaned = [sheet._replace(rows=_clean_sheet(path, sheet, needed, mapping)) for sheet in sheets]
     if cleaned != sheets or _may_have_secret_comment(path):
         # The reader goes by content, so the file keeps its name even if that ends in `.ods`.
         _write_workbook(path, cleaned)
@@ -180,8 +184,8 @@ def _make_cell(sheet: Any, value: Any) -> Any:
     return cell
 
 
-def _clean_sheet(rows: list[list[Any]], needed: Collection[str], mapping: InventoryMapping | None) -> list[list[Any]]:
-    first = []
+def _clean_sheet(path: Path, sheet: SheetCells, needed: Collection[str], mapping: InventoryMapping | None) -> list[list[Any]]:
+    rows, first = sheet.rows, []
     for line, row in enumerate(rows[:RECORDS_SAMPLED], 1):
         first.append(Record(line, join_cells([cell_text(cell) for cell in row], ",")))
     header = header_of(first, ",")
@@ -189,9 +193,11 @@ def _clean_sheet(rows: list[list[Any]], needed: Collection[str], mapping: Invent
         return [_clean_free_row(row) for row in rows]
     cleaner = _make_row_cleaner(header, needed)
     # A sheet may hold further tables, above or below the main one, with passwords under headers of their own.
-    body = rows[header.through :]
-    above = map(LaterTables(header, mapping, lambda: body).clean_row, rows[: header.above])
-    below = map(LaterTables(header, mapping, lambda: body).clean_row, body)
+    above = list(map(LaterTables(header).clean_row, rows[: header.above]))
+    below = list(map(LaterTables(header).clean_row, rows[header.through :]))
+    texts = [list(map(cell_text, row)) for row in (*above, *below)]
+    if notes := find_notes_in_rows(path, sheet.name, header.name_columns(needed), texts, mapping):
+        above, below = ([_replace_notes(row, notes) for row in part] for part in (above, below))
     # The first line of a sheet of notes looks like a header.
     headers = [list(map(_redact_cell, row)) for row in rows[header.above : header.through]]
     return [*map(cleaner.clean_title, above), *headers, *map(cleaner.clean, below)]
@@ -208,7 +214,8 @@ def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | 
         return
     lossless = _choose_lossless_encoding(path, encoding)
     cleaner = _make_row_cleaner(header, needed)
-    later = make_csv_cleaner(path, lossless, header, mapping)
+    later = LaterTables(header)
+    notes = _find_notes_in_csv(path, lossless, header, needed, mapping)
     lines: list[str] = []
     is_changed = False
     ending = "\n"
@@ -220,13 +227,25 @@ def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | 
         text = record.text
         if header.above < record.line <= header.through:
             # The main table begins, so forget the secret columns of any table above it.
-            later = make_csv_cleaner(path, lossless, header, mapping)
+            later = LaterTables(header)
         else:
             text = later.clean_line(text, header.delimiter)
+            if notes and not notes.keys().isdisjoint(map(str.strip, cells := cells_of(text, header.delimiter))):
+                text = join_cells(_replace_notes(cells, notes), header.delimiter)
         lines.append(_clean_record(record._replace(text=text), header, cleaner))
         is_changed |= lines[-1] != record.text
     if is_changed:
         _write(path, lossless.encode("\n".join(lines) + ending))
+
+
+def _find_notes_in_csv(
+    path: Path, encoding: Encoding, header: Header, needed: Collection[str], mapping: InventoryMapping | None
+) -> dict[str, str]:
+    later = LaterTables(header)
+    lines = records(path, encoding, header.delimiter, len(header.names))
+    texts = (later.clean_line(line.text, header.delimiter) for line in lines if not header.above < line.line <= header.through)
+    rows = [cells_of(text, header.delimiter) for text in texts]
+    return find_notes_in_rows(path, None, header.name_columns(needed), rows, mapping)
 
 
 def _choose_lossless_encoding(path: Path, encoding: Encoding) -> Encoding:
@@ -282,7 +301,7 @@ def _split_row(record: Record, header: Header) -> list[str] | None:
     return None
 
 
-def _clean_json(path: Path, needed: Collection[str]) -> None:
+def _clean_json(path: Path, needed: Collection[str], notes: Mapping[str, str]) -> None:
     """Replace values in the text, because parsing would lose malformed lines and the zero of 8.10."""
     with opened(path) as file:
         text, encoding, _ = decoded(file.read())
@@ -292,8 +311,8 @@ def _clean_json(path: Path, needed: Collection[str]) -> None:
     while match := _JSON_STRING.search(text, done):
         string, colon = match.groups("")
         content = _unquote(string)
-        if not colon and redact(content) != content:
-            string = json.dumps(redact(content))
+        if not colon and (kept := redact(notes.get(content.strip(), content))) != content:
+            string = json.dumps(kept)
         pieces.append(text[done : match.start()] + string + colon)
         done = match.end()
         if colon and _is_unneeded_secret(content, needed_keys):
@@ -301,6 +320,9 @@ def _clean_json(path: Path, needed: Collection[str]) -> None:
             has_next_page = leads_to_next_page(content) and re.match('"[^"]', text[done : done + 2])
             pieces.append(json.dumps(SECRET) if has_next_page else "null")
             done = _find_end_of_value(text, done)
+        elif colon and (number := _JSON_NUMBER.match(text, done)) and number[0] in notes:
+            pieces.append("null")
+            done = number.end()
     cleaned = "".join(pieces) + text[done:]
     if cleaned != text:
         _write(path, encoding.encode(cleaned))
@@ -331,7 +353,7 @@ def _find_end_of_value(text: str, start: int) -> int:
         return len(text) if end_of_line < 0 else end_of_line
 
 
-def _clean_parquet(path: Path, needed: Collection[str]) -> None:
+def _clean_parquet(path: Path, needed: Collection[str], notes: Mapping[str, str]) -> None:
     import pyarrow
     import pyarrow.parquet
 
@@ -345,7 +367,10 @@ def _clean_parquet(path: Path, needed: Collection[str]) -> None:
         elif any(redact(cell) != cell for cell in _list_distinct(column)):
             cleaned = cleaned.set_column(place, name, pyarrow.array(map(_redact_cell, column.to_pylist()), pyarrow.string()))
     for place, field in enumerate(cleaned.schema):
-        if pyarrow.types.is_nested(field.type):
+        if notes and not notes.keys().isdisjoint(map(str.strip, _list_distinct(cleaned.column(place)))):
+            cells = [cell and notes.get(cell.strip(), cell) for cell in cleaned.column(place).to_pylist()]
+            cleaned = cleaned.set_column(place, field.name, pyarrow.array(cells, pyarrow.string()))
+        elif pyarrow.types.is_nested(field.type):
             cells = cleaned.column(place).to_pylist()
             without_secrets = _clean_nested(cells, _list_needed_keys(needed))
             if without_secrets != cells:

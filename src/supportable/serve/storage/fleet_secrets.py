@@ -20,7 +20,9 @@ from secrets import token_hex
 from typing import Any
 
 from supportable.fleet.inventory.columns.secret_columns import PSEUDONYM, is_secret_column, make_pseudonym
+from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell, show_cell
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER
+from supportable.fleet.inventory.report import NOT_SHOWN, is_shown
 from supportable.redaction.text import SECRET, redact
 from supportable.serve.storage.answers import system_id
 from supportable.serve.storage.database import Database
@@ -36,28 +38,38 @@ _SAMPLES = (
     re.compile(rf'(?m)^(?P<label> *{_HEADER}: .*?# not recognised: )"[^\r\n]*'),
 )
 """The comments in which a proposed mapping lists the values of a column."""
+_COUNTED_VALUE = re.compile(r'"((?:[^"\\\n]|\\.)*)"(?= \d+(?:,|;|$))')
+"""One of those values, before its number of rows."""
+_EMPTY_ENTRY = re.compile(r'(?m)^    "(.*)":   # [\d,]+ rows?\n')
+"""An unrecognised value under `names` that nobody has explained."""
+_WITH_NAME_TABLE = re.compile(rf"(?m)^ *{_HEADER}: \{{names: ")
 _MACHINE = re.compile(rf"(?m)^ *{_HEADER}: nodes\.name\b")
 """The column that names the machines, as in `Host: nodes.name`."""
 _KEY = re.compile(rf"(?m)^key: {_HEADER}\s")
 
 
 def hide_in_mapping(mapping: str) -> str:
-    """Return a mapping with the same effect, whose comments have no values of a column of secrets."""
+    """Return a mapping with the same effect, without the values of a column of secrets and others that could be passwords."""
 
     def hide(line: re.Match[str]) -> str:
-        return line["label"] + SECRET if is_secret_column(line["header"]) else line[0]
+        if is_secret_column(line["header"]):
+            return line["label"] + SECRET
+        return _COUNTED_VALUE.sub(lambda value: value[0] if is_shown(show_cell(value[1])) else f'"{NOT_SHOWN}"', line[0])
 
     for pattern in _SAMPLES:
         mapping = pattern.sub(hide, mapping)
-    return mapping
+    return _EMPTY_ENTRY.sub(lambda entry: entry[0] if is_shown(show_cell(entry[1])) else "", mapping)
 
 
 def hide_in_profile(profile: Mapping[str, Any]) -> dict[str, Any]:
     """Return the stored inspection of an export without secrets."""
+    show_by_column: dict[str, Show] = {header.strip('"'): show_cell for header in _WITH_NAME_TABLE.findall(profile["proposed"])}
+    # Earlier proposals list the values of exactly the unused columns.
+    show_by_column |= {line["header"].strip('"'): hide_cell for line in _SAMPLES[0].finditer(profile["proposed"])}
     columns = {}
     for name, samples in profile["columns"].items():
         if not is_secret_column(name):
-            columns[name] = [redact(sample) for sample in samples]
+            columns[name] = list(dict.fromkeys(map(show_by_column.get(name, redact), samples)))
     machines = _MACHINE.findall(profile["proposed"])
     previews = []
     for preview in profile.get("previews", ()):

@@ -9,6 +9,8 @@ from __future__ import annotations
 import filecmp
 import shutil
 from collections.abc import Collection, Mapping
+from contextlib import suppress
+from functools import partial
 from hashlib import sha256
 from pathlib import Path
 from secrets import token_hex
@@ -18,8 +20,11 @@ from supportable.errors import MappingError, UsageError
 from supportable.fleet import judging
 from supportable.fleet.answered import PLANS_MAX
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
+from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell
 from supportable.fleet.inventory.doubts import with_doubts
-from supportable.fleet.inventory.mapping.load import read_mapping
+from supportable.fleet.inventory.formats.noted_secrets import ShownCells, list_naming_columns
+from supportable.fleet.inventory.formats.opening import Inventory
+from supportable.fleet.inventory.mapping.load import read_first_choice, read_mapping
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.proposal.preview import cluster_previews
 from supportable.fleet.inventory.proposal.profiles import profile_columns, propose_mapping
@@ -30,7 +35,6 @@ from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.secret_removal import remove_secrets
 from supportable.pages.numbers import many
 from supportable.policy.question import PolicyQuery
-from supportable.redaction.text import redact_with_accounts
 from supportable.serve.refusals import changed_meanwhile
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.fleet_secrets import load_pseudonym_key
@@ -61,7 +65,7 @@ def prepare_upload(upload: Path, sheet: str | None, mapping: str, *, is_export: 
     """Remove the secrets from an uploaded file that its mapping does not read. Return its new digest, and its inspection."""
     inspection = inspect_export(upload, sheet, will_use_proposal=is_export and not mapping)
     copy = Path(upload.name)
-    remove_secrets(copy, _read_usable_mapping(mapping), _read_usable_mapping(inspection["proposed"]))
+    remove_secrets(copy, _read_usable_mapping(mapping))
     if not filecmp.cmp(copy, upload, shallow=False):
         shutil.copyfile(copy, upload)
         # With cells emptied, another row may look like the header. The mapping must fit the file that is stored.
@@ -80,17 +84,29 @@ def inspect_export(upload: Path, sheet: str | None = None, *, will_use_proposal:
     """Return the proposed mapping for an export, the most frequent values of each column, and a preview of its clusters."""
     shutil.copyfile(upload, upload.name)
     with open_unmapped(upload.name, sheet) as inventory:
-        columns = {}
-        for column in profile_columns(inventory):
-            columns[column.name] = [redact_with_accounts(text)[:60] for text, _ in column.values[:SAMPLES]]
         proposed = propose_mapping(inventory)
         if will_use_proposal and inventory.missing_headers:
             refuse_untitled_columns(inventory, read_mapping(proposed, MAPPING))
         return {
             "proposed": proposed,
-            "columns": columns,
+            "columns": _list_samples(inventory, proposed),
             "previews": cluster_previews(inventory, proposed),
         }
+
+
+def _list_samples(inventory: Inventory, proposed: str) -> dict[str, list[str]]:
+    """Return what may be shown of the most frequent values of each column. Of an unused column, that is only its releases."""
+    show_by_column: dict[str, Show] = {}
+    with suppress(MappingError):
+        mapping = read_first_choice(proposed)
+        shown = ShownCells(inventory, mapping)
+        show_by_column = dict.fromkeys(mapping.columns_read(), shown.show)
+        show_by_column |= {name: partial(shown.show_name, name) for name in list_naming_columns(mapping)}
+    samples = {}
+    for column in profile_columns(inventory):
+        show = show_by_column.get(column.name, hide_cell)
+        samples[column.name] = list(dict.fromkeys(show(text)[:60] for text, _ in column.values[:SAMPLES]))
+    return samples
 
 
 def measure_export(fleet: StoredFleet, question: PolicyQuery, uploads: Mapping[str, Path]) -> ExportSize:

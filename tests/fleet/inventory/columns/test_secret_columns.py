@@ -149,13 +149,13 @@ def test_a_machine_that_is_named_like_a_secret_keeps_a_release_from_two_cells(tm
 
 
 def test_a_machine_without_a_known_release_is_not_taken_for_a_label(tmp_path):
-    """A numbered name is a machine's, and so is a row with many cells."""
+    """A numbered name is a machine's."""
     path = tmp_path / "a.csv"
-    path.write_text("Server,OS,Owner,Site\nweb1,RHEL 7,,\npw-sql01,Quill OS,,\nSecret Server,Wren OS,Ops,Ulm\n")
+    path.write_text("Server,OS,Owner,Site\nweb1,RHEL 7,,\npw-sql01,Quill OS 3,,\n")
 
     _, report = read(path)
 
-    assert "Quill OS" in str(report) and "Wren OS" in str(report)
+    assert "Quill OS 3" in str(report)
 
 
 def test_a_mapping_that_reads_such_columns_keeps_its_effect(tmp_path):

@@ -1,9 +1,7 @@
 """A secret that someone noted beside the machines is neither printed nor stored, and hiding it changes no machine."""
 
-import contextlib
 import random
 import re
-import tempfile
 from itertools import product
 
 import openpyxl
@@ -12,7 +10,6 @@ import pytest
 from supportable.fleet.inventory.mapping.load import read_mapping
 from supportable.fleet.inventory.secret_removal import remove_secrets
 from supportable.fleet.judging import FleetQuestion, opened_fleet, start_mapping
-from supportable.serve.work.fleet_tasks import prepare_upload
 
 pytestmark = pytest.mark.system("judges fleets")
 
@@ -69,7 +66,7 @@ def test_a_noted_secret_is_neither_printed_nor_stored(tmp_path, table, where):
         path.write_text(fill_row(note, text) + text if where == "above" else text + fill_row(note, text))
         printed = str([read(path), start_mapping(str(path))])
 
-        upload(path)
+        remove_secrets(path, None)
 
         assert "Madeup" not in printed + path.read_text(), note
         assert list_releases(read(path)[0])["web2"] == "rhel-9", note
@@ -181,10 +178,19 @@ def test_the_words_of_a_mapping_count_on_a_joined_sheet(tmp_path):
     assert list_releases(read(path, mapping)[0]) == {"web1": "rhel-9", "vault-token": "rhel-7"}
 
 
+def test_a_row_that_is_named_like_a_secret_and_not_understood_is_stored_without_its_cells(tmp_path):
+    path = tmp_path / "a.csv"
+    path.write_text("Server,OS,Notes\nweb1,RHEL 9,shop\nvault-token,Madeup,or else Madeup\n")
+
+    remove_secrets(path, None)
+
+    assert path.read_text() == "Server,OS,Notes\nweb1,RHEL 9,shop\nvault-token,[secret],[secret]\n"
+
+
 @pytest.mark.parametrize(
     "text",
     [
-        "Server,OS,Notes\nvault-token,Quill,keeps the tokens",
+        "Server,Login,Application\ndb1,SSH key,PostgreSQL9.6+PostGIS\ndb2,SSH key,Docker",
         "Server,IP,OS\npassword,192.0.2.1,",
         "Server,OS\nSelf-service password,\nportal01,Quill",
         "Server,OS,Notes\ndb1,RHEL 7,new root password\ndb2,RHEL 7,CHG-1234",
@@ -225,12 +231,6 @@ MACHINES = {
 """For each header: the form of a row, a cell for a machine without a remark, and the cells that follow one."""
 
 
-def upload(path):
-    """Store a file as the server does, which works in an empty folder."""
-    with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
-        prepare_upload(path, None, "", is_export=True)
-
-
 @pytest.mark.parametrize("header", MACHINES)
 def test_a_remark_that_is_like_a_label_changes_no_fact_of_its_machine(tmp_path, header):
     """A lost fact could pass a gate."""
@@ -245,8 +245,8 @@ def test_a_remark_that_is_like_a_label_changes_no_fact_of_its_machine(tmp_path, 
         path.write_text(text.replace("REMARK", remark))
         assert read(path)[0] == expected, remark
 
-        upload(path)
-        assert path.read_text() == text.replace("REMARK", remark)
+        remove_secrets(path, None)
+        assert read(path)[0] == expected, remark
 
 
 @pytest.mark.parametrize(
@@ -274,7 +274,6 @@ def test_a_column_is_proposed_although_each_of_its_cells_follows_a_label(tmp_pat
         "Server,OS\nweb1,RHEL 9\nNAME,Win2008R2*",
         "Server,Hypervisor\nweb1,ESXi 8.0\nNAME,vSphere7",
         "Server,SQL Server Version\nweb1,2022\nNAME,2008 R2",
-        "Server,Application,OS\nweb1,PostgreSQL 17,RHEL 9\nNAME,PostgreSQL9.6+PostGIS,RHEL 9",
         "Cluster,Fencing,OS\nweb1,yes,RHEL 9\nNAME,disabled,RHEL 9",
     ],
 )
@@ -282,7 +281,7 @@ def test_a_machine_that_is_named_like_a_note_keeps_a_cell_that_fits_its_column(t
     path, written = tmp_path / "a.csv", text.replace("NAME", "Self Service Password")
     path.write_text(written)
 
-    upload(path)
+    remove_secrets(path, None)
 
     assert path.read_text() == written
 
@@ -310,7 +309,7 @@ def test_a_cell_that_may_be_a_secret_keeps_its_release_and_nothing_else(tmp_path
         assert collect_versions(path) == expected, cell
         assert "Madeup" not in str([read(path), start_mapping(str(path))]), cell
 
-        upload(path)
+        remove_secrets(path, None)
 
         assert collect_versions(path) == expected, cell
         assert "Madeup" not in path.read_text(), cell
@@ -429,7 +428,7 @@ def test_a_secret_that_does_not_fit_its_column_is_hidden(tmp_path, text):
     path.write_text(text)
     printed = str([read(path), start_mapping(str(path))])
 
-    upload(path)
+    remove_secrets(path, None)
 
     assert not re.search("Madeup|4711", printed.replace(str(tmp_path), "") + path.read_text())
 
@@ -441,7 +440,7 @@ def test_systems_whose_names_are_hidden_stay_apart(tmp_path, header):
     path.write_text(f"{header}\n,web1,RHEL 9\nlicense key:,Madeup1,RHEL 7\nlicense key:,Madeup2,RHEL 8\n")
     rows = read(path)[0]
 
-    upload(path)
+    remove_secrets(path, None)
 
     assert sorted(row["nodes"][0]["nodes.os.release"] for row in rows) == ["rhel-7", "rhel-8", "rhel-9"]
     assert "Madeup" not in str(rows)

@@ -9,7 +9,7 @@ from __future__ import annotations
 import hmac
 import re
 import unicodedata
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cache, lru_cache
 from secrets import token_hex
 from typing import Any
@@ -27,7 +27,7 @@ PSEUDONYM = re.compile(r"hidden-[0-9a-f]{12}")
 _SECRET_WORD = re.compile(
     "mots?_de_passe|contrase[ñn]a|wachtwoord|has[łl]o|lösenord|(pass|kenn)w(ö|oe)rter|zugangsdaten"
     "|(lizenz|produkt)_?schlüssel|парол|密码|密碼|パスワード|비밀번호|pass_(word|phrase|code)"
-    "|(^|_)(senha|mdp|creds|p_?w|psw|passw|clé_(api|de_licence|produit))(_|$)"
+    "|(^|_)(salasana|passord|adgangskode|heslo|senha|mdp|creds|p_?w|psw|passw|clé_(api|de_licence|produit))(_|$)"
 )
 """Words that mean a secret in a header, beyond those that `names_secret` knows."""
 _IN_CODE_PAGES = {"パスワード": "cp932", "密码": "gbk", "密碼": "big5", "비밀번호": "cp949", "Пароль": "cp1251", "пароль": "cp1251"}
@@ -99,9 +99,13 @@ def is_hidden(header: str, mapping: InventoryMapping) -> bool:
 
 
 class SecretCells:
-    """Puts pseudonyms into the columns of secrets. `originals` has the cell for each pseudonym."""
+    """Puts pseudonyms into the columns of secrets. `originals` has the cell for each pseudonym.
 
-    def __init__(self, mapping: InventoryMapping) -> None:
+    `hidden_names` has, for other columns, a placeholder for each single name that may be a secret.
+    """
+
+    def __init__(self, mapping: InventoryMapping, hidden_names: Mapping[str, Mapping[str, str]]) -> None:
+        self._hidden_names = hidden_names
         self._mapping = mapping
         self.originals: dict[str, str] = {}
 
@@ -110,7 +114,8 @@ class SecretCells:
         import pyarrow
 
         for place, name in enumerate(batch.schema.names):
-            if is_hidden(name, self._mapping) and not pyarrow.types.is_nested(batch.column(place).type):
+            has_secrets = name in self._hidden_names or is_hidden(name, self._mapping)
+            if has_secrets and not pyarrow.types.is_nested(batch.column(place).type):
                 cells = text_column(batch.column(place)).dictionary_encode()
                 shown = [self._hide_cell(name, text) for text in cells.dictionary.to_pylist()]
                 column = pyarrow.array(shown, pyarrow.string()).take(cells.indices)
@@ -118,6 +123,8 @@ class SecretCells:
         return batch
 
     def _hide_cell(self, header: str, text: str) -> str:
+        if header in self._hidden_names:
+            return self._hidden_names[header].get(text, text)
         if text == header or re.match(NO_CLUSTER, text) or self._has_meaning(header, text):
             return text
         pseudonym = make_pseudonym(text, self._mapping.pseudonym_key or _local_key())

@@ -33,12 +33,11 @@ from supportable.files.text_lines import (
     records,
 )
 from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
-from supportable.fleet.inventory.formats.later_tables import has_later_secrets, make_csv_cleaner
+from supportable.fleet.inventory.formats.later_tables import LaterTables, has_later_secrets
 from supportable.fleet.inventory.formats.uneven_rows import UnevenRows, is_footer
 from supportable.fleet.inventory.formats.workbooks import KINDS, ROUNDED, Sheet, list_hidden_sheets, save_sheet, sheets_to_choose_from
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, literal
 from supportable.fleet.inventory.mapping.column_names import column_called
-from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.report import Tally
 
 _HEAD_CHARACTERS = 1 << 20
@@ -101,8 +100,6 @@ class CsvFile:
         self._stated_sheet = sheet
         self.joined_sheet: str | None = None
         """Another sheet of the workbook that is read too."""
-        self.mapping: InventoryMapping | None = None
-        """The mapping that will read the rows. What it understands is not hidden as a secret."""
         self._saved_sheet: Sheet | None = None
         """The sheet that was read."""
         self._notes: list[str] = []
@@ -264,17 +261,13 @@ class CsvFile:
         path, form = self._text_file(), self._detect_format()
         through, folder = form.header.through, self._workspace.folder
         with explain_errors(self.place, "the file cannot be read"):
-            if (
-                form.encoding.codec == UTF_8.codec
-                and is_plain(path)
-                and not has_later_secrets(path, form.encoding, form.header, self.mapping)
-            ):
+            if form.encoding.codec == UTF_8.codec and is_plain(path) and not has_later_secrets(path, form.encoding, form.header):
                 self._readable = _ReadableFile(path, through, 0)
                 return self._readable
             wrong = []
             replaced_lines = 0
             last_line = through
-            later = make_csv_cleaner(path, form.encoding, form.header, self.mapping)
+            later = LaterTables(form.header)
             clean_copy = folder / f"{len(list(folder.iterdir()))}.whole.csv"
             with clean_copy.open("w", encoding="utf-8", errors="replace", newline="") as file:
                 for record in records(path, form.encoding, form.header.delimiter, len(form.header.names)):

@@ -2,25 +2,21 @@
 
 Below a list of servers, someone may have added a table headed `Login,Password`. Its passwords stand in a column of the main table, such
 as `OS`, and would be reported as unrecognised operating systems. So that header and the passwords below it are emptied.
-A single line such as `Root password:,hunter2` loses its value too; `secret_notes.py` finds those.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from itertools import takewhile
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 from supportable.files.decoding import Encoding
-from supportable.files.text_lines import cells_of, join_cells, opened_text, records
+from supportable.files.text_lines import cells_of, join_cells, opened_text
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.header import Header
-from supportable.fleet.inventory.formats.secret_labels import has_secret_word, may_be_label
-from supportable.fleet.inventory.formats.secret_notes import SecretNotes
-from supportable.fleet.inventory.mapping.model import InventoryMapping
+from supportable.fleet.inventory.formats.secret_labels import has_secret_word
 
 _NUMBERED_HEADER = re.compile(r"(?i)(?<=\bip)v[46]\b|(?<=\bip) ?\d$|(?<=passwor[dt]) \d$")
 """The digits that a header may have: those of `IPv4`, `IP 2` and `Password 2`."""
@@ -29,25 +25,19 @@ _ACCOUNT_HEADERS = {"ip", "ip address", "address", "url", "login", "user", "user
 
 
 class LaterTables:
-    """Cleans the rows of a sheet, which it must be given in order. `read_rows` gives all rows below the main table's `header`.
+    """Cleans the rows of a sheet, which it must be given in order. `header` is that of the main table.
 
     Each header that it meets sets `secret`, the indices of the cells to empty in the rows that follow.
     """
 
-    def __init__(self, header: Header, mapping: InventoryMapping | None, read_rows: Callable[[], Iterable[Sequence[Any]]]) -> None:
+    def __init__(self, header: Header) -> None:
         self._headers = dict(enumerate(header.names))
-        self._notes = SecretNotes(header, mapping, lambda: _read_main_table(read_rows()))
         self._width = 0
         self.secret: set[int] = set()
 
-    @property
-    def expects_secret(self) -> bool:
-        """Whether the rows so far announce a secret, so that the next one must be searched even if it has no label."""
-        return bool(self.secret) or self._notes.open_label is not None
-
     def clean_row(self, row: Sequence[Any]) -> list[Any]:
         """Return a row without the secrets that the last further header names."""
-        texts = _list_texts(row)
+        texts = [str(cell).strip() for cell in row]
         # A further header starts a new table. The main header, if it is repeated, has no new titles and so ends the emptying.
         if texts == list(self._headers.values()) or _is_header_with_secret(texts):
             places_of_new_titles = [place for place, text in enumerate(texts) if text != self._headers.get(place)]
@@ -60,53 +50,28 @@ class LaterTables:
         surplus = len(row) - self._width
         shifts = range(min(surplus, 0), max(surplus, 0) + 1)
         hidden = {place + shift for place in self.secret for shift in shifts}
-        cleaned = ["" if place in hidden else cell for place, cell in enumerate(row)]
-        for place in self._notes.find(texts) - hidden:
-            cleaned[place] = self._notes.make_placeholder(texts, place)
-        return cleaned
+        return ["" if place in hidden else cell for place, cell in enumerate(row)]
 
     def clean_line(self, text: str, delimiter: str) -> str:
         """Like `clean_row`, for a line of CSV."""
-        if not self.expects_secret and not has_secret_word(text):
+        if not self.secret and not has_secret_word(text):
             return text
         cells = cells_of(text, delimiter)
-        if not self.expects_secret and not any(may_be_label(cell.strip()) for cell in cells):
-            return text  # Such as `db1,passive`.
         cleaned = self.clean_row(cells)
         return text if cleaned == cells else join_cells(cleaned, delimiter)
 
 
-def make_csv_cleaner(path: Path, encoding: Encoding, header: Header, mapping: InventoryMapping | None) -> LaterTables:
-    """Return the cleaner for the lines of a CSV file."""
-
-    def read_rows() -> Iterator[list[str]]:
-        for record in records(path, encoding, header.delimiter, len(header.names)):
-            if record.line > header.through:
-                yield cells_of(record.text, header.delimiter)
-
-    return LaterTables(header, mapping, read_rows)
-
-
-def has_later_secrets(path: Path, encoding: Encoding, header: Header, mapping: InventoryMapping | None) -> bool:
-    """Whether a file has a further header that names a secret, or a line with a labelled password."""
-    later = make_csv_cleaner(path, encoding, header, mapping)
+def has_later_secrets(path: Path, encoding: Encoding, header: Header) -> bool:
+    """Whether a file has a further header that names a secret."""
+    later = LaterTables(header)
     with opened_text(path, encoding) as file:
         for _ in range(header.through):
             file.readline()
         while block := file.read(_BLOCK_CHARACTERS) + file.readline():
-            for line in block.splitlines() if later.expects_secret or has_secret_word(block) else ():
+            for line in block.splitlines() if has_secret_word(block) else ():
                 if later.clean_line(line, header.delimiter) != line:
                     return True
     return False
-
-
-def _list_texts(row: Sequence[Any]) -> list[str]:
-    return [str(cell).strip() for cell in row]
-
-
-def _read_main_table(rows: Iterable[Sequence[Any]]) -> Iterator[list[str]]:
-    """Yield the rows before the first further header with a secret."""
-    return takewhile(lambda texts: not _is_header_with_secret(texts), map(_list_texts, rows))
 
 
 def _is_header_with_secret(texts: Sequence[str]) -> bool:

@@ -65,7 +65,7 @@ class Inventory:
         self.sheet: str | None = None
         """The sheet that was chosen among several, which a proposed mapping must name."""
         self.secret_cells: SecretCells | None = None
-        """Replaces passwords by pseudonyms. `open_mapped` sets it, because only a mapping can ask for a column of secrets."""
+        """Replaces passwords among the names. It is set with the mapping, which says which columns give names."""
 
     def columns(self) -> dict[str, str]:
         """Return the columns that may be proposed, sampled and shown: all but those of secrets."""
@@ -144,18 +144,6 @@ class Inventory:
         for source in self.sources:
             if isinstance(source, CsvFile):
                 source.expect_columns(mapped, deciding)
-
-    def hide_secrets_for(self, mapping: InventoryMapping) -> None:
-        """Give pseudonyms to the secrets that a mapping reads, and spare the cells that it understands. Call it before `batches`."""
-        from supportable.fleet.inventory.formats.csv_files import CsvFile
-        from supportable.fleet.inventory.formats.joins import Joined
-
-        self.secret_cells = SecretCells(mapping)
-        for source in self.sources:
-            tables = (source.source, source.other) if isinstance(source, Joined) else (source,)
-            for table in tables:
-                if isinstance(table, CsvFile):
-                    table.mapping = mapping
 
     @cached_property
     def missing_headers(self) -> dict[Place, str]:
@@ -310,7 +298,6 @@ def open_mapped(where: str, mapping: InventoryMapping) -> Inventory:
     except BaseException:
         inventory.close()
         raise
-    inventory.hide_secrets_for(mapping)
     return inventory
 
 

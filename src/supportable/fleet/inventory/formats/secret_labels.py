@@ -1,7 +1,7 @@
 """Tells by their shape which cells may be the label of a secret, such as `Root PW`, and which the secret itself.
 
-Machines have similar names, so there are three degrees, each within the one before: `Secret Server` may be a label, `iLO-Passwort`
-is likely one, and `Root PW` is certainly one. `pw-sql01` is none.
+Machines have similar names, so there are two degrees: `Secret Server` may be a label, and `Root PW` is certainly one.
+`pw-sql01` is none.
 """
 
 from __future__ import annotations
@@ -16,17 +16,19 @@ from supportable.redaction.settings import NAME_WORDS, PASSWORD
 _SECRET_WORDS = (
     *(word for word in NAME_WORDS if word not in ("login", "user")),  # An account's name is no secret.
     *("p/w", "psw", "cred", "kennw", "zugangsdaten", "schlüssel", "clé", "clave", "sleutel", "jeton", "ww"),
+    *("salasana", "adgangskode", "heslo"),
     *("mdp", "contrase", "senha", "wachtwoord", "hasło", "senord", "парол", "密码", "密碼", "パスワード", "비밀번호"),
 )
-_SECRET_WORD = re.compile("|".join(_SECRET_WORDS))
+SECRET_WORDS = "|".join(_SECRET_WORDS)
+_SECRET_WORD = re.compile(SECRET_WORDS)
 _WORD_OF_LABEL = re.compile(r"(?i)(?<=\w[ _-])key\b|\b(clé|clave|jeton|ww)\b|(schlüssel|sleutel)\b")
 """Words that make a label, as in `Wifi key`. In the title of a column, they mostly mean an identifier."""
 _NUMBERED_HOST = re.compile(r"(?=.*\d)[A-Za-z0-9.-]+")
 """A host name with a digit, such as `pw-sql01`."""
 _SUFFIX = re.compile(r"\(.*\)$|(?<!\d)\d+$")
 """The end of `Password (root)` and of `Password 2`."""
-_PLAIN_LABEL = re.compile(rf"(?i)({PASSWORD}|(?<![a-z])(pw|pin|psk))$")
-"""The last word of `iLO-Passwort` or `root.pw`."""
+_PLAIN_LABEL = re.compile(rf"(?i){PASSWORD}|pw|pin|psk")
+"""A word that is a label by itself."""
 _LABEL_WORDS_AT_MOST = 5
 _PASSWORD_MARK = re.compile(r"[!@#$%&*?+=]")
 _EVERYDAY_VALUE = re.compile(r"\d+([./:]\d+)+|\d{4}-\d\d-\d\d|[\w.-]+@[\w.-]+\.[a-z]+|[a-z_-]+=(true|false|yes|no|on|off|0|1)")
@@ -63,19 +65,6 @@ def _names_secret(text: str) -> bool:
     first_words = text.split()[:_LABEL_WORDS_AT_MOST]
     beginnings = accumulate(first_words, "{} {}".format)
     return any(map(is_secret_column, [text, *beginnings]))
-
-
-def is_likely_label(text: str) -> bool:
-    """Whether a cell names a secret in a way in which few machines are named.
-
-    >>> [is_likely_label(text) for text in ("iLO-Passwort", "api_key", "Root PW", "rsa-token", "passwort-portal")]
-    [True, True, True, False, False]
-    """
-    if not may_be_label(text):
-        return False
-    if "_" in text:
-        return True  # A host name has no underscore.
-    return is_certain_label(text) or _PLAIN_LABEL.search(_SUFFIX.sub("", text)) is not None
 
 
 def is_certain_label(text: str) -> bool:

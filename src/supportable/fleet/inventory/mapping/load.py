@@ -71,6 +71,11 @@ def read_mapping(text: str, file: str) -> InventoryMapping:
     return mapping
 
 
+def read_first_choice(proposal: str) -> InventoryMapping:
+    """Parse a proposed mapping, or the first of the two between which it leaves the choice."""
+    return read_mapping(proposal.partition(OR_ELSE)[0], "the proposed mapping")
+
+
 def list_choices(text: str) -> dict[str, str]:
     """Return the two mappings between which a proposal leaves the choice, by their first comment; none for any other text."""
     first, _, second = text.partition(OR_ELSE)

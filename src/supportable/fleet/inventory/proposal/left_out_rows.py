@@ -14,6 +14,7 @@ from supportable.evidence.names.atoms import joined
 from supportable.files.yaml_text import key_text, quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.key_columns import Row
+from supportable.fleet.inventory.columns.shown_cells import show_cell
 from supportable.fleet.inventory.mapping.known_exports import desktop_named, known_exports
 from supportable.pages.numbers import many
 
@@ -33,7 +34,7 @@ def left_out_lines(
         retired[name] = {text: count for text, count in values[name] if means_retired(text)}
     if system is not None:
         systems = Counter(filter(None, (row[system] for row in rows)))
-        desktops[system] = {text: count for text, count in systems.most_common() if desktop_named(text)}
+        desktops[system] = {text: count for text, count in systems.most_common() if desktop_named(text) and show_cell(text) == text}
 
     lines = []
     offers = [

@@ -18,6 +18,7 @@ from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.header_roles import lists_guests
 from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.columns.name_columns import Reading
+from supportable.fleet.inventory.columns.shown_cells import Show
 from supportable.fleet.inventory.columns.value_roles import TABLES
 from supportable.fleet.inventory.mapping.cell_values import Meaning, is_placeholder, read_host
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
@@ -25,8 +26,8 @@ from supportable.fleet.inventory.mapping.model import NamesTable
 from supportable.fleet.inventory.proposal.column_lines import EMPTY, Line
 from supportable.fleet.inventory.proposal.draft import NAMES_LISTED, MappingDraft
 from supportable.fleet.inventory.proposal.windows_builds import server_releases
+from supportable.fleet.inventory.report import is_shown
 from supportable.pages.numbers import many
-from supportable.redaction.text import redact_with_accounts
 
 _EXAMPLES = {
     "operating-systems": "Windows Server 2019",
@@ -40,16 +41,22 @@ _OTHER_APPLICATIONS = (
 )
 
 
-def write_names_block(draft: MappingDraft, tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str]) -> list[str]:
+def write_names_block(
+    draft: MappingDraft, tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str], show: Show
+) -> list[str]:
     """Return the block `names`, with the entries that can be filled in."""
-    return _write_entries(draft.lines.values(), {TABLES["system"]: _suggest_systems(draft.readings, tables, rows, headers)})
+    return _write_entries(draft.lines.values(), {TABLES["system"]: _suggest_systems(draft.readings, tables, rows, headers)}, show)
 
 
-def _write_entries(lines: Iterable[Line], suggested: Mapping[str, Mapping[str, tuple[str, str]]]) -> list[str]:
+def _write_entries(lines: Iterable[Line], suggested: Mapping[str, Mapping[str, tuple[str, str]]], show: Show) -> list[str]:
     """List the unrecognised texts for the user to fill in, with the `suggested` entries by table; an empty entry stays unknown."""
     block: list[str] = []
+    hidden = 0
     for table, texts in _unrecognised_by_table(lines).items():
-        listed_texts = list(texts.values())
+        listed_texts = [(text, rows) for text, rows in texts.values() if text in suggested.get(table, ()) or is_shown(show(text))]
+        hidden += len(texts) - len(listed_texts)
+        if not listed_texts:
+            continue
         block.append(f"  {table}:   # such as `{_EXAMPLES.get(table, 'other')}`")
         if table == "products":
             block.append(_OTHER_APPLICATIONS)
@@ -61,7 +68,11 @@ def _write_entries(lines: Iterable[Line], suggested: Mapping[str, Mapping[str, t
                 block.append(f"    {quoted(text)}:   # {many(rows, 'row')}")
         if len(listed_texts) > NAMES_LISTED:
             block.append(f"    # and {len(listed_texts) - NAMES_LISTED} more, which `fleet check` lists")
-    return ["names:   # unrecognised values: enter the usual product name after each; empty entries stay unknown", *block] if block else []
+    if block:
+        block.insert(0, "names:   # unrecognised values: enter the usual product name after each; empty entries stay unknown")
+    if hidden:
+        block.append(f"# Not shown, in case of passwords: {many(hidden, 'unrecognised value')}. `fleet check --full` gives the lines.")
+    return block
 
 
 def _unrecognised_by_table(lines: Iterable[Line]) -> dict[str, dict[str, tuple[str, int]]]:
@@ -76,7 +87,7 @@ def _unrecognised_by_table(lines: Iterable[Line]) -> dict[str, dict[str, tuple[s
             if line.table == TABLES["system"] and uncovered_system(text):
                 continue
             texts = by_table.setdefault(line.table, {})
-            texts.setdefault(fold(text), (redact_with_accounts(text), rows))
+            texts.setdefault(fold(text), (text, rows))
     return by_table
 
 

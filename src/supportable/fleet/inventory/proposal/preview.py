@@ -13,9 +13,11 @@ from typing import Any
 from supportable.errors import MappingError
 from supportable.fleet.inventory.columns.key_columns import Row, clusters_in_words, names_cluster
 from supportable.fleet.inventory.formats.opening import Inventory
+from supportable.fleet.inventory.formats.secret_labels import has_password_mark
 from supportable.fleet.inventory.mapping.load import read_mapping
 from supportable.fleet.inventory.mapping.model import ROW_NUMBER
 from supportable.fleet.inventory.proposal.profiles import rows_of
+from supportable.fleet.inventory.report import NOT_SHOWN
 from supportable.redaction.text import redact
 
 ROWS_AT_MOST = 2_000
@@ -60,5 +62,6 @@ def _preview(key: Sequence[str], machine: str | None, rows: Sequence[Row]) -> di
     clusters = []
     for name, members in list(groups.items())[:_CLUSTERS_SHOWN]:
         machines = [member[:_LETTERS] for member in members[:_MACHINES_SHOWN] if member]
-        clusters.append({"name": redact(name)[:_LETTERS], "rows": len(members), "machines": machines})
+        shown_name = NOT_SHOWN if has_password_mark(name) else redact(name)[:_LETTERS]
+        clusters.append({"name": shown_name, "rows": len(members), "machines": machines})
     return {"key": list(key), "summary": summary, "clusters": clusters}

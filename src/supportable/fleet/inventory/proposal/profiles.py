@@ -8,11 +8,12 @@ Only the first rows are sampled, so rare values can be missed.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 
-from supportable.errors import InventoryError, Place
+from supportable.errors import InventoryError, MappingError, Place
 from supportable.files.yaml_text import key_text
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
@@ -26,10 +27,12 @@ from supportable.fleet.inventory.columns.name_columns import (
 )
 from supportable.fleet.inventory.columns.scanner_lists import find_program_column, mark_programs
 from supportable.fleet.inventory.columns.secret_columns import describe_left_out
+from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell
 from supportable.fleet.inventory.columns.value_roles import TABLES, roles_from_profiles
+from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.mapping.column_names import column_called
-from supportable.fleet.inventory.mapping.load import OR_ELSE, load_names
+from supportable.fleet.inventory.mapping.load import OR_ELSE, load_names, read_mapping
 from supportable.fleet.inventory.mapping.model import Join
 from supportable.fleet.inventory.proposal.cluster_columns import possible_host_clusters
 from supportable.fleet.inventory.proposal.writing import proposed_mapping
@@ -102,33 +105,47 @@ def rows_of(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS
     return rows
 
 
-def propose_mapping(inventory: Inventory) -> str:
-    """Generate a starter mapping, as YAML with comments. If a column may hold programs or machines, it is two mappings to choose from."""
+def propose_mapping(inventory: Inventory, *, shows_cells: bool = True) -> str:
+    """Generate a starter mapping, as YAML with comments. If a column may hold programs or machines, it is two mappings to choose from.
+
+    A mapping that nobody will read is quicker to make without `shows_cells`.
+    """
     profiles = profile_columns(inventory)
     if not any(profile.filled for profile in profiles):
         raise _explain_missing_rows(inventory)
     rows = _sample_rows(inventory, profiles)
     programs = find_program_column(roles_from_profiles(profiles, load_names()), rows)
+    choose = partial(_choose_shown, inventory) if shows_cells else lambda _: hide_cell
     if programs is None:
-        return _write_proposal(inventory, profiles, rows)
+        return _write_proposal(inventory, profiles, rows, choose)
     whole_rows = rows_of(inventory, [profile.name for profile in profiles if profile.values])
-    as_programs = _write_proposal(inventory, mark_programs(profiles, programs, whole_rows), whole_rows)
+    as_programs = _write_proposal(inventory, mark_programs(profiles, programs, whole_rows), whole_rows, choose)
     if programs.is_certain:
         return as_programs
     name, host = key_text(programs.name), key_text(programs.host)
-    as_machines = _write_proposal(inventory, profiles, rows)
+    as_machines = _write_proposal(inventory, profiles, rows, choose)
     return f"# `{name}` has the programs on each `{host}`\n{as_programs}{OR_ELSE}# `{name}` has the names of machines\n{as_machines}"
 
 
-def _write_proposal(inventory: Inventory, profiles: Sequence[ColumnProfile], rows: Sequence[Row]) -> str:
+def _write_proposal(
+    inventory: Inventory, profiles: Sequence[ColumnProfile], rows: Sequence[Row], choose_shown: Callable[[str], Show]
+) -> str:
     table_or_file = inventory.where.rpartition("#")[2] or inventory.where
     name = Path(table_or_file).name.split(".")[0] or "inventory"
-    proposal = proposed_mapping(name, profiles, load_names(), rows, _find_hosts_sheet(inventory), inventory.sheet)
+    proposal = proposed_mapping(name, profiles, load_names(), rows, _find_hosts_sheet(inventory), inventory.sheet, choose_shown)
     if inventory.missing_headers:
         proposal += "# The inventory has no header, so columns are named by position. Map each one that describes the systems.\n"
     if secrets := inventory.secret_columns():
         proposal += f"# {describe_left_out(secrets)}\n"
     return proposal
+
+
+def _choose_shown(inventory: Inventory, proposal: str) -> Show:
+    """Return the function that says what may be shown of an inventory's cells, given its proposed mapping as YAML."""
+    try:
+        return ShownCells(inventory, read_mapping(proposal, "")).show_anywhere
+    except MappingError:
+        return hide_cell  # The user must complete the mapping, so no row is understood yet.
 
 
 def _explain_missing_rows(inventory: Inventory) -> InventoryError:

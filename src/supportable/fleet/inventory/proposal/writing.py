@@ -15,7 +15,7 @@ show is switched on; guesses and questions are written as comments.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
 from supportable.facts.field_names import TOPOLOGY
 from supportable.files.yaml_text import key_text, keys_text, quoted
@@ -23,6 +23,7 @@ from supportable.fleet.inventory.columns.field_columns import ColumnProfile, Pro
 from supportable.fleet.inventory.columns.header_roles import lists_guests, tool_of
 from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.columns.name_columns import RELEASES, possible_subjects, version_columns
+from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell
 from supportable.fleet.inventory.columns.value_roles import TABLES
 from supportable.fleet.inventory.mapping.model import Join, NamesTable
 from supportable.fleet.inventory.proposal.cluster_columns import may_name_host_clusters
@@ -31,7 +32,6 @@ from supportable.fleet.inventory.proposal.draft import NO_NAME, MappingDraft, dr
 from supportable.fleet.inventory.proposal.left_out_rows import left_out_lines
 from supportable.fleet.inventory.proposal.names_block import write_names_block
 from supportable.pages.numbers import many
-from supportable.redaction.text import redact_with_accounts
 
 _SHOWN_VALUES = 6
 _SHOWN_LETTERS = 48
@@ -57,8 +57,12 @@ def proposed_mapping(
     rows: Sequence[Row] = (),
     hosts: tuple[Join, str] | None = None,
     sheet: str | None = None,
+    choose_shown: Callable[[str], Show] = lambda _: hide_cell,
 ) -> str:
-    """Return a starter mapping as YAML. `hosts` is the join to the sheet of hosts, and its version column."""
+    """Return a starter mapping as YAML. `hosts` is the join to the sheet of hosts, and its version column.
+
+    What may be shown of a cell depends on what its row gives. So `choose_shown` is first given the mapping without any such cells.
+    """
     draft = draft_mapping(profiles, tables, rows, host_version=hosts[1] if hosts else None)
     headers = [profile.name for profile in draft.profiles]
     text = _first_lines(name, sheet, profiles)
@@ -70,12 +74,14 @@ def proposed_mapping(
     hypervisor = tool_of(headers).hypervisor if draft.has_nodes else None
     text += _inference_lines(draft, rows)
     text += _everywhere_lines(draft.lines.values(), hypervisor, lacks_software=lacks_software)
-    text += _column_lines(draft.lines, headers)
+    without_cells = [*text, *_column_lines(draft.lines, headers, hide_cell), *write_names_block(draft, tables, rows, headers, hide_cell)]
+    show = choose_shown("\n".join(without_cells))
+    text += _column_lines(draft.lines, headers, show)
     if not draft.spread and not any(reading.releases for reading in draft.readings.values()):
         text += _release_offers(draft.free, tables, draft.key.rows)
-    text += write_names_block(draft, tables, rows, headers)
+    text += write_names_block(draft, tables, rows, headers, show)
     if draft.free:
-        text.append("# Not mapped, with their most frequent values:")
+        text.append("# Not mapped:")
         text += [_describe_unmapped(profile, draft.others[profile.name]) for profile in draft.free]
     return "\n".join(text) + "\n"
 
@@ -100,10 +106,10 @@ def _layout_lines(draft: MappingDraft, join: Join | None) -> Iterator[str]:
         yield f"labels: [{', '.join(map(key_text, draft.labels))}]"
 
 
-def _column_lines(lines: Mapping[str, Line], headers: Sequence[str]) -> list[str]:
+def _column_lines(lines: Mapping[str, Line], headers: Sequence[str], show: Show) -> list[str]:
     """Return the columns in the order of the inventory; those of a second sheet come last."""
     entries = [
-        f"  {key_text(name)}: {lines[name].target}{_format_remark(lines[name])}"
+        f"  {key_text(name)}: {lines[name].target}{_format_remark(lines[name], show)}"
         for name in dict.fromkeys([*headers, *lines])
         if name in lines
     ]
@@ -245,18 +251,18 @@ def _date_lines(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line]) ->
     return [f"dates: {day_first if first_is_day else month_first}"]
 
 
-def _format_remark(line: Line) -> str:
+def _format_remark(line: Line, show: Show) -> str:
     """Return the comment for a line. For a single-field column, it lists the unrecognised values."""
     if line.table is not None or not line.unrecognised:
         return f"   # {line.comment}" if line.comment else ""
-    return f"   # not recognised: {_format_values(line.unrecognised)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
+    return f"   # not recognised: {_format_values(line.unrecognised, show)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
 
 
 def _describe_unmapped(profile: ColumnProfile, proposal: Proposal | None) -> str:
-    """Return the comment on a column that is not mapped: the field that it might hold, and its most frequent values."""
+    """Return the comment on a column that is not mapped: the field that it might hold, and how full it is."""
     hint = f" (as {proposal.table or proposal.field})" if proposal is not None else ""
     if profile.values:
-        values = _format_values(profile.values)
+        values = f"{many(profile.different, 'value')} in {many(profile.filled, 'row')}"
     elif profile.filled:
         values = "a list or structure"
     else:
@@ -264,11 +270,10 @@ def _describe_unmapped(profile: ColumnProfile, proposal: Proposal | None) -> str
     return f"  # {key_text(profile.name)}{hint}: {values}"
 
 
-def _format_values(values: Sequence[tuple[str, int]]) -> str:
+def _format_values(values: Sequence[tuple[str, int]], show: Show) -> str:
     shown = []
     for value, rows in values[:_SHOWN_VALUES]:
-        one_line = redact_with_accounts(" ".join(value.split()))
-        shown.append(f"{quoted(one_line[:_SHOWN_LETTERS])} {rows}")
+        shown.append(f"{quoted(show(value)[:_SHOWN_LETTERS])} {rows}")
     if len(values) > _SHOWN_VALUES:
         shown.append("...")
     return ", ".join(shown)

@@ -16,9 +16,8 @@ from supportable.facts.field_names import SYSTEM
 from supportable.fleet.inventory.cells import UNKNOWN, Cells, FieldCoder, text_column
 from supportable.fleet.inventory.mapping.cell_values import with_subject
 from supportable.fleet.inventory.mapping.model import Column
-from supportable.fleet.inventory.report import SHOWN_AT_MOST, Tally
+from supportable.fleet.inventory.report import Tally
 from supportable.fleet.rows import unread_mark
-from supportable.redaction.text import redact_with_accounts
 
 
 def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], coder: FieldCoder, tally: Tally, keys: Any) -> Any:
@@ -52,7 +51,7 @@ def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], cod
         is_only_recorded = differs | (~repeats & is_unclear)
         is_used[rows[~repeats & ~is_only_recorded]] = True
         if is_only_recorded.any():
-            shown = redact_with_accounts(" ".join(with_subject(column.of, text).split()))[:SHOWN_AT_MOST]
+            shown = tally.show(with_subject(column.of, text), text)
             tally.dispute(unread_mark(SYSTEM, shown), keys.take(rows[is_only_recorded]).to_pylist())
             tally.unchecked(column.name, shown, int(is_only_recorded.sum()))
     return pc.if_else(is_used, texts, None)

@@ -24,14 +24,16 @@ from supportable.fleet.inventory.cells import (
     Cells,
     FieldCoder,
     filled_from,
+    list_texts,
     merged,
     stored_as_text,
     text_column,
     texts_or,
     without_absence,
 )
-from supportable.fleet.inventory.columns.secret_columns import describe_secrets
+from supportable.fleet.inventory.columns.secret_columns import SecretCells, describe_secrets
 from supportable.fleet.inventory.formats.joins import count_unmatched
+from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory, RawBatch
 from supportable.fleet.inventory.formats.workbooks import ROUNDED
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST
@@ -60,7 +62,7 @@ from supportable.fleet.inventory.rows.misleading_rows import ManagedServices, co
 from supportable.fleet.inventory.rows.program_columns import find_side_cells
 from supportable.fleet.inventory.rows.release_search import ReleaseSearch
 from supportable.fleet.inventory.rows.retired_rows import RetiredRows
-from supportable.fleet.inventory.rows.translator import Translated, Translator, list_texts
+from supportable.fleet.inventory.rows.translator import Translated, Translator
 from supportable.fleet.rows import CONFIGURED_MARK
 
 NO, YES = VALUES_FROM, VALUES_FROM + 1
@@ -78,7 +80,10 @@ class MappedRows:
         inventory.expect_mapping(mapping)
         columns = inventory.all_columns()
         read = mapping.columns_read()
+        shown = ShownCells(inventory, mapping)
+        inventory.secret_cells = SecretCells(mapping, shown.hidden_names)
         self.tally = _start_tally(inventory, mapping, columns)
+        self.tally.show = shown.show
         self.codes = {field: FieldCoder(field) for field in (*FIELDS, *mapping.topics) if not stored_as_text(field)}
         self._translators = {
             column.identity: Translator(self._mark_if_rounded(column, columns), self.codes, self.tally)

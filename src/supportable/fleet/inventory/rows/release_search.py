@@ -22,7 +22,7 @@ from supportable.evidence.names.applications import read_application, split_list
 from supportable.evidence.names.release_names import may_be_numbered, write_release_filter
 from supportable.evidence.names.running_releases import Found
 from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SYSTEM
-from supportable.fleet.inventory.cells import concatenated, text_column, texts_or
+from supportable.fleet.inventory.cells import concatenated, list_texts, text_column, texts_or
 from supportable.fleet.inventory.columns.header_roles import (
     is_about_other_thing,
     is_listed,
@@ -38,7 +38,6 @@ from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.mentioned_releases import find_role, holds_names, may_hold_software, search_cell
 from supportable.fleet.inventory.rows.misleading_rows import read_exact_names
-from supportable.fleet.inventory.rows.translator import list_texts
 from supportable.fleet.rows import mention_mark
 
 _SOFTWARE = {PRODUCT, RELEASE, SYSTEM, HYPERVISOR, "cluster.witness.os.release"}

@@ -23,18 +23,15 @@ from supportable.fleet.inventory.cells import (
     UNKNOWN,
     Cells,
     FieldCoder,
-    concatenated,
     distinct_texts,
     encoded_column,
     stored_as_text,
     text_column,
-    texts_or,
-    whole_numbers,
 )
 from supportable.fleet.inventory.mapping.cell_values import CellValue, is_numbered_name
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import Column
-from supportable.fleet.inventory.report import SHOWN_AT_MOST, Tally
+from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.program_columns import SideCell
 from supportable.fleet.rows import assumed_mark, uncovered_mark, unread_mark
 from supportable.redaction.text import WORDS, redact_with_accounts
@@ -190,24 +187,20 @@ class Translator:
                 continue
             text = texts[number]
             marks = [*self._mark_further(self._further_programs.get(text, []), text, len(rows))]
-            marks += self._mark_main(self._main_program.get(text, text), cells[number], len(rows))
+            marks += self._mark_main(text, cells[number], len(rows))
             yield from ((mark, rows) for mark in marks)
 
     def _mark_further(self, names: list[str], text: str, row_count: int) -> Iterator[str]:
         """Yield a mark for each further program in the cell `text`. The answer judges a release, and names any other as not checked."""
-        redacted = redact_with_accounts(text)
         for name in names:
             if self.column.meaning(name) is None:
-                # A password with a separator in it leaves a piece that looks like a program.
-                if redacted != text and name not in redacted:
-                    continue
-                self._tally.unknown(self.column.name, name, row_count)
+                self._tally.unknown(self.column.name, name, row_count, text)
             if not is_system_role(name):  # `_list_roles` takes these.
-                yield unread_mark(PRODUCT, name[:SHOWN_AT_MOST])
+                yield unread_mark(PRODUCT, name if self.column.read(name).whole else self._tally.show(name, text))
 
-    def _mark_main(self, text: str, cell: CellValue, row_count: int) -> Iterator[str]:
+    def _mark_main(self, written: str, cell: CellValue, row_count: int) -> Iterator[str]:
         """Yield the doubts for a cell's main name, and count its rows in the tally if it was not fully understood."""
-        column, text = self.column, " ".join(text.split())
+        column, text = self.column, " ".join(self._main_program.get(written, written).split())
         if cell.assumption:
             yield assumed_mark(cell.assumption)
         if cell.whole is not None:
@@ -219,13 +212,13 @@ class Translator:
                 yield uncovered_mark(system)
                 return
         if cell.has_unread:  # A placeholder such as `n/a` has no facts either, but nothing to quote.
-            mark = unread_mark(column.main_field, redact_with_accounts(text)[:SHOWN_AT_MOST], cell.choices)
+            mark = unread_mark(column.main_field, text if cell.is_release_set else self._tally.show(text, written), cell.choices)
             if cell.is_release_set:
                 self._tally.release_sets.add(mark)
             yield mark
         if cell.facts is not None:
             # `RHEL 8.6 hardened` gave its release, so no field is in doubt.
-            self._tally.unknown(column.name, text, row_count)
+            self._tally.unknown(column.name, text, row_count, written)
             self._tally.partly_read[column.name] += row_count
             return
 
@@ -233,7 +226,7 @@ class Translator:
         if cell.is_release_set:  # `Windows Server 2016 or later`
             self._tally.note(f"some values in `{column.name}` name several releases: state the installed one for an exact result")
         else:
-            self._tally.unknown(column.name, text, row_count)
+            self._tally.unknown(column.name, text, row_count, written)
         if column.field is not None and column.field.kind == "date" and is_ambiguous(text):
             self._tally.note(f"`{column.name}` has ambiguous dates: write `dates: DD/MM/YYYY` or `dates: MM/DD/YYYY` in the mapping")
         yield from _list_doubted_fields(column, cell)
@@ -251,19 +244,6 @@ class Translator:
         if self.column.field is not None:
             texts = _without_secrets(texts)
         return Cells(None, texts, mask if mask is not None and mask.any() else None)
-
-
-def list_texts(column: Column, table: Any) -> Any:
-    """Return the cells of a column, completed by the columns in its `or` and `with`."""
-    array = table.column(column.name)
-    if column.fallback_column is not None:
-        array = texts_or(array, table.column(column.fallback_column))
-    if column.version_column is None:
-        return array
-    versions = table.column(column.version_column)
-    if column.minor_column is not None:
-        versions = concatenated(whole_numbers(versions), whole_numbers(table.column(column.minor_column)), ".")
-    return concatenated(array, versions)
 
 
 def _list_doubted_fields(column: Column, cell: CellValue) -> set[str]:

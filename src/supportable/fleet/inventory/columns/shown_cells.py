@@ -1,0 +1,102 @@
+"""Decides what any output shows of a cell that was not understood. People note passwords in any cell, mostly without a label.
+
+A text is shown if it is made like the name of a product: of ordinary words and versions, with no word for a secret. Of any other,
+only the releases are.
+
+>>> [show_cell(text) for text in ("Node.js 18", "Zebra#4471", "ERP (admin / summerly)", "MySQL 5.7, sa / Winter#2026")]
+['Node.js 18', '[not shown]', '[not shown]', 'MySQL 5.7 [not shown]']
+
+A plain word may be a password too. Only its row can tell that, so `formats/noted_secrets.py` finds such cells.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Callable
+from functools import lru_cache
+
+from supportable.evidence.names.applications import read_application
+from supportable.evidence.names.release_names import locate_releases, write_release_filter
+from supportable.fleet.inventory.columns.secret_columns import is_secret_column
+from supportable.fleet.inventory.report import NOT_SHOWN, SHOWN_AT_MOST
+from supportable.redaction.text import redact_with_accounts
+
+Show = Callable[[str], str]
+"""Returns what may be shown of a cell."""
+ACCOUNTS = "root|admin|administrator|sa|login|user"
+"""The words that stand before a password as often as a label does."""
+
+_LETTERS = r"[^\W\d_]{1,24}"
+_DOTTED = r"\d{1,5}(?:[.,]\d{1,6})+(?:[-_.]?[a-zA-Z]{0,3}\d{0,4})"
+_ORDINARY_WORD = re.compile(
+    rf"\.?{_LETTERS}(?:[-._/'’]{_LETTERS}){{0,3}}(?:\+\+|#)?"  # `Intranet`, `.NET`, `HP-UX`, `C++`
+    rf"|(?:{_LETTERS}[-/]?)?{_DOTTED}"  # `9.0.85`, `nginx/1.24`
+    r"|\d{4}[-/]\d{4}|\d{1,4}[-./]\d\d?[-./]\d{1,4}"  # `2008/2012`, a date
+    r"|(?=.{1,7}$)[^\W_]{1,5}(?:[-/_][^\W_]{1,5})?"  # Too short for a password: `Log4j`, `19c`, `7-Zip`, `R/3`, `x86_64`
+    r"|[-–/&+?]*"
+)
+_BETWEEN_WORDS = re.compile(r"[\s()\[\]®™]+|[,;:.](?=\s|$)|[;|]|,(?=[^\W\d])|(?<=[^\W\d])\+(?=[^\W\d])")
+_BETWEEN_PIECES = re.compile(r"(?<=[;|\n])|(?<=,)(?= )")
+_HUMP = re.compile("[a-z][A-Z]")
+_HUMPS_AT_MOST = 2
+"""`phpMyAdmin` has two. Letters with more were drawn at random."""
+_ACCOUNT = re.compile(rf"(?<![\w-])(?:(?:{ACCOUNTS}|key)\b|(?i:{ACCOUNTS}|key) ?[/:,;])")
+"""In lower case or before a sign, unlike the word in `Windows Admin Center`."""
+
+
+def show_cell(text: str, cell: str = "") -> str:
+    """Return what may be shown of a text. If it is a piece of a list, `cell` is the whole list.
+
+    >>> show_cell("Jira", "Jira; Wiki#2"), show_cell("summerly", "Jira; root; summerly"), show_cell("Zebra", "Zebra+44#71")
+    ('Jira', '[not shown]', '[not shown]')
+    """
+    text = " ".join(text.split())
+    harmless = _join_harmless_words(cell or text)
+    # A piece may be the end of a password that has a separator in it.
+    is_ordinary = all(_is_ordinary(word) and word in harmless for word in _split_words(text))
+    if is_ordinary and not _speaks_of_secret(text):
+        return text[:SHOWN_AT_MOST]
+    return hide_cell(text)
+
+
+def hide_cell(text: str) -> str:
+    """Return the releases in a text, and a placeholder for the rest."""
+    releases = list_releases(redact_with_accounts(text))
+    if releases == [text] or (releases and read_application(text)):
+        return text
+    return f"{', '.join(releases)[:SHOWN_AT_MOST]} {NOT_SHOWN}".lstrip()
+
+
+def list_releases(text: str) -> list[str]:
+    """Return the names of the releases in a text, as they are written."""
+    if not re.search(write_release_filter(), text):
+        return []
+    return [text[start:end] for start, end in locate_releases(text)]
+
+
+@lru_cache(maxsize=4096)
+def _join_harmless_words(cell: str) -> str:
+    """Return the ordinary words of a cell, without any piece of its list that speaks of a secret, or follows such a piece."""
+    words: list[str] = []
+    follows_label = False
+    for piece in _BETWEEN_PIECES.split(redact_with_accounts(cell)):
+        is_label = _speaks_of_secret(piece)
+        if not is_label and not follows_label:
+            words += filter(_is_ordinary, _split_words(piece))
+        follows_label = is_label
+    return " ".join(words)
+
+
+def _speaks_of_secret(text: str) -> bool:
+    # `Community` is an edition here, and no password of SNMP.
+    words = [word for word in _split_words(text) if word.lower() != "community"]
+    return bool(_ACCOUNT.search(text)) or any(map(is_secret_column, [*words, " ".join(words)]))
+
+
+def _split_words(text: str) -> list[str]:
+    return list(filter(None, _BETWEEN_WORDS.split(unicodedata.normalize("NFC", text))))
+
+
+def _is_ordinary(word: str) -> bool:
+    return _ORDINARY_WORD.fullmatch(word) is not None and len(_HUMP.findall(word)) <= _HUMPS_AT_MOST

@@ -1,0 +1,271 @@
+"""Finds the cells that may be a secret because of where they stand, such as `summer` in the row `Root password,summer`.
+
+Nothing here changes what a cell says about a system. `ShownCells` keeps such cells out of every output, and `stored_notes.py` out of
+a stored upload. A text that also stands in an ordinary place is no secret, like the cluster in `vault-token,c1` beside `web1,c1`.
+
+The mapping is the user's file that says what each column means. A row is *understood* if it reads a fact from it, other than a name.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cached_property, partial
+from typing import Any
+
+from supportable.evidence.names.applications import split_list
+from supportable.facts.field_names import SYSTEM
+from supportable.facts.fields import fold
+from supportable.fleet.inventory.cells import list_texts, text_column
+from supportable.fleet.inventory.columns.shown_cells import ACCOUNTS, hide_cell, list_releases, show_cell
+from supportable.fleet.inventory.formats.opening import Inventory
+from supportable.fleet.inventory.formats.secret_labels import (
+    SECRET_WORDS,
+    has_password_mark,
+    is_certain_label,
+    looks_like_secret,
+    may_be_label,
+)
+from supportable.fleet.inventory.formats.source import Source
+from supportable.fleet.inventory.mapping.column_names import column_called, is_untitled
+from supportable.fleet.inventory.mapping.known_exports import uncovered_system
+from supportable.fleet.inventory.mapping.model import NO_CLUSTER, Column, InventoryMapping
+from supportable.fleet.inventory.report import Tally, is_shown
+from supportable.redaction.text import SECRET, redact_with_accounts
+
+_ACCOUNT_NAME = rf"(^|\s)({ACCOUNTS}):?$"
+"""`root`, `iDRAC login`"""
+_ADDRESS_OR_BUILD = re.compile(r"\d+(\.\d+){3}|[\w.-]+@[\w.-]+\.[a-z]+|\d+\.\d\.\d{4,5}")
+"""`192.0.2.1`, `ops@example.org`, `6.3.9600`"""
+_NAME_AND_VERSION = re.compile(r".*\S v?\d\d?(\.\d+)*( .+)?")
+"""`Acme OS 3` is no password, even if nothing else in its row is known."""
+
+
+class ShownCells:
+    """What may be shown of the cells of one inventory. It reads the inventory once, and again if a cell is in doubt."""
+
+    def __init__(self, inventory: Inventory, mapping: InventoryMapping) -> None:
+        noted: Counter[tuple[str, str]] = Counter()
+        in_unknown_rows: set[str] = set()
+        in_understood_rows: set[str] = set()
+        for table in _read_tables(inventory, _list_columns_to_read(inventory, mapping)):
+            is_understood = find_understood_rows(table, mapping)
+            noted.update(count_noted(table, mapping, is_understood))
+            for column in list_fact_columns(table, mapping):
+                texts = text_column(list_texts(column, table))
+                in_unknown_rows.update(texts.filter(~is_understood).unique().to_pylist())
+                if not column.ignore_others:  # Notes may differ in every row.
+                    in_understood_rows.update(texts.filter(is_understood).unique().to_pylist())
+        self._noted = select_secrets(noted, _read_tables(inventory, [name for name, _ in noted]))
+        self._cells = list(filter(None, in_unknown_rows | in_understood_rows))
+        self._only_in_unknown_rows = {fold(text) for text in in_unknown_rows - in_understood_rows if text}
+        self.hidden_names = number_names(noted, self._noted, mapping)
+        """By column, the placeholder for each name that may be a secret."""
+
+    def show(self, text: str, cell: str = "") -> str:
+        """Return what `show_cell` does, unless the place of the cell speaks against showing it."""
+        folded = fold(cell or text)
+        is_unexplained = folded in self._only_in_unknown_rows and not _NAME_AND_VERSION.fullmatch(folded)
+        # A cell may have been joined with that of its version.
+        is_noted = not self._noted.isdisjoint([folded, *folded.split()])
+        if is_unexplained or is_noted:
+            return hide_cell(text)
+        return show_cell(text, cell)
+
+    def show_anywhere(self, text: str) -> str:
+        """Like `show`, for a cell or a piece of a list whose place is not known. It is shown if it would be in any place."""
+        return show_cell(text) if fold(text) in self._shown_texts else hide_cell(text)
+
+    @cached_property
+    def _shown_texts(self) -> set[str]:
+        pieces = ((piece, cell) for cell in self._cells for piece in (cell, *split_list(cell)))
+        return {fold(piece) for piece, cell in pieces if is_shown(self.show(piece, cell))}
+
+    def show_name(self, column: str, text: str) -> str:
+        """Return a cell of a column of names, such as clusters or owners, or else its placeholder."""
+        return redact_with_accounts(self.hidden_names.get(column, {}).get(text, text))
+
+
+def find_understood_rows(table: Any, mapping: InventoryMapping) -> Any:
+    """Return a mask of the rows of which anything is recognised."""
+    import numpy
+
+    is_understood = numpy.zeros(table.num_rows, bool)
+    # The operating system settles most rows.
+    for column in sorted(list_fact_columns(table, mapping), key=lambda column: column.main_field != SYSTEM):
+        texts = text_column(list_texts(column, table)).fill_null("")
+        is_understood |= _select(texts, partial(_is_recognised, column), ~is_understood)
+    return is_understood
+
+
+def has_label(table: Any) -> bool:
+    """Whether any cell may be the label of a secret, or the name of an account."""
+    columns = [text_column(column).fill_null("") for column in table.columns]
+    return any(_find_labels(texts).any() or _match(texts, _ACCOUNT_NAME).any() for texts in columns)
+
+
+def count_noted(table: Any, mapping: InventoryMapping, is_understood: Any) -> Counter[tuple[str, str]]:
+    """Count, by column and text, the cells that follow a label, or are in a row that has a label for its name and is not understood."""
+    import numpy
+
+    columns = {name: text_column(table.column(name)).fill_null("") for name in table.schema.names}
+    filled = {name: ~_match(texts, "^$") for name, texts in columns.items()}
+    labels = {name: _find_labels(texts) for name, texts in columns.items()}
+    name_column = next(name for name in (mapping.machine, *reversed(mapping.key), *columns) if name in columns)
+    is_note = ~is_understood & (labels[name_column] | _match(columns[name_column], _ACCOUNT_NAME))
+    is_only_cell = sum(filled.values()) == 1
+    naming = list_naming_columns(mapping)
+
+    noted: Counter[tuple[str, str]] = Counter()
+    after_label = after_certain_label = nowhere = numpy.zeros(table.num_rows, bool)
+    for place, (name, texts) in enumerate(columns.items()):
+        if name == name_column:
+            # `CentOS 7,needs a new key:,db1` is a machine.
+            releases = [_select(earlier, list_releases, after_certain_label) for earlier in list(columns.values())[:place]]
+            is_noted = after_certain_label & ~numpy.logical_or.reduce([nowhere, *releases])
+            is_noted |= _select(texts, has_password_mark, after_label)
+        elif name in naming:
+            is_noted = after_certain_label | is_note | _select(texts, _has_mark_and_digit, after_label | ~is_understood)
+        else:
+            is_noted = after_certain_label | is_note | _select(texts, _is_secret_and_no_release, after_label)
+        # Outside the table, a secret may also stand below its label.
+        is_aside = is_only_cell | is_untitled(name)
+        below_label = numpy.append(False, _select(texts, is_certain_label, labels[name] & is_aside))[:-1]
+        is_noted |= _select(texts, looks_like_secret, below_label & is_aside)
+        noted.update((name, text) for text in texts.filter(is_noted & filled[name]).to_pylist())
+
+        # `SSH key` in the middle of a row is mostly a way to log in. As the name of a row, or with a colon, it announces a secret.
+        is_certain = _select(texts, is_certain_label if name == name_column else lambda text: text.endswith(":"), labels[name])
+        after_label = numpy.where(filled[name], labels[name], after_label)
+        after_certain_label = numpy.where(filled[name], is_certain, after_certain_label)
+    own_words = _list_own_words(mapping)
+    return Counter({cell: rows for cell, rows in noted.items() if not _is_harmless(cell[1], own_words)})
+
+
+def select_secrets(suspects: Counter[tuple[str, str]], tables: Iterable[Any]) -> set[str]:
+    """Return the case-folded texts of the suspects that their columns have nowhere else."""
+    unexplained: Counter[str] = Counter()
+    for (_, text), rows in suspects.items():
+        unexplained[fold(text)] += rows
+    columns = {name for name, _ in suspects}
+    for table in tables:
+        for name in columns.intersection(table.schema.names):
+            for entry in text_column(table.column(name)).drop_null().value_counts().to_pylist():
+                if fold(entry["values"]) in unexplained:
+                    unexplained[fold(entry["values"])] -= entry["counts"]
+    return {text for text, rows in unexplained.items() if rows >= 0}
+
+
+def number_names(noted: Iterable[tuple[str, str]], secrets: set[str], mapping: InventoryMapping) -> dict[str, dict[str, str]]:
+    """Return by column a placeholder for each secret among its names. Different names get different ones, or their systems would merge."""
+    naming = list_naming_columns(mapping)
+    placeholders: dict[str, dict[str, str]] = {}
+    numbers: dict[str, int] = {}
+    for name, text in noted:
+        if name in naming and fold(text) in secrets:
+            number = numbers.setdefault(text, len(numbers) + 1)
+            placeholders.setdefault(name, {})[text] = SECRET if number == 1 else f"{SECRET} {number}"
+    return placeholders
+
+
+def list_naming_columns(mapping: InventoryMapping) -> list[str]:
+    """Return the columns whose text a mapping takes as it is."""
+    plain = [column.name for column in mapping.columns if _takes_any_text(column)]
+    return [*mapping.key, *mapping.instance, *dict(mapping.labels).values(), *plain]
+
+
+def list_fact_columns(table: Any, mapping: InventoryMapping) -> list[Column]:
+    """Return the mapping's columns that give facts other than names, and that a table has."""
+    present = {None, *table.schema.names}
+    return [column for column in mapping.columns if not _takes_any_text(column) and present.issuperset(list_parts(column))]
+
+
+def name_as_mapped(names: Sequence[str], mapping: InventoryMapping) -> list[str]:
+    """Return the names of a file's columns as the mapping spells them."""
+    spellings = {column_called(name, names): name for name in mapping.columns_read()}
+    return [spellings.get(name, name) for name in names]
+
+
+def read_columns(source: Source, names: Sequence[str], tally: Tally) -> Iterator[Any]:
+    """Yield batches with those of these columns that a file has, and that hold no lists."""
+    import pyarrow
+
+    columns = source.columns()
+    spellings = {column_called(name, columns): name for name in names}
+    present = [spelled for spelled in spellings if spelled in columns]
+    for batch in source.batches(present, {}, tally) if present else ():
+        flat = [field.name for field in batch.schema if not pyarrow.types.is_nested(field.type)]
+        if flat:
+            yield batch.select(flat).rename_columns([spellings[spelled] for spelled in flat])
+
+
+def _read_tables(inventory: Inventory, names: Sequence[str]) -> Iterator[Any]:
+    for source in inventory.sources:
+        yield from read_columns(source, names, Tally())
+
+
+def list_parts(column: Column) -> tuple[str | None, ...]:
+    """Return the names of the columns whose cells are read together."""
+    return column.name, column.version_column, column.minor_column, column.fallback_column
+
+
+def _list_columns_to_read(inventory: Inventory, mapping: InventoryMapping) -> list[str]:
+    """Return the mapped columns in the order of the file, each after the one that may have its label."""
+    names, mapped = name_as_mapped(list(inventory.columns()), mapping), mapping.columns_read()
+    return [name for place, name in enumerate(names) if not mapped.keys().isdisjoint(names[place : place + 2])]
+
+
+def _takes_any_text(column: Column) -> bool:
+    return column.plain or (column.field is not None and column.field.kind == "text")
+
+
+def _is_recognised(column: Column, text: str) -> bool:
+    cell = column.read(text)
+    return bool(cell.facts or cell.choices or (column.main_field == SYSTEM and uncovered_system(text)))
+
+
+def _is_secret_and_no_release(text: str) -> bool:
+    return looks_like_secret(text) and not list_releases(text)
+
+
+def _has_mark_and_digit(text: str) -> bool:
+    """Whether a name is like `Zebra#4471`, and not like `R&D`."""
+    return has_password_mark(text) and any(map(str.isdigit, text))
+
+
+def _is_harmless(text: str, own_words: set[str]) -> bool:
+    return fold(text) in own_words or bool(re.match(NO_CLUSTER, text) or _ADDRESS_OR_BUILD.fullmatch(text))
+
+
+def _list_own_words(mapping: InventoryMapping) -> set[str]:
+    """Return the titles and cells that a mapping spells out, case-folded."""
+    words = {*mapping.no_cluster, *map(fold, mapping.columns_read())}
+    for column in mapping.columns:
+        words.update(column.translations, column.unknown, column.absent)
+    for _, values in mapping.leave_out:
+        words.update(values)
+    for rule in mapping.complete:
+        words.update(rule.words)
+    return words
+
+
+def _find_labels(texts: Any) -> Any:
+    return _select(texts, may_be_label, _match(texts, SECRET_WORDS))
+
+
+def _match(texts: Any, pattern: str) -> Any:
+    import pyarrow.compute as pc
+
+    return pc.match_substring_regex(texts, pattern, ignore_case=True).to_numpy(zero_copy_only=False)
+
+
+def _select(texts: Any, test: Callable[[str], object], rows: Any) -> Any:
+    """Return a mask of those `rows` whose text passes a test. Each distinct text is tested once."""
+    import numpy
+
+    encoded = texts.filter(rows).dictionary_encode()
+    passes = numpy.array([bool(text and test(text)) for text in encoded.dictionary.to_pylist()], bool)
+    selected = numpy.zeros(len(texts), bool)
+    selected[rows] = passes[encoded.indices.to_numpy()]
+    return selected

@@ -1,0 +1,143 @@
+"""Says what the server stores instead of a cell that is noted like a secret (`formats/noted_secrets.py` finds those).
+
+The row may be a machine's after all, and a lost fact could pass a gate. So the cell keeps whatever gives a fact: `Root PW,hunter2` becomes
+`Root PW,[secret]`, and `Root PW,CentOS7!x` becomes `Root PW,CentOS7; [secret]`. The result maps each such text to its replacement.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from supportable.errors import InventoryError, MappingError
+from supportable.evidence.names.applications import split_list
+from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SYSTEM
+from supportable.facts.fields import fold
+from supportable.fleet.inventory.cells import list_texts, text_column
+from supportable.fleet.inventory.columns.shown_cells import list_releases
+from supportable.fleet.inventory.formats import noted_secrets
+from supportable.fleet.inventory.formats.opening import open_inventory
+from supportable.fleet.inventory.mapping.cell_values import CellValue
+from supportable.fleet.inventory.mapping.load import read_first_choice
+from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
+from supportable.fleet.inventory.proposal.profiles import propose_mapping
+from supportable.fleet.inventory.report import SHOWN_AT_MOST, Tally
+from supportable.redaction.text import SECRET
+
+_NO_MAPPING = InventoryMapping("", "node", key=(), columns=())
+_BEFORE_NUMBER = re.compile(r"(?<=[A-Za-z])(?=\d)")
+_LETTERS_OR_DIGITS = re.compile(r"[^\W\d_]+|\d+")
+
+
+def find_notes_in_rows(
+    path: Path, sheet: str | None, names: Sequence[str], rows: Sequence[Sequence[str]], mapping: InventoryMapping | None
+) -> dict[str, str]:
+    """Return the replacements for the rows of a CSV file or a sheet, whose columns have these names."""
+    import pyarrow
+
+    columns = [pyarrow.array([row[place] if place < len(row) else "" for row in rows], pyarrow.string()) for place in range(len(names))]
+    return _find_notes(path, sheet, [pyarrow.RecordBatch.from_arrays(columns, names=list(names))], mapping)
+
+
+def find_notes_in_file(path: Path, mapping: InventoryMapping | None) -> dict[str, str]:
+    """Return the replacements for a file of JSON or Parquet."""
+    tables: list[Any] = []
+    with suppress(InventoryError), open_inventory(str(path), key_columns=mapping.key if mapping else ()) as inventory:
+        for source in inventory.sources:
+            tables += noted_secrets.read_columns(source, list(source.columns()), Tally())
+    return _find_notes(path, None, tables, mapping)
+
+
+def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], saved: InventoryMapping | None) -> dict[str, str]:
+    mapping = saved or _NO_MAPPING
+    if mapping.join and any(mapping.join.matches in table.schema.names for table in tables):
+        mapping = _add_columns_of_joined_sheet(mapping, f"{mapping.join.sheet}.")
+    tables = [table.rename_columns(noted_secrets.name_as_mapped(table.schema.names, mapping)) for table in tables]
+    if not any(map(noted_secrets.has_label, tables)):
+        return {}
+    # What a proposal reads stays too, because the user may map another column or sheet later.
+    with suppress(InventoryError, MappingError), open_inventory(str(path), mapping.delimiter, mapping.encoding, sheet=sheet) as inventory:
+        proposal = read_first_choice(propose_mapping(inventory, shows_cells=False))
+        mapping = mapping._replace(columns=(*mapping.columns, *proposal.columns)) if saved else proposal
+    noted: Counter[tuple[str, str]] = Counter()
+    for table in tables:
+        noted.update(noted_secrets.count_noted(table, mapping, noted_secrets.find_understood_rows(table, mapping)))
+    secrets = noted_secrets.select_secrets(noted, tables)
+    names = noted_secrets.number_names(noted, secrets, mapping)
+    replacements = {}
+    for name, text in noted:
+        if fold(text) in secrets:
+            replacements[text] = names[name][text] if name in names else _keep_facts(tables, mapping, name, text)
+    return {text: kept for text, kept in replacements.items() if kept != text}
+
+
+def _add_columns_of_joined_sheet(mapping: InventoryMapping, prefix: str) -> InventoryMapping:
+    """The mapping calls the column `OS` of the sheet `Hosts` `Hosts.OS`."""
+    joined = [column._replace(name=column.name.removeprefix(prefix)) for column in mapping.columns if column.name.startswith(prefix)]
+    return mapping._replace(columns=(*mapping.columns, *joined))
+
+
+def _keep_facts(tables: Sequence[Any], mapping: InventoryMapping, name: str, text: str) -> str:
+    """Return the least of a cell in the column `name` that gives the same facts and names the same releases."""
+    if " " in text and list_releases(text):
+        return text  # A sentence may say that its release is a former one.
+    row = _find_row(tables, name, text) if name in mapping.columns_read() else None
+    cells = _read(row, mapping, name, text)
+    if any(_is_brand_with_number(text, cell) for cell in cells):
+        return SECRET
+    if any(cell.whole for cell in cells):
+        return text
+    for kept in _list_shortenings(text):
+        has_same_facts = [cell.facts for cell in _read(row, mapping, name, kept)] == [cell.facts for cell in cells]
+        if has_same_facts and set(list_releases(kept)).issuperset(list_releases(text)):
+            return kept
+    return text
+
+
+def _is_brand_with_number(text: str, cell: CellValue) -> bool:
+    """Whether a cell is one word with a product and a number that gives no release, like the passwords `oracle123` and `VMware1!`."""
+    fields = (cell.facts or {}).keys()
+    has_only_brand = not fields.isdisjoint((PRODUCT, HYPERVISOR)) and fields.isdisjoint((RELEASE, SYSTEM))
+    # Any number after a hypervisor reads as its version. With a space, only that of `vSphere7` is found as a release.
+    spaced = _BEFORE_NUMBER.sub(" ", text)
+    return has_only_brand and " " not in text and any(map(str.isdigit, text)) and not list_releases(spaced)
+
+
+def _list_shortenings(text: str) -> Iterator[str]:
+    """Yield the releases of a text, then ever more of its start, then of its end.
+
+    >>> list(_list_shortenings("RHEL7+a"))
+    ['RHEL7 + [secret]', 'RHEL; [secret]', 'RHEL7; [secret]', 'RHEL7+a; [secret]', 'a; [secret]', '7+a; [secret]', 'RHEL7+a; [secret]']
+    """
+    pieces = [piece if list_releases(piece) == [piece] else " ".join([*list_releases(piece), SECRET]) for piece in split_list(text)]
+    yield " + ".join(dict.fromkeys(pieces)) if SECRET in "".join(pieces) else text
+    runs = list(_LETTERS_OR_DIGITS.finditer(text[:SHOWN_AT_MOST]))
+    yield from (f"{text[: run.end()]}; {SECRET}" for run in runs)
+    yield from (f"{text[run.start() :]}; {SECRET}" for run in reversed(runs))
+
+
+def _find_row(tables: Sequence[Any], name: str, text: str) -> Any:
+    """Return the first row with a text in the column `name`, as a table."""
+    positions = ((table, text_column(table.column(name)).index(text).as_py()) for table in tables if name in table.schema.names)
+    return next(table.slice(position, 1) for table, position in positions if position >= 0)
+
+
+def _read(row: Any, mapping: InventoryMapping, name: str, text: str) -> list[CellValue]:
+    """Return what the mapping would read from a text in the column `name` of a row, with the cells that complete it."""
+    import pyarrow
+
+    if row is None:
+        return []
+    row = row.set_column(row.schema.get_field_index(name), name, pyarrow.array([text]))
+    columns = [column for column in noted_secrets.list_fact_columns(row, mapping) if name in noted_secrets.list_parts(column)]
+    # A column that ignores other words would seem to understand them.
+    return [_read_list(column._replace(ignore_others=False), list_texts(column, row)[0].as_py() or "") for column in columns]
+
+
+def _read_list(column: Column, text: str) -> CellValue:
+    """Read a cell. It has an unread part if any of the programs that it lists has one."""
+    return column.read(text)._replace(has_unread=any(column.read(name).has_unread for name in column.split(text)))

@@ -1,0 +1,120 @@
+"""No output shows a password, wherever it was noted in an inventory and whatever its format; and no machine loses a fact by that.
+
+`password-grid.csv` has twelve machines, and then seven kinds of password in each of ten places.
+"""
+
+import csv
+import json
+import re
+import zipfile
+
+import openpyxl
+import pyarrow.parquet
+import pytest
+
+from console_in_process import console_in_process
+from prerequisites import INPUTS
+from supportable.fleet.inventory.secret_removal import remove_secrets
+from supportable.fleet.judging import FleetQuestion, opened_fleet
+
+pytestmark = pytest.mark.system("a sweep")
+
+HEADER, *ROWS = csv.reader((INPUTS / "inventories" / "password-grid.csv").read_text().splitlines())
+PASSWORDS = [re.split("[ /]", next(filter(None, reversed(row))))[-1].rstrip(")") for row in ROWS[12:]]
+FORMATS = ["csv", "xlsx", "json", "parquet"]
+DATED = ("--as-of", "2026-12-30")
+
+
+def save(folder, suffix, rows=ROWS):
+    path = folder / f"grid.{suffix}"
+    records = [dict(zip(HEADER, row, strict=True)) for row in rows]
+    if suffix == "csv":
+        with path.open("w", newline="") as file:
+            csv.writer(file).writerows([HEADER, *rows])
+    elif suffix == "json":
+        path.write_text(json.dumps(records))
+    elif suffix == "parquet":
+        pyarrow.parquet.write_table(pyarrow.Table.from_pylist(records), path)
+    else:
+        book = openpyxl.Workbook()
+        for row in (HEADER, *rows):
+            book.active.append(row)
+        book.save(path)
+    return path
+
+
+def read_text(path):
+    if path.suffix == ".parquet":
+        return str(pyarrow.parquet.read_table(path).to_pylist())
+    if path.suffix == ".xlsx":
+        with zipfile.ZipFile(path) as archive:
+            return b"".join(map(archive.read, archive.namelist())).decode()
+    return path.read_text()
+
+
+def find_passwords(text):
+    """Without its end, a password is also found where a sign in it is escaped."""
+    return [password for password in PASSWORDS if re.match(r"[\w-]+", password)[0] in text]
+
+
+def read_rows(path):
+    with opened_fleet(FleetQuestion(str(path))) as (fleet, _):
+        return [row for batch in fleet for row in batch.to_pylist()]
+
+
+@pytest.mark.parametrize("suffix", FORMATS)
+def test_no_command_shows_a_password(tmp_path, command, suffix):
+    path = save(tmp_path, suffix)
+    assert len(set(find_passwords(read_text(path)))) == 70
+    runs = [("init", path), ("normalise", path, "-o", "normal.parquet")]
+    runs += [("check", path, "--format", "json", "--answers", "answers.xlsx", "-o", "verdicts.csv", *DATED)]
+    if suffix == "csv":  # The reports do not depend on the format.
+        runs += [("check", path, "--full", "--answers", "answers.csv", *DATED), ("check", path, "--format", "html", *DATED)]
+        runs += [("plan", path, "--format", "html", *DATED), ("forecast", path, "--until", "2028-01-01", *DATED)]
+        runs += [("explain", path, name, *DATED) for name in ("root", "Salasana", "c50", "a61")]
+
+    shown = {}
+    for arguments in runs:
+        result = command("fleet", *arguments, cwd=tmp_path)
+        assert "error:" not in result.stderr, arguments
+        shown[str(arguments)] = result.stdout + result.stderr
+    shown |= {file.name: read_text(file) for file in tmp_path.iterdir() if file != path}
+
+    assert {place: found for place, text in shown.items() if (found := find_passwords(text))} == {}
+
+
+def test_no_page_shows_a_password(tmp_path):
+    path = save(tmp_path, "csv")
+    with console_in_process(tmp_path / "data") as console:
+        console.send("POST", "/fleets", files={"export": (path.name, path.read_bytes())})
+        systems = [f"/systems/{system['id']}" for system in console.systems() if system["name"] in ("root", "Salasana", "c50", "a61")]
+        both = ["/systems", "/fleets/grid", *systems]
+        shown = [console.page(page) for page in (*both, "/", "/fleets/grid/mapping", "/fleets/grid/answers.csv")]
+        shown += [str(console.get(page)) for page in both]
+
+    assert len(systems) == 4 and find_passwords(" ".join(shown)) == []
+
+
+@pytest.mark.parametrize("suffix", FORMATS)
+def test_the_server_stores_no_password_beside_a_label_and_every_fact(tmp_path, suffix):
+    path = save(tmp_path, suffix)
+    before = read_rows(path)
+
+    remove_secrets(path, None)
+
+    assert set(find_passwords(read_text(path))).isdisjoint(PASSWORDS[:49])
+    assert read_rows(path) == before
+
+
+def test_a_hidden_cell_is_named_by_its_line_and_a_mapping_can_translate_it(tmp_path):
+    path, mapping = tmp_path / "a.csv", tmp_path / "map.yaml"
+    path.write_text("Server,OS,Application\n\ndb1,RHEL 9,Log4j\ndb2,Build#77,Shop_v2#old\ndb3,RHEL 9,Shop_v2#old\n")
+    columns = "columns: {Server: nodes.name, OS: {names: operating-systems}, Application: {names: products}}"
+    mapping.write_text(f"mapping: a\nrows: node\nkey: Server\n{columns}\nnames: {{operating-systems: {{'Build#77': RHEL 7}}}}")
+
+    with opened_fleet(FleetQuestion(str(path), mapping)) as (fleet, _):
+        releases = [row["nodes"][0]["nodes.os.release"] for batch in fleet for row in batch.to_pylist()]
+        unknown = fleet.report().unknown_names
+
+    assert releases == ["rhel-9", "rhel-7", "rhel-9"]
+    assert set(unknown) == {("Application", "Log4j", 1), ("Application", "[not shown: line 4]", 2)}
