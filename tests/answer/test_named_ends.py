@@ -43,24 +43,23 @@ def check(tmp_path):
         (RPM + POSTGRESQL_12, "PostgreSQL 12"),
         (RPM + "mysql-community-server-5.7.44-1.el7.x86_64", "MySQL 5.7"),
         (RPM + "MariaDB-server-10.4.34-1.el8.x86_64", "MariaDB 10.4"),
-        (DPKG + "ii  postgresql-12 12.22-1 amd64 object-relational SQL database", "PostgreSQL 12"),
-        (DPKG + "ii  mariadb-server-10.3 1:10.3.39-0 amd64 MariaDB database server", "MariaDB 10.3"),
+        (DPKG + "ii  postgresql-12 12.22-1.pgdg22.04+1 amd64 object-relational SQL database", "PostgreSQL 12"),
+        (DPKG + "ii  mariadb-server-10.4 1:10.4.34-0 amd64 MariaDB database server", "MariaDB 10.4"),
     ],
 )
-def test_an_installed_server_beside_the_application_is_named(check, packages, release):
+def test_an_installed_server_beside_the_application_counts(check, packages, release):
     answer = check(f"{ORACLE}{packages}\n")
 
-    (note,) = answer.notes
-    assert note.startswith(f"{release} is installed on srv04, but is not known to run.") and " ended on " in note
-    assert answer.group is Group.FINE
-    assert make_row(answer).cause == f"Support has ended for {release}, which is installed on srv04"
+    cause = make_row(answer).cause
+    assert answer.group is Group.ACT_NOW
+    assert f"{release} ended on " in cause and cause.endswith(" (installed)")
 
 
-def test_an_installed_server_is_named_from_the_day_after_its_end(check):
+def test_an_installed_server_counts_from_the_day_after_its_end(check):
     text = f"{ORACLE}{RPM}mssql-server-14.0.3456.2-3.x86_64\n"
 
-    assert not check(text, day="2027-10-12").notes
-    assert "SQL Server 2017 is installed on srv04" in check(text, day="2027-10-13").notes[0]
+    assert not check(text, day="2027-10-12").findings
+    assert "SQL Server 2017 ended on 12 October 2027 (installed)" in check(text, day="2027-10-13").findings[0].text
 
 
 @pytest.mark.parametrize(
@@ -82,7 +81,7 @@ def test_other_packages_add_no_line(check, packages):
 def test_two_installed_servers_hide_no_end(check):
     answer = check(f"{RPM}{POSTGRESQL_12}\nmysql-community-server-5.7.44-1.el7.x86_64\n")
 
-    assert [note.partition(" is installed")[0] for note in answer.notes] == ["PostgreSQL 12", "MySQL 5.7"]
+    assert [row.product for row in answer.stack if row.ended] == ["PostgreSQL 12", "MySQL 5.7"]
 
 
 def test_the_only_installed_server_is_the_application(check):
@@ -117,7 +116,7 @@ def test_another_witness_server_adds_no_row(check, system):
 @pytest.mark.system("makes plans")
 @pytest.mark.parametrize(
     ("name", "text", "note"),
-    [("a.yaml", GROUP + OLD_WITNESS, WITNESS_END), ("a.txt", f"{ORACLE}{RPM}{POSTGRESQL_12}\n", "PostgreSQL 12 is installed on srv04")],
+    [("a.yaml", GROUP + OLD_WITNESS, WITNESS_END), ("a.txt", f"{ORACLE}{RPM}{POSTGRESQL_12}\n", "21 November 2024 (installed)")],
     ids=["witness", "package"],
 )
 def test_a_plan_names_them_too(command, tmp_path, name, text, note):

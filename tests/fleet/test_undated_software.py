@@ -26,17 +26,17 @@ def cluster(name, system, software, kind="Physical"):
 
 
 ONLY_SOFTWARE = {
-    "erp": machine("erp", "Windows Server 2022", "AcmeERP 7.2; .NET 6"),
-    "backup": machine("backup", "Windows Server 2022", "Veeam Backup & Replication 11; SQL Server 2019 Express"),
-    "sql": cluster("sql", "Windows Server 2022", f"{AG}; Veeam 12"),
-    "shop": cluster("shop", "RHEL 9", "Tomcat 9; Pacemaker"),
+    "erp": machine("erp", "Windows Server 2022", "AcmeERP 7.2; .ACT 6"),
+    "backup": machine("backup", "Windows Server 2022", "Safekeep Backup & Replication 11; SQL Server 2019 Express"),
+    "sql": cluster("sql", "Windows Server 2022", f"{AG}; Safekeep 12"),
+    "shop": cluster("shop", "RHEL 9", "Webshop 9; Pacemaker"),
 }
 LACKING_FACTS = {
-    "no-release": machine("no-release", "Windows Server 2022", "SQL Server; Tomcat 9"),
+    "no-release": machine("no-release", "Windows Server 2022", "SQL Server; Webshop 9"),
     "second": machine("second", "RHEL 9", "PostgreSQL 16; MySQL"),
-    "no-system": machine("no-system", "", "Tomcat 9"),
-    "old-minor": cluster("old-minor", "RHEL 9.2", "Tomcat 9; Pacemaker"),
-    "guests": cluster("guests", "Windows Server 2022", f"{AG}; Veeam 12", "VM"),
+    "no-system": machine("no-system", "", "Webshop 9"),
+    "old-minor": cluster("old-minor", "RHEL 9.2", "Webshop 9; Pacemaker"),
+    "guests": cluster("guests", "Windows Server 2022", f"{AG}; Safekeep 12", "VM"),
 }
 SHEET = HEADER + "".join({**ONLY_SOFTWARE, **LACKING_FACTS}.values())
 
@@ -60,8 +60,8 @@ def test_each_tally_counts_it_apart_and_each_row_has_one_wording(run, tmp_path):
 
     assert "Unknown: 9 (software without dates: 4, missing facts or rules: 5)." in screen
     assert all("is unknown (4 only for software without dates)." in " ".join(text.split()) for text in (screen, page, header))
-    assert rows["erp"][0].startswith("No dates for .NET 6 and AcmeERP 7.2; Windows Server 2022 ends on 14 October 2031")
-    assert rows["guests"][0].startswith("More information needed: On which hypervisor do the nodes run? No dates for Veeam 12;")
+    assert rows["erp"][0].startswith("No dates for .ACT 6 and AcmeERP 7.2; Windows Server 2022 ends on 14 October 2031")
+    assert rows["guests"][0].startswith("More information needed: On which hypervisor do the nodes run? No dates for Safekeep 12;")
     assert [name for name, (cause, _) in rows.items() if "no dates for" not in cause.lower()] == ["second"]
     assert not any("Add what is not known" in rows[name][1] for name in ONLY_SOFTWARE)
     assert "Add what is not known" in rows["no-system"][1] and "other" not in rows["second"][1]
@@ -83,7 +83,7 @@ def test_the_printed_lines_make_exactly_the_counted_systems_fine(run, command, t
 
 
 def test_the_lines_fit_a_mapping_without_names_and_a_column_of_versions(run, command, tmp_path):
-    (tmp_path / "a.csv").write_text("Host,OS,Application,Version\nshop,RHEL 9,Tomcat,9\ndb,RHEL 9,PostgreSQL,16\n")
+    (tmp_path / "a.csv").write_text("Host,OS,Application,Version\nshop,RHEL 9,Webshop,9\ndb,RHEL 9,PostgreSQL,16\n")
     text = run("explain a.csv shop").stdout
     (tmp_path / "map.yaml").write_text(command("fleet", "init", tmp_path / "a.csv").stdout + text[text.index("\nnames:") :])
 
@@ -92,13 +92,13 @@ def test_the_lines_fit_a_mapping_without_names_and_a_column_of_versions(run, com
 
 def test_explain_gives_both_ways_and_the_dates_count(run, command, tmp_path):
     text = run("explain a.csv backup").stdout
-    (tmp_path / "end-dates.csv").write_text("Product,Release,End of support\nVeeam Backup & Replication,11,2024-02-01\n")
+    (tmp_path / "end-dates.csv").write_text("Product,Release,End of support\nSafekeep Backup & Replication,11,2024-02-01\n")
     command(*re.search("(?m)^supportable (policy import-dates .*)", text)[1].split(), cwd=tmp_path)
 
     dated = run("explain a.csv backup --pack own-dates").stdout
 
     assert "`--pack own-dates`" in " ".join(text.split())
-    assert text.endswith('\nnames:\n  products:\n    "Veeam Backup & Replication 11": other\n')
+    assert text.endswith('\nnames:\n  products:\n    "Safekeep Backup & Replication 11": other\n')
     assert "[Act now]" in dated and "Software without dates" not in dated
 
 
@@ -111,8 +111,8 @@ MOVES = {
     "emptied": (machine, ("Windows Server 2012 R2", "PaperCut MF 22"), ("", "PaperCut MF 22"), "open"),
     "emptied-in-time": (machine, ("Windows Server 2016", "PaperCut MF 22"), ("", "PaperCut MF 22"), "open"),
     "no-version": (machine, ("RHEL 9", "SQL Server 2022; MySQL 5.7"), ("RHEL 9", "SQL Server 2022; MySQL"), "open"),
-    "appliance": (machine, ("CentOS 7", "Tomcat 9"), ("FortiOS 7.0", "Tomcat 9"), "open"),
-    "vague": (machine, ("Windows Server 2003 or 2008", "Tomcat 9"), ("", "Tomcat 9"), "open"),
+    "appliance": (machine, ("CentOS 7", "Webshop 9"), ("FortyOS 7.0", "Webshop 9"), "open"),
+    "vague": (machine, ("Windows Server 2003 or 2008", "Webshop 9"), ("", "Webshop 9"), "open"),
 }
 MONTHS = [HEADER + "".join(write(name, *states[month]) for name, (write, *states, _) in MOVES.items()) for month in (0, 1)]
 KINDS = {name: move[-1] for name, move in MOVES.items()}

@@ -14,6 +14,7 @@ from supportable.answer.parts import (
     EndPage,
     EvidenceNotes,
     InHeadline,
+    InstalledPrograms,
     NotChecked,
     OpenQuestion,
     Passage,
@@ -172,6 +173,7 @@ class Answer(NamedTuple):
     """Whether it is the reply to words that describe a system, and ask nothing."""
     undated_software: tuple[str, ...] = ()
     """Those of `not_understood` that are applications which no pack knows, such as `Tomcat 9`."""
+    installed: InstalledPrograms = InstalledPrograms()
     is_unknown_only_for_software: bool = False
     """Whether it is Unknown, and would be Fine if the user accepted the `undated_software`."""
     blind_spots: tuple[str, ...] = ()

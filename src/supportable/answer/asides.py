@@ -4,7 +4,7 @@ A mention is a release that a line in words names, such as "We run Ubuntu 18.04.
 question, never a fact. Only a mention that would be a problem changes the status: it withholds the yes.
 
 An outsider is a server outside the cluster, such as an Exchange 2013 server that is no member of the DAG. It is named if its
-support has ended. So is a server that is only in the list of packages.
+support has ended.
 """
 
 from __future__ import annotations
@@ -25,13 +25,12 @@ from supportable.answer.problems.trying import supposing
 from supportable.answer.status import NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import decide
 from supportable.evidence.names import name_of
-from supportable.evidence.names.applications import find_product, read_application
+from supportable.evidence.names.applications import find_product
 from supportable.facts.asides import NO_MEMBER, OTHER_GROUP, Asides, KeyNotes
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, Item, derive
 from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, Unsettled, Value
 from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
-from supportable.facts.programs import Presence
 from supportable.facts.single_server import implies_cluster, is_machine
 from supportable.pages.words import joined
 
@@ -146,7 +145,7 @@ def _name_products(values: Mapping[str, Value | Absence]) -> str:
 
 
 def _list_outside_releases(outsiders: Sequence[Observation], deployment: Deployment) -> dict[_OutsideRelease, list[str]]:
-    """Return the releases of the other servers and of installed packages, each with the machines that are named."""
+    """Return the releases of the other servers, each with the machines that are named."""
     of_other_servers = Whereabouts.OUTSIDE if deployment.node_list.complete else Whereabouts.SAME_LISTING
     machines: dict[_OutsideRelease, list[str]] = {}
     for entry in outsiders:
@@ -155,11 +154,6 @@ def _list_outside_releases(outsiders: Sequence[Observation], deployment: Deploym
         names = machines.setdefault(_OutsideRelease(entry.field, str(entry.value), of_other_servers), [])
         if entry.item and entry.item not in names:
             names.append(entry.item)
-    for program in deployment.programs:
-        if program.presence is Presence.INSTALLED and (release := read_application(program.name).get(RELEASE)):
-            names = machines.setdefault(_OutsideRelease(RELEASE, str(release), Whereabouts.PACKAGES), [])
-            if program.node and program.node not in names:
-                names.append(program.node)
     return machines
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
+from supportable.answer.caveats import EndKind
 from supportable.answer.evaluation.context import Context, ContextFor, context_of
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement
@@ -12,15 +13,17 @@ from supportable.answer.life_cycle.end_dates import EndDate, earliest_first
 from supportable.answer.life_cycle.stream_ends import with_stream_ends
 from supportable.answer.parts import Assumption
 from supportable.answer.problems.findings import Failure
-from supportable.answer.programs.judging import JudgedProgram, UndatedProgram, judge_dated_programs, list_undated_programs
+from supportable.answer.programs.judged import NO_PROGRAMS, JudgedProgram, SortedPrograms
+from supportable.answer.programs.judging import RuledProgram, UndatedProgram, judge_ruled_programs, list_undated_programs
 from supportable.answer.steps.assume import Assumed, assume, collect_assumptions, takes_defaults
 from supportable.answer.steps.evaluate import Evaluated, evaluate
 from supportable.answer.steps.normalise import Normalised, normalise
 from supportable.answer.steps.statuses import Statuses, decide_statuses
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import ROLLING
+from supportable.facts.field_names import RELEASE, ROLLING, SYSTEM
 
 if TYPE_CHECKING:
+    from supportable.answer.programs.dated import DatedProgram
     from supportable.answer.steps.doubts import Doubt
 
 
@@ -71,14 +74,56 @@ class Assessment:
         return decide_statuses(self.normalised, self.evaluated, self.assumed, self.doubts)
 
     @cached_property
+    def sorted_programs(self) -> SortedPrograms:
+        """The programs by the way in which each is judged."""
+        if not self.normalised.programs:
+            return NO_PROGRAMS
+        # Imported lazily for fast startup: most systems have no programs.
+        from supportable.answer.programs.sorting import sort_programs
+
+        return sort_programs(self.normalised.programs, self.stated, self.context.as_of)
+
+    @cached_property
+    def _assessed_programs(self) -> tuple[RuledProgram[Assessment], ...]:
+        return judge_ruled_programs(self.sorted_programs.ruled, self, partial(assess, context_for=self.normalised.context_for))
+
+    @cached_property
+    def ruled_programs(self) -> tuple[RuledProgram[Assessment], ...]:
+        """The programs that a pack knows, each judged alone. A distribution's package is among them only if it breaks a rule."""
+        return tuple(ruled for ruled in self._assessed_programs if ruled.failures or not ruled.assessment.normalised.main_package)
+
+    @cached_property
+    def dated_programs(self) -> tuple[DatedProgram, ...]:
+        """The programs that the table dates. The first is the main application, if it is a distribution's package."""
+        main, others = self.normalised.main_package, list(self.sorted_programs.dated)
+        for ruled in self._assessed_programs:
+            if ruled not in self.ruled_programs and (package := ruled.assessment.normalised.main_package):
+                others += [package._replace(program=ruled.program._replace(node=node)) for node in ruled.nodes or ("",)]
+        if not main and not others:
+            return ()
+        # Imported lazily for fast startup: most systems have no such program.
+        from supportable.answer.programs.dated import judge_dated_programs
+
+        of_main = judge_dated_programs([main] if main else [], self.stated, self._find_system_end)
+        return (*of_main, *judge_dated_programs(others, self.stated, self._find_system_end))
+
+    @property
+    def main_package_ends(self) -> tuple[EndDate, ...]:
+        """The coming end of the main application, if it is a distribution's package. `end_dates` then lacks the vendor's."""
+        return self.dated_programs[0].end_dates if self.normalised.main_package else ()
+
+    def _find_system_end(self) -> str:
+        return next((end.day for end in self.end_dates if end.field == SYSTEM and end.kind is not EndKind.RULE), "")
+
+    @cached_property
     def programs(self) -> tuple[JudgedProgram, ...]:
-        """The programs with end dates, each judged alone."""
-        return judge_dated_programs(self, partial(assess, context_for=self.normalised.context_for))
+        """All programs with end dates."""
+        return (*self.ruled_programs, *self.dated_programs)
 
     @cached_property
     def undated_programs(self) -> tuple[UndatedProgram, ...]:
         """The programs that run, and have no end dates."""
-        return list_undated_programs(self.normalised.programs, self.stated)
+        return list_undated_programs(self.sorted_programs.undated, self.stated)
 
     @cached_property
     def evaluated_with_programs(self) -> Evaluated:
@@ -99,7 +144,7 @@ class Assessment:
     @property
     def involved(self) -> tuple[str, ...]:
         """The vendors whose rules count, also for a program."""
-        of_programs = [issuer for application in self.programs for issuer in application.assessment.context.involved]
+        of_programs = [issuer for application in self.programs for issuer in application.issuers]
         return tuple(dict.fromkeys((*self.context.involved, *of_programs)))
 
     @property
@@ -110,6 +155,8 @@ class Assessment:
     @property
     def end_dates(self) -> tuple[EndDate, ...]:
         """The ends that lie ahead even if the nodes keep updating their minor release, the earliest first."""
+        if self.normalised.main_package:
+            return tuple(end for end in self.assumed.end_dates if not (end.field == RELEASE and end.rule.gives_end_date))
         return self.assumed.end_dates
 
     def list_deadlines(self, as_of: str) -> tuple[EndDate, ...]:

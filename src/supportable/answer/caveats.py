@@ -111,7 +111,6 @@ class Whereabouts(Enum):
     OUTSIDE = auto()
     SAME_LISTING = auto()
     """The members are not known, so its servers are only known to be listed with them."""
-    PACKAGES = auto()
 
 
 class Outsiders(NamedTuple):

@@ -14,6 +14,7 @@ from supportable.answer.parts import (
     Assumption,
     ComponentNote,
     EvidenceNotes,
+    InstalledPrograms,
     NotChecked,
     OpenQuestion,
     Passage,
@@ -92,6 +93,7 @@ class Details(NamedTuple):
     """What holds if an unknown name is the cluster software. `Answer` has it as a note."""
     unjudged_values: Mapping[str, str] = {}
     """The values of `not_judged`, by their names."""
+    installed: InstalledPrograms = InstalledPrograms()
 
 
 class Guess(NamedTuple):

@@ -19,13 +19,14 @@ from supportable.answer.notes.not_judged import collected_files, find_confirmati
 from supportable.answer.notes.precedence import find_contradictions
 from supportable.answer.notes.third_party import component_notes
 from supportable.answer.notes.update_level import update_level
-from supportable.answer.parts import PassedCheck
+from supportable.answer.parts import InstalledPrograms, PassedCheck
 from supportable.answer.problems.recommendations import advice_of
 from supportable.answer.stack_row import StackRow
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import EXTENDED_RELEASES, RELEASE, WITNESS
+from supportable.facts.programs import Presence
 from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Level
 
@@ -80,12 +81,26 @@ def _list_invalid_waivers(judgement: Judgement) -> tuple[InvalidWaiver, ...]:
     return tuple(dict.fromkeys(InvalidWaiver(status.waiver.issuer, status.waiver.reference, status.reason) for status in invalid))
 
 
+def _count_installed(assessment: Assessment) -> InstalledPrograms:
+    undated = [program for program in assessment.sorted_programs.undated if program.presence is Presence.INSTALLED]
+    dated = sum(judged.program.presence is Presence.INSTALLED for judged in assessment.programs)
+    if not undated:
+        return InstalledPrograms(dated)
+    # Imported lazily for fast startup: most input has no such list.
+    from supportable.program_dates.names import find_package
+
+    names = sorted({program.full_name for program in undated}, key=lambda name: (name.casefold(), name))
+    return InstalledPrograms(dated, tuple(names), is_whole_list=not all(find_package(entry.name, entry.version) for entry in undated))
+
+
 def _find_details(assessment: Assessment, judgement: Judgement, decision: Decision, fine: Sequence[PassedCheck]) -> Details:
     status = decision.status
     context, known = assessment.context, assessment.context.known
     evaluated, review = assessment.evaluated, assessment.assumed.review
     collected = collected_files(judgement.read)
-    details = Details(update_level=update_level(known, judgement.as_of), from_evidence=bool(collected))
+    details = Details(
+        update_level=update_level(known, judgement.as_of), from_evidence=bool(collected), installed=_count_installed(assessment)
+    )
     if evaluated.runs_unknown_system and not evaluated.certain:
         return details._replace(found=what_runs(known, assessment.stated))
     if review is None:

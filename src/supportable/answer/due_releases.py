@@ -88,7 +88,7 @@ def find_next_steps(
 
 def find_further_steps(decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus] = ()) -> Iterator[NextStep]:
     """Yield the step for the release of each further application that needs one. Its route is its own: it need not follow the cluster."""
-    for application in assessment.programs:
+    for application in assessment.ruled_programs:
         own = decision._replace(findings=decision.problems_of(application.name))
         moves = _find_moves(own, application.assessment, waivers, among_many=True)
         steps = [step._replace(application=application.name, is_cluster=False) for field, step in moves if field == RELEASE]
@@ -285,7 +285,7 @@ def _find_ending(assessment: Assessment, as_of: str) -> Iterator[_Due]:
 def _context_after(before: Context, waivers: Sequence[WaiverStatus], memory: SharedCache, deployment: Deployment) -> Context:
     """Return the context of a system with other releases, to which more packs may apply."""
     packs = reopened(before.available, deployment)
-    return context_for_packs(deployment, packs, applying=before.involved, waivers=waivers, memory=memory)
+    return context_for_packs(deployment, packs, applying=before.involved, waivers=waivers, memory=memory)._replace(as_of=before.as_of)
 
 
 def _find_extension(due: _Due, known: Deployment, as_of: str) -> Extension | None:

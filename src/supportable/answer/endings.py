@@ -67,4 +67,6 @@ def past_ends(assessment: Assessment) -> tuple[Problem, ...]:
         # Which stream a node has depends on its application too.
         if failure.judged.clause.life_cycle and not failure.bought and failure.found is not Found.BY_OWN_STREAM:
             by_text |= {problem.text: problem for problem in problems_of(failure, evaluator)}
+    for program in assessment.dated_programs:
+        by_text |= {problem.text: problem for problem in program.list_problems()}
     return tuple(by_text.values())

@@ -7,6 +7,7 @@ from supportable.answer.answer import Answer
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unread
+from supportable.facts.field_names import PRODUCT, SYSTEM
 from supportable.facts.vocabulary import Vocabulary
 from supportable.policy.engine.compile import Compiled
 from supportable.verdict.judge import Verdict, judge
@@ -50,9 +51,15 @@ class Judgement(NamedTuple):
 
     @property
     def empty(self) -> bool:
-        """Whether nothing at all is known of the deployment: no fact, disputed or not, no item of a listing, and no mention."""
+        """Whether nothing at all is known of the deployment: no fact, disputed or not, no item of a listing, no mention and no program."""
         listings = self.deployment.listings.values()
-        return not self.deployment.facts and not self.has_mentions and not any(listing.items or listing.sources for listing in listings)
+        if self.deployment.facts or self.has_mentions or any(listing.items or listing.sources for listing in listings):
+            return False
+        # Imported lazily for fast startup: most input has facts.
+        from supportable.program_dates.table import shipped_table
+
+        names = [phrase.words for phrase in self.deployment.words if phrase.field in (PRODUCT, SYSTEM)]
+        return not self.deployment.programs and not any(map(shipped_table().match, names))
 
     def __repr__(self) -> str:
         status = self.answer.status if self.answer else "no answer"

@@ -12,7 +12,7 @@ from supportable.answer.assessment import Assessment, assess, assessment_of
 from supportable.answer.decision import Decision
 from supportable.answer.details import add_details
 from supportable.answer.due_releases import find_next_steps
-from supportable.answer.evaluation.context import ContextFor
+from supportable.answer.evaluation.context import ContextFor, on_day
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.groups import URGENT
 from supportable.answer.judgement import Judgement, make_judgement
@@ -67,7 +67,7 @@ def _decide_apart_from_limits(assessment: Assessment, judgement: Judgement, asid
 
 def with_asides(decision: Decision, asides: Asides, deployment: Deployment, context_for: ContextFor) -> Decision:
     """Add the releases that the input has beside those which were judged."""
-    if asides == NO_ASIDES and not deployment.programs and not deployment.is_disputed(SYSTEM):
+    if asides == NO_ASIDES and not deployment.is_disputed(SYSTEM):
         return decision
     # Imported lazily for fast startup: most evidence has none.
     from supportable.answer.asides import add_asides
@@ -100,7 +100,7 @@ def answer_in_context(deployment: Deployment, context_for: ContextFor, *, as_of:
     With `names_releases`, an urgent system gets the releases to move to, which takes several times as long as the rest.
     They depend on the day, so a check without one names none.
     """
-    in_effect = with_active_contracts(deployment, as_of)
+    in_effect, context_for = with_active_contracts(deployment, as_of), on_day(context_for, as_of)
     assessment = assess(in_effect, context_for)
     decision = decide(assessment, as_of=as_of)
     if names_releases and as_of and decision.group in URGENT:

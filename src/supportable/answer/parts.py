@@ -6,6 +6,24 @@ from typing import NamedTuple
 from supportable.answer.status import Status
 from supportable.facts.component import Component
 from supportable.facts.fact import Absence, Collected, Value
+from supportable.pages.words import counted
+
+
+class InstalledPrograms(NamedTuple):
+    """The programs that are only installed: how many releases have dates, and the names of the others, which decide nothing."""
+
+    dated: int = 0
+    unchecked: tuple[str, ...] = ()
+    is_whole_list: bool = False
+    """Whether these are all entries of a list. Of a Linux system's packages, only those of known programs are kept."""
+
+    def describe(self) -> str:
+        """Return the two numbers.
+
+        >>> InstalledPrograms(2, ("7-Zip 24.09",)).describe()
+        '2 programs dated, 1 not checked'
+        """
+        return f"{counted(self.dated, 'program')} dated, {len(self.unchecked)} not checked"
 
 
 class EndPage(NamedTuple):

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
+from supportable.answer.programs.judged import PROGRAM_DATES
 from supportable.pages.words import day_in_words, source_age_in_words
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.documents import Document
@@ -47,6 +48,11 @@ def documents_of(rules: Iterable[str], packs: Iterable[Pack]) -> tuple[Cited, ..
     cited: dict[str, Cited] = {}
     for rule in rules:
         citation = citations.get(rule) or citations.get(rule.rpartition(".")[0])
+        if citation is None and rule.startswith(PROGRAM_DATES):
+            # Imported lazily for fast startup: most answers rest on packs alone.
+            from supportable.answer.programs.dated import find_cited_pack
+
+            citation = find_cited_pack(rule), rule
         if citation is not None:
             pack, document = citation
             cited.setdefault(document, Cited(pack.document(document), pack.id, rule))

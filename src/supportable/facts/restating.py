@@ -37,7 +37,7 @@ from supportable.facts.vocabulary import all_names, per_catalogue
 Stated = Mapping[str, Value | Absence]
 
 _UPDATES = (SERVICE_PACK, "workload.cumulative_update", "workload.update_rollup")
-_OF_RELEASE = (*_UPDATES, "workload.build", "workload.version", "workload.extended_support")
+_OF_RELEASE = (*_UPDATES, "workload.build", "workload.version", "workload.extended_support", "workload.distribution_package")
 DETAILS = {
     PRODUCT: (RELEASE, "workload.edition", "workload.topology", *_OF_RELEASE),
     RELEASE: _OF_RELEASE,

@@ -29,7 +29,7 @@ def _read_files() -> Data:
     from supportable.program_dates.renewing import LOADER, read_life_cycles
 
     products = yaml.load((DATA / "products.yaml").read_bytes(), LOADER)  # noqa: S506 - it makes only text, lists and mappings
-    distributions = {}
+    distributions: dict[str, Distribution] = {}
     for entry in yaml.load((DATA / "distributions.yaml").read_bytes(), LOADER):  # noqa: S506 - likewise
         distributions |= _read_distributions(entry)
     life_cycles = read_life_cycles((DATA / "cycles.yaml").read_text(encoding="utf-8"))

@@ -1,5 +1,6 @@
 """The records of the table of programs. Names and dates are apart, so that dates can be renewed or replaced without the names."""
 
+import re
 from collections.abc import Mapping
 from enum import StrEnum
 from typing import NamedTuple
@@ -123,3 +124,12 @@ def begins_with(numbers: Numbers, start: Numbers) -> bool:
 def overlaps(first: Numbers, second: Numbers) -> bool:
     """Return whether one version includes the other, as 7 includes 7.4."""
     return begins_with(first, second) or begins_with(second, first)
+
+
+def identify_vendor(name: str) -> str:
+    """Return an identifier for a vendor that has no pack.
+
+    >>> identify_vendor("the Node.js project")
+    'node-js-project'
+    """
+    return "-".join(re.findall(r"\w+", name.casefold().removeprefix("the ")))

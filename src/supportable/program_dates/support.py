@@ -58,8 +58,12 @@ class End(NamedTuple):
     maintainer: str
     source: str
     as_of: str
+    product: str
+    """The id of the product that has this date. For "Java", it is that of one build."""
     extended: str = ""
-    is_distributions: bool = False
+    """The last day of paid support, unless that has passed too."""
+    system: str = ""
+    """The release of the distribution, if the date is that of its package."""
 
     def is_over(self, day: str) -> bool:
         """Return whether it has passed on a day."""
@@ -125,7 +129,7 @@ def find_distributions_support(table: ProgramTable, match: Match, system: str, d
     promised = [cycle for cycle in distribution.ships.get(match.product.id, ()) if cycle.end != UNPROMISED]
     dates = LifeCycle(tuple(promised), distribution.source, distribution.as_of)
     support = _judge_cycles(match, _find_cycles(match, promised), dates, distribution.maintainer, day)
-    return support._replace(end=support.end._replace(is_distributions=True)) if support.end else None
+    return support._replace(end=support.end._replace(system=system)) if support.end else None
 
 
 def _combine(of_vendor: Support, of_distribution: Support | None) -> Support:
@@ -204,7 +208,7 @@ def _judge_cycles(match: Match, cycles: Sequence[Cycle], dates: LifeCycle, maint
         return Support(Standing.WHICH_VERSION, match.name)
     cycle = last if has_ended else first
     release = f"{match.product.title} {cycle.name}" if len(cycles) == 1 else match.name
-    end = End(cycle.end, maintainer, dates.source, dates.as_of, cycle.extended)
+    end = End(cycle.end, maintainer, dates.source, dates.as_of, match.product.id, cycle.extended if cycle.extended >= day else "")
     target = _choose_target(match.product, cycle, dates.cycles, day)
     return Support(Standing.ENDED if has_ended else Standing.SUPPORTED, release, end, target=target)
 

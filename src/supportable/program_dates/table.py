@@ -11,12 +11,12 @@ True
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from functools import cache, lru_cache
+from functools import cache, cached_property, lru_cache
 from typing import NamedTuple
 
 from supportable.program_dates.loading import load_data
 from supportable.program_dates.names import Name, Package, find_origin, find_package, parse_name, parse_package, read_version
-from supportable.program_dates.records import Distribution, LifeCycle, Match, Origin, Product, begins_with, overlaps
+from supportable.program_dates.records import Distribution, LifeCycle, Match, Origin, Product, begins_with, identify_vendor, overlaps
 
 _MOST_WORDS = 16
 _MOST_REMEMBERED = 2**16
@@ -40,10 +40,7 @@ class ProgramTable:
         self.products = {product.id: product for product in products}
         self.life_cycles = life_cycles
         self.distributions = distributions
-        self._namings: dict[Words, list[_Naming]] = {}
-        self._packages: dict[str, Product] = {}
-        for product in self.products.values():
-            self._add_names(product)
+        self._packages = {name: product for product in self.products.values() for name in (*product.packages, *product.vendor_packages)}
         self._remembered = lru_cache(_MOST_REMEMBERED)(self._match)
 
     def match(self, name: str, version: str = "") -> Match | None:
@@ -59,6 +56,12 @@ class ProgramTable:
         namings = self._find_namings(parse_name(name).words)
         return next((naming.product for naming, is_ordinary in namings if not is_ordinary), None)
 
+    @cached_property
+    def vendor_names(self) -> dict[str, str]:
+        """The names of the vendors and of the distributions' maintainers, by their identifiers."""
+        names = [product.vendor for product in self.products.values()] + [entry.maintainer for entry in self.distributions.values()]
+        return {identify_vendor(name): name for name in names}
+
     def with_dates(self, life_cycles: Mapping[str, LifeCycle], products: Iterable[Product] = ()) -> ProgramTable:
         """Return a table in which these dates replace ours. A new product's names outrank ours; a known one gains the further names."""
         known = dict(self.products)
@@ -70,14 +73,16 @@ class ProgramTable:
                 added.append(product)
         return ProgramTable([*added, *known.values()], {**self.life_cycles, **life_cycles}, self.distributions)
 
-    def _add_names(self, product: Product) -> None:
-        before = frozenset(word for text in product.vendor_words for word in _split(text))
-        after = frozenset(word for text in product.editions for word in _split(text))
-        for name in dict.fromkeys((product.title, *product.names, *product.ordinary_names)):
-            naming = _Naming(product, before, after, name in product.ordinary_names)
-            self._namings.setdefault(_split(name), []).append(naming)
-        for package in (*product.packages, *product.vendor_packages):
-            self._packages.setdefault(package, product)
+    @cached_property
+    def _namings(self) -> dict[Words, list[_Naming]]:
+        """The products by the words of each name. A list of packages does not need it."""
+        namings: dict[Words, list[_Naming]] = {}
+        for product in self.products.values():
+            before = frozenset(word for text in product.vendor_words for word in _split(text))
+            after = frozenset(word for text in product.editions for word in _split(text))
+            for name in dict.fromkeys((product.title, *product.names, *product.ordinary_names)):
+                namings.setdefault(_split(name), []).append(_Naming(product, before, after, name in product.ordinary_names))
+        return namings
 
     def _match(self, name: str, version: str) -> Match | None:
         if package := find_package(name, version):

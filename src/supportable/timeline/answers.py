@@ -13,6 +13,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.make import answer_of
+from supportable.answer.programs.end_days import list_end_days
 from supportable.evidence.read import Reading
 from supportable.facts.contracts import list_expiry_days
 from supportable.facts.dates import NO_DATE, add_days
@@ -51,9 +52,10 @@ class OverTime:
 
     @property
     def is_covered(self) -> bool:
-        """Whether any document covers the deployment in the requested range."""
+        """Whether any document, or the date of a program, covers the deployment in the requested range."""
         applies_today = self.scope.has(self.scope.as_of) and any(verdict.applies for verdict in self.today.verdicts)
-        return applies_today or any(course.is_covered for course in self.strict.courses)
+        has_programs = self.today.answer is not None and any(row.program and row.clauses for row in self.today.answer.stack)
+        return applies_today or has_programs or any(course.is_covered for course in self.strict.courses)
 
     @cached_property
     def periods(self) -> tuple[Period, ...]:
@@ -120,6 +122,7 @@ class OverTime:
     def _change_days(self) -> set[str]:
         """The days on which the answer may change, and today."""
         days = {self.scope.as_of, *waiver_days(self.reading.waivers), *list_expiry_days(self.reading.deployment)}
+        days.update(add_days(day, 1) for day in list_end_days(self.reading.deployment))
         return days.union(*(pack.days for pack in self._relevant_packs)) - {NO_DATE}
 
     def _answer_on(self, day: str) -> Answer:

@@ -59,6 +59,8 @@ class Context(NamedTuple):
     """Further failed clauses that count as passed. What they object to needs no other rule."""
     left_out: frozenset[str] = frozenset()
     """The vendors whose products run here, and that were not selected."""
+    as_of: str = ""
+    """The day for which the packs were selected. Programs that have only dates are judged on it."""
 
     def run(self, deployment: Deployment) -> list[ClauseOutcome]:
         """Return the outcome of every clause that may apply to a deployment."""
@@ -117,6 +119,11 @@ ContextFor = Callable[[Deployment], Context]
 """Gives the context of any deployment, by one selection of packs and waivers."""
 
 
+def on_day(context_for: ContextFor, as_of: str) -> ContextFor:
+    """Return the same contexts with their day, where no judgement gives it."""
+    return lambda deployment: context_for(deployment)._replace(as_of=as_of)
+
+
 def _index_clauses(pack: Pack) -> dict[str, int]:
     return {clause.id: index for index, clause in enumerate(pack.clauses)}
 
@@ -145,7 +152,7 @@ def context_of(judgement: Judgement) -> Context:
     readers: set[str] = set()
     for _, names in judgement.read:
         readers.update(names.split(", "))
-    return context._replace(read_by=frozenset(readers))
+    return context._replace(read_by=frozenset(readers), as_of=judgement.as_of)
 
 
 def context_among_many(deployment: Deployment, packs: Sequence[Compiled], memory: SharedCache) -> Context:

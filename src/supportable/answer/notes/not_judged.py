@@ -17,7 +17,7 @@ from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS,
 from supportable.facts import derived
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT, Fact, Unknown
-from supportable.facts.field_names import OF_CLUSTER, ROLLING
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, OF_CLUSTER, ROLLING
 from supportable.facts.fields import FIELDS, TOPICS, in_order
 from supportable.facts.scopes import atoms_of, fits
 from supportable.facts.topic_spellings import fields_saying, fields_showing
@@ -87,7 +87,7 @@ def not_judged(deployment: Deployment, reads: Reads) -> tuple[str, ...]:
 
 def _list_judged_without_a_rule(deployment: Deployment) -> set[str]:
     """Return the fields that the answer deals with, although no rule may read them."""
-    fields = set(_PARTS_OF_A_NAME)
+    fields = {*_PARTS_OF_A_NAME, DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES}
     if any(has_own_version(node, deployment) for node in deployment.nodes):
         # Each kind of member was judged with its own version of the application, in place of the cluster's.
         fields.update(OF_CLUSTER)

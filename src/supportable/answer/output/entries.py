@@ -34,7 +34,7 @@ from supportable.answer.status import LIMITED, OPEN, SUPPORTED
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import NODES, ROLLING, SERVICE
-from supportable.pages.words import counted, day_in_words, joined, pieces, shortened
+from supportable.pages.words import counted, day_in_words, joined, pieces, printable, shortened
 
 ADVICE_MAX = 2
 GAPS_MAX = 3
@@ -315,6 +315,14 @@ def _listed(texts: Sequence[str]) -> str:
 def unchecked_entry(answer: Answer, *, full: bool = False) -> Entry:
     """Return all that was not read or not checked."""
     return Entry("Unchecked", [_listed(answer.unchecked_items if full else shortened(answer.unchecked_items, UNCHECKED_MAX, spare=1))])
+
+
+def installed_entry(answer: Answer, *, full: bool = False) -> Entry:
+    """Return how many installed programs were not checked, and with `full` their names."""
+    installed = answer.installed
+    if full and installed.unchecked:
+        return Entry("Installed", [printable(f"{installed.describe()}: {'; '.join(installed.unchecked)}.")])
+    return Entry("Installed", [f"{installed.describe()}." if installed.is_whole_list else ""])
 
 
 def case_entries(answer: Answer) -> Iterator[Entry]:

@@ -71,6 +71,7 @@ def _optional_keys(answer: Answer) -> dict[str, Any]:
         "dates_as_of": answer.dates_as_of,
         "minor_dates_as_of": answer.minor_dates_as_of,
         "end_pages": [page._asdict() for page in answer.end_pages],
+        "unchecked_programs": list(answer.installed.unchecked),
         "found": answer.found,
         "forbidden_elsewhere": [plain_problem(problem) for alike in answer.forbidden_elsewhere for problem in alike],
         "no_cluster_found": answer.no_cluster_found,

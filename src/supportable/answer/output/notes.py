@@ -219,8 +219,6 @@ def _describe_outsiders(outsiders: Outsiders) -> str:
     servers, release, problem, whereabouts = outsiders
     unless = f", unless {problem.unless}" if problem.unless else ""
     ended = f"{problem.text.rstrip('.')}{unless}."
-    if whereabouts is Whereabouts.PACKAGES:
-        return f"{release} is installed{_say_on(servers)}, but is not known to run. {ended}"
     names = joined(shortened(servers, _OUTSIDERS_MAX))
     runs = "runs" if len(servers) == 1 else "run"
     where = "Outside this cluster" if whereabouts is Whereabouts.OUTSIDE else "According to the evidence"
@@ -228,10 +226,7 @@ def _describe_outsiders(outsiders: Outsiders) -> str:
 
 
 def _warn_of_outsiders(outsiders: Outsiders) -> str:
-    ended = f"support has ended for {outsiders.release}"
-    if outsiders.whereabouts is Whereabouts.PACKAGES:
-        return f"{ended}, which is installed{_say_on(outsiders.servers)}"
-    return f"{ended}{_say_on(outsiders.servers)}"
+    return f"support has ended for {outsiders.release}{_say_on(outsiders.servers)}"
 
 
 def _say_on(machines: Sequence[str]) -> str:

@@ -171,6 +171,7 @@ def _collect_entries(answer: Answer, follow_up: FollowUp) -> Iterator[Entry]:
     yield from entries.action_entries(answer, follow_up, full=True)
     yield entries.confirm_entry(answer)
     yield entries.unchecked_entry(answer, full=True)
+    yield entries.installed_entry(answer, full=True)
     yield Entry("In a case", list(entries.merge_case_notes(answer.third_party)))
     yield entries.assumed_entry(answer)
     # Each question has its reply in the list of questions.

@@ -72,6 +72,7 @@ def _entries(answer: Answer, follow_up: FollowUp) -> Iterator[entries.Entry]:
     yield from entries.question_entries(answer)
     yield entries.confirm_entry(answer)
     yield entries.unchecked_entry(answer)
+    yield entries.installed_entry(answer)
     yield from entries.case_entries(answer)
     yield entries.assumed_entry(answer)
     yield from reply_entries(answer, list_open_points(answer), follow_up)

@@ -5,20 +5,23 @@
     is installed      the same                    changes nothing
     is mentioned      at best Unknown             changes nothing
 
-Each of those that change something has a row in the answer.
+Each of those that change something has a row in the answer. `sorting.py` says which way a program is judged. This module has those
+that a pack knows, and those without dates.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple
+from typing import Generic, NamedTuple, Protocol, TypeVar
 
-from supportable.answer.caveats import EndKind, Machine
+from supportable.answer.caveats import EndKind
+from supportable.answer.evaluation.context import Context
 from supportable.answer.life_cycle.end_dates import EndDate
-from supportable.answer.locations import location_of, nodes_named
+from supportable.answer.locations import location_of
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure
+from supportable.answer.programs.judged import JudgedProgram
 from supportable.answer.programs.placing import (
     PlacedProgram,
     choose_surest,
@@ -27,23 +30,39 @@ from supportable.answer.programs.placing import (
     place_applications,
     place_other_machines,
 )
-from supportable.answer.stack_row import Layer, RowStatus, StackRow
-from supportable.evidence.names.applications import is_unknown_software, read_application
+from supportable.answer.stack_row import Layer, StackRow
+from supportable.answer.steps.evaluate import Evaluated
+from supportable.answer.steps.statuses import Statuses
+from supportable.evidence.names.applications import is_unknown_software
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import RELEASE
 from supportable.facts.programs import Presence, Program
 
-if TYPE_CHECKING:
-    from supportable.answer.assessment import Assessment
+
+class _Assessed(Protocol):
+    """What this module reads of an `Assessment`, which imports it."""
+
+    @property
+    def stated(self) -> Deployment: ...
+    @property
+    def context(self) -> Context: ...
+    @property
+    def evaluated(self) -> Evaluated: ...
+    @property
+    def statuses(self) -> Statuses: ...
+    @property
+    def end_dates(self) -> tuple[EndDate, ...]: ...
 
 
-class JudgedProgram:
+_Assessment = TypeVar("_Assessment", bound=_Assessed)
+
+
+class RuledProgram(JudgedProgram, Generic[_Assessment]):
     """A release that a pack knows, and its `assessment` alone."""
 
-    def __init__(self, placed: PlacedProgram, assessment: Assessment) -> None:
-        self.program, _, self.field, self.nodes, self.is_on_other_machine = placed
-        self.name = placed.program.full_name
+    def __init__(self, placed: PlacedProgram, assessment: _Assessment) -> None:
+        super().__init__(placed.program, placed.field, placed.nodes, is_on_other_machine=placed.is_on_other_machine)
         self.assessment = assessment
 
     @cached_property
@@ -67,64 +86,31 @@ class JudgedProgram:
         return alone._replace(program=self.program, nodes=self.nodes)
 
     @property
-    def is_undecided(self) -> bool:
-        """Whether its name does not show if it is in support. `SAP HANA 2.0` lacks its service pack."""
-        return not self.failures and not self.end_dates and self.row.status is not RowStatus.SUPPORTED
-
-    @property
-    def uses_extension(self) -> bool:
-        """Whether extended support lifts one of its failures, or moves its end."""
-        return any(failure.bought for failure in self.failures) or any(end.bought_ahead for end in self.end_dates)
-
-    def add_to(self, machine: Machine) -> Machine:
-        """Return the life cycles of a single machine with its own."""
-        if self.is_undecided:
-            return machine
-        first_end = next((end for end in self.end_dates if end.ends_support), None)
-        if first_end is None:
-            return machine._replace(without_end=(*machine.without_end, self.row.product))
-        releases = sorted([*machine.releases, first_end.as_end()], key=lambda end: (end.day, end.product))
-        return machine._replace(releases=tuple(releases))
+    def issuers(self) -> tuple[str, ...]:
+        """The vendors whose rules count for it."""
+        return self.assessment.context.involved
 
     def claim_problems(self, problems: Sequence[Problem]) -> Iterator[Problem]:
         """Yield those problems of its assessment that are its own. Each says where it is, unless it runs on all nodes."""
         own_rules = {failure.judged.clause.id for failure in self.failures}
         for problem in problems:
             if problem.clause in own_rules:
-                yield self._say_where(problem._replace(application=self.name))
-
-    def _say_where(self, problem: Problem) -> Problem:
-        remarks = ["installed"] if self.program.presence is Presence.INSTALLED else []
-        without_nodes = _add_remark(problem.without_nodes or problem.text, remarks)
-        if nodes := nodes_named(self.nodes or ()):
-            remarks.append(f"on {nodes}")
-        if not remarks:
-            return problem
-        return problem._replace(text=_add_remark(problem.text, remarks), without_nodes=without_nodes)
+                yield self.say_where(problem)
 
 
-def _add_remark(text: str, words: Sequence[str]) -> str:
-    return f"{text.removesuffix('.')} ({' '.join(words)})." if words else text
-
-
-def judge_dated_programs(system: Assessment, assess: Callable[[Deployment], Assessment]) -> tuple[JudgedProgram, ...]:
+def judge_ruled_programs(
+    programs: Sequence[Program], system: _Assessment, assess: Callable[[Deployment], _Assessment]
+) -> tuple[RuledProgram[_Assessment], ...]:
     """Return the programs that a pack knows, and the releases of the system's other machines that end before its own."""
-    present = [program for program in system.normalised.programs if _counts(program)]
-    judged = [JudgedProgram(placed, assess(placed.alone)) for placed in place_applications(present, system.stated)]
+    judged = [RuledProgram(placed, assess(placed.alone)) for placed in place_applications(programs, system.stated)]
     for placed in place_other_machines(system.stated):
-        other = JudgedProgram(placed, assess(placed.alone))
+        other = RuledProgram(placed, assess(placed.alone))
         if other.failures or _ends_before(other, system):
             judged.append(other)
     return tuple(judged)
 
 
-def _counts(program: Program) -> bool:
-    # It is not known who maintains a package of Linux, so one that has ended only gets a note (`asides.py`).
-    is_in_scanned_list = program.presence is Presence.INSTALLED and bool(program.column)
-    return program.presence is Presence.RUNNING or is_in_scanned_list
-
-
-def _ends_before(other: JudgedProgram, system: Assessment) -> bool:
+def _ends_before(other: RuledProgram[_Assessment], system: _Assessment) -> bool:
     """Return whether the release of another machine ends before that of the nodes. Otherwise it adds nothing to the answer."""
     if not other.end_dates:
         return False
@@ -147,10 +133,10 @@ class UndatedProgram(NamedTuple):
 
 
 def list_undated_programs(programs: Sequence[Program], stated: Deployment) -> tuple[UndatedProgram, ...]:
-    """Return each running program that no pack dates once, in the order of their names."""
+    """Return each of these undated programs that runs once, in the order of their names."""
     alike: dict[str, list[Program]] = {}
     for program in programs:
-        if program.presence is Presence.RUNNING and not read_application(program.full_name):
+        if program.presence is Presence.RUNNING:
             alike.setdefault(program.full_name.casefold(), []).append(program)
     if not alike:
         return ()

@@ -7,13 +7,13 @@ mention costs nothing. That depends on the day, so it is decided here and not wh
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import NamedTuple
 
 from supportable.answer.assessment import Assessment, assess
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.groups import is_soon
 from supportable.answer.locations import location_of
 from supportable.answer.problems.order import problems_in_order
+from supportable.answer.programs.judged import DoubtfulProgram
 from supportable.answer.programs.placing import place_release
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.steps.ended_rows import add_day_of_end
@@ -30,16 +30,9 @@ from supportable.pages.words import day_in_words
 _LAYER_BY_FIELD = {RELEASE: Layer.APPLICATION, SYSTEM: Layer.OPERATING_SYSTEM}
 
 
-class DoubtfulMention(NamedTuple):
-    """A mentioned release that is not known to be current: the doubt that the answer words, and its row."""
-
-    doubt: Unsettled
-    row: StackRow
-
-
-def judge_mentions(mentions: Iterable[Program], system: Assessment, *, as_of: str) -> Iterator[DoubtfulMention]:
+def judge_mentions(mentions: Iterable[Program], system: Assessment, *, as_of: str) -> Iterator[DoubtfulProgram]:
     """Yield each mention that matters. One that only repeats a release of the system does not."""
-    judged = [system, *(program.assessment for program in system.programs)]
+    judged = [system, *(program.assessment for program in system.ruled_programs)]
     stated = [fact for each in judged for view in each.stated.node_views() for fact in view.items()]
     by_name: dict[str, Program] = {}
     for mention in mentions:
@@ -59,27 +52,27 @@ def find_mentions(texts: Iterable[tuple[str, Source]]) -> list[Program]:
     return mentions
 
 
-def _judge_mention(mention: Program, system: Assessment, as_of: str) -> Iterator[DoubtfulMention]:
+def _judge_mention(mention: Program, system: Assessment, as_of: str) -> Iterator[DoubtfulProgram]:
     row = StackRow(Layer.APPLICATION, mention.full_name, None, status=RowStatus.OPEN, where=(location_of(mention.source),), program=mention)
     releases = read_release_name(mention.full_name)
     if not releases:
         if mention.name[:1].isdigit():
             # `11.2.0.4` under `DB Version`, in a sheet that names no database.
-            yield DoubtfulMention(_doubt(mention, "is the version of an unnamed product"), row)
+            yield DoubtfulProgram(_doubt(mention, "is the version of an unnamed product"), row)
         return
 
     alone = [assess(place_release(release, system.stated, mention.source), system.normalised.context_for) for release in releases]
     have_ended = [bool(each.evaluated.ended) for each in alone]
     if all(have_ended):
         # Of several releases, the last is the one that ended last.
-        yield DoubtfulMention(_doubt(mention, "has ended"), _complete_row(row, releases[-1], alone[-1]))
+        yield DoubtfulProgram(_doubt(mention, "has ended"), _complete_row(row, releases[-1], alone[-1]))
     elif any(have_ended):
-        yield DoubtfulMention(_doubt(mention, "may have ended"), row._replace(layer=_find_layer(releases[0])))
+        yield DoubtfulProgram(_doubt(mention, "may have ended"), row._replace(layer=_find_layer(releases[0])))
     else:
         ends = [end for each in alone for end in each.end_dates if end.ends_support]
         if day := min((end.day for end in ends if is_soon(end.day, as_of, end.soon_days)), default=None):
             row = _complete_row(row, releases[0], alone[0])._replace(until=day)
-            yield DoubtfulMention(_doubt(mention, f"ends on {day_in_words(day)}"), row)
+            yield DoubtfulProgram(_doubt(mention, f"ends on {day_in_words(day)}"), row)
 
 
 def _find_layer(release: Facts) -> Layer:

@@ -13,6 +13,7 @@ from supportable.answer.assessment import Assessment, assess
 from supportable.answer.caveats import HalfUpgraded
 from supportable.answer.decision import Decision, Guess, Knowledge
 from supportable.answer.evaluation.evaluator import Evaluator
+from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.life_cycle.general_fixes import with_general_fixes
 from supportable.answer.life_cycle.hosts import mark_ends_of_hosts
 from supportable.answer.life_cycle.machines import no_cluster_found
@@ -24,18 +25,18 @@ from supportable.answer.parts import OpenQuestion, PassedCheck
 from supportable.answer.problem import Problem, needs_action
 from supportable.answer.problems.lifted import bought_checks, waived_checks
 from supportable.answer.problems.order import problems_in_order
-from supportable.answer.stack_row import Layer, StackRow, with_program_rows
+from supportable.answer.stack_row import Layer, RowStatus, StackRow, with_program_rows
 from supportable.answer.status import Status
 from supportable.answer.steps.ended_rows import add_day_of_end
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.open_points import list_assumptions, list_questions, list_unchecked_products
 from supportable.answer.steps.qualifiers import choose_expiry, find_caveats, find_forbidden_elsewhere, find_lone_machine
 from supportable.answer.steps.typed_words import list_unread_texts, list_vague_programs, review_typed_words
-from supportable.facts.field_names import ROLLING, SYSTEM
+from supportable.facts.field_names import RELEASE, ROLLING, SYSTEM
 from supportable.facts.programs import Presence
 
 if TYPE_CHECKING:
-    from supportable.answer.programs.mentions import DoubtfulMention
+    from supportable.answer.programs.judged import DoubtfulProgram
 
 
 def status_by_known_facts(evaluated: Evaluated) -> Status | None:
@@ -119,7 +120,7 @@ def decide(assessment: Assessment, *, as_of: str) -> Decision:
     """Return the decision with what a fleet shows. For a single system, `make.complete_decision` adds the rest."""
     context, evaluated = assessment.context, assessment.evaluated
     status = decide_status(assessment)
-    mentions = _judge_mentions(assessment, as_of=as_of)
+    mentions = (*_list_doubtful_programs(assessment), *_judge_mentions(assessment, as_of=as_of))
     if mentions and status is Status.SUPPORTED:
         status = Status.OPEN
     problems = _list_problems(assessment, as_of=as_of)
@@ -179,7 +180,16 @@ def decide(assessment: Assessment, *, as_of: str) -> Decision:
     )
 
 
-def _judge_mentions(assessment: Assessment, *, as_of: str) -> tuple[DoubtfulMention, ...]:
+def _list_doubtful_programs(assessment: Assessment) -> tuple[DoubtfulProgram, ...]:
+    if not assessment.sorted_programs.doubtful:
+        return ()
+    # Imported lazily for fast startup: most names say which date counts.
+    from supportable.answer.programs.dated import list_doubtful_programs
+
+    return tuple(list_doubtful_programs(assessment.sorted_programs.doubtful, assessment.stated))
+
+
+def _judge_mentions(assessment: Assessment, *, as_of: str) -> tuple[DoubtfulProgram, ...]:
     """Return the mentioned releases that matter. Words that were not read mention those that they name, even if they were accepted."""
     normalised = assessment.normalised
     mentioned = [program for program in normalised.programs if program.presence is Presence.MENTIONED]
@@ -192,21 +202,31 @@ def _judge_mentions(assessment: Assessment, *, as_of: str) -> tuple[DoubtfulMent
     return tuple(judge_mentions([*mentioned, *find_mentions(numbered)], assessment, as_of=as_of))
 
 
-def _list_rows(assessment: Assessment, problems: Sequence[Problem], mentions: Sequence[DoubtfulMention]) -> tuple[StackRow, ...]:
+def _list_rows(assessment: Assessment, problems: Sequence[Problem], mentions: Sequence[DoubtfulProgram]) -> tuple[StackRow, ...]:
     """Return the rows of all products and programs, each with the day on which its support ended."""
     own_problems = [problem for problem in problems if not problem.application]
     rows = [add_day_of_end(row, own_problems, assessment) for row in assessment.statuses.stack]
-    of_programs = []
-    for program in assessment.programs:
+    of_programs = [program.row for program in assessment.dated_programs]
+    if assessment.normalised.main_package:
+        main = of_programs.pop(0)._replace(program=None)
+        rows = [_choose_main_row(row, main) if row.layer is Layer.APPLICATION else row for row in rows]
+    for program in assessment.ruled_programs:
         its_problems = [problem for problem in problems if problem.application == program.name]
         of_programs.append(add_day_of_end(program.row, its_problems, program.assessment))
     of_programs += [program.row for program in assessment.undated_programs]
     return with_program_rows(rows, [*of_programs, *(mention.row for mention in mentions)])
 
 
+def _choose_main_row(by_rules: StackRow, by_package: StackRow) -> StackRow:
+    """Return the row of a main application that is a distribution's package. A rule that fails or waits still shows."""
+    if by_rules.status is RowStatus.SUPPORTED or by_package.status is RowStatus.NOT_SUPPORTED:
+        return by_package._replace(clauses=(*by_package.clauses, *by_rules.clauses))
+    return by_rules._replace(vendor=by_package.vendor, until=by_rules.until and by_package.until)
+
+
 def _list_waived_checks(assessment: Assessment) -> tuple[PassedCheck, ...]:
     checks = list(waived_checks(assessment.context, assessment.evaluated.strict))
-    for program in assessment.programs:
+    for program in assessment.ruled_programs:
         own_rules = [judged for judged in program.assessment.evaluated.strict if judged.clause.id in program.row.clauses]
         checks += waived_checks(program.assessment.context, own_rules)
     return tuple(dict.fromkeys(checks))
@@ -214,9 +234,11 @@ def _list_waived_checks(assessment: Assessment) -> tuple[PassedCheck, ...]:
 
 def _find_knowledge(assessment: Assessment) -> Knowledge:
     knowledge = find_knowledge(assessment.context, assessment.evaluated.strict)
-    for application in assessment.programs:
+    for application in assessment.ruled_programs:
         alone = application.assessment
         knowledge = join_knowledge(knowledge, find_knowledge(alone.context, alone.evaluated.strict))
+    for program in assessment.dated_programs:
+        knowledge = join_knowledge(knowledge, Knowledge(dates_as_of=program.end.as_of))
     return knowledge
 
 
@@ -225,8 +247,10 @@ def _list_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]
     problems = list(_list_own_problems(assessment, as_of=as_of))
     if not assessment.programs:
         return tuple(problems)
-    for program in assessment.programs:
+    for program in assessment.ruled_programs:
         problems += program.claim_problems(_list_own_problems(program.assessment, as_of=as_of))
+    for dated in assessment.dated_programs:
+        problems += dated.list_problems()
     counting = {failure.judged.clause.id for failure in assessment.evaluated_with_programs.counting}
     return tuple(sorted(problems, key=lambda problem: _order_problem(problem, counting)))
 
@@ -248,7 +272,19 @@ def _list_own_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, 
         from supportable.answer.mixed.fixes import with_other_ways_out
 
         problems = with_other_ways_out(problems, failures, mixed)
-    return name_updates(problems, context, as_of=as_of)
+    return name_updates(_add_other_packages(problems, assessment), context, as_of=as_of)
+
+
+def _add_other_packages(problems: tuple[Problem, ...], assessment: Assessment) -> tuple[Problem, ...]:
+    """Return the problems; the end of the main application says what holds for the distribution's package."""
+    ended = {failure.judged.clause.id for failure in assessment.evaluated.ended if release_field(failure.judged) == RELEASE}
+    if not ended:
+        return problems
+    # Imported lazily for fast startup: most applications are in support.
+    from supportable.answer.programs.main_program import add_other_package
+
+    stated, as_of = assessment.stated, assessment.context.as_of
+    return tuple(add_other_package(problem, stated, as_of) if problem.clause in ended else problem for problem in problems)
 
 
 def _find_half_upgraded(assessment: Assessment, problems: Sequence[Problem], questions: Sequence[OpenQuestion]) -> HalfUpgraded | None:

@@ -1,6 +1,7 @@
 """Step 1: completes the facts of a deployment, and selects the vendors whose rules count."""
 
-from typing import NamedTuple
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.answer.assuming.missing_nodes import FilledNodes, fill_missing_nodes
 from supportable.answer.assuming.oldest_node import with_oldest_version
@@ -9,11 +10,14 @@ from supportable.answer.evaluation.context import Context, ContextFor
 from supportable.answer.life_cycle.release_sets import ReleaseSet, with_release_sets
 from supportable.answer.mixed.kinds import Kind, list_kinds
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Interpretation
-from supportable.facts.field_names import WITH_LIFE_CYCLES
+from supportable.facts.fact import ABSENT, Interpretation
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, PRODUCT, SYSTEM, WITH_LIFE_CYCLES
 from supportable.facts.instances import INSTANCE
 from supportable.facts.programs import Program
 from supportable.facts.restating import with_product_of_nodes
+
+if TYPE_CHECKING:
+    from supportable.answer.programs.judged import Dating
 
 
 class Normalised(NamedTuple):
@@ -35,6 +39,8 @@ class Normalised(NamedTuple):
     """The software beside the main application. The deployment no longer has it."""
     accepted_words: tuple[Interpretation, ...] = ()
     """The records of the `accepted` statements."""
+    main_package: "Dating | None" = None
+    """The distribution's dates for the main application, if they count in place of the vendor's."""
 
     @property
     def stated(self) -> Deployment:
@@ -53,6 +59,12 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
 
     # `IIS 10` needs no check of its own on Windows, but is other software on RHEL.
     deployment = doubt_foreign_roles(deployment)
+
+    if any(map(_may_name_program, deployment.words)):
+        # Imported lazily for fast startup: packs know most applications and operating systems.
+        from supportable.answer.programs.main_program import with_named_programs
+
+        deployment = with_named_programs(deployment)
 
     # `words` has each written value, with the `fields` that it gave facts for.
     has_unread_values = any(written.is_unread for written in deployment.words)
@@ -88,7 +100,28 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
 
     # In the middle of an upgrade, the node that is furthest behind stands for the cluster.
     stated = with_oldest_version(stated)
-    context = context_for(stated)
-    kinds = list_kinds(stated, context.known, context_for)
+    own_context_for, main_package = _choose_life_cycles(stated, programs, context_for)
+    context = own_context_for(stated)
+    kinds = list_kinds(stated, context.known, own_context_for)
     filled = filled._replace(deployment=stated)
-    return Normalised(filled, context, context_for, release_sets, accepted, kinds, programs, tuple(accepted_values))
+    return Normalised(filled, context, context_for, release_sets, accepted, kinds, programs, tuple(accepted_values), main_package)
+
+
+def _may_name_program(written: Interpretation) -> bool:
+    return written.fields == ((PRODUCT, "other"),) or (written.is_unread and written.field in (PRODUCT, SYSTEM))
+
+
+def _choose_life_cycles(stated: Deployment, programs: Sequence[Program], context_for: ContextFor) -> "tuple[ContextFor, Dating | None]":
+    """Return the contexts without the life cycles that the table of programs gives instead, and those dates of the main application."""
+    views = stated.node_views()
+    is_packaged = any(view.get(DISTRIBUTION_PACKAGE, view.get(DISTRIBUTION_PACKAGES)) is True for view in views)
+    may_be_appliance = bool(programs) and views[0].get(SYSTEM) is ABSENT
+    if not is_packaged and not may_be_appliance:
+        return context_for, None
+    # Imported lazily for fast startup: few systems are either.
+    from supportable.answer.programs.main_program import find_main_package, is_appliance, without_system_rules, without_vendors_end
+
+    if may_be_appliance and any(is_appliance(program.full_name) for program in programs):
+        return without_system_rules(context_for), None
+    main_package = find_main_package(stated, context_for)
+    return without_vendors_end(context_for) if main_package else context_for, main_package

@@ -119,6 +119,7 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         trap_faults=tuple(filter(None, asked_traps.values())),
         unchecked_items=_list_unchecked(decision, headline.says, frame),
         not_judged=details.not_judged,
+        installed=details.installed,
         silent=details.silent,
         looked_for=details.looked_for,
         found=details.found,

@@ -37,7 +37,7 @@ def find_lone_machine(assessment: Assessment, status: Status, problems: Sequence
         return None
     if not leads_with_life_cycle(status, assessment.context.known) or _is_too_new(assessment, status):
         return None
-    machine = find_machine(assessment.context, assessment.end_dates)
+    machine = find_machine(assessment.context, (*assessment.end_dates, *assessment.main_package_ends))
     for application in assessment.programs:
         machine = machine and application.add_to(machine)
     return machine

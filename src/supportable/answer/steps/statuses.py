@@ -30,7 +30,7 @@ from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.steps.assume import Assumed
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.normalise import Normalised
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import RELEASE, SERVICE, SYSTEM
 
 if TYPE_CHECKING:
     from supportable.answer.steps.doubts import Doubt
@@ -70,6 +70,9 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
     # If no product is judged and none is missed, nothing would stand in the way of a yes.
     says_nothing = not unchecked and all(row.status is RowStatus.NOT_CHECKED for row in stack)
     gaps = _find_gaps(context, assumed, says_nothing=says_nothing)
+    if normalised.main_package:
+        # A distribution's own package runs on that distribution.
+        gaps = tuple(gap for gap in gaps if not gap.fields >= {RELEASE, SYSTEM} or SERVICE in gap.fields)
     return Statuses(tuple(stack), gaps, unchecked)
 
 

@@ -20,7 +20,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.names.own_names import Named
 from supportable.evidence.opening.file_findings import FileFindings
 from supportable.evidence.reader_calls import NEVER_QUOTED
-from supportable.evidence.readers.reader import Found, Hint, OptionFile
+from supportable.evidence.readers.reader import INSTALLED_PROGRAM, Found, Hint, OptionFile
 from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_ASIDES, Asides, Remark
 from supportable.facts.assembly import assemble
@@ -122,7 +122,7 @@ def _conclude_from_outputs(found: Findings, asides: Asides, written: set[str]) -
     # Imported lazily for fast startup: a deployment file needs none of it.
     from supportable.evidence.concluding.applications import with_one_application
     from supportable.evidence.concluding.comparisons import compare_servers
-    from supportable.evidence.concluding.installed_servers import list_installed_servers
+    from supportable.evidence.concluding.installed_programs import list_installed_programs
     from supportable.evidence.concluding.instances import without_unclustered
     from supportable.evidence.concluding.node_versions import choose_server_versions
     from supportable.evidence.concluding.outsiders import without_outsiders
@@ -134,8 +134,8 @@ def _conclude_from_outputs(found: Findings, asides: Asides, written: set[str]) -
     found = with_one_application(found, written)
     found = choose_server_versions(found, written)
     found = found.plus(compare_servers(found, outsiders))
-    resolved, remarks = _resolve_hints_and_lines(found, list(asides.remarks))
-    resolved = resolved.plus(list_installed_servers(found, resolved, written))
+    resolved, remarks = _resolve_hints_and_lines(found.without(found.about(INSTALLED_PROGRAM, Hint)), list(asides.remarks))
+    resolved = resolved.plus(list_installed_programs(found, resolved, written))
     return resolved, asides._replace(remarks=tuple(remarks), outsiders=(*outsiders, *unclustered, *unlisted))
 
 

@@ -70,7 +70,9 @@ def issuer_name(issuer: str) -> str:
 
     if issuer in table()["issuer"]:
         return names_of("issuer", issuer).short
-    return " ".join(word[:1].upper() + word[1:] for word in issuer.split("-"))
+    from supportable.program_dates.table import shipped_table
+
+    return shipped_table().vendor_names.get(issuer) or " ".join(word[:1].upper() + word[1:] for word in issuer.split("-"))
 
 
 def issuer_called(text: str) -> str:

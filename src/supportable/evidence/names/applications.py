@@ -23,7 +23,7 @@ from supportable.evidence.names.product_parts import find_served_product
 from supportable.evidence.names.written import OTHER, Facts, read_value
 from supportable.facts.builds import CUMULATIVE_UPDATE, VERSION
 from supportable.facts.fact import ABSENT, Absence, Interpretation, Source, Value
-from supportable.facts.field_names import EDITION, PRODUCT, RELEASE, SERVICE, SERVICE_PACK, TOPOLOGY
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, EDITION, PRODUCT, RELEASE, SERVICE, SERVICE_PACK, TOPOLOGY
 from supportable.facts.fields import FIELDS
 from supportable.facts.instances import EXPRESS
 from supportable.facts.programs import Program
@@ -31,7 +31,7 @@ from supportable.facts.scopes import fits, truth_for
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import per_catalogue, table
 
-OF_A_RELEASE = (PRODUCT, RELEASE, SERVICE_PACK, CUMULATIVE_UPDATE, VERSION, EDITION)
+OF_A_RELEASE = (PRODUCT, RELEASE, SERVICE_PACK, CUMULATIVE_UPDATE, VERSION, EDITION, DISTRIBUTION_PACKAGE)
 """The fields that the name of a program can state."""
 DESIGN = (TOPOLOGY, SERVICE)
 """The fields that can show which application a cluster was built for."""
@@ -213,6 +213,10 @@ def name_application(facts: Facts) -> str:
         longer = f"{name} {own_name or name_of(field, facts[field])}"
         if read_application(longer).get(field) == facts[field]:
             name = longer
+    if DISTRIBUTION_PACKAGE in facts:
+        whose = "distribution" if facts[DISTRIBUTION_PACKAGE] else "vendor"
+        longer = f"{name} ({whose}'s package)"
+        return longer if read_application(longer) else name
     return name
 
 

@@ -16,7 +16,8 @@ A *mention* is a name that `parsing.py` has recognised in the text; the offsets 
 
 A name without a release, such as `Oracle 11g`, gets one if all that it fits have ended. Only if words stay unread, it goes on:
 
-4. An application that ends with its operating system (`IIS 10.0`), or another one without rules (`nginx 1.22`).
+4. An application that ends with its operating system (`IIS 10.0`), another one without rules (`nginx 1.22`), or one
+   that says whose package it is (`PostgreSQL 13 (PGDG)`).
 5. A third party's cluster software: `Acme (third-party)`.
 6. A range of operating systems: `Windows Server 2016 or later`.
 7. A release with a decoration: `RHEL 9.x`.
@@ -39,7 +40,7 @@ from supportable.evidence.names import name_of, understand
 from supportable.evidence.names.combining import combine_facts
 from supportable.evidence.names.host_versions import SUITE_VERSIONS
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE, VERSION_ON_NODE
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, NODE_RELEASE, PRODUCT, RELEASE, VERSION_ON_NODE
 from supportable.facts.fields import FIELDS, NOT_SET
 from supportable.facts.system_roles import find_roles
 
@@ -69,6 +70,8 @@ _AGENT_CLASS = "stonith:"
 _WITH_RELEASES = ("nodes.os.release", "workload.product", "workload.release")
 _DECORATION = re.compile(r"(?<=[0-9])\.[xX]\b| \((?!Beta|Preview|Planned|Unknown)[A-Z][a-z]+(?: [A-Z][a-z]+){0,2}\)$")
 """The `.x` of `9.x`, or a code name at the end, such as ` (Blue Onyx)`."""
+_MAY_NAME_PACKAGE = re.compile(r"[0-9](?:[-A-Za-z]| [(\w])")
+"""Something follows the version."""
 _SHORT_NAME = re.compile(r"(?P<name>[A-Za-z]+)[ _-]?(?P<rest>[1-9].*)")
 _WHOLE_SETTING = re.compile(r"(?P<key>[^=:]+)[=:] ?(?P<value>[^=:]+)")
 _SETTING = re.compile(r"(?<![\w-])(?P<key>[\w-]+)(?: ?[=:] ?| (?=true|false))(?P<value>[^ ,;=:]+)")
@@ -168,6 +171,8 @@ def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], by_na
     if by_names.stated == {PRODUCT: OTHER}:
         # The answer must name what was not checked: `nginx 1.22`, and not `1.22`.
         return by_names._replace(unread=(UnreadWords(text),))
+    if field in (PRODUCT, RELEASE) and (packaged := _read_packaged_release(text, field, known)):
+        return packaged
     if field == "cluster.service" and (third_party := _read_third_party(text, field)):
         return third_party
     lacks_system = field == "nodes.os.release" and field not in by_names.facts
@@ -215,6 +220,26 @@ def _with_product_of_release(value: WrittenValue) -> WrittenValue:
         return value
     owner = next((name for name in releases.family_names if release in releases.family(name)), product)
     return value._replace(stated={**value.stated, "workload.product": owner})
+
+
+def _read_packaged_release(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
+    """Read a release whose name says whose package it is: `PostgreSQL 13 (PGDG)`, or `MariaDB 10.5.27-1.el9`."""
+    if not _MAY_NAME_PACKAGE.search(text):
+        return None
+    from supportable.program_dates.names import parse_name
+    from supportable.program_dates.records import Origin
+    from supportable.program_dates.table import shipped_table
+
+    match = shipped_table().match(text)
+    # Windows lists `PostgreSQL 15` with the version `15.14-1`. In `MySQL 8.0-client`, the same suffix names another program.
+    if match is None or not match.product.has_rules or (match.origin is Origin.UNSTATED and len(parse_name(text).versions) < 2):
+        return None
+    value = read_value(match.name, field, known)
+    if value.unread or RELEASE not in value.stated:
+        return None
+    if match.origin is Origin.UNSTATED:
+        return value
+    return value._replace(stated={**value.stated, DISTRIBUTION_PACKAGE: match.origin is Origin.DISTRIBUTION})
 
 
 def _read_third_party(text: str, field: str) -> WrittenValue | None:

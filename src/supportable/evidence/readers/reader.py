@@ -34,6 +34,9 @@ RUNS, SECONDARY, INSTALLED = range(3)
 NO_RULES = "other"
 """The product of a cluster whose application has no support rules of its own."""
 
+INSTALLED_PROGRAM = "nodes.installed_program"
+"""Stands for the field in a hint at a program. Its value is the program's name, and `written` its version."""
+
 
 class Hint(NamedTuple):
     """An observation that counts only under conditions which one file cannot show. `evidence/concluding/hints.py` resolves hints.

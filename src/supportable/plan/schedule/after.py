@@ -143,7 +143,7 @@ class ResultEvaluator:
             context = context_among_many(deployment, self.packs, memory)
         else:
             context = context_of(judgement._replace(deployment=deployment))
-        return context._replace(memory=memory, available=self._available)
+        return context._replace(memory=memory, available=self._available, as_of=self.as_of)
 
     def _judged(self, deployment: Deployment) -> Judgement:
         return make_judgement(deployment, self.packs, as_of=self.as_of, known=self.published, waivers=self.waivers)

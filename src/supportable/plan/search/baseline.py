@@ -209,7 +209,8 @@ def _expand_to_all_nodes(known: Deployment, settled: WithDefaults, unassumed: Co
 def exceptions_of(baseline: Baseline, requirement_set: Requirements) -> SearchExceptions:
     """Return the exceptions for a search: requirements that may stay unknown, those lifted by extended support, and assumed slots."""
     deployment = baseline.deployment
-    unknown, lifted = find_unknown_and_lifted(deployment, requirement_set)
+    packaged_until = min((end.day for end in baseline.assessment.main_package_ends), default="")
+    unknown, lifted = find_unknown_and_lifted(deployment, requirement_set, packaged_until)
     of_successor = SearchExceptions() if baseline.successor is None else exceptions_of(baseline.successor, requirement_set)
     failed_ids = {failure.judged.clause.id for failure in baseline.failures if not failure.bought}
     if not baseline.assessment.stated.node_list.complete:

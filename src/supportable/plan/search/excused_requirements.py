@@ -8,12 +8,14 @@ from __future__ import annotations
 
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.problems.findings import failures
 from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (
     MINOR,
     NODE_RELEASE,
+    RELEASE,
 )
 from supportable.plan.model.future_rules import day_of
 from supportable.plan.search.search_space import YOU, Requirement, Requirements
@@ -21,8 +23,13 @@ from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, NOT_APPL
 from supportable.policy.tables.products import minor_release_rules
 
 
-def find_unknown_and_lifted(deployment: Deployment, requirement_set: Requirements) -> tuple[list[Requirement], list[int]]:
-    """Return the requirements that are unknown, and the numbers of the failed ones that are lifted on their date."""
+def find_unknown_and_lifted(
+    deployment: Deployment, requirement_set: Requirements, packaged_until: str = ""
+) -> tuple[list[Requirement], list[int]]:
+    """Return the requirements that are unknown, and the numbers of the failed ones that are lifted on their date.
+
+    `packaged_until` is the last day on which a distribution maintains the application. Until then, the vendor's end does not count.
+    """
     listings = listings_of(deployment)
     unknown: list[Requirement] = []
     failed: dict[int, ClauseOutcome] = {}
@@ -40,7 +47,8 @@ def find_unknown_and_lifted(deployment: Deployment, requirement_set: Requirement
     lifted = []
     for number, outcome in failed.items():
         failure = failures(deployment, [outcome], offers_by_day[day_of(outcome.pack)])[0]
-        if failure.bought:  # Extended support covers it.
+        is_packaged = bool(packaged_until) and day_of(outcome.pack) <= packaged_until
+        if failure.bought or (is_packaged and outcome.gives_end_date and release_field(outcome) == RELEASE):
             lifted.append(number)
     if all(is_assumed(node.fact(MINOR)) for node in deployment.nodes):
         # The assumed minor release is the lowest that another rule accepts. It stands in for a current one, so it needs no update.

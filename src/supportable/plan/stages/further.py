@@ -14,7 +14,7 @@ from supportable.answer.details import add_details
 from supportable.answer.due_releases import find_further_steps
 from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.output.route_words import describe_move, list_moves
-from supportable.answer.programs.judging import JudgedProgram
+from supportable.answer.programs.judging import RuledProgram
 from supportable.answer.programs.main_instance import with_most_urgent_instance
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
@@ -43,7 +43,7 @@ def add_further_work(shared: SharedWork, planned: Planned, whole: Deployment) ->
         after, _ = _check(shared, result.with_programs(whole.programs))
 
     tasks = list(_list_problems(before, after))
-    for application in assessment.programs:
+    for application in assessment.ruled_programs:
         if all(task.application != application.name for task in tasks):
             tasks += _list_coming_end(application, before, until=planned.until)
     tasks.sort(key=lambda task: task.by or "")
@@ -75,7 +75,7 @@ def _list_problems(before: Answer, after: Answer) -> Iterator[FurtherTask]:
             yield FurtherTask(problem.application, why, fix, problem=problem, follows_steps=problem not in before.findings)
 
 
-def _list_coming_end(application: JudgedProgram, answer: Answer, *, until: str) -> Iterator[FurtherTask]:
+def _list_coming_end(application: RuledProgram[Assessment], answer: Answer, *, until: str) -> Iterator[FurtherTask]:
     """Yield a task for the first end of an application, if the plan has to last beyond it."""
     end = next(iter(application.end_dates), None)
     if end is None or end.day >= until:

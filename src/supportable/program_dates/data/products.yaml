@@ -104,7 +104,7 @@ php:
   lowest: 4
 python:
   title: Python
-  vendor: the Python Software Foundation
+  vendor: the Python project
   names: [CPython]
   editions: [Core Interpreter]
   packages: [python, python#]
@@ -119,7 +119,7 @@ ruby:
   is_system_tool: true
 erlang:
   title: Erlang
-  vendor: the Erlang/OTP project
+  vendor: the Erlang project
   editions: [OTP]
   packages: [erlang, erlang-base, erlang-erts]
   vendor_packages: [esl-erlang]
@@ -136,14 +136,14 @@ powershell:
 # Servers
 tomcat:
   title: Apache Tomcat
-  vendor: &apache the Apache Software Foundation
+  vendor: Apache
   names: [Tomcat]
   editions: [Tomcat, Server]
   packages: [tomcat, tomcat#]
   lowest: 3
 apache-http-server:
   title: Apache HTTP Server
-  vendor: *apache
+  vendor: Apache
   names: [httpd, Apache httpd, Apache Web Server]
   ordinary_names: [Apache]
   packages: [httpd, apache#]
@@ -228,7 +228,7 @@ opensearch:
   lowest: 1
 apache-cassandra:
   title: Apache Cassandra
-  vendor: *apache
+  vendor: Apache
   names: [Cassandra]
   vendor_packages: [cassandra]
   lowest: 1
@@ -241,7 +241,7 @@ influxdb:
   lowest: 1
 solr:
   title: Apache Solr
-  vendor: *apache
+  vendor: Apache
   names: [Solr]
   lowest: 1
 rabbitmq:
@@ -253,12 +253,12 @@ rabbitmq:
   lowest: 2
 apache-kafka:
   title: Apache Kafka
-  vendor: *apache
+  vendor: Apache
   names: [Kafka]
   lowest: 0.7
 apache-activemq:
   title: Apache ActiveMQ
-  vendor: *apache
+  vendor: Apache
   names: [ActiveMQ]
   editions: [Classic]
   packages: [activemq]

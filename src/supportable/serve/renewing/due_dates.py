@@ -6,7 +6,7 @@ when the headline begins to name that end, and again when support is over. The d
 It is the earliest of three kinds of date. A *pack* holds one vendor's rules (*clauses*) and tables (*matrices*).
 
 1. The dates of the packs' documents and rules, and those on which policy data gets old. They are rare, and count for all deployments.
-2. The deployment's own dates: those of its contracts and waivers (a vendor's written exceptions to a rule).
+2. The deployment's own dates: those of its programs, contracts and waivers (a vendor's written exceptions to a rule).
 3. The dates of table rows. A row counts only for deployments that it concerns, and that a rule with its table can apply to.
 """
 
@@ -17,9 +17,11 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import cache, lru_cache
 from typing import NamedTuple
 
+from supportable.answer import groups
 from supportable.answer.age import stale_from
 from supportable.answer.groups import GRACE_SOON_DAYS
 from supportable.answer.output.headline import SOON_DAYS
+from supportable.answer.programs.end_days import list_all_end_days, list_end_days
 from supportable.evidence.read import Reading
 from supportable.facts.conditions import Condition, InMatrix, Matrix, Row, conjuncts, holds, walk
 from supportable.facts.contracts import list_expiry_days
@@ -93,6 +95,13 @@ def _own_dates(reading: Reading) -> Iterator[str]:
         yield from (waiver.granted, add_days(waiver.ending.last_day, 1))
         yield from (add_days(waiver.ending.over_at[:10], days) for days in _AROUND_A_MOMENT)
     yield from list_expiry_days(reading.deployment)
+    yield from _days_around(list_end_days(reading.deployment))
+
+
+def _days_around(last_days: Iterable[str]) -> Iterator[str]:
+    """Yield the days on which the ends of programs come within a year, become soon, and have passed."""
+    for day in last_days:
+        yield from (add_days(day, days) for days in (-SOON_DAYS, -groups.SOON_DAYS, 1))
 
 
 def _tables_used(clause: Clause, pack: Pack) -> set[str]:
@@ -183,6 +192,7 @@ class DueDates:
                 # Notes and fixes change after a planned end, before the row expires.
                 common_dates.update(add_days(row.planned_end, 1) for row in dated.matrix.rows if row.planned_end)
         self._common_dates = sorted(common_dates)
+        self._dates_of_programs = sorted(_days_around(list_all_end_days()))
         self._conditions = list(self._numbers)
         self._next_change = lru_cache(maxsize=4096)(self._find_change)
 
@@ -211,7 +221,7 @@ class DueDates:
 
     def for_anything(self, day: str) -> str:
         """Return the next date on which the answer for any system without waivers and contracts can change."""
-        calendars = (self._common_dates, *(dated.dates for dated in self._tables))
+        calendars = (self._common_dates, self._dates_of_programs, *(dated.dates for dated in self._tables))
         return min(_first_after(dates, day) for dates in calendars)
 
     def for_reading(self, reading: Reading, day: str) -> str:

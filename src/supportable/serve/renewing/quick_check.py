@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.assessment import Assessment, assess
 from supportable.answer.due_releases import find_next_steps
-from supportable.answer.evaluation.context import context_for_packs, own_issuers_applying
+from supportable.answer.evaluation.context import context_for_packs, on_day, own_issuers_applying
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.make import with_asides
 from supportable.answer.notes.evidence import evidence_notes
@@ -51,7 +51,7 @@ def check_quickly(reading: Reading, packs: Sequence[Compiled], query: PolicyQuer
 
     applying = own_issuers_applying(deployment, packs, waivers)
     context_for = partial(context_for_packs, packs=packs, applying=applying, waivers=waivers, memory=cache)
-    assessment = assess(deployment, context_for)
+    assessment = assess(deployment, on_day(context_for, query.as_of))
     decision = decide(assessment, as_of=query.as_of)
     decision = decision._replace(evidence=evidence_notes(decision, reading.deployment, reading.unread, reading.silent))
     if decision.findings:

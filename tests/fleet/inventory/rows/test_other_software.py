@@ -7,7 +7,7 @@ from supportable.evidence.names.written import read_value
 from supportable.facts.system_roles import SystemRole
 
 DATES = ("--as-of", "2027-01-02", "--known", "2027-01-02")
-APPLICATIONS = ["MongoDB 4.4", "MongoDB 4.4", "Jira 8", "Acme 1", "Zabbix 5", "IIS 10", "Payroll"]
+APPLICATIONS = ["Quilldb 4.4", "Quilldb 4.4", "Jotter 8", "Acme 1", "Zenwatch 5", "IIS 10", "Payroll"]
 MAPPING = "mapping: m\nrows: node\nkey: Host\ncolumns:\n  Host: nodes.name\n  OS: {names: operating-systems}\n  App: {names: products}\n"
 
 
@@ -27,14 +27,14 @@ def check(command, tmp_path):
 def test_what_a_mapping_calls_other_is_named_and_keeps_its_group(check):
     text = check(MAPPING + "names:\n  products:\n" + "".join(f"    {name}: other\n" for name in dict.fromkeys(APPLICATIONS)))
 
-    assert "Fine: 7. Not checked, because the mapping says `other`: MongoDB 4.4, Acme 1, Jira 8 and 1 more." in text
+    assert "Fine: 7. Not checked, because the mapping says `other`: Quilldb 4.4, Acme 1, Jotter 8 and 1 more." in text
 
 
 @pytest.mark.system("judges fleets")
 def test_a_row_quotes_the_application_that_is_not_known(check):
     text = check(MAPPING)
 
-    assert "m0* No dates for MongoDB 4.4; Windows" in text and "Fine m5*" in text and "mapping says" not in text
+    assert "m0* No dates for Quilldb 4.4; Windows" in text and "Fine m5*" in text and "mapping says" not in text
 
 
 @pytest.mark.parametrize(
@@ -46,7 +46,7 @@ def test_a_role_of_windows_may_have_any_version(text):
     assert (value.facts, value.unread) == ({"workload.product": "other"}, ())
 
 
-@pytest.mark.parametrize("text", ["Amazon RDS", "RDS 5.7", "RDS for MySQL 5.7 x", "IIS 10, MongoDB 4.4"])
+@pytest.mark.parametrize("text", ["Amazon RDS", "RDS 5.7", "RDS for MySQL 5.7 x", "IIS 10, Quilldb 4.4"])
 def test_no_other_software_passes_as_such_a_role(text):
     assert read_value(text, "workload.product").facts != {"workload.product": "other"} or read_value(text, "workload.product").unread
 
@@ -95,6 +95,6 @@ def test_a_role_without_families_is_part_of_any_system():
 
 
 def test_a_known_name_stays_with_its_unknown_version():
-    answer = Advisor().check({"os": "RHEL 9", "application": "nginx 1.22"}).answer
+    answer = Advisor().check({"os": "RHEL 9", "application": "Tomcat 99"}).answer
 
-    assert answer.stack[0].product == "nginx 1.22"
+    assert answer.stack[0].product == "Tomcat 99"

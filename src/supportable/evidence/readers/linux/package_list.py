@@ -14,6 +14,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from supportable.evidence.readers.linux.package_lines import FORMS, package_in
+from supportable.evidence.readers.naming.installed_programs import shown_by_dated_package
 from supportable.evidence.readers.naming.kernel_releases import PACKAGES, only_installed_kernel
 from supportable.evidence.readers.naming.signs import Named, shown_by, shown_by_package
 from supportable.evidence.readers.naming.third_party import installed
@@ -109,6 +110,7 @@ def package_facts(name: str, version: str, source: Source) -> Iterator[Found]:
         if entry.field != _CLUSTER_SOFTWARE:
             yield entry
     yield from installed(name, source)
+    yield from shown_by_dated_package(name, version, source)
     if name in FIELDS and version_key(version) is not None:
         yield Observation(FIELDS[name], version.partition(":")[2] or version, source, THIS_MACHINE)
 

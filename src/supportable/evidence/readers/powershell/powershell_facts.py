@@ -16,6 +16,7 @@ from supportable.evidence.readers.exchange import clixml_exchange as exchange
 from supportable.evidence.readers.exchange.exchange_copies import database_copies
 from supportable.evidence.readers.exchange.health_checker_objects import health_checker
 from supportable.evidence.readers.marks import mark_only_server, of_server
+from supportable.evidence.readers.naming.installed_programs import list_windows_programs
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 from supportable.evidence.readers.platforms.powercli import vsphere_hosts
@@ -134,6 +135,7 @@ def _windows_facts(objects: Objects) -> Iterator[Found]:
     yield from software(objects["service"], objects["driver"])
     yield from signatures(objects["driver-signature"])
     yield from features(objects["feature"])
+    yield from list_windows_programs(objects["program"])
     for kind, observe in (
         ("computer-info", observe_other_properties),
         ("enclosure", windows.enclosure),

@@ -134,6 +134,8 @@ KINDS = (
         "get-dbaavailabilitygroup",
         ("AvailabilityReplicas|PrimaryReplicaServerName", "AvailabilityGroup LocalReplicaRole|PrimaryReplica"),
     ),
+    Kind("program", "Win32_Product", "win32_product", ("DisplayName DisplayVersion", "Name Version IdentifyingNumber")),
+    Kind("program", "Microsoft.PackageManagement.Packaging.SoftwareIdentity", "get-package", ("Name Version ProviderName",)),
     Kind("registry-key", "", "", ("PSChildName Release|PowerShellVersion",)),
     Kind("partition", "Win32_DiskPartition"),
     Kind("domain-controller", "Microsoft.ActiveDirectory.Management.ADDomainController"),

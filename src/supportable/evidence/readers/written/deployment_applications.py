@@ -59,8 +59,9 @@ def separate_applications(lines: Sequence[KeyLine], above: Sequence[KeyLine] = (
     known = [line for line in single if line not in unknown]
     beside = [*_list_other_releases(known, above), *unknown]
     programs = [Program(line.text, _locate(line), node=node) for line in beside]
-    names = [Scalar(line.text, line.value.place) for line in unknown]
-    return Separated([line for line in single if line not in beside], programs, names)
+    components = [line for line in unknown if line.field != PRODUCT and not node and products_in(line.text)]
+    names = [Scalar(line.text, line.value.place) for line in unknown if line not in components]
+    return Separated([line for line in single if line not in beside or line in components], programs, names)
 
 
 def choose_among_nodes(lines: Sequence[KeyLine], of_nodes: Sequence[KeyLine]) -> list[KeyLine]:
@@ -109,7 +110,11 @@ def _is_other_software(name: str, system: Facts) -> bool:
     # Imported lazily for fast startup: most files name only known products.
     from supportable.evidence.phrases.features import read_words
     from supportable.facts.installed_names import installed_name, near_miss
+    from supportable.program_dates.table import shipped_table
 
+    # A component with end dates, such as `Veeam Backup & Replication 11`, is a program too.
+    if (match := shipped_table().match(name)) and match.version:
+        return True
     if products_in(name) or installed_name(name, "") or near_miss(name) or feature_called(name):
         return False
     return read_words(name, system).stated.keys() <= {PRODUCT}

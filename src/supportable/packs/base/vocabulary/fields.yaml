@@ -86,6 +86,12 @@ fields:
     question: Have you purchased extended support for the product?
     collect: ask the customer or the licence purchaser
     values: []
+  workload.distribution_package:
+    kind: boolean
+    meaning: whether the application is the Linux distribution's own package, so that the distribution's end date counts
+    change: {given: a plan does not change who maintains the application}
+    label: distribution's package
+    collect: {how: "run `rpm -qa` or `dpkg -l`", platform: linux}
   workload.service_pack:
     kind: integer
     meaning: the product's service pack; `none` is 0
@@ -659,6 +665,13 @@ fields:
     kind: version
     meaning: the operating system's build
     collect: {how: "run `Get-CimInstance Win32_OperatingSystem` and read Version", platform: windows}
+  nodes.os.distribution_packages:
+    kind: boolean
+    meaning: whether the machine's programs are the Linux distribution's own packages, wherever it ships their release
+    change: {given: a plan does not change who maintains the programs}
+    label: distribution's packages
+    keys: [distribution packages, distro packages]
+    collect: {how: "run `rpm -qa` or `dpkg -l`", platform: linux}
   nodes.os.architecture:
     kind: name
     meaning: the processor architecture of the operating system

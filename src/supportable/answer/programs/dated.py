@@ -1,0 +1,234 @@
+"""Turns the dates of the table of programs into rows, problems and ends, and words what the table leaves open.
+
+No pack has a rule on `Tomcat 8.5`. Its end of support still needs one to cite, so that plans, fleets and reports treat it like any
+other. `cite_end` makes that rule from the date's source. It is never evaluated.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cached_property, lru_cache
+
+from supportable.answer.answer import end_of_support
+from supportable.answer.caveats import EndKind, Machine
+from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.life_cycle.end_dates import EndDate
+from supportable.answer.locations import location_of
+from supportable.answer.problem import Problem
+from supportable.answer.problems.findings import Failure
+from supportable.answer.programs.dates_in_use import table_in_use
+from supportable.answer.programs.judged import PROGRAM_DATES, Dating, DoubtfulProgram, JudgedProgram
+from supportable.answer.programs.placing import choose_surest, list_nodes
+from supportable.answer.stack_row import Layer, RowStatus, StackRow
+from supportable.answer.status import NOT_SUPPORTED
+from supportable.errors import Place
+from supportable.evidence.names import issuer_called
+from supportable.facts.conditions import All
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import Obstacle, Unsettled
+from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.programs import Presence
+from supportable.pages.words import day_in_words
+from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier
+from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
+from supportable.policy.engine.documents import Document
+from supportable.program_dates.records import ENDED, WITH_SYSTEM, identify_vendor
+from supportable.program_dates.support import End, Standing, Support
+
+_ENDED = Tier("ended", "Support has ended", Level.UNSUPPORTED, "The release gets no more fixes.")
+_DATES_SITE = "endoflife.date"
+_ANY_MOVE = "Move to a release that is still supported."
+_HOW_TO_SAY = (
+    "Write `(distribution's package)` or `(vendor's package)` after its name, or state `nodes.os.distribution_packages` for the machine."
+)
+
+
+class DatedProgram(JudgedProgram):
+    """A release that the table dates, from all its `records`. `find_system_end` gives the last day of its operating system."""
+
+    def __init__(self, records: Sequence[Dating], stated: Deployment, find_system_end: Callable[[], str]) -> None:
+        programs = [record.program for record in records]
+        self.product, self.support = records[0].match.product, records[0].support
+        assert self.support.end is not None
+        self.end = self.support.end
+        self.has_ended = self.support.standing is Standing.ENDED
+        self._find_system_end = find_system_end
+        self._where = tuple(dict.fromkeys(location_of(program.source) for program in programs))
+        super().__init__(choose_surest(programs), SYSTEM if self.product.is_appliance else RELEASE, list_nodes(programs, stated))
+
+    @cached_property
+    def _rule(self) -> ClauseOutcome:
+        move = f"Move to {self.support.target}." if self.support.target else _ANY_MOVE
+        return cite_end(self.end, move, CODE_FALSE if self.has_ended else CODE_TRUE)
+
+    @property
+    def failures(self) -> tuple[Failure, ...]:
+        """Its end of support, if that has passed."""
+        return (Failure(self._rule, Level.UNSUPPORTED),) if self.has_ended else ()
+
+    @cached_property
+    def end_dates(self) -> tuple[EndDate, ...]:
+        """Its end of support, if that is announced and lies ahead."""
+        day = self._find_system_end() if self.end.day == WITH_SYSTEM else self.end.day
+        if self.has_ended or not day:
+            return ()
+        release = self.support.release
+        return (EndDate(day, EndKind.LIFE_CYCLE, self._rule, end_of_support(release), self.field, release),)
+
+    @cached_property
+    def row(self) -> StackRow:
+        """Its row of the stack."""
+        layer = Layer.OPERATING_SYSTEM if self.product.is_appliance else Layer.APPLICATION
+        row = StackRow(layer, self.support.release, self.end.maintainer, nodes=self.nodes, clauses=(self._rule.clause.id,))
+        row = row._replace(where=self._where, program=self.program)
+        if self.has_ended:
+            return row._replace(status=RowStatus.NOT_SUPPORTED, ended=_find_day(self.end))
+        if self.end.day == WITH_SYSTEM and not self.end_dates:
+            # The distribution itself has ended, and its row says what follows from that.
+            return row
+        until = self.end_dates[0].day if self.end_dates else None
+        return row._replace(status=RowStatus.SUPPORTED, until=until, issuer=self._rule.pack.issuer)
+
+    @property
+    def issuers(self) -> tuple[str, ...]:
+        """Its maintainer, unless it is only installed and in support."""
+        is_aside = self.program.presence is Presence.INSTALLED and not self.has_ended
+        return () if is_aside else (self._rule.pack.issuer,)
+
+    @property
+    def is_undecided(self) -> bool:
+        """Never: such a program is a `DoubtfulProgram`."""
+        return False
+
+    def add_to(self, machine: Machine) -> Machine:
+        """Return the life cycles of a single machine with its own, if it runs or is the first to end."""
+        ends_first = bool(self.end_dates) and all(self.end_dates[0].day < end.day for end in machine.releases)
+        is_listed = any(end.product == self.support.release for end in machine.releases)
+        if is_listed or (self.program.presence is Presence.INSTALLED and not ends_first):
+            return machine
+        return super().add_to(machine)
+
+    def list_problems(self) -> Iterator[Problem]:
+        """Yield its end of support in words, if that has passed."""
+        if not self.has_ended:
+            return
+        clause, pack, day = self._rule.clause, self._rule.pack, _find_day(self.end)
+        document = pack.documents[0]
+        problem = Problem(
+            issuer=pack.issuer,
+            clause=clause.id,
+            status=NOT_SUPPORTED,
+            text=f"Support for {self.support.release} {_say_ended(self.end)}.",
+            fix=" ".join(filter(None, (clause.move, _describe_other_dates(self.support)))),
+            move=clause.move,
+            unless=None,
+            words="",
+            document=document.title,
+            address=document.address,
+            author=document.author,
+            where=self._where,
+            last_day=day,
+            source_date=self.end.as_of,
+            source_note="The date is known only from a secondary source." if document.author else "",
+        )
+        yield self.say_where(problem)
+
+
+def judge_dated_programs(datings: Iterable[Dating], stated: Deployment, find_system_end: Callable[[], str]) -> tuple[DatedProgram, ...]:
+    """Return each release once, in the order of their names. .NET alone has up to five entries for one."""
+    return tuple(DatedProgram(records, stated, find_system_end) for records in _group_releases(datings))
+
+
+def _group_releases(datings: Iterable[Dating]) -> list[list[Dating]]:
+    by_support: dict[Support, list[Dating]] = {}
+    for dating in datings:
+        by_support.setdefault(dating.support, []).append(dating)
+    return sorted(by_support.values(), key=lambda records: (records[0].support.release.casefold(), repr(records[0].support)))
+
+
+@lru_cache(maxsize=4096)
+def cite_end(end: End, move: str = _ANY_MOVE, code: int = CODE_TRUE) -> ClauseOutcome:
+    """Return the rule that stands for a date, in a pack of its own. Its id names the product, and any distribution."""
+    rule = ".".join(filter(None, (PROGRAM_DATES, end.product, end.system)))
+    product = table_in_use().products[end.product]
+    author = _DATES_SITE if _DATES_SITE in end.source else ""
+    title = f"{end.maintainer}'s packages: life cycles" if end.system else f"{product.title}: life cycle"
+    title += f", via {author}" if author else ""
+    document = Document(rule, title, end.source, end.as_of, None, None, None, None, end.as_of, "secondary" if author else "full", "")
+    says = f"The release of {product.title} is within its life cycle."
+    citation = Citation(document.id, "releases", "")
+    clause = Clause(rule, "requirement", All(()), All(()), _ENDED.id, says, "", citation, document.confidence, Place(PROGRAM_DATES))
+    documents, clauses = (document._replace(current_on=end.as_of, author=author),), (clause._replace(life_cycle=True, move=move),)
+    issuer = issuer_called(end.maintainer)
+    if issuer == end.maintainer:
+        issuer = identify_vendor(end.maintainer)
+    return ClauseOutcome(
+        clauses[0], Pack(PROGRAM_DATES, issuer, product.title, end.as_of, (_ENDED,), documents, clauses, life_cycle=True), code
+    )
+
+
+def find_cited_pack(rule: str) -> Pack:
+    """Return the pack of a rule that `cite_end` made."""
+    table = table_in_use()
+    product, _, system = rule.removeprefix(f"{PROGRAM_DATES}.").partition(".")
+    dates = table.distributions[system] if system else table.life_cycles[product]
+    maintainer = table.distributions[system].maintainer if system else table.products[product].vendor
+    return cite_end(End("", maintainer, dates.source, dates.as_of, product, system=system)).pack
+
+
+def _find_day(end: End) -> str:
+    return "" if end.day == ENDED else end.day
+
+
+def _say_ended(end: End) -> str:
+    return f"ended on {day_in_words(end.day)}" if _find_day(end) else "has ended"
+
+
+def _describe_other_dates(support: Support) -> str:
+    """Say what an ended release gets from paid support, and when it ended for the other maintainer."""
+    end, other = support.end, support.other_end
+    if end and end.extended:
+        return f"Paid support is available until {day_in_words(end.extended)}; if you have it, import that as your own date."
+    return describe_ended_package(other) if other else ""
+
+
+def describe_ended_package(end: End) -> str:
+    """Say when a distribution's package of a release ended."""
+    return f"{end.maintainer}'s package {_say_ended(end)}."
+
+
+def list_doubtful_programs(datings: Iterable[Dating], stated: Deployment) -> Iterator[DoubtfulProgram]:
+    """Yield the programs whose names do not say which date counts, and the ended ones that are only mentioned."""
+    for records in _group_releases(datings):
+        programs = [record.program for record in records]
+        program, support = choose_surest(programs), records[0].support
+        reason, remedy = _describe_doubt(support)
+        doubt = Unsettled((PRODUCT,), reason, program.source, words=support.release, remedy=remedy, obstacle=Obstacle.MENTIONED)
+        row = StackRow(Layer.APPLICATION, support.release, None, nodes=list_nodes(programs, stated), status=RowStatus.OPEN)
+        row = row._replace(where=(location_of(program.source),), program=program)
+        yield DoubtfulProgram(doubt, row)
+
+
+def _describe_doubt(support: Support) -> tuple[str, str]:
+    """Return what follows the name of a release in the headline, and what to do."""
+    end, other = support.end, support.other_end
+    if end is None:
+        return "may have ended", f"Write the full version of {support.release}."
+    if support.standing is Standing.ENDED:
+        return f"is mentioned, and {_say_ended(end)}", f"If {support.release} runs here, list it as software that runs."
+    if support.standing is Standing.WHOSE_BUILD:
+        reason = f"{_say_ended(end)} if it is {end.maintainer}'s"
+        builds = [f"`{table_in_use().products[build.product].title}`" for build in (end, other) if build]
+        return reason, f"Whose {support.release} is it? Write its full name, such as {' or '.join(builds)}."
+    if other is None:
+        return f"{_say_ended(end)}, unless it is the distribution's package", f"Whose package is {support.release}? {_HOW_TO_SAY}"
+    whose = f"{other.maintainer}'s package" if other.system else "the vendor's package"
+    return f"{_say_ended(end)}, unless it is {whose}", f"{describe_lasting(support.release, other)} {_HOW_TO_SAY}"
+
+
+def describe_lasting(release: str, end: End) -> str:
+    """Say how long a maintainer still supports a release."""
+    if end.day == WITH_SYSTEM:
+        return f"{end.maintainer} maintains its {release} for as long as the operating system."
+    until = f" until {day_in_words(end.day)}" if end.day else ""
+    return f"{end.maintainer[:1].upper()}{end.maintainer[1:]} maintains its {release}{until}."

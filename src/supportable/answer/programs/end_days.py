@@ -1,0 +1,48 @@
+"""Lists the last days in the table of programs, for all that computes answers only on the days on which they can change."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from supportable.answer.programs.dates_in_use import table_in_use
+from supportable.answer.programs.main_program import with_named_programs
+from supportable.evidence.names import name_of
+from supportable.facts.dates import is_date
+from supportable.facts.deployment import Deployment
+from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.program_dates.records import ENDED, Cycle, Match, overlaps
+
+
+def list_end_days(deployment: Deployment) -> set[str]:
+    """Return the ends that may concern the programs of a system, or the distribution's package of its main application."""
+    table = table_in_use()
+    names = [(program.name, program.version) for program in with_named_programs(deployment).programs]
+    if isinstance(release := deployment.values.get(RELEASE), str):
+        names.append((name_of(RELEASE, release), ""))
+    systems = {str(node.values.get(SYSTEM)) for node in deployment.nodes}
+    cycles: list[Cycle] = []
+    for name, version in names:
+        if match := table.match(name, version):
+            cycles += _list_cycles(match, systems)
+    return _list_days(cycles)
+
+
+def _list_cycles(match: Match, systems: Iterable[str]) -> Iterator[Cycle]:
+    table, product = table_in_use(), match.product
+    cycles = [cycle for build in (product.id, *product.builds) if build in table.life_cycles for cycle in table.life_cycles[build].cycles]
+    for system in table.distributions.keys() & systems:
+        cycles += table.distributions[system].ships.get(product.id, ())
+    return (cycle for cycle in cycles if overlaps(match.numbers, product.read_numbers(cycle.name)))
+
+
+def list_all_end_days() -> set[str]:
+    """Return the ends of all programs."""
+    table = table_in_use()
+    cycles = [cycle for life_cycle in table.life_cycles.values() for cycle in life_cycle.cycles]
+    for distribution in table.distributions.values():
+        cycles += [cycle for shipped in distribution.ships.values() for cycle in shipped]
+    return _list_days(cycles)
+
+
+def _list_days(cycles: Iterable[Cycle]) -> set[str]:
+    return {day for cycle in cycles for day in (cycle.end, cycle.extended) if day != ENDED and is_date(day)}

@@ -1,0 +1,145 @@
+"""Lets the table of programs date the main application or the operating system, where no pack's date counts.
+
+- `application: Tomcat 8.5` and `os: FortiOS 7.2` gave no fact. Each becomes a program, and stops being an unread word.
+- Red Hat's own PostgreSQL 13 stays the main application, with all its rules. Only its life cycle is Red Hat's.
+"""
+
+from __future__ import annotations
+
+from supportable.answer.evaluation.context import Context, ContextFor
+from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.life_cycle.dated_tables import release_field
+from supportable.answer.problem import Problem
+from supportable.answer.problems.trying import supposing
+from supportable.answer.programs.dated import describe_ended_package, describe_lasting
+from supportable.answer.programs.dates_in_use import table_in_use
+from supportable.answer.programs.judged import Dating
+from supportable.answer.programs.sorting import name_system, with_stated_origin
+from supportable.evidence.names import name_of
+from supportable.evidence.names.written import OTHER
+from supportable.facts.builds import VERSION
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import ABSENT, Interpretation, Source
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.programs import Program
+from supportable.policy.engine.compile import CODE_FALSE
+from supportable.program_dates.records import Match, Origin
+from supportable.program_dates.support import Standing, find_distributions_support
+
+
+def with_named_programs(deployment: Deployment) -> Deployment:
+    """Return the deployment with a program for each unread application or operating system that the table knows."""
+    for phrase in deployment.words:
+        if phrase.field == SYSTEM and phrase.is_unread:
+            deployment = _take_appliance(deployment, phrase)
+        elif _names_other_application(phrase):
+            deployment = _take_application(deployment, phrase)
+    return deployment
+
+
+def _names_other_application(phrase: Interpretation) -> bool:
+    is_unknown = phrase.field == PRODUCT and phrase.is_unread and not phrase.disputed
+    return is_unknown or phrase.fields == ((PRODUCT, OTHER),)
+
+
+def _take_application(deployment: Deployment, phrase: Interpretation) -> Deployment:
+    has_main = deployment.values.get(PRODUCT, OTHER) != OTHER
+    # The version may have a key or a column of its own.
+    releases = [] if has_main else [other for other in deployment.words if other.field == RELEASE and other.is_unread]
+    version = "" if has_main else str(deployment.values.get(VERSION, ""))
+    program = Program(phrase.words, phrase.source, version=version or " ".join(other.words for other in releases))
+    match = table_in_use().match(program.name, program.version)
+    if match is None or not match.version or match.product.has_rules:
+        return deployment
+    words = [other for other in deployment.words if other != phrase and other not in releases]
+    deployment = deployment.with_words(words).with_programs([*deployment.programs, program])
+    if has_main or any(other.field == PRODUCT and other.is_unread for other in words):
+        return deployment
+    return supposing(deployment.without((RELEASE, VERSION)), {PRODUCT: OTHER}, source=phrase.source)
+
+
+def is_appliance(name: str) -> bool:
+    """Return whether a name is that of an appliance's release."""
+    match = table_in_use().match(name)
+    return match is not None and match.product.is_appliance and bool(match.version)
+
+
+def _take_appliance(deployment: Deployment, phrase: Interpretation) -> Deployment:
+    if not is_appliance(phrase.words) or any(isinstance(node.values.get(SYSTEM), str) for node in deployment.nodes):
+        return deployment
+    words = [other for other in deployment.words if other != phrase]
+    deployment = deployment.with_words(words).with_programs([*deployment.programs, Program(phrase.words, phrase.source)])
+    # An appliance has no operating system, application or cluster software beside its own.
+    unstated = [field for field in (PRODUCT, SERVICE) if field not in deployment.facts]
+    return supposing(deployment, dict.fromkeys((SYSTEM, *unstated), ABSENT), source=phrase.source)
+
+
+def without_system_rules(context_for: ContextFor) -> ContextFor:
+    """Return the contexts for an appliance, whose date no pack needs to give."""
+    return lambda deployment: context_for(deployment)._replace(os_elsewhere=True)
+
+
+def date_main_package(stated: Deployment, as_of: str) -> Dating | None:
+    """Return the distribution's dates for the main application, unless it is the vendor's package or the nodes differ."""
+    table, machines = table_in_use(), [node.values for node in stated.nodes]
+    product = table.products.get(str(stated.values.get(PRODUCT)))
+    systems = set(map(name_system, machines))
+    if product is None or not product.has_rules or len(systems) != 1 or not as_of:
+        return None
+    if RELEASE not in stated.values or stated.nodes_by_release():
+        return None
+    name = name_of(RELEASE, stated.values[RELEASE])
+    named = table.match(name)
+    if named is None:
+        return None
+    is_distributions = stated.values.get(DISTRIBUTION_PACKAGE)
+    if isinstance(is_distributions, bool):
+        named = named._replace(origin=Origin.DISTRIBUTION if is_distributions else Origin.VENDOR)
+    origins = {with_stated_origin(named, machine).origin for machine in machines}
+    match = Match(product, named.version, origins.pop() if len(origins) == 1 else Origin.UNSTATED)
+    support = find_distributions_support(table, match, systems.pop(), as_of)
+    if support is None or match.origin is Origin.VENDOR:
+        return None
+    return Dating(Program(name, next(iter(stated.fact(RELEASE).sources), Source(stated.name))), match, support)
+
+
+def find_main_package(stated: Deployment, context_for: ContextFor) -> Dating | None:
+    """Return the distribution's dates for the main application, if they take the place of the vendor's.
+
+    Where both have passed, the vendor's rule stays: it knows the way to a later release.
+    """
+    context = context_for(stated)
+    dating = date_main_package(stated, context.as_of)
+    if dating is None or dating.match.origin is not Origin.DISTRIBUTION:
+        return None
+    return None if dating.support.standing is Standing.ENDED and _list_vendors_ends(context) else dating
+
+
+def _list_vendors_ends(context: Context) -> list[ClauseOutcome]:
+    failed = [rule for rule in context.run(context.known) if rule.code == CODE_FALSE]
+    return [rule for rule in failed if rule.gives_end_date and release_field(rule) == RELEASE]
+
+
+def without_vendors_end(context_for: ContextFor) -> ContextFor:
+    """Return the contexts in which the vendor's end of the main application counts as not reached."""
+
+    def make_context(deployment: Deployment) -> Context:
+        context = context_for(deployment)
+        ended = _list_vendors_ends(context)
+        # What other systems have cached rests on the real outcomes.
+        return context._replace(ignored=(*context.ignored, *ended), memory=None) if ended else context
+
+    return make_context
+
+
+def add_other_package(problem: Problem, stated: Deployment, as_of: str) -> Problem:
+    """Add the distribution's date to the vendor's end of the main application, unless it is the vendor's package."""
+    dating = date_main_package(stated, as_of)
+    end = dating.support.end if dating else None
+    if dating is None or end is None:
+        return problem
+    if dating.support.standing is Standing.ENDED:
+        return problem._replace(fix=f"{problem.fix} {describe_ended_package(end)}")
+    text = f"{problem.text.removesuffix('.')}, unless it is {end.maintainer}'s package."
+    remark = f"{describe_lasting(dating.support.release, end)} If that is yours, write `(distribution's package)` after its name."
+    return problem._replace(text=text, fix=f"{problem.fix} {remark}")

@@ -1,0 +1,100 @@
+"""Says which way each program of a system is judged. The first that fits counts:
+
+1. A pack knows its release, as for `PostgreSQL 12`: by the rules (`judging.py`).
+2. The table of programs has a date for it, as for `Tomcat 8.5`: by that date (`dated.py`).
+3. The table has several dates, and the name does not say which counts, as for `Java 8`: the answer asks (`dated.py`).
+4. Otherwise it is undated. So is an installed package of a distribution for which we have no date.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from supportable.answer.programs.dates_in_use import table_in_use
+from supportable.answer.programs.judged import Dating, SortedPrograms
+from supportable.evidence.names.applications import read_application
+from supportable.facts.deployment import Deployment, Values
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, NODES, SYSTEM
+from supportable.facts.item_names import item_key
+from supportable.facts.programs import Presence, Program
+from supportable.program_dates.records import Match, Origin
+from supportable.program_dates.support import Standing, find_distributions_support, find_support, is_unshipped
+
+
+def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -> SortedPrograms:
+    """Return the programs by the way in which they are judged on a day."""
+    ways = SortedPrograms([], [], [], [])
+    for program in programs:
+        is_mentioned = program.presence is Presence.MENTIONED
+        if read_application(program.full_name):
+            if _is_undated_package(program, stated, as_of):
+                ways.undated.append(program)
+            elif not is_mentioned:
+                ways.ruled.append(program)
+            continue
+        match = table_in_use().match(program.name, program.version) if as_of else None
+        if match is not None and match.version and not match.product.has_rules:
+            for dating in _look_up(program, match, stated, as_of):
+                _add_dating(dating, ways)
+        elif not is_mentioned:
+            ways.undated.append(program)
+    return ways
+
+
+def _add_dating(dating: Dating, ways: SortedPrograms) -> None:
+    presence, standing = dating.program.presence, dating.support.standing
+    if presence is Presence.MENTIONED:
+        if standing is Standing.ENDED:
+            ways.doubtful.append(dating)
+    elif standing in (Standing.SUPPORTED, Standing.ENDED):
+        ways.dated.append(dating)
+    elif standing is Standing.UNDATED or presence is Presence.INSTALLED:
+        ways.undated.append(dating.program)
+    else:
+        ways.doubtful.append(dating)
+
+
+def _look_up(program: Program, match: Match, stated: Deployment, as_of: str) -> Iterator[Dating]:
+    """Yield the dates of a program: once, or for each node if their operating systems give different ones."""
+    by_node = {}
+    for name, machine in _list_machines(program, stated).items():
+        on_machine = with_stated_origin(match, machine)
+        is_installed = program.presence is Presence.INSTALLED
+        by_node[name] = find_support(table_in_use(), on_machine, name_system(machine), as_of, is_installed=is_installed)
+    supports = set(by_node.values())
+    if len(supports) == 1:
+        yield Dating(program, match, supports.pop())
+    else:
+        yield from (Dating(program._replace(node=name), match, support) for name, support in by_node.items())
+
+
+def _list_machines(program: Program, stated: Deployment) -> dict[str, Values]:
+    """Return the facts of the nodes that have a program, by their names."""
+    own = [node for node in stated.nodes if item_key(NODES, node.name) == item_key(NODES, program.node)]
+    return {node.name: node.values for node in own or stated.nodes} or {"": {}}
+
+
+def _is_undated_package(program: Program, stated: Deployment, as_of: str) -> bool:
+    """Return whether a database is only installed, as the package of a distribution that may still maintain it."""
+    if program.presence is not Presence.INSTALLED or read_application(program.full_name).get(DISTRIBUTION_PACKAGE) is not True:
+        return False
+    table = table_in_use()
+    match = table.match(program.name, program.version)
+    if match is None:
+        return False
+    systems = map(name_system, _list_machines(program, stated).values())
+    return not any(is_unshipped(table, match, system) or find_distributions_support(table, match, system, as_of) for system in systems)
+
+
+def with_stated_origin(match: Match, machine: Values) -> Match:
+    """Return the match with what the user says about all packages of a machine, unless its name says whose it is."""
+    stated = machine.get(DISTRIBUTION_PACKAGES)
+    if match.origin is not Origin.UNSTATED or not isinstance(stated, bool):
+        return match
+    return match._replace(origin=Origin.DISTRIBUTION if stated else Origin.VENDOR)
+
+
+def name_system(machine: Values) -> str:
+    """Return the release of a machine's operating system; empty if it is not known."""
+    system = machine.get(SYSTEM)
+    return system if isinstance(system, str) else ""

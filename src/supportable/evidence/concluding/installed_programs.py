@@ -1,0 +1,41 @@
+"""Finds the programs that only a list of installed software shows, beside the application that is judged.
+
+For example, `sqlplus` connects to Oracle Database, and `rpm -qa` lists `postgresql12-server` and `nodejs`. That does not show that
+they run, so they are no facts. They become installed programs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from supportable.evidence.concluding.machines import Machines
+from supportable.evidence.findings import Findings
+from supportable.evidence.names import name_of
+from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, Hint
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, PRODUCT, RELEASE
+from supportable.facts.programs import Presence, Program
+
+
+def list_installed_programs(found: Findings, resolved: Findings, written: Collection[str]) -> list[Program]:
+    """Return them with their machine, if that is known.
+
+    In `found`, each package is still a `Hint`: a value that may not count. `resolved` has what did count.
+    `written` are the deployment files.
+    """
+    products, judged_releases = resolved.values_of(PRODUCT), resolved.values_of(RELEASE)
+    of_databases = [*found.about(RELEASE, Hint), *found.about(DISTRIBUTION_PACKAGE, Hint)]
+    packages = [hint for hint in of_databases if hint.rank == INSTALLED and hint.applications]
+    # An upgrade often leaves the application's own old packages behind.
+    of_application = {hint.source for hint in packages if products == set(hint.applications) or hint.value in judged_releases}
+
+    listed = found.about(INSTALLED_PROGRAM, Hint)
+    listed_at = {hint.source for hint in listed}
+    # Only a pack knows some packages, such as `mssql-server`. They get the name of their release.
+    for hint in packages:
+        if hint.field == RELEASE and hint.source not in listed_at:
+            listed.append(hint._replace(value=name_of(RELEASE, hint.value), written=""))
+    installed = [hint for hint in listed if hint.source not in of_application]
+    if not installed:
+        return []
+    machines = Machines(found, written)
+    return [Program(str(hint.value), hint.source, Presence.INSTALLED, hint.written or "", machines.name(hint)) for hint in installed]
