@@ -69,7 +69,8 @@ def _read_remark(remark: Remark) -> dict[str, Observation]:
 
 def _names_only_parts(line: str) -> bool:
     """Whether each release in a line is that of a client, a driver or the like: `SQL Server 2008 Setup Support Files`."""
-    are_parts = [is_only_part(piece[:start], piece[end:]) for piece in split_list(line) for start, end in locate_releases(piece)]
+    # The words before the name are left out, because `Security Update for Exchange Server 2019` shows that the server is there.
+    are_parts = [is_only_part("", piece[end:]) for piece in split_list(line) for _, end in locate_releases(piece)]
     return bool(are_parts) and all(are_parts)
 
 
