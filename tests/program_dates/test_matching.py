@@ -61,6 +61,8 @@ NAMED = {
     ("Veeam Explorer for PostgreSQL", "12.3.2.3617"): None,
     ("Python Launcher", "3.9.8032.0"): None,
     ("Microsoft .NET Framework 4.5.1 Multi-Targeting Pack", "4.5.50932"): None,
+    ("Microsoft .NET Framework 2.0 Service Pack 2", "2.2.30729"): None,
+    ("Microsoft .NET Framework 4.8 SDK", "4.8.03928"): None,
     ("Update for Microsoft Office 2013", ""): None,
     ("Microsoft Office 365", "16.0.17328"): None,
     ("Enterprise Vault 14.2", ""): None,

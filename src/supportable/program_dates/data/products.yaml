@@ -17,9 +17,9 @@
 dotnet:
   title: .NET
   vendor: Microsoft
-  names: [dotnet, ASP.NET Core, Windows Desktop Runtime]
+  names: [dotnet, ASP.NET Core, ASP.NET Core Shared Framework, Windows Desktop Runtime]
   vendor_words: [Microsoft, MS]
-  editions: [Core, Runtime, Desktop, SDK, Windows Server Hosting, Bundle, Shared Framework, Host, FX Resolver, from Visual Studio]
+  editions: [Core, Runtime, Desktop, SDK, Windows Server Hosting, Bundle, Host, FX Resolver, from Visual Studio]
   vendor_packages: [dotnet-runtime-#, aspnetcore-runtime-#, dotnet-sdk-#]
   lowest: 1
 dotnetfx:
@@ -406,7 +406,7 @@ docker-engine:
   vendor: Docker
   names: [Docker]
   editions: [CE, Community]
-  packages: [docker, docker.io]
+  packages: [docker, docker.io, moby-engine]
   vendor_packages: [docker-ce]
   lowest: 17  # Docker 4 is Docker Desktop.
 kubernetes:
