@@ -96,7 +96,11 @@ def _has_release(facts: Facts) -> bool:
 
 
 def locate_releases(text: str) -> Iterator[tuple[int, int]]:
-    """Yield the start and end of each name of a release."""
+    """Yield the start and end of each name of a release.
+
+    >>> list(locate_releases("RHEL 9 for MySQL 5.7"))
+    [(0, 6), (11, 20)]
+    """
     parts = atoms(text)
     done = 0
     for place, first in enumerate(parts):
@@ -163,6 +167,8 @@ def _find_end(text: str, start: int, last: Atom) -> int | None:
         word = _WORD.match(text, position)
         if word is None or (position > last.start and not _may_be_detail(word[0], text[last.start : position])):
             break
+        if position > last.start and _begins_numbered_name(text[position : position + _LETTERS_AT_MOST]):
+            break
         longer = read_release_name(text[start : word.end()])
         if longer and longer != releases:
             end, releases = word.end(), longer
@@ -174,6 +180,11 @@ def _find_end(text: str, start: int, last: Atom) -> int | None:
     if end is None and is_no_host and read_release_name(text[start : last.end]):
         return last.end
     return end
+
+
+def _begins_numbered_name(text: str) -> bool:
+    last = _find_last_atom(atoms(text), 0)
+    return last is not None and last.text[0].isdigit()
 
 
 def is_only_release(text: str, name: str) -> bool:
