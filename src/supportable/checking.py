@@ -85,9 +85,11 @@ def interpreted(reading: Reading) -> Reading:
     if not reading.asides.remarks:
         return reading
     # Imported lazily for fast startup: most evidence has no such line.
-    from supportable.ask.mentions import with_mentions
+    from supportable.ask.mentions import list_mentioned_programs, with_mentions
 
-    return reading._replace(asides=with_mentions(reading.asides, reading.deployment))
+    asides = with_mentions(reading.asides, reading.deployment)
+    programs = list_mentioned_programs(reading.asides.remarks, reading.deployment, asides.mentioned)
+    return reading._replace(asides=asides, deployment=reading.deployment.with_programs((*reading.deployment.programs, *programs)))
 
 
 def _load_packs(reading: Reading, query: PolicyQuery) -> list[Compiled]:

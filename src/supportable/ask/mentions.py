@@ -1,7 +1,8 @@
 """Reads the free text that evidence has, such as a note in a ticket, as a question would be read.
 
 A line such as "We run SQL Server 2019 on Windows Server 2022" is a *remark*. The values that it names are *mentioned*:
-they are offered for confirmation, and never used as facts. Both are kept in `Asides`, beside the deployment.
+they are offered for confirmation, and never used as facts. Both are kept in `Asides`, beside the deployment. A release of another
+application than the system's becomes a mentioned program.
 """
 
 from __future__ import annotations
@@ -15,12 +16,15 @@ from supportable.evidence.names.applications import split_list
 from supportable.evidence.names.free_text import list_named_releases
 from supportable.evidence.names.product_parts import is_only_part
 from supportable.evidence.names.release_names import locate_releases
+from supportable.evidence.names.running_releases import list_running
 from supportable.evidence.phrases.idioms import blanked, text_of
 from supportable.facts.asides import Asides, Remark
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import ABSENT, Absence, Observation, Value
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import PRODUCT, RELEASE
 from supportable.facts.fields import FIELDS, family_of
+from supportable.facts.programs import Presence, Program
+from supportable.facts.restating import product_of, with_product
 from supportable.language.moves import names_move, remove_former_systems
 
 _SUBJECTS = (
@@ -41,6 +45,17 @@ def with_mentions(asides: Asides, deployment: Deployment) -> Asides:
     mentioned = tuple(observation for fields in _SUBJECTS for observation in _choose_values(fields, lines))
     has_release = any(observation.field in _RELEASES for observation in mentioned)
     return asides._replace(remarks=(), mentioned=mentioned if has_release else ())
+
+
+def list_mentioned_programs(remarks: Sequence[Remark], deployment: Deployment, offered: Sequence[Observation]) -> Iterator[Program]:
+    """Yield the releases of other applications than the one that the evidence shows, or else that is `offered` for confirmation."""
+    shown = with_product(deployment.member_views()[0]).get(PRODUCT)
+    main = shown or with_product({mention.field: mention.value for mention in offered}).get(PRODUCT)
+    for remark in remarks:
+        for named in list_running(remark.text):
+            # The host `hana1` and the package `mariadb-5.5.68` have no space.
+            if product_of(named.releases[0].get(RELEASE)) not in (None, main) and " " in named.name:
+                yield Program(named.name, remark.source, Presence.MENTIONED)
 
 
 def _has_fact(deployment: Deployment, field: str) -> bool:

@@ -222,7 +222,9 @@ class FileFindings:
         # Imported lazily for fast startup: a deployment file needs none of it.
         from supportable.evidence.node_reports.items import describe_item
         from supportable.evidence.node_reports.single_files import describe_file
+        from supportable.evidence.opening.other_applications import find_other_applications
 
+        self.found += find_other_applications(evidence, result.found)
         self.names[evidence.name] = names_in_output(evidence.text, groups)
         self.items.append(describe_item(evidence.name, evidence.text, result))
         if record := describe_file(evidence, result):
