@@ -19,15 +19,15 @@ from supportable.ask.demands.questions import demand_asked
 from supportable.ask.demands.support_words import vendor_in
 from supportable.ask.demands.whole_text import read_asked_demand
 from supportable.ask.deployments.reading import Parsed, parse
-from supportable.ask.deployments.second_programs import find_second_program
+from supportable.ask.deployments.rival_products import find_rival_product
 from supportable.ask.text.posts import asks, sentences_of
 from supportable.change.asked import proposes_change, targets_in
 from supportable.evidence.given import System, as_reading
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.read import Reading
-from supportable.facts.deployment import Deployment, Values
-from supportable.facts.fact import ABSENT, TYPED_TEXT, Interpretation, Unread
+from supportable.facts.deployment import Values
+from supportable.facts.fact import ABSENT, TYPED_TEXT, Unread
 from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SYSTEM
 from supportable.files.arguments import as_day, as_text
 from supportable.language.phrases import END_OF_SUPPORT, MOST_NODES, WHICH
@@ -66,7 +66,7 @@ def with_words(reading: System, words: str, *, today: str | date) -> WithWords:
     reading = as_reading("reading", reading)
     words = as_text("words", words)
     today = as_day("today", today)
-    text = _clean(words)
+    text = " ".join(redact_typed(words, accounts=True).split())[: TEXT_MAX + 1]
     if not text:
         return WithWords(reading)
     about = context_in(reading.deployment)
@@ -79,19 +79,6 @@ def with_words(reading: System, words: str, *, today: str | date) -> WithWords:
     certain = demand._replace(demand=kind) if demand and kind else None
     has_unclear_demand = demand is not None and certain is None
     return WithWords(reading, tuple(sentences.changes), certain, sentences.lookup, sentences.day, has_unclear_demand)
-
-
-def _clean(words: str) -> str:
-    return " ".join(redact_typed(words, accounts=True).split())[: TEXT_MAX + 1]
-
-
-def second_program_in(deployment: Deployment, words: str, *, today: str) -> Interpretation | None:
-    """Return the words that add a program beside one that the system has. `with_words` takes no fact from such a text."""
-    text, about = _clean(words), context_in(deployment)
-    if not text:
-        return None
-    statements = _sort_sentences(text, today, about, _demand_in(text)).statements
-    return find_second_program(deployment, parse(" ".join(statements), today, about=about))
 
 
 class _Sentences(NamedTuple):
@@ -145,11 +132,11 @@ def _sort_sentences(text: str, today: str, about: Values, demand: AskedDemand | 
 def _add_statements(reading: Reading, sentences: _Sentences, today: str, about: Values) -> Reading:
     """Return the reading with the facts that the text states, and with notes on the words that gave none."""
     parsed = parse(" ".join(sentences.statements), today, about=about)
-    second = find_second_program(reading.deployment, parsed)
+    rival = find_rival_product(reading.deployment, parsed)
     deployment = with_stated(reading.deployment, parsed)
     deployment = deployment.with_words((*deployment.words, *map(unrecognised, sentences.unanswered)))
     new_phrases = (phrase for phrase in deployment.words if phrase not in reading.deployment.words)
-    if any(phrase == second or suggests_another_system(phrase) for phrase in new_phrases):
+    if any(phrase == rival or suggests_another_system(phrase) for phrase in new_phrases):
         notes = [Unread(TEXT, "not used, because it may describe another system")]
     else:
         notes = _note_unused_words(parsed, sentences.statements, about)
@@ -180,10 +167,10 @@ def _list_lookup_fields(parsed: Parsed) -> set[str]:
 
 
 def _names_nothing(parsed: Parsed) -> bool:
-    """Whether a sentence has no count of nodes, no choice of releases, and no phrase that the user typed."""
+    """Whether a sentence has no count of nodes, no choice of releases, no program, and no phrase that the user typed."""
     said = parsed.deployment
     has_count = said.node_list.complete and len(said.nodes) > 1
-    if has_count or parsed.systems[0].candidates:
+    if has_count or parsed.systems[0].candidates or said.programs:
         return False
     return all(phrase.implied for phrase in said.words)
 
@@ -200,7 +187,7 @@ def _is_general_question(parsed: Parsed) -> bool:
 def _changes_in(parsed: Parsed) -> Iterator[str]:
     """Yield what a sentence names, in the forms that `check_change` takes; nothing unless all of it was recognised."""
     phrases = [phrase for phrase in parsed.deployment.words if not phrase.implied]
-    if len(parsed.systems) > 1 or not all(phrase.fields for phrase in phrases):
+    if len(parsed.systems) > 1 or parsed.deployment.programs or not all(phrase.fields for phrase in phrases):
         return
     for phrase in phrases:
         if any(field in (SYSTEM, RELEASE, HYPERVISOR) for field, _ in phrase.fields) or components_named(phrase.words):

@@ -2,24 +2,32 @@
 
 A system has the first product with all its details. Then the second is named. Either that replaces the first with all its details, or it
 is refused and nothing changes. Each way says which of the two it does.
+
+A sentence that names a second application adds it, as the list `software` of a deployment file does.
 """
 
 import json
-from itertools import permutations
+from functools import cache
+from itertools import filterfalse, islice, permutations
 from typing import NamedTuple
 
 import pytest
 
+from console_in_process import console_in_process
+from supportable import Advisor
+from supportable.answer.groups import Group
 from supportable.change.applying import changed
 from supportable.change.reading import read_change, read_name
 from supportable.errors import SupportableError
 from supportable.evidence.names import name_of
+from supportable.evidence.names.main_application import read_program
 from supportable.evidence.names.written import read_value
 from supportable.evidence.plain_values import deployment_from, with_answers
 from supportable.evidence.read import Reading, read_files
 from supportable.evidence.updating import with_reading
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODE_RELEASE, PRODUCT, RELEASE, SERVICE, SYSTEM
 from supportable.facts.fields import FIELDS
+from supportable.facts.short_term import long_term_only
 from supportable.facts.updating import stated_facts
 from supportable.mcp.arguments import reading_of
 from supportable.plan.model.option_values import values_by_field
@@ -193,6 +201,8 @@ def find_violation(way, old, new):
         return f"refused: {error}" if way in REPLACING else ""
     if after is None:
         return None
+    if after.list_running_programs():
+        return find_loss(system, after, new)
     of_old = {old.field: old.value, **DETAILS[old.layer]}.items()
     for before, node in zip(system.node_views(), after.node_views(), strict=True):
         is_same = all(node.get(field) == before.get(field) for field in (old.layer, NODE_RELEASE, *dict(of_old)))
@@ -208,6 +218,18 @@ def find_violation(way, old, new):
         if left := dict(of_old & node.items()):
             return f"keeps {left}"
     return ""
+
+
+def find_loss(system, after, new):
+    """Return what is wrong after a second application was added. Either may be the main one."""
+    old = system.values
+    applications = [after.values, *map(read_program, after.list_running_programs())]
+    named = {(facts.get(PRODUCT), facts.get(RELEASE)) for facts in applications}
+    if named != {(old[PRODUCT], old.get(RELEASE)), (new.owner, new.value)}:
+        return f"has {named}"
+    left = dict(DETAILS[PRODUCT].items() & after.node_views()[0].items())
+    is_old_main = after.values[PRODUCT] == old[PRODUCT]
+    return "" if left == (DETAILS[PRODUCT] if is_old_main else {}) else f"has the details {left}"
 
 
 @pytest.mark.parametrize("way", [*REPLACING, by_sentence, *REFUSING])
@@ -232,3 +254,120 @@ def test_a_version_that_names_its_product_brings_it_along(field, text, facts):
     system = deployment_from({"workload": "SQL Server 2016", "cluster": "WSFC", "nodes": [{"name": "n1", "hypervisor": "ESXi 7.0"}]})
     for after in (with_answers(system, {field: text}), changed(system, read_change(f"{field}={text}", system, None))):
         assert after.node_views()[0].items() >= facts.items()
+
+
+ADVISOR = Advisor()
+SYSTEMS = ("Windows Server 2022", "RHEL 9")
+ADDING = (
+    "{first} on {system} that also runs {second}",
+    "{first} and {second} on {system}",
+    "{system}, {first}, {second}",
+    "Is {first} on {system} supported? It also runs {second}.",
+    "{first} on {system} with a second instance of {second}",
+)
+MENTIONING = (
+    "{first} on {system}. The wiki uses {second}.",
+    "{first} on {system}, and a bit of {second} somewhere",
+    "{first} on {system}. One node also runs {second}.",
+)
+
+
+class Named(NamedTuple):
+    system: str
+    first: str
+    second: str
+
+    @property
+    def file(self):
+        return f"deployment: a\nos: {self.system}\nsoftware: [{self.first}, {self.second}]\n"
+
+    @property
+    def kind(self):
+        return has_ended(self.first), has_ended(self.second), self.first.split()[0] == self.second.split()[0]
+
+
+def check_file(text):
+    return ADVISOR.check(read_files({"a.yaml": text}), as_of=DAY).answer
+
+
+@cache
+def has_ended(name):
+    return check_file(f"application: {name}\nnodes: [a]\n").group is Group.ACT_NOW
+
+
+@cache
+def list_named():
+    """Return the pairs of applications. Each product takes part with its newest release that has ended, and its newest in support."""
+    chosen = []
+    for product in FIELDS[PRODUCT].values:
+        names = [name_of(RELEASE, release) for release in reversed(long_term_only(RELEASE, FIELDS[RELEASE].family(product)))]
+        chosen += [*islice(filter(has_ended, names), 1), *islice(filterfalse(has_ended, names), 1)]
+    return [Named(system, *names) for system in SYSTEMS for names in permutations(chosen, 2)]
+
+
+def outline(answer):
+    """Return the group, and each application that runs with its dates."""
+    rows = [row for row in answer.stack if row.layer == "application" and not row.is_only_mentioned]
+    return answer.group, {(row.product, row.until, row.ended) for row in rows}
+
+
+@pytest.mark.system("a sweep")
+@pytest.mark.parametrize("wording", ADDING)
+def test_a_sentence_adds_a_program_as_a_file_does(sweep, wording):
+    faults = []
+    for named in sweep.of(list_named(), sample=6, kind=lambda named: named.kind):
+        text = wording.format_map(named._asdict())
+        advice = ADVISOR.ask(text, as_of=DAY)
+        results = {"asked": outline(advice.answer), "kept": outline(check_file(advice.deployment_file()))}
+        expected = outline(check_file(named.file))
+        faults += [f"{text}: {way} gives {found}, not {expected}" for way, found in results.items() if found != expected]
+    assert not faults, "\n".join(faults)
+
+
+@pytest.mark.system("a sweep")
+def test_a_sentence_beside_a_file_adds_a_program(sweep):
+    faults = []
+    for named in sweep.of(list_named(), sample=6, kind=lambda named: named.kind):
+        alone = read_files({"a.yaml": f"os: {named.system}\napplication: {named.first}\n"})
+        both = with_words(alone, f"It also runs {named.second}", today=DAY).reading
+        found, expected = outline(ADVISOR.check(both, as_of=DAY).answer), outline(check_file(named.file))
+        if found != expected:
+            faults.append(f"{named} gives {found}, not {expected}")
+    assert not faults, "\n".join(faults)
+
+
+@pytest.mark.system("a sweep")
+def test_a_sentence_in_the_console_adds_a_program(sweep, tmp_path):
+    faults = []
+    with console_in_process(tmp_path) as console:
+        for at, named in enumerate(sweep.of(list_named(), sample=3)):
+            console.post("/deployments", name=f"file{at}", pasted=named.file)
+            console.post("/deployments", name=f"described{at}", words=ADDING[0].format_map(named._asdict()))
+            console.post("/deployments", name=f"added{at}", words=f"{named.first} on {named.system}")
+            console.post(f"/deployments/added{at}/readings", pasted=f"It also runs {named.second}")
+            found = {}
+            for way in ("file", "described", "added"):
+                answer = console.get(f"/deployments/{way}{at}", as_of=DAY)["answer"]
+                rows = [row for row in answer["stack"] if row["layer"] == "application"]
+                found[way] = answer["group"], [(row["product"], row["until"], row.get("ended"), row.get("program")) for row in rows]
+            if not found["file"] == found["described"] == found["added"]:
+                faults.append(f"{named}: {found}")
+    assert not faults, "\n".join(faults)
+
+
+@pytest.mark.system("a sweep")
+@pytest.mark.parametrize("wording", MENTIONING)
+def test_an_ended_release_in_other_words_is_named_and_never_fine(sweep, wording):
+    """Not even after its words were accepted unchecked."""
+    pairs = [named for named in list_named() if named.kind == (False, True, False)]
+    faults = []
+    for named in sweep.of(pairs, sample=4):
+        text = wording.format_map(named._asdict())
+        advice = ADVISOR.ask(text, as_of=DAY)
+        kept = advice.deployment_file()
+        accepted = f"{kept}accept_unchecked: {json.dumps(list(check_file(kept).acceptable))}\n"
+        if named.second not in advice.render(width=1000):
+            faults.append(f"{text}: is not named")
+        if Group.FINE in (advice.answer.group, check_file(accepted).group):
+            faults.append(f"{text}: is Fine")
+    assert not faults, "\n".join(faults)

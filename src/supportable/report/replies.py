@@ -87,7 +87,7 @@ def _follow_question(judgement: Judgement, invocation: Invocation) -> FollowUp:
 
 def _advise_rewording(judgement: Judgement, _unknown: Sequence[str]) -> list[str]:
     answer = judgement.answer
-    if answer is None or not answer.not_understood:
+    if answer is None or set(answer.not_understood) <= set(answer.undated_software):
         return []
     if answer.ask_without:
         return [f"If the quoted words may affect support, reword them. If not, ask: `{answer.ask_without}`"]

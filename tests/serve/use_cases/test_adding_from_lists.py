@@ -80,6 +80,9 @@ def test_one_node_is_a_single_server():
         (SQL, "ESXi 8.0 U3", "vSphere 8.0.3 ends"),
         (SQL | {"nodes": ""}, "single server", "Supported by"),
         ({"nodes": "2"}, "SQL Server 2022 on Windows Server 2022", "Supported by"),
+        (SQL, "SQL Server 2022 on Windows Server 2022 that also runs PostgreSQL 12", "PostgreSQL 12 ended"),
+        (SQL, "PostgreSQL 12 and SQL Server 2022", "PostgreSQL 12 ended"),
+        (SQL | {"application": "PostgreSQL 12"}, "It also runs SQL Server 2022", "PostgreSQL 12 ended"),
         (SQL, "zorb", "`zorb` was not recognised"),
     ],
 )
@@ -91,6 +94,7 @@ def test_a_text_adds_to_the_lists(console, lists, text, in_headline):
     ("changed", "message"),
     [
         ({"pasted": "Windows Server 2019"}, "you chose Windows Server 2022, but the text says Microsoft Windows Server 2019"),
+        ({"pasted": "PostgreSQL 12"}, "you chose SQL Server 2022, but the text says PostgreSQL 12"),
         ({"pasted": "3 nodes"}, "you chose 2 nodes, but the text says 3 nodes"),
         ({"pasted": "ESXi 7"}, "you chose vSphere 8.0, but the text says"),
         ({"pasted": "Pacemaker"}, "you chose Windows Server 2022, but the text says Pacemaker"),

@@ -26,20 +26,51 @@ def application(deployment):
     return {name: value for name, value in deployment["facts"]["workload"].items() if name != "possible_owners"}
 
 
-def test_a_sentence_that_adds_a_program_is_refused(site):
-    before = site.get("/deployments/shop")
-    for words in ("It also runs PostgreSQL 16", "There is MySQL 5.7 on it", "It has a second instance of SQL Server 2014", "It is RAC"):
-        refusal = site.send("POST", "/deployments/shop/readings", json={"pasted": words}, status=422)
-        assert "second program" in refusal["detail"] and "software: [" in str(refusal)
-    assert site.get("/deployments/shop") == before
+def list_rows(deployment):
+    return [row["product"] for row in deployment["answer"]["stack"] if row["layer"] == "application" and row.get("program") != "mentioned"]
 
 
-def test_the_line_in_the_hint_has_both_programs_checked(site):
+@pytest.mark.parametrize(
+    ("words", "added"),
+    [
+        ("It also runs PostgreSQL 16", ["PostgreSQL 16"]),
+        ("It runs PostgreSQL 16", ["PostgreSQL 16"]),
+        ("It has a second instance of SQL Server 2019", ["SQL Server 2019"]),
+        ("It also runs IIS, MySQL 8.4 and Frobnix 3", ["MySQL 8.4", "Frobnix 3"]),
+        ("It also runs SQL Server 2016", []),
+    ],
+)
+def test_a_sentence_adds_a_program_once(site, words, added):
+    for _ in range(2):
+        saved = site.post("/deployments/shop/readings", pasted=words)
+        assert list_rows(saved) == ["SQL Server 2016 SP3", *added]
+
+
+@pytest.mark.parametrize(
+    "words", ["There is MySQL 5.7 on it", "SQL Server 2014 is on it as well", "It is RAC", "It also runs Exchange", "It also runs RHEL 9"]
+)
+def test_other_words_replace_nothing_and_are_quoted(site, words):
+    before = site.get("/deployments/shop")["facts"]
+    saved = site.post("/deployments/shop/readings", pasted=words)
+    assert (saved["facts"]["workload"], saved["facts"]["nodes"]) == (before["workload"], before["nodes"])
+    assert "the text says" in str(saved["answer"])
+
+
+def test_a_release_in_other_words_is_mentioned_until_plain_words_add_it(site):
+    def list_presences(words):
+        rows = site.post("/deployments/shop/readings", pasted=words)["answer"]["stack"]
+        return [row["program"] for row in rows if row["product"] == "MySQL 5.7"]
+
+    assert list_presences("The wiki uses MySQL 5.7") == ["mentioned"]
+    assert list_presences("It also runs MySQL 5.7") == ["running"]
+    assert "the text says" not in str(site.get("/deployments/shop")["answer"])
+
+
+def test_a_line_in_the_file_has_both_programs_checked(site):
     page = site.page("/deployments/shop/edit")
     file = html.unescape(re.search(r"<textarea[^>]*>(.*?)</textarea>", page, re.DOTALL)[1])
     site.press(page, "Save and check", written=f"{file}\nsoftware: [PostgreSQL 12]\n")
-    rows = [row["product"] for row in site.get("/deployments/shop")["answer"]["stack"]]
-    assert {"SQL Server 2016 SP3", "PostgreSQL 12"} <= set(rows)
+    assert list_rows(site.get("/deployments/shop")) == ["SQL Server 2016 SP3", "PostgreSQL 12"]
 
 
 def test_a_correction_replaces_the_product_with_its_details(site):

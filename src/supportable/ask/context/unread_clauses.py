@@ -9,7 +9,7 @@ of the rewritten text, `_trace_words` carries that back to the typed words, and 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from enum import IntEnum, auto
 from itertools import pairwise
@@ -23,6 +23,7 @@ from supportable.ask.statements.extracting import Statements
 from supportable.ask.text.posts import asks, is_host_name
 from supportable.ask.text.text_form import asks_if_supported, opens_a_question
 from supportable.evidence.phrases.choosing import Span, Statement, places_in
+from supportable.facts.programs import Program
 from supportable.language.words import find_expressions, is_everyday, is_part
 from supportable.redaction.text import SECRET
 
@@ -87,9 +88,13 @@ class _Clause(NamedTuple):
     is_asked: bool
 
 
-def find_quotations(typed: str, read: Statements, system: Resolved, unrecognised: Unrecognised, asides: Sequence[str]) -> list[Quotation]:
-    """Return what to quote, in the order of the text. `asides` were taken out before it was read."""
-    words = list(_trace_words(typed, read.words, _list_uses(read, system, unrecognised), asides))
+def find_quotations(
+    typed: str, read: Statements, system: Resolved, unrecognised: Unrecognised, asides: Sequence[str], programs: Sequence[Program]
+) -> list[Quotation]:
+    """Return what to quote, in the order of the text. `asides` and `programs` were taken out before it was read."""
+    taken_out = {word: _Use.RELEASE for program in programs for word in _WORD.findall(program.name)}
+    taken_out |= dict.fromkeys(_WORD.findall(" ".join(asides)), _Use.UNKNOWN)
+    words = list(_trace_words(typed, read.words, _list_uses(read, system, unrecognised), taken_out))
     quotations: list[Quotation] = []
     for clause in _split_clauses(typed):
         inside = [word for word in words if clause.start <= word.start < clause.end]
@@ -140,10 +145,9 @@ def _says_something(statement: Statement) -> bool:
     return bool(fields_of(statement)) or statement.denied
 
 
-def _trace_words(typed: str, rewritten: str, uses: Sequence[_Use], asides: Sequence[str]) -> Iterator[_Word]:
+def _trace_words(typed: str, rewritten: str, uses: Sequence[_Use], taken_out: Mapping[str, _Use]) -> Iterator[_Word]:
     """Yield the typed words, each with the use of what it was rewritten to."""
     before, after = list(_WORD.finditer(typed)), list(_WORD.finditer(rewritten))
-    set_aside = set(_WORD.findall(" ".join(asides)))
     matcher = SequenceMatcher(None, [word[0] for word in before], [word[0] for word in after])
     for _, first, last, new_first, new_last in matcher.get_opcodes():
         new_uses = [max(uses[word.start() : word.end()]) for word in after[new_first:new_last]]
@@ -152,8 +156,8 @@ def _trace_words(typed: str, rewritten: str, uses: Sequence[_Use], asides: Seque
             if len(new_uses) == last - first:
                 # The run was kept, or rewritten word for word.
                 text, use = after[new_first + number][0], new_uses[number]
-            elif word[0] in set_aside:
-                use = _Use.UNKNOWN
+            elif word[0] in taken_out:
+                use = taken_out[word[0]]
             else:
                 # The run was removed, or rewritten to another number of words.
                 use = max(new_uses, default=_Use.HOST if is_host_name(word[0]) else _Use.DROPPED)

@@ -3,7 +3,7 @@
 "3 node RHEL 9 cluster without fencing" gives one deployment (all facts about a system) with three nodes, RHEL 9, Pacemaker and no
 fencing. "SQL Server 2022 on RHEL 8 or RHEL 9" gives two. `_parse` does this in four steps:
 
-1. It cleans the text, corrects typos, and takes out the date that is asked about.
+1. It cleans the text, corrects typos, and takes out the date that is asked about and the programs beside the main application.
 2. It finds the statements: runs of words that give facts, such as "without fencing".
 3. It sorts the statements into systems, and builds a deployment for each.
 4. It records what was not read, so that the reply can quote it.
@@ -26,6 +26,7 @@ from supportable.ask.deployments.confirmed_assumptions import OwnWords, find_own
 from supportable.ask.deployments.node_count import count_nodes
 from supportable.ask.deployments.system_building import System, build_system
 from supportable.ask.statements.extracting import Statements, statements_in
+from supportable.ask.text.added_programs import separate_programs
 from supportable.ask.text.asked_dates import DAY, find_open_dates, time_asked
 from supportable.ask.text.bare_releases import family_name
 from supportable.ask.text.posts import asks, clean_post, sentence_places
@@ -155,13 +156,14 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
     unreadable, dates_ahead = find_open_dates(text, today) if today else ([], [])
     unread = (*cut, *unreadable, *dates_ahead)
 
+    text, programs = separate_programs(text, about or {})
     read, asides = _read_without_asides(text, about)
     resolver = _make_resolver(read)
     resolved = [with_grammar(read, system) for system in resolver.systems()]
     systems = []
     for system in resolved:
         for narrowed, labelled in _split_by_family(read, system):
-            systems.append(build_system(narrowed, labelled, unread, unreleased, repeated))
+            systems.append(build_system(narrowed, labelled, unread, unreleased, repeated, programs))
 
     # What is said about the text itself is taken from its first system.
     first = resolved[0]
@@ -171,12 +173,12 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
     mixed = tuple(read.written(*statement.span) for statement in first.found if _is_inferred_mix(statement, read))
     remarks += _explain_reading(read, first, left_out)
     as_typed = " ".join(words[:TEXT_MAX].split())
-    quotations = find_quotations(as_typed, read, first, unrecognised, asides)
+    quotations = find_quotations(as_typed, read, first, unrecognised, asides, programs)
     unchecked = [redact(quotation.words) for quotation in quotations if not quotation.is_stray]
     before_move = None
     if len(systems) == 1 and first.has_moved and not is_move_finished(read.words):
         before = with_grammar(read, resolver.find_system_before(first))
-        before_move, _ = build_system(read, before, unread, unreleased, repeated)
+        before_move, _ = build_system(read, before, unread, unreleased, repeated, programs)
     day = time.day if time and time.day != today else ""
     return Parsed(
         text=read.words,

@@ -33,6 +33,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, Interpretation, Listed, Observation, Source, Unsettled
 from supportable.facts.field_names import HYPERVISOR_VERSION, ORDINARY_PARTS, SYSTEM
 from supportable.facts.fields import FIELDS, family_of
+from supportable.facts.programs import Program
 from supportable.facts.single_server import says_no_cluster
 from supportable.language.phrases import COUNTS, MOST_NODES
 from supportable.redaction.text import redact
@@ -69,13 +70,18 @@ class _Stated(NamedTuple):
 
 
 def build_system(
-    read: Statements, system: Resolved, unread: tuple[str, ...], unreleased: Collection[str], repeated: Sequence[OwnWords]
+    read: Statements,
+    system: Resolved,
+    unread: tuple[str, ...],
+    unreleased: Collection[str],
+    repeated: Sequence[OwnWords],
+    programs: Sequence[Program],
 ) -> tuple[System, Unrecognised]:
     """Return the system that some statements describe, and the words that they leave unrecognised.
 
     `read` has the whole text, and `system.found` its statements about this system. A `span` is a range of tokens, and `read.written`
     returns it as typed. `unread` are words that are already known to be unread, and `repeated` the words of an earlier answer that the
-    question repeats.
+    question repeats. `programs` were taken out of the text.
     """
     count = count_nodes(read, system.found)
     mixes = [statement for statement in system.found if statement.differ]
@@ -104,7 +110,7 @@ def build_system(
     read_items += _list_doubts(read, system, sourced, confirmed)
 
     described = System(
-        deployment=assemble(QUESTION, read_items)._replace(from_question=True),
+        deployment=assemble(QUESTION, [*read_items, *programs])._replace(from_question=True),
         label=_join_label(system.label),
         candidates=implied.candidates,
         conditions=(*_assume_implied_version(stated), *_assume_provisos(implied)),

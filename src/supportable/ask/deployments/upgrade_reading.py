@@ -74,7 +74,7 @@ def read_upgrade(text: str, today: str) -> AskedUpgrade | None:
 
 def _is_fully_read(parsed: Parsed) -> bool:
     """Return whether a text is one system on the day of asking, and all its words gave facts."""
-    if parsed.day or parsed.left_out or parsed.passed_over:
+    if parsed.day or parsed.left_out or parsed.passed_over or parsed.deployment.programs:
         return False
     return len(parsed.systems) == 1 and all(words.fields for words in parsed.deployment.words)
 

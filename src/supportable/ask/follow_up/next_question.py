@@ -175,7 +175,7 @@ def _read_sentence(text: str, known: Mapping[str, Value]) -> dict[str, Value | N
 
     parsed = parse(text, about=known)
     deployment = parsed.deployment
-    if parsed.passed_over or parsed.left_out or len(parsed.systems) > 1:
+    if parsed.passed_over or parsed.left_out or len(parsed.systems) > 1 or deployment.programs:
         return {}
     is_fully_read = all(phrase.fields for phrase in deployment.words)
     are_alike = all(node.values == deployment.nodes[0].values for node in deployment.nodes)

@@ -132,7 +132,7 @@ def _find_lone_release(deployment: Deployment, allowed: tuple[str, ...]) -> Inte
     present = {field for field, value in facts if value is not ABSENT}
     fields = {field for field in present if not field.startswith(USES)}
     releases = _list_releases(fields)
-    if not releases or not all(field.endswith(allowed) for field in fields):
+    if deployment.programs or not releases or not all(field.endswith(allowed) for field in fields):
         return None
     # One phrase must give all the releases, and all nodes must be alike.
     named = next((phrase for phrase in typed if releases <= dict(phrase.fields).keys()), None)

@@ -96,7 +96,7 @@ def product_alone(system: System, unanswered: Decision, engine: Engine) -> Decis
     applicable = [outcome for outcome in outcomes if outcome.clause.part_of or outcome.clause.id in product_clauses]
     holding = [outcome for outcome in applicable if outcome.code == CODE_TRUE]
     holding.sort(key=lambda outcome: not outcome.clause.part_of)
-    if not holding or unanswered.words.not_understood:
+    if not holding or unanswered.words.not_understood or system.deployment.programs:
         return None
     if product_clauses and not any(outcome.clause.id in product_clauses for outcome in holding):
         return None

@@ -90,7 +90,9 @@ def doubt_about(asked: Asked) -> Doubt | None:
     decision = asked.decision
     if asked.parsed.unreadable_dates:
         return Doubt.UNREAD_WORDS
-    if decision.words.not_understood and not _names_an_uncovered_system(decision, asked.parsed):
+    # A program without dates counts as not understood, but its words were read.
+    unread = set(decision.words.not_understood).difference(program.name for program in asked.parsed.deployment.programs)
+    if unread and not _names_an_uncovered_system(decision, asked.parsed):
         return Doubt.UNREAD_WORDS
     if _has_other_point(asked):
         return Doubt.OTHER_POINT
@@ -389,7 +391,9 @@ def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
         if finding.clause not in clauses or _may_be_of_two_things(finding, asked):
             continue
         clause, pack = clauses[finding.clause]
-        if searched.query.is_long_post:
+        if any(program.name == finding.application for program in parsed.deployment.programs):
+            is_trusted = True  # Only plain words add a program.
+        elif searched.query.is_long_post:
             is_trusted = _is_stated_of_own_system(finding, clause, pack, parsed, searched.query, unread)
         else:
             is_trusted = clause.life_cycle or not _is_misread(finding, asked)

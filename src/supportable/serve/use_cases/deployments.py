@@ -220,7 +220,7 @@ def _apply_sent(call: Call, stored: SavedDeployment, sent: intake.Sent) -> Knowl
     else:
         times = date_entries(readings_of(call), stored.id)
         known = merging.add_evidence(stored.known, sent.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
-    known = intake.with_later_words(known, sent.words)
+    known = intake.with_sent_words(known, sent.words)
     has_files = sent.known.reading.read or sent.known.reading.unread
     if sent.words and not has_files:
         intake.check_understood(stored.known, known)

@@ -24,7 +24,6 @@ from supportable.evidence.read import Reading
 from supportable.evidence.typed_lines import BoxText, split_text
 from supportable.facts.deployment import Deployment, deployment_of
 from supportable.facts.fact import USER_INPUT
-from supportable.facts.field_names import PRODUCT, RELEASE
 from supportable.search.query import TEXT_MAX
 from supportable.serve import clock
 from supportable.serve.refusals import Refusal, with_problems
@@ -34,7 +33,7 @@ from supportable.serve.use_cases.questions import read_pasted_output
 from supportable.serve.use_cases.upgrade_requests import list_requests, read_description
 from supportable.serve.web.inputs import MB, Input
 from supportable.serve.work import tasks
-from supportable.words_and_files import WithWords, second_program_in, with_words
+from supportable.words_and_files import WithWords, with_words
 
 if TYPE_CHECKING:
     # The page in the browser uses this module, and has no web framework.
@@ -135,21 +134,11 @@ def with_sent_words(known: Knowledge, words: str) -> Knowledge:
     return known._replace(reading=with_words(known.reading, words, today=clock.today()).reading)
 
 
-def with_later_words(known: Knowledge, words: str) -> Knowledge:
-    """Add the facts that words state to a saved system. Refuse words that add a second program."""
-    second = second_program_in(known.reading.deployment, words, today=clock.today())
-    if second is None:
-        return with_sent_words(known, words)
-    hint = "to replace the first, change its fact under Facts"
-    if second.disputed in (PRODUCT, RELEASE):
-        hint = f"to check both, add the line `software: [{second.words}]` to the deployment file under Settings; {hint}"
-    raise Refusal(422, f"{second.warning}; a sentence cannot add a second program, so nothing was saved", hint)
-
-
 def check_understood(before: Knowledge, after: Knowledge) -> None:
     """Refuse a text without files of which nothing was recognised: it may be output that no reader knows."""
     new = [phrase for phrase in after.reading.deployment.words if phrase not in before.reading.deployment.words]
-    is_understood = any(phrase.fields or phrase.disputed for phrase in new)
+    has_new_program = after.reading.deployment.programs != before.reading.deployment.programs
+    is_understood = has_new_program or any(phrase.fields or phrase.disputed for phrase in new)
     if new and not is_understood:
         why = [ErrorDetail(f"`{phrase.words}` was not recognised", Place(typed_lines.PASTED)) for phrase in new[:_UNREAD_SHOWN]]
         raise with_problems(422, [ErrorDetail("no facts were found, so nothing was saved", None, _FILES_HINT), *why])

@@ -1,7 +1,7 @@
-"""Finds a second program in a text about a system that is already known. It must not take the place of the first.
+"""Finds words that would put another product in the place of a known system's own, although they are no correction.
 
-On a SQL Server 2016 cluster, "It runs PostgreSQL 16" and "It also runs SQL Server 2014" each name one.
-"It runs SQL Server 2019" does not: it corrects the release.
+On a SQL Server 2016 cluster on Windows, "The wiki uses PostgreSQL 16" and "It also runs RHEL 8" are such words.
+"It runs SQL Server 2019" is not: it corrects the release.
 """
 
 from __future__ import annotations
@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 
 from supportable.ask.deployments.reading import Parsed
-from supportable.evidence.names.applications import read_application
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.written import OTHER
 from supportable.facts.deployment import Deployment, deployment_of, derive
@@ -25,8 +24,8 @@ _ADDS = re.compile(
 """In "the second node runs RHEL 9", the word counts machines and not programs."""
 
 
-def find_second_program(deployment: Deployment, parsed: Parsed) -> Interpretation | None:
-    """Return the warning that stands for the first phrase which names a second program."""
+def find_rival_product(deployment: Deployment, parsed: Parsed) -> Interpretation | None:
+    """Return the warning that stands for the first phrase which names a rival."""
     views = [_list_named_products(deployment, view) for view in deployment.member_views()]
     for phrase in parsed.deployment.words:
         if phrase.implied:
@@ -43,9 +42,6 @@ def find_second_program(deployment: Deployment, parsed: Parsed) -> Interpretatio
 
 def _list_said(phrase: Interpretation) -> Stated:
     """Return the facts of a phrase, with the product that only its topology names, as in "RAC"."""
-    if not phrase.fields:
-        # Of two applications in one text, the second is left unread.
-        return read_application(phrase.words)
     topology = {field: fact_for(value) for field, value in phrase.fields if field == TOPOLOGY}
     product = derive(deployment_of("", topology)).values.get(PRODUCT) if topology else None
     return {PRODUCT: product, **dict(phrase.fields)} if product else dict(phrase.fields)
