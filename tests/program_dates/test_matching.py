@@ -1,6 +1,7 @@
 """A program is matched by its whole name: as people write it, as Windows lists it, and as a package."""
 
 import time
+from pathlib import Path
 
 import pytest
 from hypothesis import given
@@ -145,6 +146,12 @@ def test_the_three_files_fit_each_other_and_the_packs():
             assert TABLE.products[product].packages
             assert all(cycle.end in (WITH_SYSTEM, UNPROMISED) or is_date(cycle.end) for cycle in cycles)
     assert {product.id for product in TABLE.products.values() if product.has_rules} <= set(FIELDS["workload.product"].values)
+
+
+def test_the_docs_name_every_product():
+    page = (Path(__file__).parents[2] / "docs/reference/program-dates.md").read_text()
+
+    assert [product.title for product in TABLE.products.values() if product.title not in page] == []
 
 
 PIECES = st.sampled_from(
