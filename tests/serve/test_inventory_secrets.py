@@ -17,7 +17,7 @@ from supportable.fleet.inventory.columns.secret_columns import make_pseudonym
 from supportable.serve.storage.backup import save_backup
 from supportable.serve.storage.copying import load_snapshot
 from supportable.serve.storage.database import open_database, open_session, upgrade
-from supportable.serve.storage.fleet_secrets import hide_stored_names
+from supportable.serve.storage.fleet_secrets import hide_in_profile, hide_stored_names
 from supportable.serve.storage.folder import Folder
 from supportable.serve.storage.renaming import PRIMARY_KEYS
 
@@ -164,3 +164,21 @@ def test_renaming_knows_each_table_that_refers_to_a_system(stored):
     referring = {table.name for table in list_tables(stored) if {"system", "deployment", "source"} & set(table.columns)}
 
     assert referring - PRIMARY_KEYS.keys() == {"system_names"}
+
+
+def test_the_samples_that_an_earlier_version_stored_are_hidden():
+    proposed = """columns:
+  Server: nodes.name
+  OS: {names: operating-systems}
+names:
+  operating-systems:
+    "Acme OS 3":   # 1 row
+    "Madeup#4471":   # 1 row
+  # Comment: "Login administrator / Madeup123" 1, "shop" 1
+"""
+    samples = {"Server": ["sqlprod01"], "OS": ["Acme OS 3", "Madeup#4471"], "Comment": ["MySQL 5.7 Madeup"]}
+
+    profile = hide_in_profile({"proposed": proposed, "columns": samples})
+
+    assert profile["columns"] == {"Server": ["sqlprod01"], "OS": ["Acme OS 3", "[not shown]"], "Comment": ["MySQL 5.7 [not shown]"]}
+    assert "Madeup" not in profile["proposed"] and '"Acme OS 3":' in profile["proposed"]

@@ -14,8 +14,10 @@ import pytest
 
 from console_in_process import console_in_process
 from prerequisites import INPUTS
+from supportable.fleet.inventory.columns.shown_cells import show_cell
+from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.secret_removal import remove_secrets
-from supportable.fleet.judging import FleetQuestion, opened_fleet
+from supportable.fleet.judging import FleetQuestion, opened_fleet, start_mapping
 
 pytestmark = pytest.mark.system("a sweep")
 
@@ -118,3 +120,20 @@ def test_a_hidden_cell_is_named_by_its_line_and_a_mapping_can_translate_it(tmp_p
 
     assert releases == ["rhel-9", "rhel-7", "rhel-9"]
     assert set(unknown) == {("Application", "Log4j", 1), ("Application", "[not shown: line 4]", 2)}
+
+
+def test_real_names_of_software_are_shown():
+    names = """Log4j, 7-Zip, Node.js 18, .NET 6, C++, SAP R/3, Comptabilité Générale, nginx/1.24.0, openjdk-17-jre, HP-UX 11i v3, z/OS 2.5,
+        Veeam Backup & Replication 12, Notepad++ (64-bit x64), MySQL Community, Windows Admin Center, Keycloak 22, 勘定奉行 11"""
+    assert [name for name in map(str.strip, names.split(",")) if show_cell(name) != name] == []
+
+
+@pytest.mark.parametrize("row", ["Exported by ann madeup,,", "db2,RHEL 9,Wiki (ann/madeup)", "db2,RHEL 9,Jira; root; madeup"])
+def test_a_plain_word_is_not_shown_after_a_footer_or_an_account(tmp_path, row):
+    path = tmp_path / "a.csv"
+    path.write_text(f"Server,OS,Application\ndb1,RHEL 9,PostgreSQL 16\n{row}\n")
+
+    with opened_fleet(FleetQuestion(str(path))) as (fleet, _):
+        shown = [[batch.to_pylist() for batch in with_doubts(fleet)], fleet.report(), start_mapping(str(path))]
+
+    assert "madeup" not in str(shown)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.files.yaml_text import quoted
+from supportable.fleet.inventory.report import is_shown
 from supportable.pages.words import wrap_lines
 
 _GIVE_DATES = (
@@ -16,6 +17,7 @@ _ACCEPT = (
     "Or accept it unchecked: add this to your `--mapping`, which `fleet init` writes. "
     "If that has `names:` already, put the entries there, in place of any empty ones."
 )
+_HIDDEN_ENTRY = '    "NAME": other   # copy the name that is not shown from the inventory'
 
 
 def advise_on_software(names: Sequence[str]) -> list[str]:
@@ -34,4 +36,5 @@ def render_advice(names: Sequence[str], width: int) -> str:
 
 def _write_mapping_lines(names: Sequence[str]) -> list[str]:
     """Indent them as `fleet init` does, so that the entries fit among its own."""
-    return ["names:", "  products:", *(f"    {quoted(name)}: other" for name in names)]
+    entries = [f"    {quoted(name)}: other" if is_shown(name) else _HIDDEN_ENTRY for name in names]
+    return ["names:", "  products:", *dict.fromkeys(entries)]

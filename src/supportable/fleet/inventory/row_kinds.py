@@ -112,7 +112,10 @@ def without_totals(table: Any, naming: Sequence[str], place: Place, tally: Tally
         if label := _label_of(cells, naming):
             kept[row] = False
             reason = "a total, a footer or a separator line"
-            tally.set_aside(place, f"{reason}: `{tally.show(label, label)}`", reason, lost=False)
+            # What follows the label, as in `Exported by ann summer`, is not needed and may be a password.
+            start = re.match(NO_ROW, label)
+            words = start[0].strip() if start else label
+            tally.set_aside(place, f"{reason}: `{tally.show(words, words)}`", reason, lost=False)
     return table if kept.all() else table.filter(pyarrow.array(kept))
 
 

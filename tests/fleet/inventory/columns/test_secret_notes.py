@@ -77,6 +77,8 @@ def test_a_noted_secret_is_neither_printed_nor_stored(tmp_path, table, where):
     [
         "Server,OS\nweb1,RHEL 7\nweb2,RHEL 9\nRoot password:,\nMadeup1,\n",
         "Server,OS\nweb1,RHEL 7\nweb2,RHEL 9\nAPI key\n\nMadeup1\n",
+        "Server,OS\nweb1,RHEL 7\nweb2,RHEL 9\niLO-Passwort,\nMadeup1,\n",
+        "Server,OS,Site,Notes\nweb1,RHEL 7,,\nweb2,RHEL 9,,\n,,api_key,Madeup\n",
         "Server,OS,,\nweb1,RHEL 7,,Root password\nweb2,RHEL 9,,Madeup1\n",
         "OS,Server\nRHEL 7,web1\nRHEL 9,web2\nMadeup1,Root password\n",
         "Root password,,\nMadeup1,,\nServer,OS,Site\nweb1,RHEL 7,Ulm\nweb2,RHEL 9,Ulm\n",

@@ -30,7 +30,8 @@ ACCOUNTS = "root|admin|administrator|sa|login|user"
 _LETTERS = r"[^\W\d_]{1,24}"
 _DOTTED = r"\d{1,5}(?:[.,]\d{1,6})+(?:[-_.]?[a-zA-Z]{0,3}\d{0,4})"
 _ORDINARY_WORD = re.compile(
-    rf"\.?{_LETTERS}(?:[-._/'’]{_LETTERS}){{0,3}}(?:\+\+|#)?"  # `Intranet`, `.NET`, `HP-UX`, `C++`
+    rf"(?![a-z]+/)\.?{_LETTERS}(?:[-._/'’]{_LETTERS}){{0,3}}(?:\+\+|#)?"  # `Intranet`, `.NET`, `HP-UX`, `C++`, but not `ann/summer`
+    r"|[a-z]{1,24}(?:-?\d\d?)(?:-[a-z]{1,24}){1,3}"  # `openjdk-17-jre`
     rf"|(?:{_LETTERS}[-/]?)?{_DOTTED}"  # `9.0.85`, `nginx/1.24`
     r"|\d{4}[-/]\d{4}|\d{1,4}[-./]\d\d?[-./]\d{1,4}"  # `2008/2012`, a date
     r"|(?=.{1,7}$)[^\W_]{1,5}(?:[-/_][^\W_]{1,5})?"  # Too short for a password: `Log4j`, `19c`, `7-Zip`, `R/3`, `x86_64`

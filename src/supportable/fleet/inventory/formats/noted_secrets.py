@@ -24,6 +24,7 @@ from supportable.fleet.inventory.formats.secret_labels import (
     SECRET_WORDS,
     has_password_mark,
     is_certain_label,
+    is_likely_label,
     looks_like_secret,
     may_be_label,
 )
@@ -113,7 +114,9 @@ def count_noted(table: Any, mapping: InventoryMapping, is_understood: Any) -> Co
     filled = {name: ~_match(texts, "^$") for name, texts in columns.items()}
     labels = {name: _find_labels(texts) for name, texts in columns.items()}
     name_column = next(name for name in (mapping.machine, *reversed(mapping.key), *columns) if name in columns)
-    is_note = ~is_understood & (labels[name_column] | _match(columns[name_column], _ACCOUNT_NAME))
+    is_named_like_secret = labels[name_column] | _match(columns[name_column], _ACCOUNT_NAME)
+    has_label_and_no_name = ~filled[name_column] & numpy.logical_or.reduce(list(labels.values()))
+    is_note = ~is_understood & (is_named_like_secret | has_label_and_no_name)
     is_only_cell = sum(filled.values()) == 1
     naming = list_naming_columns(mapping)
 
@@ -131,7 +134,8 @@ def count_noted(table: Any, mapping: InventoryMapping, is_understood: Any) -> Co
             is_noted = after_certain_label | is_note | _select(texts, _is_secret_and_no_release, after_label)
         # Outside the table, a secret may also stand below its label.
         is_aside = is_only_cell | is_untitled(name)
-        below_label = numpy.append(False, _select(texts, is_certain_label, labels[name] & is_aside))[:-1]
+        is_open_label = _select(texts, is_likely_label, labels[name] & is_aside)
+        below_label = numpy.append(False, is_open_label[:-1])[: table.num_rows]
         is_noted |= _select(texts, looks_like_secret, below_label & is_aside)
         noted.update((name, text) for text in texts.filter(is_noted & filled[name]).to_pylist())
 

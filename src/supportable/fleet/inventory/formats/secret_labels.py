@@ -1,7 +1,7 @@
 """Tells by their shape which cells may be the label of a secret, such as `Root PW`, and which the secret itself.
 
-Machines have similar names, so there are two degrees: `Secret Server` may be a label, and `Root PW` is certainly one.
-`pw-sql01` is none.
+Machines have similar names, so there are three degrees, each within the one before: `Secret Server` may be a label, `iLO-Passwort`
+is likely one, and `Root PW` is certainly one. `pw-sql01` is none.
 """
 
 from __future__ import annotations
@@ -27,8 +27,8 @@ _NUMBERED_HOST = re.compile(r"(?=.*\d)[A-Za-z0-9.-]+")
 """A host name with a digit, such as `pw-sql01`."""
 _SUFFIX = re.compile(r"\(.*\)$|(?<!\d)\d+$")
 """The end of `Password (root)` and of `Password 2`."""
-_PLAIN_LABEL = re.compile(rf"(?i){PASSWORD}|pw|pin|psk")
-"""A word that is a label by itself."""
+_PLAIN_LABEL = re.compile(rf"(?i)({PASSWORD}|(?<![a-z])(pw|pin|psk))$")
+"""The last word of `iLO-Passwort` or `root.pw`."""
 _LABEL_WORDS_AT_MOST = 5
 _PASSWORD_MARK = re.compile(r"[!@#$%&*?+=]")
 _EVERYDAY_VALUE = re.compile(r"\d+([./:]\d+)+|\d{4}-\d\d-\d\d|[\w.-]+@[\w.-]+\.[a-z]+|[a-z_-]+=(true|false|yes|no|on|off|0|1)")
@@ -65,6 +65,15 @@ def _names_secret(text: str) -> bool:
     first_words = text.split()[:_LABEL_WORDS_AT_MOST]
     beginnings = accumulate(first_words, "{} {}".format)
     return any(map(is_secret_column, [text, *beginnings]))
+
+
+def is_likely_label(text: str) -> bool:
+    """Whether a cell that may be a label is also unlike most names of machines, which have no underscore.
+
+    >>> [is_likely_label(text) for text in ("iLO-Passwort", "api_key", "Root PW", "rsa-token", "passwort-portal")]
+    [True, True, True, False, False]
+    """
+    return "_" in text or is_certain_label(text) or _PLAIN_LABEL.search(_SUFFIX.sub("", text)) is not None
 
 
 def is_certain_label(text: str) -> bool:
