@@ -107,6 +107,14 @@ def test_the_source_of_log_shipping_runs():
     assert (answer.group, ends_of(answer)) == (Group.ACT_NOW, {"SQL Server 2016": "2026-07-14"})
 
 
+@pytest.mark.parametrize(("source", "opening"), [("SQL Server 2012", "Yes"), ("SQL Server 2008 SP1", "No, that is not supported")])
+def test_a_question_on_log_shipping_keeps_its_reply_and_names_the_end(source, opening):
+    answer = ADVISOR.ask(f"Can I do log shipping from {source} to SQL Server 2022?", as_of=DAY).answer
+
+    assert answer.headline.startswith(opening) and answer.group is Group.ACT_NOW
+    assert "(on the source of log shipping)" in answer.notes[-1]
+
+
 def test_a_waived_program_shows_its_end_and_the_date_of_the_waiver(command):
     text = "name: db\nos: RHEL 9\ncluster: none\nsoftware: [Oracle Database 19c, PostgreSQL 12]\n"
     (problem,) = check(text).findings

@@ -28,11 +28,15 @@ if TYPE_CHECKING:
 
 
 class Assessment:
-    """The records of steps 1 to 3, and what follows. Step 3 runs when it is first read, so a fleet skips it after a certain failure."""
+    """The records of steps 1 to 3, and what follows.
 
-    def __init__(self, normalised: Normalised, evaluated: Evaluated) -> None:
+    Without `counts_partners`, the releases that send data to the system, such as the source of log shipping, are not judged.
+    """
+
+    def __init__(self, normalised: Normalised, evaluated: Evaluated, *, counts_partners: bool = True) -> None:
         self.normalised = normalised
         self.evaluated = evaluated
+        self._counts_partners = counts_partners
 
     @cached_property
     def assumed(self) -> Assumed:
@@ -85,7 +89,9 @@ class Assessment:
 
     @cached_property
     def _assessed_programs(self) -> tuple[RuledProgram[Assessment], ...]:
-        return judge_ruled_programs(self.sorted_programs.ruled, self, partial(assess, context_for=self.normalised.context_for))
+        judged = judge_ruled_programs(self.sorted_programs.ruled, self, partial(assess, context_for=self.normalised.context_for))
+        partners = [program for program in judged if program.is_on_other_machine and program.field != SYSTEM]
+        return tuple(program for program in judged if self._counts_partners or program not in partners)
 
     @cached_property
     def ruled_programs(self) -> tuple[RuledProgram[Assessment], ...]:

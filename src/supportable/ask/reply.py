@@ -24,7 +24,7 @@ from supportable.ask.judging.systems import Engine
 from supportable.ask.reply_kinds import choose_reply, look_up_rules
 from supportable.ask.replying.certainty import Asked
 from supportable.ask.replying.one_rule import judge_rule, with_asked_rule
-from supportable.ask.replying.pending_upgrade import add_present_system, is_general_question
+from supportable.ask.replying.pending_upgrade import add_end_of_partner, add_present_system, asks_about_partner, is_general_question
 from supportable.ask.replying.replies import Reply
 from supportable.ask.replying.upgrade import judge_upgrade
 from supportable.ask.replying.verdicts import add_next_steps, judge_question, unreleased_systems
@@ -79,7 +79,8 @@ def reply(
     compiled = of_issuers(compiled, issuers) if issuers else compiled
 
     # Judge the words as a system, and search the rules for them.
-    engine = Engine(compiled, question)
+    is_about_partner = asks_about_partner(words, parsed.deployment)
+    engine = Engine(compiled, question, counts_partners=not is_about_partner)
     verdict = judge_question(parsed, engine, given if rule is None else {})
     vendors = {pack.pack.issuer for pack in compiled} if issuers else ()
     try:
@@ -113,6 +114,8 @@ def reply(
         chosen = add_yes_or_no(chosen, asked)
         if parsed.before_move is not None:
             chosen = add_present_system(chosen, words, _decide_present(parsed.before_move, engine, given))
+    if is_about_partner:
+        chosen = add_end_of_partner(chosen, Engine(compiled, question).decide(parsed.deployment))
     frame = _describe_wording(chosen.frame, parsed)
     return Reply(chosen.judgement._replace(asked=redact(words)), _name_unsigned(chosen, compiled), frame)
 

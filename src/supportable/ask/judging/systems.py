@@ -69,8 +69,9 @@ NO_APPLICATION = Assumption(
 class Engine:
     """Decides on deployments using the packs for one date."""
 
-    def __init__(self, packs: Sequence[Compiled], question: PolicyQuery) -> None:
+    def __init__(self, packs: Sequence[Compiled], question: PolicyQuery, *, counts_partners: bool = True) -> None:
         self.packs, self.question = packs, question
+        self._counts_partners = counts_partners
         self._memory = SharedCache()
 
     def judged(self, deployment: Deployment) -> Judgement:
@@ -79,7 +80,8 @@ class Engine:
 
     def assess(self, judgement: Judgement) -> Assessment:
         """Run the rules."""
-        return assessment_of(judgement, self._memory)
+        assessment = assessment_of(judgement, self._memory)
+        return Assessment(assessment.normalised, assessment.evaluated, counts_partners=self._counts_partners)
 
     def decide(self, deployment: Deployment) -> Decision:
         """Return what `check` decides."""

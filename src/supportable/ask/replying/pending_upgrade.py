@@ -14,6 +14,9 @@ from supportable.answer.status import POINT, SUPPORTED
 from supportable.ask.replying.replies import Reply
 from supportable.ask.text.posts import sentences_of
 from supportable.ask.text.text_form import asks_if_supported, opens_a_question
+from supportable.facts.deployment import Deployment
+from supportable.facts.field_names import RELEASE
+from supportable.facts.fields import FIELDS
 from supportable.language.moves import names_move
 
 _PROPOSING = re.compile(
@@ -42,6 +45,21 @@ def add_present_system(verdict: Reply, text: str, present: Decision) -> Reply:
     products_to_fix = [step.product for step in steps if step.targets[0].fixes_problem]
     note = describe_present_system(present, products_to_fix, is_after_move=is_move and not decision.needs_action)
     return Reply(judgement, decision._replace(about=POINT, next_steps=()), frame._replace(notes=(*frame.notes, note)))
+
+
+def asks_about_partner(text: str, deployment: Deployment) -> bool:
+    """Return whether a text asks if another release can send data to the system. Log shipping is how people leave an ended one."""
+    names_partner = any(FIELDS[field].runs_on and FIELDS[field].like == RELEASE for field in deployment.values)
+    return names_partner and is_general_question(text)
+
+
+def add_end_of_partner(reply: Reply, whole: Decision) -> Reply:
+    """Add to the reply to such a question that the other release has ended. `whole` is the decision with that release."""
+    ends = [problem.text for problem in whole.findings if problem.application and problem not in reply.decision.findings]
+    if not ends:
+        return reply
+    decision = reply.decision._replace(about=POINT, present_group=whole.group)
+    return Reply(reply.judgement, decision, reply.frame._replace(notes=(*reply.frame.notes, ends[0])))
 
 
 def is_general_question(text: str) -> bool:
