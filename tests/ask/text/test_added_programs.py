@@ -19,7 +19,7 @@ SQL = "SQL Server 2022 on Windows Server 2022"
         (f"Is {SQL} supported if it also runs MySQL 5.7 too?", f"Is {SQL} supported?", ["MySQL 5.7"]),
         (f"{SQL} (PostgreSQL 12 also runs on it)", SQL, ["PostgreSQL 12"]),
         (f"{SQL}, also runs MySQL 5.7, nginx 1.18 and Redis, Cloud Witness", f"{SQL}, Cloud Witness", ["MySQL 5.7", "nginx 1.18", "Redis"]),
-        (f"{SQL} that also runs Veeam 12 and Oracle 12c Release 2", f"{SQL} that also runs Veeam 12", ["Oracle 12c Release 2"]),
+        (f"{SQL} that also runs Veeam and Oracle 12c Release 2", f"{SQL} that also runs Veeam", ["Oracle 12c Release 2"]),
         (f"{SQL} with another instance of SQL Server 2014 Express Edition", SQL, ["SQL Server 2014 Express Edition"]),
         ("Debian 12 running MariaDB 10.11 as well as PostgreSQL 11", "Debian 12 running PostgreSQL 11", ["MariaDB 10.11"]),
         ("MySQL 8.4 and SQL Server 2022 Always On cluster", "SQL Server 2022 Always On cluster", ["MySQL 8.4"]),

@@ -28,6 +28,7 @@ from supportable.ask.deployments.system_building import System, build_system
 from supportable.ask.statements.extracting import Statements, statements_in
 from supportable.ask.text.added_programs import separate_programs
 from supportable.ask.text.asked_dates import DAY, find_open_dates, time_asked
+from supportable.ask.text.asked_programs import separate_subject
 from supportable.ask.text.bare_releases import family_name
 from supportable.ask.text.posts import asks, clean_post, sentence_places
 from supportable.ask.text.spelling import correct_typos, typos_in
@@ -156,7 +157,9 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
     unreadable, dates_ahead = find_open_dates(text, today) if today else ([], [])
     unread = (*cut, *unreadable, *dates_ahead)
 
-    text, programs = separate_programs(text, about or {})
+    text, added = separate_programs(text, about or {})
+    text, programs = separate_subject(text)
+    programs += added
     read, asides = _read_without_asides(text, about)
     resolver = _make_resolver(read)
     resolved = [with_grammar(read, system) for system in resolver.systems()]

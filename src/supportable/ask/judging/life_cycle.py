@@ -33,6 +33,7 @@ from supportable.answer.status import OPEN, POINT, SUPPORTED
 from supportable.answer.steps.decide import decide
 from supportable.ask.deployments.reading import Parsed, stated_facts
 from supportable.ask.judging.systems import Engine
+from supportable.ask.text.asked_programs import is_only_programs
 from supportable.ask.text.text_form import asks_if_supported
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Values, derive
@@ -119,6 +120,32 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
     clause = decision.expiry.clause if decision.expiry else rules[0].clause.id
     passed = PassedCheck(decision.involved[0], clause, f"{describe_end(cycle, whole.as_of)}.", in_stack=True)
     return decision._replace(point=cycle, supporting=decision.involved, fine=(passed,))
+
+
+def decide_lone_program(deployment: Deployment, engine: Engine) -> Decision | None:
+    """Return the dates of a program that is named alone, as in "When does Node.js 22 end?"."""
+    if len(deployment.programs) != 1 or not is_only_programs(deployment):
+        return None
+    judgement = engine.judged(deployment)
+    assessment, condition = engine.assess(judgement), ""
+    if assessment.sorted_programs.doubtful:
+        # Without an operating system, the question is about the vendor's release.
+        of_vendor = [program._replace(name=f"{program.name} (vendor's package)") for program in deployment.programs]
+        assessment = engine.assess(engine.judged(deployment.with_programs(of_vendor)))
+        condition = "; a Linux distribution may maintain its own package for longer"
+    if not assessment.dated_programs:
+        return None
+    program, whole = assessment.dated_programs[0], decide(assessment, as_of=judgement.as_of)
+    last_day = program.row.ended if program.has_ended else program.row.until
+    phases = [Phase("support", last_day)]
+    # The fix of an ended release names its paid support.
+    if program.end.extended and not program.has_ended:
+        phases.append(Phase("extended support", program.end.extended, is_paid=True))
+    cycle = LifeCycle(program.support.release, tuple(phases), condition, source=program.end.source)
+    decision = whole._replace(about=POINT, point=cycle, questions=(), assumed=(), gaps=())
+    if program.has_ended:
+        return decision
+    return decision._replace(status=SUPPORTED, supporting=program.issuers, expiry=next(iter(whole.ends), None))
 
 
 def _is_about_whole_release(rule: ClauseOutcome) -> bool:

@@ -33,6 +33,7 @@ from supportable.answer.problem import Problem
 from supportable.answer.status import NOT_COVERED, ONE_SYSTEM, OPEN, POINT, SUPPORTED
 from supportable.ask.deployments.reading import Parsed, stated_facts
 from supportable.ask.judging.asked_point import point_of
+from supportable.ask.text.asked_programs import is_only_programs
 from supportable.ask.text.posts import asks, sentences_of
 from supportable.ask.text.text_form import Form, asks_if_supported, asks_something_else, opens_a_question
 from supportable.evidence.phrases.idioms import text_of
@@ -90,6 +91,8 @@ def doubt_about(asked: Asked) -> Doubt | None:
     decision = asked.decision
     if asked.parsed.unreadable_dates:
         return Doubt.UNREAD_WORDS
+    if is_only_programs(asked.parsed.deployment):
+        return None
     # A program without dates counts as not understood, but its words were read.
     unread = set(decision.words.not_understood).difference(program.name for program in asked.parsed.deployment.programs)
     if unread and not _names_an_uncovered_system(decision, asked.parsed):

@@ -36,7 +36,7 @@ from supportable.ask.follow_up.next_question import rule_waiting_for
 from supportable.ask.judging.asked_point import point_of, put_point_first
 from supportable.ask.judging.candidates import name_families
 from supportable.ask.judging.compatible_releases import compatible_releases
-from supportable.ask.judging.life_cycle import asks_for_end, confirm_release, decide_life_cycle
+from supportable.ask.judging.life_cycle import asks_for_end, confirm_release, decide_life_cycle, decide_lone_program
 from supportable.ask.judging.lookups import most_nodes, product_alone
 from supportable.ask.judging.systems import NO_APPLICATION, TRIED, Engine, without_special_application
 from supportable.ask.replying.replies import Reply
@@ -187,6 +187,8 @@ def _decide_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -
 
 
 def _decide_system(system: System, parsed: Parsed, engine: Engine) -> Decision:
+    if of_program := decide_lone_program(system.deployment, engine):
+        return of_program
     if looked_up := _look_up(system, parsed, engine):
         return looked_up
     decision = engine.decide_as_meant(system.deployment, system.candidates)

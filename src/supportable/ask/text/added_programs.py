@@ -17,6 +17,7 @@ from typing import NamedTuple
 from supportable.ask.statements.extracting import statements_in
 from supportable.ask.statements.feature_names import is_known
 from supportable.ask.statements.software import software_in
+from supportable.ask.text.asked_programs import has_only_dates
 from supportable.ask.text.posts import asks, sentences_of
 from supportable.ask.text.text_form import Form, opens_a_question
 from supportable.evidence.names.applications import DESIGN, OF_A_RELEASE, can_run_beside, choose_main, is_unknown_software, read_application
@@ -68,7 +69,7 @@ def separate_programs(text: str, about: Fields) -> tuple[str, list[Program]]:
         span = _find_addition(text, name, about)
         if span is None and first is not None and name in releases:
             span = _find_list_item(blanked(text, list(added.values())), name, first)
-        if span is not None and (name in releases or _is_unknown_program(name.words)):
+        if span is not None and (name in releases or has_only_dates(name.words) or _is_unknown_program(name.words)):
             added[name] = span
         elif first is None and name in releases:
             first = name
@@ -92,7 +93,7 @@ def _find_sentence(text: str, name: _Name) -> str:
 
 
 def _is_unknown_program(name: str) -> bool:
-    """Return whether a name means nothing else to the packs, as `Hyper-V`, `Veeam 12` and `IIS` do."""
+    """Return whether a name means nothing else to the packs, as `Hyper-V`, `Veeam` and `IIS` do."""
     has_own_word = not all(is_plain(word) or word[0].isdigit() for word in name.split())
     item = f"with {name}"
     is_third_party = bool(software_in(item, text_of(item), Form.DESCRIPTION, set()))

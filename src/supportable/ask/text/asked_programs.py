@@ -1,0 +1,60 @@
+"""Takes a program that has only end dates out of a text whose subject it is.
+
+>>> rest, programs = separate_subject("Is Tomcat 8.5 on RHEL 9 still supported?")
+>>> rest, [program.name for program in programs]
+('Is RHEL 9 still supported?', ['Tomcat 8.5'])
+
+The name must be all that stands between the opening words and "on" or the closing ones. Anywhere else it may be gone, or elsewhere.
+"""
+
+from __future__ import annotations
+
+import re
+
+from supportable.ask.statements.extracting import statements_in
+from supportable.evidence.names.applications import read_application
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import USER_INPUT, Source
+from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.programs import Program
+
+_OPENING = r"is|are|(?:when|until when|how long) (?:does|is|will)|we (?:run|use|have)|(?:what is the )?end of (?:life|support) (?:for|of)"
+_CLOSING = r"(?: be| still| reach(?: its)?| go)* (?:supported|in support|end of (?:life|support)|out of support|eol|ends?)"
+_ON_SYSTEM = r"(?:(?: still)? supported)? on (?P<system>.+)"
+_SUBJECT = re.compile(rf"(?i)(?:(?:{_OPENING}) )?(?P<names>.{{1,120}}?)(?:{_ON_SYSTEM}|(?:{_CLOSING})?[?.]?)")
+_BETWEEN_NAMES = re.compile(r",? and |, ")
+
+
+def separate_subject(text: str) -> tuple[str, list[Program]]:
+    """Return the text without the programs that it is about, and those. A text about anything else stays as it is."""
+    subject = _SUBJECT.fullmatch(text)
+    if subject is None:
+        return text, []
+    whole = subject["names"]
+    names = [whole] if has_only_dates(whole) else _BETWEEN_NAMES.split(whole)
+    if not all(map(has_only_dates, names)) or (subject["system"] and not _names_only_machines(subject["system"])):
+        return text, []
+    rest = text[: subject.start("names")] + subject["system"] if subject["system"] else ""
+    return rest, [Program(name, Source(USER_INPUT, None, name)) for name in names]
+
+
+def has_only_dates(name: str) -> bool:
+    """Return whether a name is that of a release which the table of programs knows, and no pack."""
+    if not any(map(str.isdigit, name)) or read_application(name):
+        return False
+    # Imported lazily for fast startup: most questions are about a pack's products.
+    from supportable.answer.programs.dates_in_use import table_in_use
+
+    match = table_in_use().match(name)
+    return match is not None and bool(match.version) and not match.product.has_rules
+
+
+def is_only_programs(deployment: Deployment) -> bool:
+    """Return whether a text has named programs, and nothing else."""
+    return bool(deployment.programs) and not (deployment.words or deployment.unchecked or deployment.facts or deployment.nodes)
+
+
+def _names_only_machines(words: str) -> bool:
+    """Return whether words name an operating system, and no application. "Office 2019 on Exchange SE" asks for a rule."""
+    fields = {field for statement in statements_in(words).found for field in statement.all_facts}
+    return SYSTEM in fields and fields.isdisjoint((PRODUCT, RELEASE))
