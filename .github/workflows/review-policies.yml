@@ -65,7 +65,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           PAGE: ${{ steps.page.outputs.artifact-url }}
         run: |
-          git add src/supportable/packs docs
+          git add src/supportable/packs src/supportable/program_dates/data docs
           if git diff --cached --quiet; then
             cat "$RUNNER_TEMP/review.txt"
             echo "::error::No date advanced and no change was found. Could the documents be fetched?"

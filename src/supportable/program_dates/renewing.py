@@ -55,9 +55,14 @@ def _is_catch_all(cycle: Cycle, cycles: Iterable[Cycle]) -> bool:
 
 
 def renew(old: LifeCycle, new: LifeCycle) -> LifeCycle:
-    """Return the new dates, with the old cycles that they lack."""
-    names = {cycle.name for cycle in new.cycles}
-    return new._replace(cycles=(*new.cycles, *(cycle for cycle in old.cycles if cycle.name not in names)))
+    """Return the new dates, with the old cycles that they lack. A day that has passed stays where they only say "ended"."""
+    before = {cycle.name: cycle for cycle in old.cycles}
+    cycles = []
+    for cycle in new.cycles:
+        earlier = before.pop(cycle.name, cycle)
+        loses_day = cycle.end == ENDED and "" < earlier.end < new.as_of
+        cycles.append(cycle._replace(end=earlier.end) if loses_day else cycle)
+    return new._replace(cycles=(*cycles, *before.values()))
 
 
 def write_life_cycles(life_cycles: Mapping[str, LifeCycle]) -> str:

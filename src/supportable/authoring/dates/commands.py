@@ -3,6 +3,8 @@
 A pack (a folder of rules) has its dates in vocabulary files. `merged` computes the new text of each such file, as a `Replacement`.
 `install_dates` saves these in one file of the user's, which is laid over the packs when they load; `undo_dates` removes that file.
 `write_dates` edits the packs themselves. Nothing is written unless all packs load with the new dates.
+
+The cycles of the common programs, which have no pack, are renewed with them.
 """
 
 from __future__ import annotations
@@ -11,7 +13,7 @@ import os
 import re
 import subprocess
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -23,21 +25,27 @@ from supportable.authoring.dates import trial
 from supportable.authoring.dates.build_files import BUILDS_KEY, merge_builds
 from supportable.authoring.dates.build_sources import SourceBuild
 from supportable.authoring.dates.merging import Difference, Kind, Merge
+from supportable.authoring.dates.programs import list_differences, list_missing
 from supportable.authoring.dates.report import build_lines, described, difference_lines
 from supportable.authoring.dates.source import SourceData
 from supportable.authoring.importing.life_cycle_products import DATED_PRODUCTS
 from supportable.authoring.sources.pack_heads import with_next_revision
 from supportable.errors import SupportableError, UsageError, reason_of
 from supportable.facts.dates import next_date
-from supportable.files.cache import fingerprint
+from supportable.files.cache import PACKAGE, fingerprint
 from supportable.files.decoding import decode
 from supportable.files.save import save_files
 from supportable.pages.words import counted, day_in_words, joined
 from supportable.policy.folders.date_overrides import Override, read_overrides
 from supportable.policy.folders.entry_files import EntryFile
-from supportable.policy.folders.installed_dates import DATES_VARIABLE, Replacement, apply_corrections, read_replacements, serialised
+from supportable.policy.folders.installed_dates import DATES_VARIABLE, PROGRAMS, Replacement, apply_corrections, read_replacements, serialised
+from supportable.policy.folders.installed_programs import read_renewed_programs
 from supportable.policy.folders.pack_files import VOCABULARY_PARTS, pack_folders, pack_folders_in, read_files
 from supportable.policy.tables.release_dates import next_number
+from supportable.program_dates.loading import DATA
+from supportable.program_dates.records import LifeCycle
+from supportable.program_dates.renewing import read_life_cycles, renew, write_life_cycles
+from supportable.program_dates.table import shipped_table
 
 _TO_CONFIRM = (Kind.REVIVED, Kind.END_REMOVED)
 _CHANGES = (Kind.NEW, Kind.MOVED, Kind.NOW_SHORT_TERM, Kind.NOW_LONG_TERM, *_TO_CONFIRM)
@@ -59,6 +67,8 @@ class Update(NamedTuple):
     new_builds: list[SourceBuild]
     doubts: list[Difference]
     """What the user must confirm. Until then, the product keeps all its dates."""
+    programs: dict[str, LifeCycle]
+    """The life cycles of the common programs that have changed, if only in their date."""
 
 
 class Outcome(NamedTuple):
@@ -71,7 +81,11 @@ class Outcome(NamedTuple):
 def install_dates(data: SourceData, file: Path, updates: Sequence[Path], *, today: str, confirmed: bool) -> Outcome:
     """Install dates in `file` for the built-in packs and their `updates`, and return what changed."""
     installed = read_replacements(file)
-    update = merged(data, pack_folders(tuple(updates)), apply_corrections(installed), today=today, confirmed=confirmed)
+    renewed = read_renewed_programs(installed)
+    programs = {**shipped_table().life_cycles, **renewed}
+    update = merged(data, pack_folders(tuple(updates)), apply_corrections(installed), programs, today=today, confirmed=confirmed)
+    if renewed := renewed | update.programs:
+        update.replacements.append(Replacement(PROGRAMS, "", {PROGRAMS: write_life_cycles(renewed)}))
     lines = _report(update, data)
     if tuple(update.replacements) != installed:
         _check_loading(update.replacements, updates, today)
@@ -85,7 +99,10 @@ def install_dates(data: SourceData, file: Path, updates: Sequence[Path], *, toda
 def write_dates(data: SourceData, target: Path, *, today: str, confirmed: bool) -> Outcome:
     """Write dates into a pack or a folder of packs, advance the revisions of those that changed, and return what changed."""
     folders = {folder.name: folder for folder in pack_folders_in([target.resolve()])}
-    update = merged(data, list(folders.values()), (), today=today, confirmed=confirmed)
+    # Beside the built-in packs of a checkout are the cycles of the programs.
+    cycles_file = target.resolve().parent / DATA.relative_to(PACKAGE) / "cycles.yaml"
+    programs = read_life_cycles(cycles_file.read_text(encoding="utf-8")) if cycles_file.is_file() else {}
+    update = merged(data, list(folders.values()), (), programs, today=today, confirmed=confirmed)
     _check_loading(update.replacements, list(folders.values()), today)
     changed = set()
     texts: dict[Path, str] = {}
@@ -96,8 +113,11 @@ def write_dates(data: SourceData, target: Path, *, today: str, confirmed: bool) 
     for folder in changed:
         head = folder / "pack.yaml"
         texts[head] = with_next_revision(decode(head.read_bytes()), today)
-    _save(texts)
     lines = [*_report(update, data), f"Wrote {counted(len(changed), 'pack')} in {target}."]
+    if update.programs:
+        texts[cycles_file] = write_life_cycles(programs | update.programs)
+        lines.append(f"Wrote the dates of {counted(len(update.programs), 'program')} to {cycles_file}.")
+    _save(texts)
     return Outcome("\n".join(lines) + "\n", _explain_doubts(update, "the other products were updated"))
 
 
@@ -121,17 +141,20 @@ def unused_dates(file: Path | None, updates: Sequence[Path]) -> str:
     if not installed:
         return f"The installed dates are not used, because {file} is damaged or cannot be read. {advice}"
     files = dict(_dated_files(pack_folders(tuple(updates))))
-    packs = dict.fromkeys(replacement.file.partition("/")[0] for replacement in installed if not replacement.fits(files))
+    unused = [replacement.file for replacement in installed if replacement.file != PROGRAMS and not replacement.fits(files)]
+    packs = dict.fromkeys(name.partition("/")[0] for name in unused)
     return f"These packs have changed since dates were installed, and use their own: {', '.join(packs)}. {advice}" if packs else ""
 
 
-def merged(data: SourceData, folders: Sequence[Path], installed: Sequence[Replacement], *, today: str, confirmed: bool) -> Update:
-    """Merge the source into the dates of these packs, or into the `installed` ones that replace them. Nothing is written."""
+def merged(
+    data: SourceData, folders: Sequence[Path], installed: Sequence[Replacement], programs: Mapping[str, LifeCycle] = {}, *, today: str, confirmed: bool
+) -> Update:
+    """Merge the source into the dates of these packs, or the `installed` ones that replace them, and of `programs`. Nothing is written."""
     day = data.as_of[:10]
     if day > next_date(today):
         raise SupportableError(f"the source is dated {day}, after today ({today})", None, "check this machine's date; nothing was changed")
     overrides = read_overrides()
-    update = Update([], [], [], [], [], [], [], [])
+    update = Update([], [], [], [], [], [], [], [], {})
     for name, original in _dated_files(folders):
         unchanged = {name: decode(original)}
         # Continue from the dates that were installed before, unless the pack's file has changed since.
@@ -144,6 +167,8 @@ def merged(data: SourceData, folders: Sequence[Path], installed: Sequence[Replac
             texts |= _merge_dates(name, texts[name], data, overrides, update, today=today, confirmed=confirmed)
         if texts != unchanged:
             update.replacements.append(Replacement(name, fingerprint(original), texts))
+    for product, life_cycle in programs.items():
+        _merge_program(product, life_cycle, data, update, today=today, confirmed=confirmed)
     _check_acceptable(update, day)
     return update
 
@@ -166,18 +191,42 @@ def _merge_dates(
 
     day = data.as_of[:10]
     differences = Merge(file, product, overrides, published=min(day, today), today=today).run(data.products[product.name])
-    doubts = [difference for difference in differences if difference.kind in _TO_CONFIRM]
-    if doubts and not confirmed:
-        update.doubts.extend(doubts)
+    if not _accept(product.title, differences, update, confirmed=confirmed):
         return {}
 
     # A source of the same day that changes no entry leaves the file as it is.
     if day > file.source["as_of"][:10] or file.text != text:
         file.source.update(as_of=data.as_of, revision=data.revision)
-    update.differences.extend(differences)
-    update.updated.append(product.title)
     pack = name.partition("/")[0]
-    return {name: file.text} | dict(_new_rules(pack, differences))
+    return {name: file.text} | dict(_new_rules(pack, product.rules, differences))
+
+
+def _merge_program(name: str, old: LifeCycle, data: SourceData, update: Update, *, today: str, confirmed: bool) -> None:
+    """Add to `update` what becomes of the cycles of a common program."""
+    product, listed, day = shipped_table().products[name], data.programs.get(name), data.as_of[:10]
+    if listed is None:
+        # A list of builds, or a reply about one product, is not expected to have it.
+        if len(data.programs) > 1:
+            update.not_in_source.append(product.title)
+        return
+    if day < old.as_of:
+        update.newer_here.append(product.title)
+        return
+    new = renew(old, LifeCycle(listed, old.source, day))
+    differences = [*list_differences(product, old, new, today), *list_missing(product, old, listed, today)]
+    if _accept(product.title, differences, update, confirmed=confirmed) and new != old:
+        update.programs[name] = new
+
+
+def _accept(title: str, differences: Sequence[Difference], update: Update, *, confirmed: bool) -> bool:
+    """Add the differences of a product to `update`, or only its doubts if it is held back. Return whether it is updated."""
+    doubts = [difference for difference in differences if difference.kind in _TO_CONFIRM]
+    if doubts and not confirmed:
+        update.doubts.extend(doubts)
+        return False
+    update.differences.extend(differences)
+    update.updated.append(title)
+    return True
 
 
 def _dated_files(folders: Sequence[Path]) -> list[tuple[str, bytes]]:
@@ -196,10 +245,10 @@ def _entry_file(name: str, text: str) -> EntryFile:
     raise SupportableError(f"`{name}` lacks a valid `dates_from` or releases", None, "run `supportable policy lint` on its pack")
 
 
-def _new_rules(pack: str, differences: Sequence[Difference]) -> Iterator[tuple[str, str]]:
+def _new_rules(pack: str, rules: Mapping[str, str], differences: Sequence[Difference]) -> Iterator[tuple[str, str]]:
     """Yield the files for the new releases of a product in which each release has rules of its own."""
     for new in (difference for difference in differences if difference.kind is Kind.NEW):
-        for name, template in new.product.rules.items():
+        for name, template in rules.items():
             text = template.replace("<release>", new.release).replace("<next>", next_number([new.release]))
             yield f"{pack}/{name.replace('<release>', new.release)}", text
 

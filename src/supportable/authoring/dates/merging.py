@@ -24,6 +24,7 @@ from supportable.policy.folders.date_overrides import Override
 from supportable.policy.folders.entry_files import Entry, EntryFile, end_of, set_end
 from supportable.policy.parsing.parse_shown_releases import BUILD
 from supportable.policy.tables.release_dates import OUT, SHORT_TERM, is_later_release, next_number, numbers_in
+from supportable.program_dates import records
 
 EXTENDED = "extended"
 _PLAIN_NUMBER = re.compile(r"[0-9]{1,9}(\.[0-9]{1,9})*")
@@ -53,7 +54,7 @@ class Difference(NamedTuple):
     """A difference between our entries and the source. `date` is the name of an end, or `out`."""
 
     kind: Kind
-    product: Product
+    product: Product | records.Product
     release: str
     date: str = ""
     ours: str | None = None
@@ -200,14 +201,7 @@ class Merge:
             set_end(entry, end, new_day, self._published)
         if ours != theirs:
             old_last_day = (ours or support) if end == EXTENDED else ours
-            self._record(self._classify_change(old_last_day, theirs), cycle, end, ours, theirs)
-
-    def _classify_change(self, old_last_day: str | None, new_last_day: str | None) -> Kind:
-        if new_last_day is None:
-            return Kind.END_REMOVED
-        if old_last_day is not None and old_last_day < self._today <= new_last_day:
-            return Kind.REVIVED
-        return Kind.MOVED
+            self._record(classify_change(old_last_day, theirs, self._today), cycle, end, ours, theirs)
 
     def _check_override(self, cycle: Cycle, date: str, ours: str | None, theirs: str | None) -> bool:
         """Return whether an override keeps our date. If the source's date differs from it, record that."""
@@ -219,6 +213,15 @@ class Merge:
     def _record(self, kind: Kind, cycle: Cycle, date: str = "", ours: str | None = None, theirs: str | None = None) -> None:
         release = self._product.release_name(cycle.name, cycle.label)
         self._differences.append(Difference(kind, self._product, release, date, ours, theirs, self._overrides.get((cycle.name, date))))
+
+
+def classify_change(old_last_day: str | None, new_last_day: str | None, today: str) -> Kind:
+    """Return what it means that an end has changed. `None` is an end that is not announced."""
+    if new_last_day is None:
+        return Kind.END_REMOVED
+    if old_last_day is not None and old_last_day < today <= new_last_day:
+        return Kind.REVIVED
+    return Kind.MOVED
 
 
 def _find_last_to_end(entries: Sequence[Entry], end: str) -> tuple[str | None, list[Entry]]:

@@ -15,6 +15,7 @@ from supportable.authoring.dates.merging import Difference, Kind
 from supportable.facts.builds import dotted
 from supportable.pages.words import day_in_words
 from supportable.policy.tables.release_dates import OUT
+from supportable.program_dates.records import ENDED
 
 _HEADINGS = {
     Kind.NEW: "New releases",
@@ -56,10 +57,16 @@ def described(difference: Difference) -> str:
     if not difference.date:
         return release
     date = _DATES.get(difference.date, f"end of {difference.date.replace('-', ' ')}")
-    ours, theirs = (day_in_words(day) if day else "not announced" for day in (difference.ours, difference.theirs))
+    ours, theirs = _describe_day(difference.ours), _describe_day(difference.theirs)
     if difference.kind is Kind.NEW:
         return f"{release}, {date}: {theirs}"
     if difference.override is None:
         return f"{release}, {date}: {theirs} (was {ours})"
     says = "still says" if difference.theirs == difference.override.instead_of else "now says"
     return f"{release}, {date}: {ours}; endoflife.date {says} {theirs}\n    {difference.override.source}"
+
+
+def _describe_day(day: str | None) -> str:
+    if day == ENDED:
+        return "ended, without a date"
+    return day_in_words(day) if day else "not announced"

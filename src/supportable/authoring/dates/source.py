@@ -31,6 +31,9 @@ from supportable.errors import SupportableError, reason_of
 from supportable.facts.dates import is_date
 from supportable.files.decoding import decode
 from supportable.policy.folders.entry_files import LOADER
+from supportable.program_dates import records
+from supportable.program_dates.renewing import read_cycles
+from supportable.program_dates.table import shipped_table
 
 DEFAULT_SOURCE = "https://endoflife.date"
 
@@ -60,6 +63,8 @@ class SourceData(NamedTuple):
     revision: str
     name: str = "endoflife.date"
     build_list: tuple[SourceBuild, ...] = ()
+    programs: Mapping[str, tuple[records.Cycle, ...]] = {}
+    """The cycles of the common programs, which have dates but no pack."""
 
     @property
     def builds(self) -> list[SourceBuild]:
@@ -89,8 +94,8 @@ def read_source(source: str) -> SourceData:
         raise SupportableError(f"`{source}` cannot be read: {reason_of(error)}", None, _HINT) from None
     except _UnusableError as error:
         raise SupportableError(f"`{source}` cannot be used: {error}", None, _HINT) from None
-    if not data.products and not data.build_list:
-        raise SupportableError(f"`{source}` has none of the products that the packs cover", None, _HINT)
+    if not (data.products or data.programs or data.build_list):
+        raise SupportableError(f"`{source}` has none of the products that have built-in dates", None, _HINT)
     return data
 
 
@@ -128,13 +133,22 @@ def _from_reply(data: bytes) -> SourceData:
     listed = reply["result"] if isinstance(reply["result"], list) else [reply["result"]]
     if reply.get("total", len(listed)) != len(listed):
         raise _UnusableError(f"it announces {reply['total']!r} products, but has {len(listed)}")
-    products = {}
-    for entry in listed:
-        product = DATED_PRODUCTS.get(str(entry.get("name"))) if isinstance(entry, dict) else None
-        if product is not None:
-            products[product.name] = _parse_cycles(product, [_as_in_file(release) for release in _list_releases(product, entry)])
+    products, programs = {}, {}
+    known_programs = _list_programs()
+    for entry in filter(_is_mapping, listed):
+        name = str(entry.get("name"))
+        if product := DATED_PRODUCTS.get(name):
+            products[product.name] = _parse_cycles(product, [_as_in_file(release) for release in _list_releases(product.title, entry)])
+        elif program := known_programs.get(name):
+            programs[program.id] = _parse_program(program, [_as_in_file(release) for release in _list_releases(program.title, entry)])
     as_of = _in_utc(reply.get("generated_at"))
-    return SourceData(products, as_of, f"API response of {as_of[:10]}")
+    return SourceData(products, as_of, f"API response of {as_of[:10]}", programs=programs)
+
+
+def _list_programs() -> dict[str, records.Product]:
+    """Return the common programs by their names in the API, with which the addresses of their pages end."""
+    table = shipped_table()
+    return {life_cycle.source.rpartition("/")[2]: table.products[product] for product, life_cycle in table.life_cycles.items()}
 
 
 def _from_build_list(text: str) -> SourceData | None:
@@ -164,23 +178,32 @@ def _from_clone(clone: Checkout) -> SourceData:
     for file in FILES_IN_CLONES:
         if builds := _from_build_list(clone.text(file, commit) or ""):
             return builds
-    products = {}
+    products, programs = {}, {}
     for product in DATED_PRODUCTS.values():
-        file = f"products/{product.file or product.name}.md"
-        text = clone.text(file, commit)
-        if text is None:
-            continue
-        front = FRONT.match(text.replace("\r\n", "\n"))
-        if front is None:
-            raise _UnusableError(f"{file} is empty or cut off")
-        try:
-            entry = yaml.load(front[1], LOADER)  # noqa: S506 - it makes only text, lists and mappings
-        except (yaml.YAMLError, RecursionError):
-            raise _UnusableError(f"{file} is not valid YAML") from None
-        # A file leaves out `eoes`, the end of extended support, where there is none.
-        products[product.name] = _parse_cycles(product, [{"eoes": False, **release} for release in _list_releases(product, entry)])
+        if releases := _read_releases(clone, commit, product.file or product.name, product.title):
+            products[product.name] = _parse_cycles(product, releases)
+    for program in _list_programs().values():
+        if releases := _read_releases(clone, commit, program.id, program.title):
+            programs[program.id] = _parse_program(program, releases)
     as_of = _in_utc(clone.time(commit))
-    return SourceData(products, as_of, f"commit {commit[:12]} of {as_of[:10]}")
+    return SourceData(products, as_of, f"commit {commit[:12]} of {as_of[:10]}", programs=programs)
+
+
+def _read_releases(clone: Checkout, commit: str, name: str, title: str) -> list[dict[str, Any]]:
+    """Return the releases in the file of a product; none if the clone has no such file."""
+    file = f"products/{name}.md"
+    text = clone.text(file, commit)
+    if text is None:
+        return []
+    front = FRONT.match(text.replace("\r\n", "\n"))
+    if front is None:
+        raise _UnusableError(f"{file} is empty or cut off")
+    try:
+        entry = yaml.load(front[1], LOADER)  # noqa: S506 - it makes only text, lists and mappings
+    except (yaml.YAMLError, RecursionError):
+        raise _UnusableError(f"{file} is not valid YAML") from None
+    # A file leaves out `eoes`, the end of extended support, where there is none.
+    return [{"eoes": False, **release} for release in _list_releases(title, entry)]
 
 
 def _in_utc(written: object) -> str:
@@ -191,33 +214,51 @@ def _in_utc(written: object) -> str:
         raise _UnusableError("it does not say when it was made (`generated_at`)") from None
 
 
-def _list_releases(product: Product, entry: object) -> list[dict[str, Any]]:
+def _list_releases(title: str, entry: object) -> list[dict[str, Any]]:
     releases = entry.get("releases") if isinstance(entry, dict) else None
     if releases and isinstance(releases, list) and all(map(_is_mapping, releases)):
         return releases
-    raise _UnusableError(f"it has no list of releases for {product.title}")
+    raise _UnusableError(f"it has no list of releases for {title}")
 
 
 def _is_mapping(value: object) -> bool:
     return isinstance(value, dict)
 
 
-def _parse_cycles(product: Product, releases: list[dict[str, Any]]) -> list[Cycle]:
-    cycles: dict[str, Cycle] = {}
-    columns = choose_columns(product, releases)
+def _check_releases(title: str, releases: list[dict[str, Any]], columns: Mapping[str, str]) -> None:
+    """Raise `_UnusableError` unless each release has a name of its own, a release date, and valid ends."""
+    names = set()
     for release in releases:
-        name, out = release.get("releaseCycle"), str(release.get("releaseDate"))
+        name = release.get("releaseCycle")
         if not isinstance(name, str) or not _PRINTABLE_NAME.fullmatch(name):
-            raise _UnusableError(f"a release of {product.title} has no valid name")
-        if name in cycles:
-            raise _UnusableError(f"it has {product.title} {name} twice")
-        if not is_date(out) or not find_key(release, "eol"):
-            raise _UnusableError(f"{product.title} {name} lacks a valid release date or its end of life")
+            raise _UnusableError(f"a release of {title} has no valid name")
+        if name in names:
+            raise _UnusableError(f"it has {title} {name} twice")
+        names.add(name)
+        if not is_date(str(release.get("releaseDate"))) or not find_key(release, "eol"):
+            raise _UnusableError(f"{title} {name} lacks a valid release date or its end of life")
         try:
-            ends = read_ends(release, columns, product)
+            read_ends(release, columns, None)
         except InvalidEndError as error:
-            raise _UnusableError(f"`{error.key}` of {product.title} {name} is not a date: {release[error.key]!r}") from None
+            raise _UnusableError(f"`{error.key}` of {title} {name} is not a date: {release[error.key]!r}") from None
+
+
+def _parse_program(program: records.Product, releases: list[dict[str, Any]]) -> tuple[records.Cycle, ...]:
+    _check_releases(program.title, releases, {"support": "eol", "extended": "eoes"})
+    rows = []
+    for release in releases:
+        rows.append(release | {column: release.get(find_key(release, column)) for column in ("eol", "eoes", "lts")})
+    return read_cycles(program, rows)
+
+
+def _parse_cycles(product: Product, releases: list[dict[str, Any]]) -> list[Cycle]:
+    columns = choose_columns(product, releases)
+    _check_releases(product.title, releases, columns)
+    cycles = []
+    for release in releases:
+        name, out = release["releaseCycle"], str(release["releaseDate"])
+        ends = read_ends(release, columns, product)
         builds = tuple(latest_builds(product.name, release))
         label, latest = str(release.get("releaseLabel") or name), str(release.get("latest") or "")
-        cycles[name] = Cycle(name, label, out, ends, latest, builds, is_short_term(product, release, ends.get("support")))
-    return list(cycles.values())
+        cycles.append(Cycle(name, label, out, ends, latest, builds, is_short_term(product, release, ends.get("support"))))
+    return cycles

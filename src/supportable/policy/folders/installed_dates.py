@@ -2,6 +2,8 @@
 
 Each is read in place of exactly the file that it was made from. So it never masks a pack whose dates have changed since.
 If a built-in pack was only corrected, the installed dates stay in use, and get the corrections too.
+
+The same file has the renewed cycles of the common programs, under the name `PROGRAMS` (`installed_programs.py`).
 """
 
 import os
@@ -15,6 +17,7 @@ from supportable.policy.folders.pack_files import PARTS, SHIPPED, Files, is_voca
 from supportable.policy.folders.updates import updates_folder
 
 DATES_VARIABLE = "SUPPORTABLE_DATES"
+PROGRAMS = "program_dates/cycles.yaml"
 _FORM = "supportable/dates/1"
 
 

@@ -1,0 +1,41 @@
+"""Brings the release cycles of the common programs, such as Tomcat, up to date with endoflife.date, and records each difference.
+
+These dates are no part of a pack (`program_dates/`). Names never change here, and no cycle is ever removed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from supportable.authoring.dates.merging import EXTENDED, Difference, Kind, classify_change
+from supportable.program_dates.records import Cycle, LifeCycle, Product
+
+_SUPPORT = "support"
+
+
+def list_differences(product: Product, old: LifeCycle, new: LifeCycle, today: str) -> Iterator[Difference]:
+    """Yield how the renewed cycles of a product differ from the earlier ones."""
+    before = {cycle.name: cycle for cycle in old.cycles}
+    for cycle in new.cycles:
+        if cycle.name in before:
+            yield from _compare_ends(product, before[cycle.name], cycle, today)
+        else:
+            yield Difference(Kind.NEW, product, cycle.name, _SUPPORT, theirs=cycle.end)
+
+
+def _compare_ends(product: Product, ours: Cycle, theirs: Cycle, today: str) -> Iterator[Difference]:
+    if ours.end != theirs.end:
+        kind = classify_change(ours.end or None, theirs.end or None, today)
+        yield Difference(kind, product, ours.name, _SUPPORT, ours.end, theirs.end)
+    # Paid support changes no status of a program, so nobody has to confirm it.
+    if ours.extended != theirs.extended:
+        yield Difference(Kind.MOVED, product, ours.name, EXTENDED, ours.extended, theirs.extended)
+
+
+def list_missing(product: Product, old: LifeCycle, listed: tuple[Cycle, ...], today: str) -> Iterator[Difference]:
+    """Yield the cycles that are in support, and that the source no longer lists."""
+    names = {cycle.name for cycle in listed}
+    for cycle in old.cycles:
+        is_in_support = not cycle.end or cycle.end >= today
+        if is_in_support and cycle.name not in names:
+            yield Difference(Kind.MISSING, product, cycle.name)
