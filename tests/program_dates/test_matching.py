@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from supportable.facts.dates import is_date
 from supportable.facts.fields import FIELDS
 from supportable.program_dates.loading import DATA
-from supportable.program_dates.records import ENDED, UNPROMISED, WITH_SYSTEM, Cycle, LifeCycle, Origin, Product
+from supportable.program_dates.records import ENDED, UNPROMISED, WITH_SYSTEM, Cycle, LifeCycle, Origin
 from supportable.program_dates.renewing import read_cycles, read_life_cycles, renew, write_life_cycles
 from supportable.program_dates.support import find_support
 from supportable.program_dates.table import shipped_table
@@ -219,12 +219,3 @@ def test_renewing_never_removes_a_cycle():
     new = LifeCycle((Cycle("3"), Cycle("2", "2027-01-01")), "new", "2027-01-01")
 
     assert renew(old, new) == LifeCycle((*new.cycles, Cycle("1", "2020-01-01")), "new", "2027-01-01")
-
-
-def test_own_dates_get_the_same_matching_and_outrank_ours():
-    own = LifeCycle((Cycle("7.4", "2030-01-01"),), "dates.csv", "2027-01-01", is_own=True)
-    table = TABLE.with_dates({TABLE.find_product("php").id: own, "acme": own}, [Product("acme", "Acme ERP", "Acme")])
-
-    for name in ("PHP 7.4.33 (x64)", "php-7.4.33-2.module+el8.10.0+22485+a3539972.x86_64", "Acme ERP 7.4 (64-bit)"):
-        assert find_support(table, table.match(name), "rhel-8", "2027-01-05").end.day == "2030-01-01"
-    assert TABLE.match("Acme ERP 7.4") is None

@@ -4,7 +4,7 @@
 have the same, nothing happens. Otherwise the tests, and the processes that they start, import a copy of the package with the pinned
 dates. The shipped dates are judged by `policy lint` and by `tests/test_shipped_dates.py`.
 
-usage: python tests/support/pinned_dates.py [PACK ...]   pins the shipped dates of these packs, or of all
+usage: python tests/support/pinned_dates.py [PACK ...]   pins the shipped dates of these packs, or of all and of the common programs
 """
 
 from __future__ import annotations
@@ -27,6 +27,7 @@ PINNED = ROOT / "tests" / "pinned-dates"
 COPY = ROOT / "build" / "pinned-dates" / "src" / "supportable"
 HOW_TO_PIN = "python tests/support/pinned_dates.py PACK"
 
+_CYCLES, _PINNED_CYCLES = "program_dates/data/cycles.yaml", PINNED / "program-cycles.yaml"
 _DAYS = "days.json"
 _IMPORTED = re.compile(rb"^(?:dates_from|builds):", re.M)
 _LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
@@ -73,6 +74,12 @@ def packs_with_other_dates(packs: Path = PACKS, pinned: Path = PINNED) -> list[s
         if any(current.get(document, day) != day for document, day in days["current_on"].items()):
             names.add(name)
     return sorted(names)
+
+
+def has_renewed_programs() -> bool:
+    """Return whether the cycles of the common programs were renewed since they were pinned. An edit by hand changes no `as_of`."""
+    shipped, pinned = (set(re.findall(rb"as_of: .*", file.read_bytes())) for file in (PACKAGE / _CYCLES, _PINNED_CYCLES))
+    return shipped != pinned
 
 
 def with_pinned_dates(packs: Path = PACKS, pinned: Path = PINNED) -> dict[str, bytes]:
@@ -134,6 +141,8 @@ def _update_copy() -> None:
     """Write only the files that differ, so that the copy's caches stay valid."""
     wanted = {name: data for name, data in _read_tree(PACKAGE).items() if not name.startswith("packs/")}
     wanted |= {f"packs/{name}": data for name, data in with_pinned_dates().items()}
+    if has_renewed_programs():
+        wanted[_CYCLES] = _PINNED_CYCLES.read_bytes()
     present = _read_tree(COPY)
     for name in present.keys() - wanted.keys():
         (COPY / name).unlink()
@@ -161,7 +170,7 @@ def shipped_python_path() -> str:
 def use_pinned_dates() -> None:
     """Make this process and its children import a package with the pinned dates. Call it before `supportable` is imported."""
     if not is_copy_in_use():
-        if "PYTEST_XDIST_WORKER" in os.environ or not packs_with_other_dates():
+        if "PYTEST_XDIST_WORKER" in os.environ or not (packs_with_other_dates() or has_renewed_programs()):
             return
         subprocess.run([sys.executable, __file__, "--copy"], check=True)
         os.environ["PYTHONPATH"] = os.pathsep.join([str(COPY.parent), *_python_path()])
@@ -178,3 +187,5 @@ if __name__ == "__main__":
         if unknown := set(sys.argv[1:]) - set(known):
             sys.exit(f"`{min(unknown)}` is not a folder in {PACKS}")
         pin(sys.argv[1:] or known)
+        if not sys.argv[1:]:
+            shutil.copy(PACKAGE / _CYCLES, _PINNED_CYCLES)

@@ -56,10 +56,10 @@ class Judgement(NamedTuple):
         if self.deployment.facts or self.has_mentions or any(listing.items or listing.sources for listing in listings):
             return False
         # Imported lazily for fast startup: most input has facts.
-        from supportable.program_dates.table import shipped_table
+        from supportable.program_dates.own_dates import known_table
 
         names = [phrase.words for phrase in self.deployment.words if phrase.field in (PRODUCT, SYSTEM)]
-        return not self.deployment.programs and not any(map(shipped_table().match, names))
+        return not self.deployment.programs and not any(map(known_table().match, names))
 
     def __repr__(self) -> str:
         status = self.answer.status if self.answer else "no answer"

@@ -5,7 +5,7 @@
 - `import_catalogue` reads a vendor's list of supported combinations, with a mapping from its columns to our fields.
 - `export_dates` writes an imported life cycle as OpenEoX documents.
 
-Nothing is written unless every input is valid, the generated pack loads, and its examples pass.
+Nothing is written unless the generated pack loads, and its examples pass.
 """
 
 from __future__ import annotations
@@ -22,10 +22,11 @@ from supportable.authoring.importing.life_cycle_history import with_history
 from supportable.authoring.importing.life_cycle_packs import find_day_of_data, pack_files
 from supportable.authoring.importing.life_cycles import LifeCycle, joined, parse_life_cycle
 from supportable.authoring.importing.openeox import document_of, file_name, is_openeox, parse_document, rows_of
-from supportable.authoring.importing.own_life_cycles import is_own_application, list_dates
-from supportable.authoring.importing.own_products import DateList
+from supportable.authoring.importing.own_life_cycles import is_own_product, read_product
+from supportable.authoring.importing.own_packs import Dating
+from supportable.authoring.importing.own_products import on_one_line
 from supportable.authoring.importing.own_tables import is_table, read_table
-from supportable.authoring.own_dates import import_lists
+from supportable.authoring.own_dates import OwnInputs, import_own
 from supportable.authoring.packs import named_packs, run_examples
 from supportable.authoring.sources.checkouts import checkout_around
 from supportable.errors import CatalogueError, ErrorDetail, LifeCycleError, PackError, Place, UsageError
@@ -46,12 +47,9 @@ def import_dates(paths: Sequence[Path], folder: Path, retrieved: str, published:
     # The names in a list are compared with the built-in ones only, and the new ones stay out of the caller's catalogue.
     with Scope().activate():
         _load_waiting_vocabulary(folder)
-        life_cycles, lists = _read_inputs(paths, retrieved, has_date=published is not None)
-        if lists and life_cycles:
-            message = f"`{life_cycles[0].product.name}` is a built-in product, and cannot share a pack with `{lists[0].file}`"
-            raise UsageError(message, hint="import it separately, or leave it out to use the built-in dates")
-        if lists:
-            return import_lists(lists, folder, retrieved, published, revision)
+        if inputs := _read_own_inputs(paths):
+            return import_own(inputs, folder, Dating(retrieved, published, revision))
+        life_cycles = _read_life_cycles(paths, retrieved, has_date=published is not None)
         return _import_life_cycles(life_cycles, folder, retrieved, published, revision)
 
 
@@ -61,34 +59,67 @@ def _load_waiting_vocabulary(folder: Path) -> None:
         add_stored(files)
 
 
-def _read_inputs(paths: Sequence[Path], retrieved: str, *, has_date: bool) -> tuple[list[LifeCycle], list[DateList]]:
-    """Return the life cycles of built-in products, and the lists of end dates for the user's own applications."""
+def _read_own_inputs(paths: Sequence[Path]) -> OwnInputs | None:
+    """Return the user's tables and further products; `None` if the files have neither. A mistake in a table stops the import."""
+    inputs = OwnInputs([], [], [], [], [])
     problems = Problems()
-    life_cycles, lists = [], []
     for path in paths:
         file_problems = Problems()
-        read = _read_input(path, file_problems)
+        if is_table(path):
+            inputs.lists.append(read_table(path, file_problems))
+            problems.extend(file_problems)
+        else:
+            _add_product_file(path, inputs, file_problems)
+            inputs.unusable.extend(file_problems[:1])
+    if problems:
+        raise LifeCycleError(problems)
+    return inputs if inputs.lists or inputs.programs else None
+
+
+def _add_product_file(path: Path, inputs: OwnInputs, problems: Problems) -> None:
+    tree = read_tree(path, problems)
+    if tree is None or problems:
+        return
+    written = recognise_format(tree, path.stem)
+    if is_openeox(tree) or (written and written.name and not is_own_product(written)):
+        inputs.built_in.append(on_one_line(path.stem))
+    elif written is None or not written.name:
+        problems.add("this is not an endoflife.date product", tree.place)
+    else:
+        program, left_out = read_product(written, path.name, problems)
+        if any(program.product.id == earlier.product.id for earlier in inputs.programs):
+            raise UsageError(f"two files describe the product `{program.product.title}`", hint="specify only one of them")
+        if not problems:
+            inputs.programs.append(program)
+            inputs.left_out.extend(left_out)
+
+
+def _read_life_cycles(paths: Sequence[Path], retrieved: str, *, has_date: bool) -> list[LifeCycle]:
+    """Return the life cycles of built-in products, or raise `LifeCycleError` with the problems of all files."""
+    problems = Problems()
+    life_cycles = []
+    for path in paths:
+        file_problems = Problems()
+        read = _read_life_cycle(path, file_problems)
         problems.extend(file_problems)
-        if isinstance(read, DateList):
-            lists.append(read)
-        elif read is not None:
+        if read is not None:
             life_cycles.append(read if has_date or read.published else _with_git_dates(read, path, retrieved))
     if problems:
         raise LifeCycleError(problems)
-    return life_cycles, lists
+    return life_cycles
 
 
-def _read_input(path: Path, problems: Problems) -> LifeCycle | DateList | None:
-    if is_table(path):
-        return read_table(path, problems)
+def _read_life_cycle(path: Path, problems: Problems) -> LifeCycle | None:
     tree = read_tree(path, problems)
     if tree is None:
         return None
     if is_openeox(tree):
         return parse_document(tree, path.stem, problems)
     written = recognise_format(tree, path.stem)
-    if written is not None and is_own_application(written):
-        return list_dates(written, path.name, problems)
+    if written is not None and is_own_product(written):
+        # It could not be used, so all its mistakes are reported.
+        read_product(written, path.name, problems)
+        return None
     return parse_life_cycle(tree, path.stem, problems)
 
 

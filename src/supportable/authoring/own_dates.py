@@ -1,17 +1,21 @@
-"""The part of `policy import-dates` that makes a pack from a user's lists of end dates, such as a CSV table of in-house applications.
+"""The part of `policy import-dates` that makes a pack from a user's lists of end dates, such as a CSV table of in-house applications,
+and from files of endoflife.date.
 
-Rows about built-in products are skipped. Nothing is written unless the pack loads, its examples pass, and each release is recognised
-by its name.
+Built-in products are skipped, and so are files of endoflife.date that cannot be used. Nothing is written unless the pack loads, its
+examples pass, and each release of a table is recognised by its name.
 """
 
 from __future__ import annotations
 
 import shlex
+import textwrap
 from collections.abc import Sequence
 from pathlib import Path
+from typing import NamedTuple
 
 from supportable.authoring.importing.life_cycle_files import refuse_to_replace, save_pack
-from supportable.authoring.importing.own_packs import own_pack_files
+from supportable.authoring.importing.life_cycles import SkippedCycle
+from supportable.authoring.importing.own_packs import Dating, own_pack_files
 from supportable.authoring.importing.own_products import (
     DateList,
     OwnProduct,
@@ -21,21 +25,37 @@ from supportable.authoring.importing.own_products import (
     skip_built_in,
 )
 from supportable.authoring.packs import run_examples
-from supportable.errors import LifeCycleError, PackError, Place, UsageError
+from supportable.errors import ErrorDetail, LifeCycleError, PackError, Place, UsageError
 from supportable.files.yaml_checks import Problems
-from supportable.pages.words import day_in_words
+from supportable.pages.words import counted, day_in_words
 from supportable.policy.folders.pack_files import BASE, pack_folders
 from supportable.policy.packs import parse_files
+from supportable.program_dates.records import ENDED, OwnDates
+
+_WIDTH = 100
 
 
-def import_lists(lists: Sequence[DateList], folder: Path, retrieved: str, published: str | None, revision: str | None) -> str:
+class OwnInputs(NamedTuple):
+    """The files of an import, whose lists are filled file by file."""
+
+    lists: list[DateList]
+    programs: list[OwnDates]
+    left_out: list[SkippedCycle]
+    """The releases of `programs` that cannot be used."""
+    unusable: list[ErrorDetail]
+    """The first problem of each file that is skipped."""
+    built_in: list[str]
+    """The names of the files about built-in products."""
+
+
+def import_own(inputs: OwnInputs, folder: Path, dating: Dating) -> str:
     """Write the pack and return the report, or raise `LifeCycleError` with the problems of all lists."""
     name = folder.resolve().name
     if name in (shipped.name for shipped in (BASE, *pack_folders())):
         raise UsageError(f"a pack called `{name}` would replace the built-in one", hint="specify another folder, such as `-o own-dates`")
-    if len({identifier_of(date_list.file) for date_list in lists}) < len(lists):
+    if len({identifier_of(date_list.file) for date_list in inputs.lists}) < len(inputs.lists):
         raise UsageError("two files have the same name", hint="rename one of them, because answers cite a file by its name")
-    lists = [skip_built_in(date_list) for date_list in lists]
+    lists = [skip_built_in(date_list) for date_list in inputs.lists]
     problems = Problems()
     products = gather_products(lists, problems)
     for date_list in lists:
@@ -43,7 +63,7 @@ def import_lists(lists: Sequence[DateList], folder: Path, retrieved: str, publis
     if problems:
         raise LifeCycleError(problems)
 
-    files = own_pack_files(name, lists, products, retrieved, published, revision)
+    files = own_pack_files(name, lists, products, inputs.programs, dating)
     run = run_examples(parse_files([(f"{name}/{file}", text.encode()) for file, text in files.items()], name))
     if run.problems:
         raise PackError(run.problems)
@@ -55,7 +75,7 @@ def import_lists(lists: Sequence[DateList], folder: Path, retrieved: str, publis
 
     refuse_to_replace(folder, files)
     notes = save_pack(folder, files)
-    return notes + _write_report(lists, products, folder)
+    return notes + _write_report(inputs._replace(lists=lists), products, folder)
 
 
 def _check_has_date(date_list: DateList, problems: Problems) -> None:
@@ -70,15 +90,46 @@ def _check_has_date(date_list: DateList, problems: Problems) -> None:
     problems.add(f"no release in this file can be used; `{first.cycle}`: {first.reason}", first.place, hint)
 
 
-def _write_report(lists: Sequence[DateList], products: Sequence[OwnProduct], folder: Path) -> str:
-    """Return each date in words, so that the user sees how it was read."""
+def _write_report(inputs: OwnInputs, products: Sequence[OwnProduct], folder: Path) -> str:
+    """Return what was imported and skipped. The dates of a table or a single file are listed, so that the user sees how they were read."""
     lines = []
     for product in products:
-        lines.append(f"{product.name} (also: {', '.join(product.aliases)})" if product.aliases else product.name)
-        for release in product.releases:
-            without_day = "ended, without a date" if release.has_ended_without_day else "no end announced"
-            end = day_in_words(release.until) if release.until else without_day
-            lines.append(f"  {release.name.removeprefix(product.name).strip()}: {end}")
-    lines += [f"skipped: {skipped.place}: `{skipped.cycle}`: {skipped.reason}" for date_list in lists for skipped in date_list.left_out]
+        lines.append(_name_with_aliases(product.name, product.aliases))
+        lines += [f"  {release.name.removeprefix(product.name).strip()}: {_describe_end(release.until)}" for release in product.releases]
+    lines += _describe_programs(inputs.programs)
+    left_out = [*(skipped for date_list in inputs.lists for skipped in date_list.left_out), *inputs.left_out]
+    lines += [f"skipped: {skipped.place}: `{skipped.cycle}`: {skipped.reason}" for skipped in left_out]
+    lines += [f"skipped: {problem.place}: {problem.message}" for problem in inputs.unusable]
+    if inputs.built_in:
+        lines += _wrap(f"skipped, because these products are built in: {', '.join(inputs.built_in)}")
     lines.append(f"wrote the pack `{folder}`; use it with `--pack {shlex.quote(str(folder))}`")
     return "\n".join(lines) + "\n"
+
+
+def _describe_programs(programs: Sequence[OwnDates]) -> list[str]:
+    lines = []
+    if len(programs) == 1:
+        product, cycles = programs[0]
+        lines.append(_name_with_aliases(product.title, product.names))
+        # endoflife.date lists the newest release first.
+        lines += [f"  {cycle.label or cycle.name}: {_describe_end(cycle.end)}" for cycle in reversed(cycles)]
+    elif programs:
+        releases = sum(len(program.cycles) for program in programs)
+        lines.append(f"imported {counted(len(programs), 'product')} of endoflife.date, with {counted(releases, 'release')}")
+    if ordinary := [product.title for product, _ in programs if product.title in product.ordinary_names]:
+        lines += _wrap(f"these names are ordinary words, and count only after their vendor's: {', '.join(ordinary)}")
+    return lines
+
+
+def _name_with_aliases(name: str, aliases: Sequence[str]) -> str:
+    return f"{name} (also: {', '.join(aliases)})" if aliases else name
+
+
+def _describe_end(end: str | None) -> str:
+    if end == ENDED:
+        return "ended, without a date"
+    return day_in_words(end) if end else "no end announced"
+
+
+def _wrap(text: str) -> list[str]:
+    return textwrap.wrap(text, _WIDTH, subsequent_indent="  ", break_on_hyphens=False, break_long_words=False)

@@ -5,6 +5,8 @@
 | `records` | products with their names, their release cycles, and what distributions ship |
 | `names` | takes a written name apart: words, version, and whose package it is |
 | `table` | finds the product for a whole name, in dictionaries |
+| `labels` | finds the releases that are not only numbers, and code names |
+| `own_dates` | lays the dates in a user's packs over ours |
 | `support` | says whose date counts on an operating system, and whether it has passed |
 | `renewing` | reads and writes the cycles, which come from endoflife.date |
 | `loading` | reads the files in `data/`, or their cached form |

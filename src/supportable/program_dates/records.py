@@ -1,7 +1,7 @@
 """The records of the table of programs. Names and dates are apart, so that dates can be renewed or replaced without the names."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from enum import StrEnum
 from typing import NamedTuple
 
@@ -17,6 +17,18 @@ WITH_SYSTEM = "system"
 UNPROMISED = "unknown"
 """The end of a package that a distribution ships without saying for how long, as in Ubuntu's "universe"."""
 
+OWN_VENDOR = "the application's vendor"
+"""The vendor of a user's product. The files do not name it."""
+
+
+class OwnFile(NamedTuple):
+    """The user's file that gives a cycle, and the day on which it was current, if that is known."""
+
+    name: str
+    as_of: str = ""
+    is_table: bool = False
+    """Whether the user wrote it. A file of endoflife.date has the vendor's dates, and says nothing about a distribution's packages."""
+
 
 class Cycle(NamedTuple):
     """A release with all its updates, such as Tomcat 8.5. Its name has only numbers and dots."""
@@ -27,6 +39,21 @@ class Cycle(NamedTuple):
     extended: str = ""
     """The last day of paid extended support."""
     is_long_term: bool = False
+    label: str = ""
+    """What it is called, if that is more than its numbers: `4.9-lts`, `R2024`."""
+    code_names: tuple[str, ...] = ()
+    own_file: OwnFile | None = None
+    """Its source, in place of that of its life cycle."""
+
+    @property
+    def labels(self) -> tuple[str, ...]:
+        """Its names, apart from its numbers."""
+        return (self.label, *self.code_names) if self.label else self.code_names
+
+    @property
+    def is_from_table(self) -> bool:
+        """Whether the user wrote this date. It then also outranks that of a distribution."""
+        return self.own_file is not None and self.own_file.is_table
 
 
 class LifeCycle(NamedTuple):
@@ -35,8 +62,6 @@ class LifeCycle(NamedTuple):
     cycles: tuple[Cycle, ...]
     source: str
     as_of: str
-    is_own: bool = False
-    """Whether a user gave these dates. They then also outrank those of a distribution."""
 
 
 class Product(NamedTuple):
@@ -57,6 +82,8 @@ class Product(NamedTuple):
     is_system_tool: bool = False
     is_appliance: bool = False
     has_rules: bool = False
+    is_own: bool = False
+    """Whether only a user's pack has it. Less is known of it, so only its listed releases match, and an ordinary word needs the vendor."""
 
     def read_numbers(self, version: str) -> Numbers:
         """Return the numbers of one of its versions. Java's 1.8.0 is 8.0."""
@@ -68,6 +95,13 @@ class Product(NamedTuple):
     def is_plausible(self, version: str) -> bool:
         """Return whether the product can have had a version. There never was an Office 16."""
         return self.read_numbers(version) >= numbers_of(self.lowest)
+
+
+class OwnDates(NamedTuple):
+    """A product with its cycles, as a user's pack has it."""
+
+    product: Product
+    cycles: tuple[Cycle, ...]
 
 
 class Distribution(NamedTuple):
@@ -95,6 +129,8 @@ class Match(NamedTuple):
     product: Product
     version: str
     origin: Origin = Origin.UNSTATED
+    label: str = ""
+    """One of the `labels` of a cycle, if the name has it."""
 
     @property
     def numbers(self) -> Numbers:
@@ -104,7 +140,7 @@ class Match(NamedTuple):
     @property
     def name(self) -> str:
         """The product's usual name, with the version."""
-        return f"{self.product.title} {self.version}".rstrip()
+        return f"{self.product.title} {self.label or self.version}".rstrip()
 
 
 def numbers_of(version: str) -> Numbers:
@@ -124,6 +160,13 @@ def begins_with(numbers: Numbers, start: Numbers) -> bool:
 def overlaps(first: Numbers, second: Numbers) -> bool:
     """Return whether one version includes the other, as 7 includes 7.4."""
     return begins_with(first, second) or begins_with(second, first)
+
+
+def is_catch_all(cycle: Cycle, cycles: Iterable[Cycle]) -> bool:
+    """Return whether a row without an end covers ended ones. Jenkins's `2` stands for the newest weekly release, not for 2.100."""
+    numbers = numbers_of(cycle.name)
+    # .NET Framework 4.7 is a release of its own, beside 4.7.1.
+    return not cycle.end and len(numbers) == 1 and any(other.end and begins_with(numbers_of(other.name), numbers) for other in cycles)
 
 
 def identify_vendor(name: str) -> str:

@@ -1,8 +1,8 @@
 """Turns the releases of endoflife.date into cycles, and reads and writes `data/cycles.yaml`.
 
 >>> product = Product("tomcat", "Apache Tomcat", "Apache")
->>> read_cycles(product, [{"releaseCycle": "11.0", "eol": False}, {"releaseCycle": "8.5", "eol": "2024-03-31"}])
-(Cycle(name='11.0', end='', extended='', is_long_term=False), Cycle(name='8.5', end='2024-03-31', extended='', is_long_term=False))
+>>> [cycle[:2] for cycle in read_cycles(product, [{"releaseCycle": "11.0", "eol": False}, {"releaseCycle": "8.5", "eol": "2024-03-31"}])]
+[('11.0', ''), ('8.5', '2024-03-31')]
 """
 
 import re
@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 import yaml
 
 from supportable.facts.dates import is_date
-from supportable.program_dates.records import ENDED, Cycle, LifeCycle, Product, begins_with, numbers_of
+from supportable.program_dates.records import ENDED, Cycle, LifeCycle, Product, is_catch_all
 
 LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 """It makes only text, lists and mappings, so 8.10 stays apart from 8.1."""
@@ -36,7 +36,7 @@ def read_cycles(product: Product, releases: Iterable[Mapping[str, object]]) -> t
         end, extended = _read_end(release.get("eol")), _read_end(release.get("eoes"))
         is_long_term = bool(_read_end(release.get("lts")))
         cycles.setdefault(name[1], Cycle(name[1], end, extended if end and extended > end else "", is_long_term))
-    return tuple(cycle for cycle in cycles.values() if not _is_catch_all(cycle, cycles.values()))
+    return tuple(cycle for cycle in cycles.values() if not is_catch_all(cycle, cycles.values()))
 
 
 def _read_end(value: object) -> str:
@@ -44,14 +44,6 @@ def _read_end(value: object) -> str:
     if is_date(text):
         return text
     return ENDED if text.lower() == "true" else ""
-
-
-def _is_catch_all(cycle: Cycle, cycles: Iterable[Cycle]) -> bool:
-    """Return whether a row without an end covers ended ones. Jenkins's `2` stands for the newest weekly release, not for 2.100."""
-    numbers = numbers_of(cycle.name)
-    covers_ended = any(other.end and begins_with(numbers_of(other.name), numbers) for other in cycles)
-    # .NET Framework 4.7 is a release of its own, beside 4.7.1.
-    return not cycle.end and len(numbers) == 1 and covers_ended
 
 
 def renew(old: LifeCycle, new: LifeCycle) -> LifeCycle:

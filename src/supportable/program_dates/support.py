@@ -25,6 +25,7 @@ from supportable.program_dates.records import (
     LifeCycle,
     Match,
     Origin,
+    OwnFile,
     Product,
     begins_with,
     numbers_of,
@@ -64,6 +65,7 @@ class End(NamedTuple):
     """The last day of paid support, unless that has passed too."""
     system: str = ""
     """The release of the distribution, if the date is that of its package."""
+    own_file: OwnFile | None = None
 
     def is_over(self, day: str) -> bool:
         """Return whether it has passed on a day."""
@@ -81,15 +83,16 @@ class Support(NamedTuple):
     """The end that would count if the package were the other maintainer's, where the name leaves that open."""
     target: str = ""
     """The later release of the same maintainer that lasts longest, with the product's name."""
+    choices: tuple[str, ...] = ()
+    """The releases that share the version's numbers and disagree, such as `4.9 Edge` and `4.9-lts`."""
 
 
 def find_support(table: ProgramTable, match: Match, system: str, day: str, *, is_installed: bool = False) -> Support:
     """Return the standing of a program on an operating system, such as `rhel-9`, which is empty if it is not known."""
     product = match.product
-    life_cycle = table.life_cycles.get(product.id)
     of_vendor = _find_vendors_support(table, match, day)
-    has_own_dates = life_cycle is not None and life_cycle.is_own
-    if has_own_dates or not may_be_distributions(match, system):
+    own_file = of_vendor.end.own_file if of_vendor.end else None
+    if (own_file and own_file.is_table) or not may_be_distributions(match, system):
         return of_vendor
     if is_installed and product.is_system_tool:
         return Support(Standing.UNDATED, of_vendor.release)
@@ -128,7 +131,7 @@ def find_distributions_support(table: ProgramTable, match: Match, system: str, d
         return None
     promised = [cycle for cycle in distribution.ships.get(match.product.id, ()) if cycle.end != UNPROMISED]
     dates = LifeCycle(tuple(promised), distribution.source, distribution.as_of)
-    support = _judge_cycles(match, _find_cycles(match, promised), dates, distribution.maintainer, day)
+    support = _judge_cycles(match, _find_cycles(match, promised, day), dates, distribution.maintainer, day)
     return support._replace(end=support.end._replace(system=system)) if support.end else None
 
 
@@ -149,9 +152,10 @@ def _find_vendors_support(table: ProgramTable, match: Match, day: str) -> Suppor
     life_cycle = table.life_cycles.get(match.product.id)
     if not match.version:
         return Support(Standing.WHICH_VERSION, match.name)
-    if life_cycle is None:
+    cycles = _find_cycles(match, life_cycle.cycles, day) if life_cycle else []
+    if life_cycle is None or (match.product.builds and not cycles):
         return _compare_builds(table, match, day)
-    cycles = _find_cycles(match, life_cycle.cycles) or _find_older_cycle(match, life_cycle)
+    cycles = cycles or _find_older_cycle(match, life_cycle)
     support = _judge_cycles(match, cycles, life_cycle, match.product.vendor, day)
     if support.standing is Standing.ENDED and _may_be_later(match, life_cycle):
         return Support(Standing.WHICH_VERSION, match.name)
@@ -172,13 +176,28 @@ def _compare_builds(table: ProgramTable, match: Match, day: str) -> Support:
     return Support(Standing.SUPPORTED, release, ends[0])
 
 
-def _find_cycles(match: Match, cycles: Sequence[Cycle]) -> list[Cycle]:
-    """Return the longest cycle that has the version, or else all that the version covers: PHP 7 covers 7.0 to 7.4."""
-    by_numbers = {match.product.read_numbers(cycle.name): cycle for cycle in cycles}
-    fitting = [numbers for numbers in by_numbers if begins_with(match.numbers, numbers)]
-    if fitting:
-        return [by_numbers[max(fitting, key=len)]]
-    return [cycle for numbers, cycle in by_numbers.items() if begins_with(numbers, match.numbers)]
+def _find_cycles(match: Match, cycles: Sequence[Cycle], day: str) -> list[Cycle]:
+    """Return the cycles that a name may stand for. A label in the name chooses among those of its version."""
+    found = _find_by_numbers(match, cycles, day)
+    labelled = [cycle for cycle in found if match.label in cycle.labels]
+    # Beside a row for `2012 R2`, a user's row for `2012` means what it says.
+    plain = [cycle for cycle in found if cycle.is_from_table and not cycle.label and cycle.name == match.version]
+    return labelled or plain or found
+
+
+def _find_by_numbers(match: Match, cycles: Sequence[Cycle], day: str) -> list[Cycle]:
+    """Return the longest cycles that have the version, or else all that the version covers: PHP 7 covers 7.0 to 7.4."""
+    numbers = {cycle: match.product.read_numbers(cycle.name) for cycle in cycles}
+    covered = [cycle for cycle in cycles if begins_with(numbers[cycle], match.numbers)]
+    longest = max((start for start in numbers.values() if begins_with(match.numbers, start)), key=len, default=None)
+    if longest is None:
+        return covered
+    fitting = [cycle for cycle in cycles if numbers[cycle] == longest]
+    # A catch-all row, such as Jenkins's `2`, does not keep 2.100 in support after 2.346 has ended.
+    later = [cycle for cycle in cycles if begins_with(numbers[cycle], longest) and numbers[cycle] > match.numbers]
+    if any(_find_end(cycle) < day for cycle in later) and any(_find_end(cycle) >= day for cycle in fitting):
+        return covered
+    return fitting
 
 
 def _find_older_cycle(match: Match, life_cycle: LifeCycle) -> list[Cycle]:
@@ -194,8 +213,9 @@ def _find_older_cycle(match: Match, life_cycle: LifeCycle) -> list[Cycle]:
 
 def _may_be_later(match: Match, life_cycle: LifeCycle) -> bool:
     """Return whether a version covers the newest cycle, and so may be one that came out after the data: GitLab 19."""
-    newest = max(match.product.read_numbers(cycle.name) for cycle in life_cycle.cycles)
-    return len(match.numbers) < len(newest) and begins_with(newest, match.numbers) and not life_cycle.is_own
+    last = max(life_cycle.cycles, key=lambda cycle: match.product.read_numbers(cycle.name))
+    newest = match.product.read_numbers(last.name)
+    return len(match.numbers) < len(newest) and begins_with(newest, match.numbers) and not last.is_from_table
 
 
 def _judge_cycles(match: Match, cycles: Sequence[Cycle], dates: LifeCycle, maintainer: str, day: str) -> Support:
@@ -205,12 +225,21 @@ def _judge_cycles(match: Match, cycles: Sequence[Cycle], dates: LifeCycle, maint
     first, last = min(cycles, key=_find_end), max(cycles, key=_find_end)
     has_ended = _find_end(last) < day
     if not has_ended and _find_end(first) < day:
-        return Support(Standing.WHICH_VERSION, match.name)
+        return Support(Standing.WHICH_VERSION, match.name, choices=_list_choices(cycles))
     cycle = last if has_ended else first
-    release = f"{match.product.title} {cycle.name}" if len(cycles) == 1 else match.name
+    release = f"{match.product.title} {cycle.label or cycle.name}" if len(cycles) == 1 else match.name
     end = End(cycle.end, maintainer, dates.source, dates.as_of, match.product.id, cycle.extended if cycle.extended >= day else "")
+    if cycle.own_file:
+        end = end._replace(source=cycle.own_file.name, as_of=cycle.own_file.as_of, own_file=cycle.own_file)
     target = _choose_target(match.product, cycle, dates.cycles, day)
     return Support(Standing.ENDED if has_ended else Standing.SUPPORTED, release, end, target=target)
+
+
+def _list_choices(cycles: Sequence[Cycle]) -> tuple[str, ...]:
+    """Return a name for each of several cycles with the same numbers."""
+    if len({cycle.name for cycle in cycles}) > 1:
+        return ()
+    return tuple(cycle.labels[0] for cycle in cycles if cycle.labels)
 
 
 def _choose_target(product: Product, current: Cycle, cycles: Sequence[Cycle], day: str) -> str:
@@ -220,7 +249,7 @@ def _choose_target(product: Product, current: Cycle, cycles: Sequence[Cycle], da
     if not lasting:
         return ""
     best = max(lasting, key=lambda cycle: (cycle.is_long_term, _find_end(cycle), product.read_numbers(cycle.name)))
-    return f"{product.title} {best.name}"
+    return f"{product.title} {best.label or best.name}"
 
 
 def _find_end(cycle: Cycle) -> str:

@@ -14,6 +14,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cache, cached_property, lru_cache
 from typing import NamedTuple
 
+from supportable.program_dates.labels import Labels
 from supportable.program_dates.loading import load_data
 from supportable.program_dates.names import Name, Package, find_origin, find_package, parse_name, parse_package, read_version
 from supportable.program_dates.records import Distribution, LifeCycle, Match, Origin, Product, begins_with, identify_vendor, overlaps
@@ -31,6 +32,8 @@ class _Naming(NamedTuple):
     before: frozenset[str]
     after: frozenset[str]
     is_ordinary: bool
+    numbers: tuple[str, ...]
+    """Those within the name, such as the 4 of Neo4j."""
 
 
 class ProgramTable:
@@ -56,6 +59,14 @@ class ProgramTable:
         namings = self._find_namings(parse_name(name).words)
         return next((naming.product for naming, is_ordinary in namings if not is_ordinary), None)
 
+    def has_name(self, name: str) -> bool:
+        """Return whether any product has this name, if only as an ordinary word."""
+        return any(self._find_namings(parse_name(name).words))
+
+    def map_addresses(self) -> dict[str, Product]:
+        """Return the products by their names at endoflife.date, with which the addresses of their pages end."""
+        return {life_cycle.source.rpartition("/")[2]: self.products[product] for product, life_cycle in self.life_cycles.items()}
+
     @cached_property
     def vendor_names(self) -> dict[str, str]:
         """The names of the vendors and of the distributions' maintainers, by their identifiers."""
@@ -65,13 +76,13 @@ class ProgramTable:
     def with_dates(self, life_cycles: Mapping[str, LifeCycle], products: Iterable[Product] = ()) -> ProgramTable:
         """Return a table in which these dates replace ours. A new product's names outrank ours; a known one gains the further names."""
         known = dict(self.products)
-        added = []
+        added = {}
         for product in products:
             if ours := known.get(product.id):
                 known[product.id] = ours._replace(names=(*ours.names, product.title, *product.names))
             else:
-                added.append(product)
-        return ProgramTable([*added, *known.values()], {**self.life_cycles, **life_cycles}, self.distributions)
+                added[product.id] = product
+        return ProgramTable([*added.values(), *known.values()], {**self.life_cycles, **life_cycles}, self.distributions)
 
     @cached_property
     def _namings(self) -> dict[Words, list[_Naming]]:
@@ -81,8 +92,13 @@ class ProgramTable:
             before = frozenset(word for text in product.vendor_words for word in _split(text))
             after = frozenset(word for text in product.editions for word in _split(text))
             for name in dict.fromkeys((product.title, *product.names, *product.ordinary_names)):
-                namings.setdefault(_split(name), []).append(_Naming(product, before, after, name in product.ordinary_names))
+                words, numbers, _ = parse_name(name)
+                namings.setdefault(words, []).append(_Naming(product, before, after, name in product.ordinary_names, numbers))
         return namings
+
+    @cached_property
+    def _labels(self) -> Labels:
+        return Labels({product: life_cycle.cycles for product, life_cycle in self.life_cycles.items()})
 
     def _match(self, name: str, version: str) -> Match | None:
         if package := find_package(name, version):
@@ -90,25 +106,44 @@ class ProgramTable:
             # Windows' installers may have such a version too: `Grafana` with `10.2.3-1`. Packages are in lower case.
             if match or (version and name.islower()):
                 return match
-        parsed = parse_name(name)
-        origin = parsed.origin or find_origin(version)
-        matches = []
-        for naming, is_ordinary in self._find_namings(parsed.words):
-            chosen = _choose_version(naming.product, parsed, read_version(version))
-            # "Node 2" and "Vault 1" are a machine and a room.
-            if chosen is not None and ("." in chosen or not is_ordinary):
-                matches.append(Match(naming.product, chosen, origin))
+        if labelled := self._match_label(name, version):
+            return labelled
+        matches = [match for match in self._list_matches(name, version) if not match.product.is_own or self._has_cycle(match)]
         if matches:
             # ".NET 4.8" is the Framework, since .NET has no such release.
             return next(filter(self._has_cycle, matches), matches[0])
         # Some scanners give a package's version without its release.
         return self.match_package(name, version) if version else None
 
+    def _list_matches(self, name: str, version: str) -> Iterator[Match]:
+        parsed = parse_name(name)
+        origin = parsed.origin or find_origin(version)
+        for naming, is_ordinary in self._find_namings(parsed.words):
+            count = len(naming.numbers)
+            if parsed.versions[:count] != naming.numbers:
+                continue
+            chosen = _choose_version(naming.product, parsed._replace(versions=parsed.versions[count:]), read_version(version))
+            if chosen is None:
+                continue
+            # "Node 2" and "Vault 1" are a machine and a room.
+            if not is_ordinary or ("." in chosen and not naming.product.is_own):
+                yield Match(naming.product, chosen, origin)
+
+    def _match_label(self, name: str, version: str) -> Match | None:
+        """Match a name with a code name, or a release that is more than numbers. A version beside it counts if it is a listed one."""
+        for found in self._labels.find(f"{name} {version}"):
+            for match in self._list_matches(found.rest, ""):
+                if match.product.id == found.product:
+                    numbers = match.version if match.version and self._has_cycle(match) else found.version
+                    return match._replace(version=numbers, label=found.label)
+        return None
+
     def _match_package(self, package: Package) -> Match | None:
         product = self._packages.get(package.name)
         if product is None or not package.version or not product.is_plausible(package.version):
             return None
-        return Match(product, package.version, Origin.VENDOR if package.name in product.vendor_packages else package.origin)
+        match = Match(product, package.version, Origin.VENDOR if package.name in product.vendor_packages else package.origin)
+        return match if not product.is_own or self._has_cycle(match) else None
 
     def _find_namings(self, words: Words) -> Iterator[tuple[_Naming, bool]]:
         """Yield the products that explain all the words, the longest name first, and whether only an ordinary word names them."""

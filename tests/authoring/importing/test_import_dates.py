@@ -247,7 +247,7 @@ def test_a_linux_cluster_is_judged_by_the_life_cycle_of_its_release(command, tmp
     assert (verdict["worst"], verdict["best"], rows) == expected
 
 
-def test_a_real_file_of_an_unknown_product_is_refused(command, evidence_folder, tmp_path):
+def test_a_real_file_with_the_title_of_a_built_in_product_is_refused(command, evidence_folder, tmp_path):
     """One product is never mistaken for another."""
     text = (evidence_folder / "endoflife.date" / "products" / "ibm-aix.md").read_text("utf-8")
     (tmp_path / "ibm-i.md").write_text(text.replace("permalink: /ibm-aix", "permalink: /ibm-i"), "utf-8")

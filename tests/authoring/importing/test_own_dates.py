@@ -204,13 +204,13 @@ def test_names_stay_text(tmp_path):
         (
             "tomcat.md",
             TOMCAT,
-            ["Apache Tomcat (also: Tomcat)", "  4: ended, without a date", "  9.0: 31 March 2027", "  10.1: no end announced"],
+            ["Apache Tomcat", "  4: ended, without a date", "  9.0: 31 March 2027", "  10.1: no end announced"],
         ),
         ("payroll.json", '[{"cycle": "7", "releaseDate": "2020-01-01", "eol": "2026-06-30"}]', ["Payroll", "  7: 30 June 2026"]),
         (
             "reply.json",
-            json.dumps({"result": {"name": "kafka", "label": "Apache Kafka", "releases": [{"name": "3.7", "eolFrom": "2026-07-26"}]}}),
-            ["Apache Kafka (also: kafka)", "  3.7: 26 July 2026"],
+            json.dumps({"result": {"name": "aqueue", "label": "Acme Queue", "releases": [{"name": "3.7", "eolFrom": "2026-07-26"}]}}),
+            ["Acme Queue (also: aqueue)", "  3.7: 26 July 2026"],
         ),
     ],
 )
@@ -226,7 +226,7 @@ def test_a_release_that_ended_without_a_day_is_reported_without_one(command, tmp
 
     run = command("check", system, "--pack", tmp_path / "own", "--as-of", TODAY)
 
-    assert run.returncode == 10 and "Apache Tomcat 4 ended\n" in run.stdout
+    assert run.returncode == 10 and "Apache Tomcat 4 has ended\n" in run.stdout and "tomcat.md" in run.stdout
     assert [command("policy", name, tmp_path / "own").returncode for name in ("lint", "mutate")] == [0, 0]
 
 

@@ -212,6 +212,8 @@ def list_doubtful_programs(datings: Iterable[Dating], stated: Deployment) -> Ite
 def _describe_doubt(support: Support) -> tuple[str, str]:
     """Return what follows the name of a release in the headline, and what to do."""
     end, other = support.end, support.other_end
+    if support.choices:
+        return "may have ended", f"Which is it? Write its release as {' or '.join(f'`{choice}`' for choice in support.choices)}."
     if end is None:
         return "may have ended", f"Write the full version of {support.release}."
     if support.standing is Standing.ENDED:

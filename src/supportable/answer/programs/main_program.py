@@ -18,13 +18,15 @@ from supportable.answer.programs.sorting import name_system, with_stated_origin
 from supportable.evidence.names import name_of
 from supportable.evidence.names.written import OTHER
 from supportable.facts.builds import VERSION
+from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Interpretation, Source
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, PRODUCT, RELEASE, SERVICE, SYSTEM
 from supportable.facts.programs import Program
 from supportable.policy.engine.compile import CODE_FALSE
+from supportable.program_dates.own_dates import is_listed_product
 from supportable.program_dates.records import Match, Origin
-from supportable.program_dates.support import Standing, find_distributions_support
+from supportable.program_dates.support import Standing, find_distributions_support, find_support
 
 
 def with_named_programs(deployment: Deployment) -> Deployment:
@@ -34,7 +36,7 @@ def with_named_programs(deployment: Deployment) -> Deployment:
             deployment = _take_appliance(deployment, phrase)
         elif _names_other_application(phrase):
             deployment = _take_application(deployment, phrase)
-    return deployment
+    return _take_listed_product(deployment) if is_listed_product(deployment.values.get(PRODUCT)) else deployment
 
 
 def _names_other_application(phrase: Interpretation) -> bool:
@@ -56,6 +58,26 @@ def _take_application(deployment: Deployment, phrase: Interpretation) -> Deploym
     if has_main or any(other.field == PRODUCT and other.is_unread for other in words):
         return deployment
     return supposing(deployment.without((RELEASE, VERSION)), {PRODUCT: OTHER}, source=phrase.source)
+
+
+def _take_listed_product(deployment: Deployment) -> Deployment:
+    """A user's list has the main application. It may be an appliance, or a release that only we date: Tomcat 7 beside a row for 9."""
+    field = RELEASE if RELEASE in deployment.values else PRODUCT
+    source = next(iter(deployment.fact(field).sources), Source(deployment.name))
+    phrase = Interpretation(name_of(field, deployment.values[field]), "", (), source)
+    other_words = [other for other in deployment.words if {PRODUCT, RELEASE}.isdisjoint(dict(other.fields))]
+    unnamed = deployment.without((PRODUCT, RELEASE)).with_words(other_words)
+    taken = _take_appliance(unnamed, phrase) if field == RELEASE else _take_application(unnamed, phrase)
+    # Of a release that we do not date either, the answer says to add it to the list.
+    return taken if taken is not unnamed and (field == RELEASE or _has_our_date(taken.programs[-1])) else deployment
+
+
+def _has_our_date(program: Program) -> bool:
+    table = table_in_use()
+    match = table.match(program.name, program.version)
+    if match is None or match.product.is_own:
+        return False
+    return find_support(table, match, system="", day=NO_DATE).standing is not Standing.UNDATED
 
 
 def is_appliance(name: str) -> bool:

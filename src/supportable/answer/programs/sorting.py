@@ -14,9 +14,10 @@ from supportable.answer.programs.dates_in_use import table_in_use
 from supportable.answer.programs.judged import Dating, SortedPrograms
 from supportable.evidence.names.applications import read_application
 from supportable.facts.deployment import Deployment, Values
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, NODES, SYSTEM
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, NODES, PRODUCT, SYSTEM
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
+from supportable.program_dates.own_dates import is_listed_product
 from supportable.program_dates.records import Match, Origin
 from supportable.program_dates.support import Standing, find_distributions_support, find_support, is_unshipped
 
@@ -26,7 +27,7 @@ def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -
     ways = SortedPrograms([], [], [], [])
     for program in programs:
         is_mentioned = program.presence is Presence.MENTIONED
-        if read_application(program.full_name):
+        if _has_rules(program):
             if _is_undated_package(program, stated, as_of):
                 ways.undated.append(program)
             elif not is_mentioned:
@@ -39,6 +40,13 @@ def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -
         elif not is_mentioned:
             ways.undated.append(program)
     return ways
+
+
+def _has_rules(program: Program) -> bool:
+    """Return whether a pack knows the release. An appliance in a user's list has no operating system for the rules to work on."""
+    facts = read_application(program.full_name)
+    match = table_in_use().match(program.full_name) if is_listed_product(facts.get(PRODUCT)) else None
+    return bool(facts) and not (match and match.product.is_appliance)
 
 
 def _add_dating(dating: Dating, ways: SortedPrograms) -> None:

@@ -25,6 +25,7 @@ from supportable.answer.parts import OpenQuestion, PassedCheck
 from supportable.answer.problem import Problem, needs_action
 from supportable.answer.problems.lifted import bought_checks, waived_checks
 from supportable.answer.problems.order import problems_in_order
+from supportable.answer.programs.dates_in_use import date_knowledge
 from supportable.answer.stack_row import Layer, RowStatus, StackRow, with_program_rows
 from supportable.answer.status import Status
 from supportable.answer.steps.ended_rows import add_day_of_end
@@ -238,7 +239,7 @@ def _find_knowledge(assessment: Assessment) -> Knowledge:
         alone = application.assessment
         knowledge = join_knowledge(knowledge, find_knowledge(alone.context, alone.evaluated.strict))
     for program in assessment.dated_programs:
-        knowledge = join_knowledge(knowledge, Knowledge(dates_as_of=program.end.as_of))
+        knowledge = join_knowledge(knowledge, date_knowledge(program.product, program.end))
     return knowledge
 
 

@@ -9,6 +9,7 @@ from supportable.answer.coverage.foreign_roles import doubt_foreign_roles
 from supportable.answer.evaluation.context import Context, ContextFor
 from supportable.answer.life_cycle.release_sets import ReleaseSet, with_release_sets
 from supportable.answer.mixed.kinds import Kind, list_kinds
+from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Interpretation
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, PRODUCT, SYSTEM, WITH_LIFE_CYCLES
@@ -60,7 +61,7 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
     # `IIS 10` needs no check of its own on Windows, but is other software on RHEL.
     deployment = doubt_foreign_roles(deployment)
 
-    if any(map(_may_name_program, deployment.words)):
+    if any(map(_may_name_program, deployment.words)) or vocabulary.table("programs"):
         # Imported lazily for fast startup: packs know most applications and operating systems.
         from supportable.answer.programs.main_program import with_named_programs
 

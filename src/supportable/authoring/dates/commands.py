@@ -38,7 +38,14 @@ from supportable.files.save import save_files
 from supportable.pages.words import counted, day_in_words, joined
 from supportable.policy.folders.date_overrides import Override, read_overrides
 from supportable.policy.folders.entry_files import EntryFile
-from supportable.policy.folders.installed_dates import DATES_VARIABLE, PROGRAMS, Replacement, apply_corrections, read_replacements, serialised
+from supportable.policy.folders.installed_dates import (
+    DATES_VARIABLE,
+    PROGRAMS,
+    Replacement,
+    apply_corrections,
+    read_replacements,
+    serialised,
+)
 from supportable.policy.folders.installed_programs import read_renewed_programs
 from supportable.policy.folders.pack_files import VOCABULARY_PARTS, pack_folders, pack_folders_in, read_files
 from supportable.policy.tables.release_dates import next_number
@@ -147,9 +154,15 @@ def unused_dates(file: Path | None, updates: Sequence[Path]) -> str:
 
 
 def merged(
-    data: SourceData, folders: Sequence[Path], installed: Sequence[Replacement], programs: Mapping[str, LifeCycle] = {}, *, today: str, confirmed: bool
+    data: SourceData,
+    folders: Sequence[Path],
+    installed: Sequence[Replacement],
+    programs: Mapping[str, LifeCycle] = {},
+    *,
+    today: str,
+    confirmed: bool,
 ) -> Update:
-    """Merge the source into the dates of these packs, or the `installed` ones that replace them, and of `programs`. Nothing is written."""
+    """Merge the source into the dates of `programs`, and of these packs or the `installed` ones that replace them. Nothing is saved."""
     day = data.as_of[:10]
     if day > next_date(today):
         raise SupportableError(f"the source is dated {day}, after today ({today})", None, "check this machine's date; nothing was changed")

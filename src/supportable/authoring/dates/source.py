@@ -134,7 +134,7 @@ def _from_reply(data: bytes) -> SourceData:
     if reply.get("total", len(listed)) != len(listed):
         raise _UnusableError(f"it announces {reply['total']!r} products, but has {len(listed)}")
     products, programs = {}, {}
-    known_programs = _list_programs()
+    known_programs = shipped_table().map_addresses()
     for entry in filter(_is_mapping, listed):
         name = str(entry.get("name"))
         if product := DATED_PRODUCTS.get(name):
@@ -143,12 +143,6 @@ def _from_reply(data: bytes) -> SourceData:
             programs[program.id] = _parse_program(program, [_as_in_file(release) for release in _list_releases(program.title, entry)])
     as_of = _in_utc(reply.get("generated_at"))
     return SourceData(products, as_of, f"API response of {as_of[:10]}", programs=programs)
-
-
-def _list_programs() -> dict[str, records.Product]:
-    """Return the common programs by their names in the API, with which the addresses of their pages end."""
-    table = shipped_table()
-    return {life_cycle.source.rpartition("/")[2]: table.products[product] for product, life_cycle in table.life_cycles.items()}
 
 
 def _from_build_list(text: str) -> SourceData | None:
@@ -182,7 +176,7 @@ def _from_clone(clone: Checkout) -> SourceData:
     for product in DATED_PRODUCTS.values():
         if releases := _read_releases(clone, commit, product.file or product.name, product.title):
             products[product.name] = _parse_cycles(product, releases)
-    for program in _list_programs().values():
+    for program in shipped_table().map_addresses().values():
         if releases := _read_releases(clone, commit, program.id, program.title):
             programs[program.id] = _parse_program(program, releases)
     as_of = _in_utc(clone.time(commit))

@@ -50,11 +50,15 @@ def find_key(release: Release, column: str) -> str:
     return next(iter(filled or keys), "")
 
 
-def is_short_term(product: Product, release: Release, until: str | None) -> bool:
-    """Return whether a release with this end of support is a short-term one. `lts` is a flag, or the day on which that phase begins."""
+def is_long_term(release: Release) -> bool:
+    """Return whether the source calls a release LTS. `lts` is a flag, or the day on which that phase begins."""
     marks = [str(release.get(key)).lower() for key in ("lts", "isLts", "ltsFrom")]
-    is_long_term = any(mark == "true" or is_date(mark) for mark in marks)
-    if not product.has_short_term or is_long_term:
+    return any(mark == "true" or is_date(mark) for mark in marks)
+
+
+def is_short_term(product: Product, release: Release, until: str | None) -> bool:
+    """Return whether a release with this end of support is a short-term one."""
+    if not product.has_short_term or is_long_term(release):
         return False
     release_date = str(release.get("releaseDate"))
     return is_date(release_date) and may_be_short_term(release_date, until)

@@ -22,6 +22,7 @@ from supportable.policy.folders.pack_files import PARTS, VOCABULARY_PARTS, Files
 from supportable.policy.folders.pack_writing import write_folder
 
 SIZE_MAX = 8 * 2**20
+_NOTES_MAX = 6
 _IMPORTED = "# Made by `supportable policy import-"
 
 
@@ -84,6 +85,8 @@ def save_pack(folder: Path, files: Mapping[str, str]) -> str:
     for file in by_hand + outdated:
         copy = keep_copy(file)
         notes.append(f"the earlier `{file}` is no longer in use, and is kept as `{copy.name}`\n")
+    if len(notes) > _NOTES_MAX:
+        notes[_NOTES_MAX:] = [f"so are {len(notes) - _NOTES_MAX} more files\n"]
     for file in contents:
         file.parent.mkdir(exist_ok=True)
     save_files(list(contents.items()), replace=True, private=False)

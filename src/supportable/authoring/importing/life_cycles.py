@@ -144,7 +144,7 @@ def _find_product(file: ProductFile, problems: Problems) -> Product | None:
     product = PRODUCTS.get(file.name)
     if product is None:
         hint = (
-            f"of operating systems and built-in products, only these can be imported: {', '.join(PRODUCTS)}; "
+            f"of the built-in products, only these can be imported: {', '.join(PRODUCTS)}; "
             "the older API does not name the product, so call its file NAME.json"
         )
         problems.add(f"unknown product `{file.name}`", file.place, near(file.name, PRODUCTS, hint))

@@ -1,48 +1,134 @@
-"""Reads the endoflife.date file of an application that no built-in pack of rules covers, as if it were a user's list of end dates.
+"""Reads the endoflife.date file of a product that no built-in pack of rules covers, as an entry for the table of programs.
 
-In `tomcat.md`, with the title Apache Tomcat, `{releaseCycle: "9.0", eol: 2027-03-31}` gives the row `Apache Tomcat, 9.0, 2027-03-31`.
-"Cycle" is endoflife.date's word for a release.
+In `tomcat.md`, `{releaseCycle: "9.0", eol: 2027-03-31}` gives Apache Tomcat the cycle 9.0, which ends on that day. "Cycle" is
+endoflife.date's word for a release.
 """
 
 from __future__ import annotations
 
-from supportable.authoring.importing.life_cycle_formats import ProductFile, read_cycles
-from supportable.authoring.importing.life_cycle_products import PRODUCTS
-from supportable.authoring.importing.life_cycles import NO_END_GIVEN, SkippedCycle
-from supportable.authoring.importing.own_products import DateList, ListedRelease, is_built_in, is_too_general, on_one_line
+import re
+from collections.abc import Iterator
+from functools import cache
+
+import yaml
+
+from supportable.authoring.importing.life_cycle_ends import is_long_term
+from supportable.authoring.importing.life_cycle_formats import Cycle as WrittenCycle
+from supportable.authoring.importing.life_cycle_formats import ProductFile, cells_of, read_cycles
+from supportable.authoring.importing.life_cycle_products import DATED_PRODUCTS
+from supportable.authoring.importing.life_cycles import NO_END_GIVEN, SkippedCycle, find_extension
+from supportable.authoring.importing.own_products import identifier_of, is_built_in, is_too_general, on_one_line
 from supportable.facts.dates import NO_DATE
 from supportable.files.yaml_checks import Problems
+from supportable.files.yaml_nodes import Scalar, Table, as_list
+from supportable.policy.folders.pack_files import SHIPPED
+from supportable.policy.parsing.parse_values import text_or_empty
+from supportable.program_dates.labels import make_cycle
+from supportable.program_dates.names import parse_name
+from supportable.program_dates.records import ENDED, OWN_VENDOR, Cycle, OwnDates, OwnFile, Product
+from supportable.program_dates.table import shipped_table
 
 _SYSTEMS = "os"
 """The category of operating systems at endoflife.date."""
+_SHORTEST_NAME = 3
+_PACKAGE = re.compile(r"pkg:(?:deb|rpm)/(?:debian|ubuntu|redhat|centos|fedora|amzn|opensuse)/([a-z][a-z0-9.+_-]*)")
+"""A distribution's package, as a package URL."""
+_VENDOR = re.compile(r"cpe:(?:2\.3:|/)[aoh]:([a-z][a-z_-]*):.*")
+_NUMBER = re.compile(r"[0-9]+(?:\.[0-9]+)*")
 
 
-def is_own_application(product_file: ProductFile) -> bool:
-    """Return whether a file describes an application that is not built in."""
-    if not product_file.name or product_file.name in PRODUCTS or product_file.category == _SYSTEMS:
-        return False
-    return not is_built_in(_name_product(product_file))
+def is_own_product(product_file: ProductFile) -> bool:
+    """Return whether a file describes a product that no built-in pack has."""
+    return bool(product_file.name) and product_file.name not in DATED_PRODUCTS and not is_built_in(_name_product(product_file))
 
 
-def list_dates(product_file: ProductFile, file: str, problems: Problems) -> DateList:
-    """Return the end of support of each release, adding the file's mistakes to `problems`."""
-    name = _name_product(product_file)
-    # The address has the name that people use: `tomcat` for Apache Tomcat.
-    short_name = on_one_line(product_file.name.replace("-", " "))
-    is_usable = short_name.lower() != name.lower() and not is_built_in(short_name) and not is_too_general(short_name)
-    other_names = (short_name,) if is_usable else ()
-    rows, left_out = [], []
-    for cycle in read_cycles(product_file, {"support": "eol"}, problems):
-        if "support" in cycle.ends or cycle.has_ended_without_day:
-            written_end = cycle.ends.get("support")
-            until = None if written_end == NO_DATE else written_end
-            release = on_one_line(cycle.name.text)
-            rows.append(ListedRelease(name, release, until, cycle.name.place, other_names, cycle.has_ended_without_day))
+def read_product(product_file: ProductFile, file: str, problems: Problems) -> tuple[OwnDates, list[SkippedCycle]]:
+    """Return the names and cycles of a product, and the cycles that cannot be used. The file's mistakes are added to `problems`."""
+    source = OwnFile(on_one_line(file), product_file.published or "")
+    cycles: dict[str, Cycle] = {}
+    left_out = []
+    for written in read_cycles(product_file, {"support": "eol", "extended": "eoes"}, problems):
+        name = on_one_line(written.name.text)
+        if name in cycles:
+            problems.add(f"`{name}` duplicates an earlier release", written.name.place, "keep one of them")
+        elif "support" in written.ends or written.has_ended_without_day:
+            cycles[name] = _read_cycle(name, written)._replace(own_file=source)
         else:
-            left_out.append(SkippedCycle(cycle.name.place, cycle.name.text, NO_END_GIVEN))
-    return DateList(on_one_line(file), tuple(rows), tuple(left_out), is_from_endoflife=True)
+            left_out.append(SkippedCycle(written.name.place, name, NO_END_GIVEN))
+    title = _name_product(product_file)
+    if not cycles and not problems:
+        problems.add(NO_END_GIVEN, product_file.place, "write `eol` for each release")
+    elif not parse_name(title).words:
+        problems.add(f"`{title}` cannot be the name of a product", product_file.place, "write its name under `title`")
+    return OwnDates(_describe_product(product_file, title), tuple(cycles.values())), left_out
+
+
+def _read_cycle(name: str, written: WrittenCycle) -> Cycle:
+    end = ENDED if written.has_ended_without_day else written.ends["support"]
+    # A label with `__RELEASE_CYCLE__` in it is a template.
+    labels = (on_one_line(label) for label in (text_or_empty(written.entry, "codename"), written.label) if "__" not in label)
+    return make_cycle(name, "" if end in (None, NO_DATE) else str(end))._replace(
+        extended=find_extension(written.ends.get("extended"), end) or "",
+        is_long_term=is_long_term(cells_of(written.entry)),
+        code_names=tuple(dict.fromkeys(label for label in labels if label not in ("", "null", name))),
+    )
 
 
 def _name_product(product_file: ProductFile) -> str:
     """Return the title. The older API has none, so `payroll.json` describes Payroll."""
     return on_one_line(product_file.title or product_file.name[:1].upper() + product_file.name[1:])
+
+
+def _describe_product(product_file: ProductFile, title: str) -> Product:
+    """Return the names of a product. One that we know keeps its id, title and packages, and gains only the names that it lacks."""
+    names = _list_names(product_file, title)
+    ordinary = tuple(name for name in names if name.casefold() in _list_ordinary_names())
+    plain = tuple(name for name in names if name not in ordinary and name != title)
+    if ours := shipped_table().map_addresses().get(product_file.name) or shipped_table().find_product(title):
+        return Product(ours.id, ours.title, OWN_VENDOR, plain)
+    identifiers = list(_list_identifiers(product_file))
+    vendors = [found[1] for text in identifiers if (found := _VENDOR.fullmatch(text))]
+    packages = [_NUMBER.sub("#", found[1]) for text in identifiers if (found := _PACKAGE.fullmatch(text))]
+    return Product(
+        identifier_of(product_file.name),
+        title,
+        OWN_VENDOR,
+        names=plain,
+        ordinary_names=ordinary,
+        vendor_words=tuple(dict.fromkeys((*_list_words(product_file, "tags"), *vendors))),
+        packages=tuple(dict.fromkeys(packages)),
+        is_appliance=product_file.category == _SYSTEMS,
+    )
+
+
+def _list_names(product_file: ProductFile, title: str) -> list[str]:
+    """Return the title, and the addresses of the product's page, which have the names that people use: `/kafka` for Apache Kafka."""
+    addresses = [product_file.name, *_list_words(product_file, "alternate_urls"), *_list_words(product_file, "aliases")]
+    by_words = {parse_name(title).words: title}
+    for address in addresses:
+        name = on_one_line(re.sub("[/_-]", " ", address))
+        if len(name) >= _SHORTEST_NAME and not (shipped_table().has_name(name) or is_built_in(name) or is_too_general(name)):
+            by_words.setdefault(parse_name(name).words, name)
+    return list(by_words.values())
+
+
+def _list_words(product_file: ProductFile, key: str) -> list[str]:
+    """Return the items of a list. A product file has its tags in one text."""
+    nodes = as_list(product_file.tree.get(key)) if isinstance(product_file.tree, Table) else []
+    return [word for node in nodes if isinstance(node, Scalar) for word in node.text.split()]
+
+
+def _list_identifiers(product_file: ProductFile) -> Iterator[str]:
+    """Yield the product's CPE names and package URLs. A file has `{purl: ...}`, and the API `{type: purl, id: ...}`."""
+    nodes = as_list(product_file.tree.get("identifiers")) if isinstance(product_file.tree, Table) else []
+    for node in nodes:
+        cells = cells_of(node) if isinstance(node, Table) else {}
+        identifier = cells.get("id", "") if "type" in cells else next(iter(cells.values()), "")
+        # Repology lists what distributions ship, mostly under the name of the package.
+        is_packaged = "repology" in (cells.get("type"), *cells)
+        yield f"pkg:deb/debian/{identifier}" if is_packaged else str(identifier)
+
+
+@cache
+def _list_ordinary_names() -> frozenset[str]:
+    return frozenset(yaml.safe_load((SHIPPED / "ordinary-names.yaml").read_bytes()))

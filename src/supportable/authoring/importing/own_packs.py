@@ -1,7 +1,9 @@
-"""Generates the files of a pack (a folder of rules) from a user's lists of end dates.
+"""Generates the files of a pack (a folder of rules) from a user's lists of end dates, and from files of endoflife.date.
 
 The list `apps.csv` becomes a cited document in `pack.yaml`; its products and dates in `vocabulary/apps-csv.yaml`; a table of its
 releases in `matrices/apps-csv.yaml`; and in `clauses/apps-csv.yaml` the rule that a release must be in that table.
+
+The products of endoflife.date may be hundreds, so they get no rules. They are entries for the table of programs, in one vocabulary file.
 
 A pack has one issuer (the vendor whose rules it holds), but a list does not say who makes its products. So the issuer is "the
 application's vendor". Users' text is written only as quoted names, never into a template.
@@ -10,14 +12,17 @@ application's vendor". Users' text is written only as quoted names, never into a
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from supportable.authoring.importing.life_cycle_packs import LICENCE, MADE_BY
-from supportable.authoring.importing.life_cycle_tables import ended_without_day, quoted
+from supportable.authoring.importing.life_cycle_tables import quoted
 from supportable.authoring.importing.own_products import DateList, OwnProduct, OwnRelease, identifier_of, spell_plainly
-from supportable.facts.dates import add_days
 from supportable.policy.parsing.date_references import reference_to
+from supportable.program_dates.records import ENDED, OWN_VENDOR, Cycle, OwnDates
 
 _ISSUER = "application-vendor"
+_ISSUER_NAME = f"issuer: {{name: {OWN_VENDOR}}}\n"
+_SITE = "endoflife.date"
 _WORDS = "[the day its support ends, as the file says]"
 _EXAMPLES_MAX = 20
 """The releases that get examples. Each example is tried on the whole table, so one for every row would take minutes."""
@@ -25,30 +30,42 @@ _ASKED_MAX = 20
 """Example questions help the search to find the rule. Many would drown the rules of other packs."""
 
 
+class Dating(NamedTuple):
+    """The day of an import, and what the user says about the age of its files."""
+
+    retrieved: str
+    published: str | None
+    revision: str | None
+
+
 def own_pack_files(
-    name: str, lists: Sequence[DateList], products: Sequence[OwnProduct], retrieved: str, published: str | None, revision: str | None
+    name: str, lists: Sequence[DateList], products: Sequence[OwnProduct], programs: Sequence[OwnDates], dating: Dating
 ) -> dict[str, str]:
-    """Return the files of the pack `name`, imported on the day `retrieved`. `published` and `revision` describe the lists."""
+    """Return the files of the pack `name`, with the `products` of the user's `lists`, and the `programs` of endoflife.date."""
     files = {}
     documents = []
     for listed in lists:
         stem = identifier_of(listed.file)
         document = f"{identifier_of(name)}-{stem}".replace(".", "-")
         products_of_list = [product for product in products if product.file == listed.file]
-        issuer = "issuer: {name: the application's vendor}\n" if listed is lists[0] else ""
+        issuer = _ISSUER_NAME if listed is lists[0] else ""
         files[f"vocabulary/{stem}.yaml"] = issuer + _write_vocabulary(document, products_of_list)
-        files[f"matrices/{stem}.yaml"] = _write_table(document, products_of_list, published or retrieved)
-        files[f"clauses/{stem}.yaml"] = _write_clause(document, products_of_list, retrieved, published or retrieved)
-        documents.append(_write_document(document, listed, retrieved, published, revision))
-    files["pack.yaml"] = _write_head(name, lists, retrieved) + "".join(documents)
+        files[f"matrices/{stem}.yaml"] = _write_table(document)
+        files[f"clauses/{stem}.yaml"] = _write_clause(document, products_of_list, dating.retrieved)
+        documents.append(_write_document(document, listed.file, dating))
+    sources = [listed.file for listed in lists]
+    if programs:
+        entries = "".join(_write_program(program, dating) for program in programs)
+        files[f"vocabulary/{_SITE}.yaml"] = f"{LICENCE}\n{'' if lists else _ISSUER_NAME}programs:\n{entries}"
+        documents.append(_write_document(f"{identifier_of(name)}-programs".replace(".", "-"), _SITE, dating))
+        sources.append(_SITE)
+    files["pack.yaml"] = _write_head(name, sources, dating.retrieved) + "".join(documents)
     return {file: f"{MADE_BY}\n{text}" for file, text in files.items()}
 
 
-def _write_head(name: str, lists: Sequence[DateList], retrieved: str) -> str:
-    licence = f"{LICENCE}\n" if any(listed.is_from_endoflife for listed in lists) else ""
-    subject = f"End dates from {', '.join(listed.file for listed in lists)}"
+def _write_head(name: str, sources: Sequence[str], retrieved: str) -> str:
+    subject = f"End dates from {', '.join(sources)}"
     return f"""\
-{licence}\
 pack: {quoted(name)}
 issuer: {_ISSUER}
 subject: {quoted(subject)}
@@ -61,18 +78,47 @@ documents:
 """
 
 
-def _write_document(document: str, listed: DateList, retrieved: str, published: str | None, revision: str | None) -> str:
+def _write_document(document: str, file: str, dating: Dating) -> str:
+    retrieved, published, revision = dating
     publication = f'    published: "{published}"\n' if published else ""
     return f"""\
   - id: {document}
-    title: {quoted(f"End dates in {listed.file}")}
+    title: {quoted(f"End dates in {file}")}
     author: Your own list
-    address: {quoted(listed.file)}
+    address: {quoted(file)}
     revision: {quoted(revision or "a file without a date")}
 {publication}\
     retrieved: "{retrieved}"
     confidence: secondary
 """
+
+
+def _write_program(program: OwnDates, dating: Dating) -> str:
+    product, source = program.product, program.cycles[0].own_file
+    assert source is not None
+    lines = [f"  - id: {quoted(product.id)}", f"    title: {quoted(product.title)}"]
+    for key in ("names", "ordinary_names", "vendor_words", "packages"):
+        if texts := getattr(product, key):
+            lines.append(f"    {key}: {_write_list(texts)}")
+    if product.is_appliance:
+        lines.append("    appliance: true")
+    lines.append(f"    file: {quoted(source.name)}")
+    if as_of := source.as_of or dating.published:
+        lines.append(f'    as_of: "{as_of}"')
+    lines += ["    cycles:", *(f"      {quoted(cycle.label or cycle.name)}: {_write_cycle(cycle)}" for cycle in program.cycles)]
+    return "\n".join(lines) + "\n"
+
+
+def _write_cycle(cycle: Cycle) -> str:
+    end = {"": "open", ENDED: "ended"}.get(cycle.end, quoted(cycle.end))
+    more = []
+    if cycle.extended:
+        more.append(f"extended: {quoted(cycle.extended)}")
+    if cycle.is_long_term:
+        more.append("lts: true")
+    if cycle.code_names:
+        more.append(f"code_names: {_write_list(cycle.code_names)}")
+    return f"{{end: {end}, {', '.join(more)}}}" if more else end
 
 
 def _write_vocabulary(document: str, products: Sequence[OwnProduct]) -> str:
@@ -121,16 +167,12 @@ questions:
 
 
 def _write_release(release: OwnRelease) -> str:
-    if release.has_ended_without_day:
-        return f"{{id: {quoted(release.id)}, name: {quoted(release.name)}}}"
     until = quoted(release.until) if release.until else "none"
     return f"{{id: {quoted(release.id)}, name: {quoted(release.name)}, ends: {{support: {until}}}}}"
 
 
-def _write_table(document: str, products: Sequence[OwnProduct], day_of_data: str) -> str:
-    undated = [release.id for _, release in _list_releases(products) if release.has_ended_without_day]
-    rows = [ended_without_day(release, f"workload.release: {quoted(release)}", day_of_data) for release in undated]
-    head = f"""\
+def _write_table(document: str) -> str:
+    return f"""\
 matrix: {document}.releases
 document: {document}
 section: releases
@@ -140,10 +182,9 @@ unlisted_why: The file may be incomplete, so an unlisted release may still be su
 columns: [workload.release]
 rows_from: {{until: support}}
 """
-    return "\n".join([f"{head}rows:", *rows, ""]) if rows else head
 
 
-def _write_clause(document: str, products: Sequence[OwnProduct], retrieved: str, day_of_data: str) -> str:
+def _write_clause(document: str, products: Sequence[OwnProduct], retrieved: str) -> str:
     questions = [f"{spell_plainly(product.name)} end of life date" for product in products[:_ASKED_MAX]]
     return f"""\
 document: {document}
@@ -160,23 +201,16 @@ clauses:
     move: Move to a release that is still supported.
     asked: {_write_list(questions)}
     examples:
-{_write_examples(document, products, retrieved, day_of_data)}
+{_write_examples(document, products, retrieved)}
 """
 
 
-def _write_examples(document: str, products: Sequence[OwnProduct], retrieved: str, day_of_data: str) -> str:
+def _write_examples(document: str, products: Sequence[OwnProduct], retrieved: str) -> str:
     """Return the systems that test the rule, by outcome: on both sides of each end date, and without a stated release."""
     examples: dict[str, list[str]] = {"holds": [], "fails": [], "unknown": [], "not-applicable": [_write_example(retrieved, "other")]}
-    with_end, without_end, undated = [], [], []
-    for product, release in _list_releases(products):
-        if release.has_ended_without_day:
-            undated.append((product, release))
-        elif release.until is None:
-            without_end.append((product, release))
-        else:
-            with_end.append((product, release))
+    releases = [(product, release) for product in products for release in product.releases]
     # Those with an end come first: only they can fail, and the clause needs such an example.
-    releases = with_end + without_end
+    releases.sort(key=lambda pair: pair[1].until is None)
     for product, release in releases[:_EXAMPLES_MAX]:
         if release.until is None:
             examples["holds"].append(_write_example(retrieved, product.id, release.id))
@@ -187,29 +221,15 @@ def _write_examples(document: str, products: Sequence[OwnProduct], retrieved: st
         examples["holds"].append(_write_example(last_day, product.id, release.id))
         examples["fails"].append(_write_example(day_after, product.id, release.id))
         examples["unknown"] += [_write_example(last_day, product.id), _write_example(day_after, product.id)]
-    # Of a release that ended without a date, nothing is known before the day of the list.
-    day_before = add_days(day_of_data, -1)
-    for product, release in undated[:_EXAMPLES_MAX]:
-        examples["fails"].append(_write_example(day_of_data, product.id, release.id, known=day_of_data))
-        examples["unknown"] += [
-            _write_example(day_of_data, product.id),
-            _write_example(day_before, product.id, release.id, known=day_of_data),
-            _write_example(day_of_data, product.id, release.id, known=day_before),
-        ]
     lines = []
     for outcome, of_outcome in examples.items():
         lines += [f"      {outcome}:", *(f"        - {example}" for example in of_outcome)]
     return "\n".join(lines)
 
 
-def _list_releases(products: Sequence[OwnProduct]) -> list[tuple[OwnProduct, OwnRelease]]:
-    return [(product, release) for product in products for release in product.releases]
-
-
-def _write_example(day: str, product: str, release: str = "", *, known: str = "") -> str:
-    known_on = f'known: "{known}", ' if known else ""
+def _write_example(day: str, product: str, release: str = "") -> str:
     of_release = f", release: {quoted(release)}" if release else ""
-    return f'{{{known_on}as_of: "{day}", workload: {{product: {quoted(product)}{of_release}}}}}'
+    return f'{{as_of: "{day}", workload: {{product: {quoted(product)}{of_release}}}}}'
 
 
 def _write_condition(products: Sequence[OwnProduct]) -> str:

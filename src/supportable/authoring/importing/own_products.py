@@ -37,14 +37,13 @@ _DECIMAL_COMMA = re.compile(r"^([0-9]+),([0-9]+)$")
 
 
 class ListedRelease(NamedTuple):
-    """One row of a list, as it is written. `until` is `None` if no end is announced, or if its day is not given."""
+    """One row of a list, as it is written. `until` is `None` if no end is announced."""
 
     product: str
     release: str
     until: str | None
     place: Place
     other_names: tuple[str, ...] = ()
-    has_ended_without_day: bool = False
 
 
 class DateList(NamedTuple):
@@ -53,7 +52,6 @@ class DateList(NamedTuple):
     file: str
     rows: tuple[ListedRelease, ...]
     left_out: tuple[SkippedCycle, ...] = ()
-    is_from_endoflife: bool = False
 
 
 class OwnRelease(NamedTuple):
@@ -63,7 +61,6 @@ class OwnRelease(NamedTuple):
     name: str
     until: str | None
     place: Place
-    has_ended_without_day: bool
 
 
 class OwnProduct(NamedTuple):
@@ -124,16 +121,14 @@ def _make_product(rows: Sequence[ListedRelease], listed: DateList, problems: Pro
     for row in rows:
         number = _bare_release(row.release, name)
         _check_reserved_characters(number, row.place, problems)
-        if not listed.is_from_endoflife and _SEVERAL_RELEASES.search(number):
+        if _SEVERAL_RELEASES.search(number):
             problems.add(f"`{number}` is not one release", row.place, "write a row for each release; `7` includes 7.1 and 7.2")
-        release = OwnRelease(f"{product.id}-{identifier_of(number)}", f"{name} {number}", row.until, row.place, row.has_ended_without_day)
+        release = OwnRelease(f"{product.id}-{identifier_of(number)}", f"{name} {number}", row.until, row.place)
         first = releases.setdefault(release.id, release)
         if first.until != release.until:
             hint = "keep one of them; a spreadsheet shortens 1.10 to 1.1 unless the column is formatted as text"
             problems.add(f"`{release.name}` has another date in line {first.place.line}", row.place, hint)
-    found = list(releases.values())
-    # endoflife.date lists the newest release first.
-    return product._replace(releases=tuple(reversed(found)) if listed.is_from_endoflife else _oldest_first(found, product.id))
+    return product._replace(releases=_oldest_first(list(releases.values()), product.id))
 
 
 def _check_is_one_product(rows: Sequence[ListedRelease], problems: Problems) -> None:

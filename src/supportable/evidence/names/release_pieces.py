@@ -82,6 +82,8 @@ def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool
         value = releases.get(".".join(parts[:cut]))
         if value is None:
             continue
+        if series in text.index.listed_in and _is_catch_all(series, ".".join(parts[:cut]), number):
+            return None
         facts: dict[str, Value | Absence] = {field: value}
         for other_field, placeholder in text.index.also.get(series, ()):
             # The first part that was cut off is the minor release, unless it is as long as in `RHEL 9.400`.
@@ -98,6 +100,14 @@ def _match_one_release(text: AtomText, series: Sense, at: int, *, is_named: bool
         return None
     value, last = earlier
     return Meaning({field: value, **_read_full_version(text, series, at)}, implied), last
+
+
+def _is_catch_all(series: Sense, release: str, number: str) -> bool:
+    """Return whether a release in a user's list is too general to vouch for this version. The table of programs then judges it."""
+    # Imported lazily for fast startup: most runs have no such list.
+    from supportable.program_dates.own_dates import is_behind_listed_end
+
+    return is_behind_listed_end(series[1].removesuffix(f"-{SERIES}"), release, number)
 
 
 def _list_point_releases(text: AtomText, series: Sense, at: int, *, is_named: bool) -> list[Meaning]:

@@ -120,6 +120,7 @@ from supportable.policy.parsing.parse_products import (
     parse_release_fields,
     parse_system_roles,
 )
+from supportable.policy.parsing.parse_programs import PROGRAM, parse_programs
 from supportable.policy.parsing.parse_questions import (
     FIELD_QUESTION,
     NOT_COVERED,
@@ -203,6 +204,7 @@ TABLES = {
     "endings": _TableFormat(parse_endings, entries(ENDING)),
     "impossible": _TableFormat(parse_impossible, entries(IMPOSSIBLE)),
     "exports": _TableFormat(parse_exports, entries(EXPORT)),
+    "programs": _TableFormat(parse_programs, entries(PROGRAM)),
 }
 """The tables by their keys. `facts.vocabulary.table` returns the entries."""
 

@@ -13,13 +13,13 @@ from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, Hint
 from supportable.facts.fact import THIS_MACHINE, Source
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE
+from supportable.program_dates.own_dates import known_table
 from supportable.program_dates.records import Origin
-from supportable.program_dates.table import shipped_table
 
 
 def shown_by_dated_package(name: str, version: str, source: Source) -> Iterator[Hint]:
     """Yield the program of a package, if it has end dates. For a database that may be the main application, also whose it is."""
-    match = shipped_table().match_package(name, version)
+    match = known_table().match_package(name, version)
     # Every Linux has its own Python.
     if match is None or (match.product.is_system_tool and match.origin is Origin.DISTRIBUTION):
         return

@@ -110,10 +110,10 @@ def _is_other_software(name: str, system: Facts) -> bool:
     # Imported lazily for fast startup: most files name only known products.
     from supportable.evidence.phrases.features import read_words
     from supportable.facts.installed_names import installed_name, near_miss
-    from supportable.program_dates.table import shipped_table
+    from supportable.program_dates.own_dates import known_table
 
     # A component with end dates, such as `Veeam Backup & Replication 11`, is a program too.
-    if (match := shipped_table().match(name)) and match.version:
+    if (match := known_table().match(name)) and match.version:
         return True
     if products_in(name) or installed_name(name, "") or near_miss(name) or feature_called(name):
         return False

@@ -1,0 +1,81 @@
+"""Lays the dates in a user's packs over a table of programs.
+
+An own cycle takes the place of ours for its releases. Ours stay for all others: a row for Tomcat 9 does not hide the end of Tomcat 8.5.
+"""
+
+from collections.abc import Sequence
+
+from supportable.facts import vocabulary
+from supportable.program_dates.records import Cycle, LifeCycle, OwnDates, Product, begins_with, is_catch_all, numbers_of
+from supportable.program_dates.table import ProgramTable, shipped_table
+
+
+@vocabulary.per_catalogue
+def known_table() -> ProgramTable:
+    """Return a table that knows the names of the shipped products and of the user's. Only `table_in_use` also has the renewed dates."""
+    return with_own_dates(shipped_table())
+
+
+def is_listed_product(product: object) -> bool:
+    """Return whether a pack in use has own dates under this id."""
+    return product in _map_own_cycles()
+
+
+@vocabulary.per_catalogue
+def _map_own_cycles() -> dict[str, tuple[Cycle, ...]]:
+    return {entry.product.id: entry.cycles for entry in vocabulary.table("programs")}
+
+
+def is_behind_listed_end(product: str, cycle_name: str, version: str) -> bool:
+    """Return whether a user's cycle without an end has a row with an end that is later than a version: `2` has 2.346, after 2.100."""
+    cycles = _map_own_cycles().get(product, ())
+    is_open = any(cycle.name == cycle_name and not cycle.end for cycle in cycles)
+    ending = [numbers_of(cycle.name) for cycle in cycles if cycle.end]
+    return is_open and any(begins_with(numbers, numbers_of(cycle_name)) and numbers > numbers_of(version) for numbers in ending)
+
+
+def with_own_dates(table: ProgramTable) -> ProgramTable:
+    """Return a table with the dates of the packs in use. A user's table outranks a file of endoflife.date, and a later pack an earlier."""
+    entries: list[OwnDates] = [entry for entry in vocabulary.table("programs") if entry.cycles]
+    from_files = [entry for entry in entries if not entry.cycles[0].is_from_table]
+    from_tables = [entry for entry in entries if entry.cycles[0].is_from_table]
+    return _add(_add(table, from_files), from_tables)
+
+
+def _add(table: ProgramTable, entries: Sequence[OwnDates]) -> ProgramTable:
+    if not entries:
+        return table
+    products = []
+    life_cycles = dict(table.life_cycles)
+    for entry in entries:
+        for product, cycles in _group_by_product(entry, table).items():
+            products.append(entry.product._replace(id=product.id, is_own=True))
+            life_cycles[product.id] = _lay_over(life_cycles.get(product.id), cycles, product)
+    return table.with_dates(life_cycles, products)
+
+
+def _group_by_product(entry: OwnDates, table: ProgramTable) -> dict[Product, list[Cycle]]:
+    """Return the cycles by the product that their names stand for. Of a user's `.NET`, 4.8 is the Framework, and 8 is not."""
+    named = table.products.get(entry.product.id) or table.find_product(entry.product.title)
+    may_be_several = entry.product.id not in table.products and table.has_name(entry.product.title)
+    groups: dict[Product, list[Cycle]] = {}
+    for cycle in entry.cycles:
+        match = table.match(f"{entry.product.title} {cycle.name}") if may_be_several else None
+        product = match.product if match else named or entry.product
+        groups.setdefault(product, []).append(cycle)
+    return groups
+
+
+def _lay_over(earlier: LifeCycle | None, cycles: Sequence[Cycle], product: Product) -> LifeCycle:
+    """Return these cycles, and the earlier ones that they do not include."""
+    if earlier is None:
+        return LifeCycle(tuple(cycles), "", "")
+    own = [cycle for cycle in cycles if cycle.is_from_table or not is_catch_all(cycle, cycles)]
+    kept = [ours for ours in earlier.cycles if not any(_includes(cycle, ours, product) for cycle in own)]
+    return earlier._replace(cycles=(*own, *kept))
+
+
+def _includes(cycle: Cycle, other: Cycle, product: Product) -> bool:
+    if cycle.label:
+        return cycle.label.casefold() == other.label.casefold()
+    return begins_with(product.read_numbers(other.name), product.read_numbers(cycle.name))
