@@ -5,15 +5,13 @@
 
 from __future__ import annotations
 
-import json
-
 import pytest
 
 from prerequisites import INPUTS
-from supportable import Advisor, check_change, plan_upgrade, read_files
+from supportable import Advisor, plan_upgrade, read_files
 from supportable.answer.groups import Group
 from supportable.answer.problems.comparing import find_new_or_worse
-from supportable.errors import DeploymentFileError, UsageError
+from supportable.errors import DeploymentFileError
 from supportable.evidence.exported_values import values_from
 from supportable.facts.field_names import RELEASE
 
@@ -130,11 +128,6 @@ def test_a_second_ended_instance_is_a_new_problem_but_an_upgraded_one_is_not():
     assert find_new_or_worse(one, problems("PostgreSQL 13")) == ()
 
 
-def test_a_change_of_it_does_not_replace_the_main_application():
-    with pytest.raises(UsageError, match="PostgreSQL 12"):
-        check_change(ADVISOR, read(TWO_DATABASES), "PostgreSQL 17", as_of=DAY)
-
-
 def test_a_starter_file_keeps_it(command, tmp_path):
     (tmp_path / "a.yaml").write_text(TWO_DATABASES)
 
@@ -149,24 +142,6 @@ def test_the_facts_name_it(command, tmp_path):
     printed = command("facts", "a.yaml", cwd=tmp_path).stdout
 
     assert "\n  PostgreSQL 12 runs\n      a.yaml:2" in printed and "Not recognised" not in printed
-
-
-@pytest.mark.system("makes a plan")
-def test_a_plan_quotes_its_fix_and_does_not_reach_the_target():
-    plan = plan_upgrade(ADVISOR, read(TWO_DATABASES), as_of=DAY)
-
-    printed, fix = plan.render(width=1000), check(TWO_DATABASES).findings[0].fix
-    assert plan.target_met is False and plan.steps and "known problem" not in printed
-    assert f"To do now, with no steps in this plan: Support for PostgreSQL 12 ended on 21 November 2024. {fix}" in printed
-    assert json.loads(plan.render("json"))["advice"]["remaining"] == ["Support for PostgreSQL 12 ended on 21 November 2024."]
-
-
-@pytest.mark.system("makes a plan")
-def test_a_plan_names_an_end_that_comes_before_its_own():
-    plan = plan_upgrade(ADVISOR, read("os: RHEL 9\nsoftware: [SQL Server 2022, PostgreSQL 16]\n"), as_of=DAY)
-
-    assert "To do by 9 November 2028, with no steps in this plan: PostgreSQL 16 reaches end of support." in plan.render(width=1000)
-    assert "upgrade PostgreSQL 16" in plan.render("ics")
 
 
 @pytest.mark.system("follows a system over time")
@@ -214,7 +189,7 @@ def test_a_fleet_has_a_task_for_it(command, tmp_path):
 
     printed = command("fleet", "plan", "a.csv", "--as-of", DAY, cwd=tmp_path).stdout
 
-    assert "PostgreSQL 12: move to PostgreSQL 1" in printed
+    assert "Upgrade PostgreSQL 12 to PostgreSQL 1" in printed
 
 
 @pytest.mark.system("compares two fleets")
@@ -260,7 +235,7 @@ def test_a_plan_quotes_each_of_its_problems():
 
     printed = plan_upgrade(ADVISOR, facts, as_of=DAY).render(width=1000)
 
-    assert "SQL Server 2016 is not supported on Windows Server 2022. Move" in printed and "SQL Server 2016 ended on 14 July 2026" in printed
+    assert "SQL Server 2016 is not supported on Windows Server 2022." in printed and "SQL Server 2016 ended on 14 July 2026" in printed
 
 
 @pytest.mark.system("judges a fleet")

@@ -23,6 +23,7 @@ from supportable.facts.field_names import PRODUCT, RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.mcp.tools import Tools
+from supportable.plan import apply, make
 
 pytestmark = pytest.mark.system("a sweep")
 
@@ -217,16 +218,55 @@ def test_through_the_tools_and_the_console(sweep, tmp_path):
     assert not faults, "\n".join(faults)
 
 
-def test_a_plan_has_work_for_each_ended_application(sweep):
+PLANNED_SYSTEMS = {"Windows Server 2022": ("Windows Server 2016", "Windows Server 2019"), "RHEL 9": ("RHEL 7.9", "RHEL 8")}
+"""On these earlier systems, a plan also changes the operating system."""
+HORIZON = "2030-01-02"
+
+
+def list_plan_faults(pair: Pair, path) -> Iterator[str]:
+    path.write_text(f"os: {pair.system}\nsoftware: [{pair.first}, {pair.second}]\ncluster: none\n")
+    before = check_text(path.name, path.read_text())
+    planned = make.plan([path], make.Request(reasons=False), ADVISOR.question(DAY))
+    plan = json.loads(make.render(planned, "json"))
+    if plan["answer"]["group"] != before.group:
+        yield "starts from another answer than that of `check`"
+    phases = plan["advice"]["phases"] or plan["advice"]["meanwhile"]
+    printed = make.render(planned, "text", width=1000)
+
+    (row,) = (row for row in before.stack if row.layer == "application" and row.program)
+    due = DAY if row.ended else row.until
+    if due and due < HORIZON and can_last(row.program.name, pair.system):
+        own = [phase for phase in phases if any(step["items"] == [row.program.name] for step in phase["steps"])]
+        with_system = own and any(step["field"].startswith("nodes.os.") for step in own[0]["steps"])
+        day = own and (own[0]["by"] or DAY)
+        fails = any(problem.application for problem in before.findings)
+        if not own or day > due or (day < due and not with_system and not fails):
+            yield f"has no step for {row.product} on {due}"
+
+    after = planned.advice.last
+    if plan["advice"]["phases"]:
+        apply.save(apply.applied(planned, path))
+        followed = check_text(path.name, path.read_text())
+        if (followed.group, followed.until) != (after.group, after.until):
+            yield f"promises {after.headline!r}, and gives {followed.headline!r}"
+    if after.findings and (planned.target_met or "No change is needed" in printed):
+        yield "calls a problem none"
+    if not planned.target_met and all(can_last(name, pair.system) for name in pair.names):
+        yield "misses a target that each application reaches alone"
+
+
+@cache
+def can_last(name: str, system: str) -> bool:
+    """Whether an application alone has a plan that reaches the target, and upgrades it if it ends before the horizon."""
+    text = f"os: {system}\napplication: {name}\ncluster: none\n"
+    plan = plan_upgrade(ADVISOR, read_files({"a.yaml": text}), as_of=DAY)
+    old, new = (answer.stack[0] for answer in (check_text("a.yaml", text), plan.answer))
+    return bool(plan.target_met) and (old.until != new.until or (old.until or HORIZON) >= HORIZON)
+
+
+def test_a_plan_has_a_step_for_each_program_and_keeps_its_promise(sweep, tmp_path):
+    pairs = [pair._replace(system=system) for pair in list_pairs() for system in (pair.system, *PLANNED_SYSTEMS[pair.system])]
     faults = []
-    for pair in sample_of(sweep, 4):
-        plan = plan_upgrade(ADVISOR, pair.facts, as_of=DAY)
-        printed = plan.render(width=1000)
-        left = [problem for problem in plan.answer.findings if problem.last_day and RELEASE in problem.fields]
-        if any(problem.text.removesuffix(".") not in printed for problem in left):
-            faults.append(f"{pair} leaves a problem unsaid")
-        if left and (plan.target_met or "known problem" in printed or "No change is needed" in printed):
-            faults.append(f"{pair} calls a problem none")
-        if json.loads(plan.render("json"))["answer"]["group"] != pair.group_of_values:
-            faults.append(f"{pair} starts from another answer than that of `check`")
+    for pair in sweep.of(pairs, sample=4, kind=lambda pair: pair.kind):
+        faults += [f"{pair} {fault}" for fault in list_plan_faults(pair, tmp_path / "a.yaml")]
     assert not faults, "\n".join(faults)

@@ -83,10 +83,10 @@ def find_next_steps(
     moves = _find_moves(own, assessment, waivers, among_many=among_many)
     fixes = _find_fixes(assessment, moves, decision.as_of)
     steps = recommend(sorted((*(step for _, step in moves), *fixes), key=_order_step), decision.as_of)
-    return tuple(sorted((*steps, *find_further_steps(decision, assessment, waivers)), key=_order_step))
+    return tuple(sorted((*steps, *_find_steps_of_programs(decision, assessment, waivers)), key=_order_step))
 
 
-def find_further_steps(decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus] = ()) -> Iterator[NextStep]:
+def _find_steps_of_programs(decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus] = ()) -> Iterator[NextStep]:
     """Yield the step for the release of each further application that needs one. Its route is its own: it need not follow the cluster."""
     for application in assessment.ruled_programs:
         own = decision._replace(findings=decision.problems_of(application.name))

@@ -11,10 +11,11 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from supportable.change.named_releases import CLAUSE_END, NamedRelease
-from supportable.change.targets import Candidates, Move, list_new_values
+from supportable.change.targets import Candidates, Move, aim_target
 from supportable.change.wording import DENIAL, WISH, is_aimed_at, is_asked_for, is_wished
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value
+from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known
 from supportable.language.moves import names_move
 from supportable.language.words import forms_of, word_list
@@ -35,7 +36,7 @@ class DoubtfulTarget(NamedTuple):
 
 def _options_to_avoid(field: str, release: Value, node: Known) -> list[str]:
     """Return the options of `plan` that allow only the releases before one."""
-    earlier = ",".join(map(str, releases_between(field, node, release)))
+    earlier = ",".join(map(str, releases_between(field, node, release))) if field in FIELDS else ""
     return ["--allow", f"{field}={earlier}"] if earlier else ["--keep", field]
 
 
@@ -44,7 +45,7 @@ def find_doubtful_targets(move: Move, text: str, system: Deployment, *, is_guess
     all_wanted = [release for candidates in move.candidates for release in candidates.wanted]
     for candidates in move.candidates:
         if is_guess or _has_rival(candidates, text) or _may_be_refused(candidates.chosen, all_wanted, text, system):
-            yield _list_meanings(candidates, system.node_views()[0])
+            yield _list_meanings(candidates, system)
 
 
 def _has_rival(candidates: Candidates, text: str) -> bool:
@@ -95,15 +96,15 @@ def _split_words(text: str) -> list[str]:
     return _WORD.findall(text.casefold())
 
 
-def _list_meanings(candidates: Candidates, node: Known) -> DoubtfulTarget:
+def _list_meanings(candidates: Candidates, system: Deployment) -> DoubtfulTarget:
     """Return the options that move to each of the wanted releases, and those that avoid the chosen one."""
     meanings: dict[str, list[str]] = {}
     fields: set[str] = set()
     for release in candidates.wanted:
-        values = list_new_values(release, candidates.present)
+        values = aim_target(release, candidates.present, system)
         fields.update(values)
         meanings[f"To move to {release.name}"] = [part for field, value in values.items() for part in ("--want", f"{field}={value}")]
-    if values := list_new_values(candidates.chosen, candidates.present):
+    if values := aim_target(candidates.chosen, candidates.present, system):
         largest_level = next(iter(values))
-        meanings[f"To avoid {candidates.chosen.name}"] = _options_to_avoid(largest_level, values[largest_level], node)
+        meanings[f"To avoid {candidates.chosen.name}"] = _options_to_avoid(largest_level, values[largest_level], system.node_views()[0])
     return DoubtfulTarget(frozenset(fields), meanings)

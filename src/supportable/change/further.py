@@ -9,6 +9,7 @@ from supportable.errors import SupportableError
 from supportable.evidence.read import Reading
 from supportable.facts.dates import add_days
 from supportable.plan.make import Request, plan
+from supportable.plan.model.program_limits import name_product
 from supportable.plan.output.summary import summary_of
 from supportable.policy.question import PolicyQuery
 
@@ -16,6 +17,7 @@ from supportable.policy.question import PolicyQuery
 def further_changes(after: Reading, changes: Sequence[Change], question: PolicyQuery, issuers: tuple[str, ...]) -> tuple[str, ...]:
     """Return the steps that make the changed system supported today without undoing the change; none if no plan is found."""
     keep = tuple(dict.fromkeys(field for change in changes for field in change.facts))
+    keep += tuple(name_product(change.program) for change in changes if change.program)
     request = Request(issuers=issuers, keep=keep, until=add_days(question.as_of, 1), reasons=False)
     try:
         planned = plan(after, request, question)

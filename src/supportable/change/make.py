@@ -22,11 +22,9 @@ from supportable.change.sequence import make_changes
 from supportable.change.upgrade import Upgrade
 from supportable.errors import UsageError
 from supportable.evidence.given import System, as_reading
-from supportable.evidence.names.applications import read_application
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import PRODUCT
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.vocabulary import added_vocabularies, use_only
 from supportable.files.arguments import Texts, as_integer, as_several, as_texts, require_type
@@ -125,7 +123,6 @@ def compare(
 def compare_states(deployment: Deployment, texts: Sequence[str], checker: Checker, *, with_plan: bool) -> CheckedChange:
     """Check one instance before and after a change."""
     made = make_changes(deployment, [redact_typed(text) for text in texts], checker)
-    _refuse_further_application(deployment, made.deployment)
     before = checker.check(deployment)
     after = checker.check(made.deployment)
     result = result_of(before, after, end_of(before, after, checker))
@@ -160,17 +157,6 @@ def compare_states(deployment: Deployment, texts: Sequence[str], checker: Checke
         procedures=cite_procedures(made.upgrades),
     )
     return CheckedChange(comparison, after.judgement._replace(vocabularies=added_vocabularies()))
-
-
-def _refuse_further_application(before: Deployment, after: Deployment) -> None:
-    """Refuse a change that names a product which runs beside the main application. It would replace the main one instead."""
-    product = after.values.get(PRODUCT)
-    if product == before.values.get(PRODUCT):
-        return
-    for program in before.list_running_programs():
-        if read_application(program.name).get(PRODUCT) == product:
-            hint = "write the new release in its place and check again, or give it a file of its own"
-            raise UsageError(f"a change cannot be tried on `{program.name}`, because it runs beside the main application", hint=hint)
 
 
 def _compare_instances(ranked: Mapping[str, Reading], compare_one: Callable[[Reading], CheckedChange]) -> CheckedChange:

@@ -29,6 +29,8 @@ class Change(NamedTuple):
     """The fields that become unknown, because their values work only on the old platform."""
     must_be_in_place: bool = False
     """Whether the words rule out any other way."""
+    program: str = ""
+    """The name of the new release, if it is one of a program. `facts` are then only those of the machines."""
 
 
 class Effect(StrEnum):

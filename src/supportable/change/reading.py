@@ -16,7 +16,8 @@ from supportable.change.meanings import as_meant
 from supportable.change.parts import Change, Facts
 from supportable.change.purchases import read_purchase
 from supportable.errors import DeploymentFileError, UsageError, nearest
-from supportable.evidence.names import understand
+from supportable.evidence.names import name_of, understand
+from supportable.evidence.names.applications import read_application
 from supportable.evidence.names.keys import field_called
 from supportable.evidence.names.owned_values import name_releases
 from supportable.evidence.names.written import WrittenValue, read_value
@@ -25,11 +26,12 @@ from supportable.facts.component_tables import products
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Absence, Absent, Known, Value
-from supportable.facts.field_names import HYPERVISOR, SYSTEM, VIRTUAL
+from supportable.facts.field_names import HYPERVISOR, PRODUCT, SYSTEM, VIRTUAL
 from supportable.facts.fields import FIELDS, THIRD_PARTY, UNKNOWN_KEY
 from supportable.facts.named_components import Found, named
 from supportable.facts.restating import restate
 from supportable.facts.updating import stated_fields
+from supportable.plan.model.program_limits import find_named_programs
 from supportable.policy.tables.platform_values import platform_values
 
 _FORMS_HINT = (
@@ -46,6 +48,19 @@ def read_change(text: str, deployment: Deployment, checker: Checker) -> Change:
     words = " ".join(text.split())
     if in_place := _IN_PLACE.fullmatch(words):
         return read_change(in_place["target"], deployment, checker)._replace(words=words, must_be_in_place=True)
+    name = words.rpartition("=")[2].strip()
+    if programs := find_named_programs(name, deployment):
+        if not any(map(str.isdigit, name)) and not read_application(name):
+            raise UsageError(f"the change `{words}` names no release", hint=f"name the one that replaces `{programs[0].full_name}`")
+        return Change(words, read_application(name), program=name)
+    change = _read_facts(words, deployment, checker)
+    if change.facts.get(PRODUCT) and find_named_programs(name_of(PRODUCT, change.facts[PRODUCT]), deployment):
+        # It would replace the main application instead.
+        raise _not_understood(words, "name only the program and its release in this change")
+    return change
+
+
+def _read_facts(words: str, deployment: Deployment, checker: Checker) -> Change:
     present = node_views(deployment)[0]
     if "=" in words:
         return _make_change(words, _read_assignment(words, present), present)

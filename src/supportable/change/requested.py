@@ -20,7 +20,7 @@ from supportable.change.applying import node_views
 from supportable.change.doubtful_targets import LEAD_IN, DoubtfulTarget, find_doubtful_targets
 from supportable.change.named_releases import CLAUSE_END, Releases
 from supportable.change.stated_limits import Kind, ReadLimit, read_limit, split_limits
-from supportable.change.targets import GAP, Move, split_targets
+from supportable.change.targets import GAP, Move, aim_target, split_targets
 from supportable.change.wording import DENIAL
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.read import Reading
@@ -28,11 +28,13 @@ from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value
 from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.fields import FIELDS
 from supportable.language.moves import find_some_nodes, is_move_finished, names_move
 from supportable.language.words import forms_of, word_list
 from supportable.pages.words import printable
 from supportable.plan import make
 from supportable.plan.make import Request
+from supportable.plan.model.program_limits import name_product
 from supportable.plan.schedule.in_place import find_barrier
 from supportable.plan.schedule.limits import ANY_FIELD, IGNORE_UNREAD, WANT, Limits, TargetChoice, UnreadLimit
 from supportable.plan.schedule.planned import Planned
@@ -148,7 +150,7 @@ class RequestedPlan(NamedTuple):
                 continue
             # "upgrade to SQL Server 2025, nothing later than SQL Server 2022": of two statements
             # on one field, the second is unread, unless it agrees with the target.
-            if meaning is None or quoted.field not in wanted or not meaning.permit(self.target):
+            if meaning is None or quoted.field not in wanted or quoted.field not in FIELDS or not meaning.permit(self.target):
                 unread.append(quoted)
         request = request._replace(unread_limits=tuple(unread))
 
@@ -203,6 +205,9 @@ def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
 
     if move.target:
         reading, target = reading_of_words(_describe_today(move.rest), question), move.target
+        if reading.deployment.programs and move.candidates:
+            aimed = (aim_target(chosen, present, reading.deployment) for chosen, _, present in move.candidates)
+            target = {key: value for values in aimed for key, value in values.items()}
     else:
         use_whole_text = described in (typed, "")  # No limit was taken out, or nothing is left.
         reading = reading_of_words(text if use_whole_text else described, question)
@@ -215,6 +220,8 @@ def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
     unread_wish = "" if target else _find_unread_wish(described)
 
     still_in_text = [words for words in understood if words in described]
+    # "upgrade MySQL to 8.4" leaves the bare name of a program, which is no main application.
+    still_in_text += [entry.words for entry in reading.deployment.words if _is_product_among(entry.words, target)]
     system = _drop_understood_words(reading.deployment, still_in_text, has_target=bool(move.target))
     system = system.with_unchecked(_find_as_typed(clause, typed) for clause in system.unchecked)
     system = _add_unread(system, _list_unread_shares(described, system))
@@ -228,6 +235,11 @@ def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
         doubts=tuple(find_doubtful_targets(move, searched, system, is_guess=guess is not None)),
         text=typed,
     )
+
+
+def _is_product_among(words: str, target: Releases) -> bool:
+    has_programs = not FIELDS.keys() >= target.keys()
+    return has_programs and not any(map(str.isdigit, words)) and name_product(words) in target
 
 
 def _split_denied_release(text: str, today: str) -> Move | None:

@@ -60,7 +60,7 @@ def _has_only_old_gaps(before: Checked, after: Checked) -> bool:
     """Return whether the changed system would be supported but for gaps in the rules that the change cannot affect."""
     if after.answer.status != NOT_COVERED or after.answer.not_understood:
         return False
-    if any(row.layer.is_essential and row.status is RowStatus.NOT_CHECKED for row in after.answer.stack):
+    if any(row.layer.is_essential and row.status is RowStatus.NOT_CHECKED and not row.program for row in after.answer.stack):
         return False
     review = after.assessment.assumed.review
     if review is None or review.needs_facts:

@@ -9,10 +9,12 @@ from supportable.change.applying import changed
 from supportable.change.checker import Checker
 from supportable.change.parts import Change
 from supportable.change.platforms import left_behind
+from supportable.change.programs import change_programs
 from supportable.change.reading import read_change
 from supportable.change.upgrade import Upgrade, upgrades_of
 from supportable.errors import UsageError
 from supportable.facts.deployment import Deployment
+from supportable.facts.fields import FIELDS
 from supportable.policy.tables.moves import fields_reset_by
 from supportable.policy.tables.platform_values import PlatformValue
 
@@ -32,8 +34,12 @@ def make_changes(deployment: Deployment, texts: Sequence[str], checker: Checker)
         raise UsageError("no change was given", None, "give a product and its release, or FIELD=VALUE")
     changes, upgrades, all_left = [], [], []
     for words in texts:
+        change = read_change(words, deployment, checker)
+        if change.program:
+            deployment, of_programs = change_programs(deployment, change)
+            upgrades += of_programs
+            change = change._replace(facts={field: value for field, value in change.facts.items() if FIELDS[field].listing})
         before = deployment
-        change = read_change(words, before, checker)
         for left in left_behind(before, change):
             change = change._replace(dropped=(*change.dropped, left.field, *fields_reset_by(left.field)))
             all_left.append(left)

@@ -16,10 +16,12 @@ from supportable.change.finding_releases import find_releases
 from supportable.change.named_releases import Releases
 from supportable.change.targets import list_new_values
 from supportable.evidence.names import name_of
+from supportable.evidence.names.main_application import make_main, read_program
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, RELEASE, SYSTEM
 from supportable.facts.scopes import Known
 from supportable.plan.make import field_named
+from supportable.plan.model.program_limits import find_named_programs, name_product
 from supportable.plan.schedule.limits import ANY_FIELD, Limits, UnreadLimit
 from supportable.upgrades.releases import UPDATES_OF, release_name, releases_between
 
@@ -130,12 +132,25 @@ def read_limit(limit: StatedLimit, system: Deployment, today: str) -> ReadLimit:
         day = f"{year[0]}-12-31" if year else "DATE"
         is_certain = bool(_YEAR.fullmatch(limit.following)) and day > today
         return ReadLimit(UnreadLimit(limit.words, "--until", value=day), Limits(until=day) if is_certain else None)
+    for program in system.list_running_programs():
+        product = name_product(program.full_name)
+        if product.casefold() in limit.words.casefold() and read_program(program) and find_named_programs(product, system):
+            return _aim_at(product, read_limit(limit, make_main(system, program), today))
     node = node_views(system)[0]
     if limit.kind is not Kind.KEEP and (bound := _read_bound(limit, system, today)):
         return _read_highest_release(limit, bound, node)
     field = _find_kept_field(limit.words, system)
     is_certain = field in node and _names_only_product(limit.words, field, node)
     return ReadLimit(UnreadLimit(limit.words, "--keep", field=field), Limits(keep=(field,)) if is_certain else None)
+
+
+def _aim_at(product: str, limit: ReadLimit) -> ReadLimit:
+    """Return a limit on the release of the main application as one on the program of a product."""
+    quoted, meaning = limit
+    if quoted.field != RELEASE or meaning is None or meaning.allow.keys() - {RELEASE}:
+        return ReadLimit(quoted)
+    names = tuple(name_of(RELEASE, release) for release in meaning.allow.get(RELEASE, ()))
+    return ReadLimit(quoted._replace(field=product), Limits(allow={product: names}) if names else Limits(keep=(product,)))
 
 
 def _read_highest_release(limit: StatedLimit, bound: Releases, node: Known) -> ReadLimit:

@@ -10,7 +10,7 @@ Of two releases of one product, the later one is wanted, whatever the verb:
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.ask.deployments.reading import parse
@@ -19,10 +19,12 @@ from supportable.change.named_releases import LEVELS, NamedRelease, Releases
 from supportable.change.wording import FROM, WISH, is_aimed_at, is_asked_for, is_former, may_be_wanted, words_before
 from supportable.errors import UsageError
 from supportable.facts.builds import VERSION
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence
-from supportable.facts.field_names import HYPERVISOR, SERVICE
+from supportable.facts.field_names import HYPERVISOR, RELEASE, SERVICE
 from supportable.facts.fields import FIELDS
 from supportable.language.moves import is_move_finished
+from supportable.plan.model.program_limits import find_named_programs, name_product
 from supportable.upgrades.releases import is_later, release_of, releases_for
 
 GAP = "\N{OBJECT REPLACEMENT CHARACTER}"
@@ -68,8 +70,7 @@ def split_targets(text: str, today: str, *, needs_wish: bool = True) -> Move:
     target: Releases = {}
     candidates = []
     edits = [(release, GAP) for release in former]
-    for part in LEVELS:
-        releases = [release for release in not_former if release.part == part]
+    for part, releases in _group_releases(not_former, text):
         wanted = _list_wanted(releases, text, needs_wish)
         present = [release for release in releases if release not in wanted]
         if wanted and present:
@@ -83,6 +84,18 @@ def split_targets(text: str, today: str, *, needs_wish: bool = True) -> Move:
     if not target:
         return _split_other_version(text, today)
     return Move(_apply_edits(text, edits), target, tuple(candidates))
+
+
+def _group_releases(named: Sequence[NamedRelease], text: str) -> Iterator[tuple[str, list[NamedRelease]]]:
+    """Yield the releases of each part. If several applications run today, each has its own."""
+    for part in LEVELS:
+        releases = [release for release in named if release.part == part]
+        products = dict.fromkeys(release.product for release in releases)
+        running = {release.product for release in releases if not is_aimed_at(release, text) and not is_asked_for(release, text)}
+        if part == RELEASE and len(products) > 1 and running == products.keys():
+            yield from ((part, [release for release in releases if release.product == product]) for product in products)
+        else:
+            yield part, releases
 
 
 def _list_wanted(releases: Sequence[NamedRelease], text: str, needs_wish: bool) -> list[NamedRelease]:
@@ -142,6 +155,13 @@ def _has_later(release: NamedRelease, others: Iterable[NamedRelease]) -> bool:
 
 def _find_most_exact(releases: Iterable[NamedRelease]) -> NamedRelease:
     return max(releases, key=lambda release: len(release.values))
+
+
+def aim_target(target: NamedRelease, present: Sequence[NamedRelease], system: Deployment) -> Releases:
+    """Return a target as `--want` has it. That of a program is its name, by its product."""
+    if target.part == RELEASE and find_named_programs(target.product, system):
+        return {name_product(target.product): target.name}
+    return list_new_values(target, present)
 
 
 def _lacks_version(release: NamedRelease) -> bool:

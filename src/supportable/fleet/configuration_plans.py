@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.groups import Group
+from supportable.answer.programs.main_program import with_named_programs
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, SYSTEM
 from supportable.facts.fields import FIELDS
@@ -27,7 +28,6 @@ from supportable.pages.words import day_in_words, printable
 from supportable.plan.make import Planning
 from supportable.plan.output.offer_words import offer_words
 from supportable.plan.output.summary import PlanSummary, summary_of
-from supportable.plan.output.words import inside
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.due_dates import Deadline, earliest
 from supportable.plan.schedule.phases import slots_of
@@ -113,6 +113,7 @@ class ConfigurationPlan(NamedTuple):
 
 def plan_configuration(planning: Planning, deployment: Deployment, before: Answer | None = None) -> ConfigurationPlan:
     """Plan for the systems that have these facts. `before` is their answer, if it is known."""
+    deployment = with_named_programs(deployment)
     if _has_unknown_application(deployment):
         # "Intranet" on Windows Server 2016 must move all the same. If the rest needs no work, the application remains the open question.
         plan_for_rest = _plan_without_application(planning, deployment, before)
@@ -120,8 +121,7 @@ def plan_configuration(planning: Planning, deployment: Deployment, before: Answe
             return plan_for_rest
     planned = planning.plan(derive(deployment), among_many=True, before=before)
     assert planned.advice is not None
-    plan = with_urgent_work(summarise_plan(planned), planned.advice.before, planning.until)
-    return _with_further_tasks(plan, planned)
+    return with_urgent_work(summarise_plan(planned), planned.advice.before, planning.until)
 
 
 def _plan_without_application(planning: Planning, deployment: Deployment, before: Answer | None) -> ConfigurationPlan | None:
@@ -134,33 +134,7 @@ def _plan_without_application(planning: Planning, deployment: Deployment, before
         return None
     tasks = tuple(map(_add_application_check, plan.tasks))
     for_people = tuple(map(_add_application_check, plan.for_people))
-    return _with_further_tasks(plan._replace(tasks=tasks, for_people=for_people), planned)
-
-
-def _with_further_tasks(plan: ConfigurationPlan, planned: Planned) -> ConfigurationPlan:
-    """Add a task for each further application that needs one, at its place in the order of the work.
-
-    For the cell "SQL Server 2022; MySQL 5.7", the search covers only SQL Server. This adds "MySQL 5.7: move to MySQL 8.4 ...".
-    """
-    if not planned.further_tasks:
-        return plan
-    added = []
-    for work in planned.further_tasks:
-        title = printable(f"{work.application}: {inside(work.fix).removesuffix('.')}")
-        step = make_plain_step(title, "It runs beside the main application, so it has no checklist here.", impact="not known")
-        added.append(Task(by=work.by, why=(printable(work.why),), steps=(step,), hours=0, fixes_problem=work.problem is not None))
-
-    def with_added(tasks: tuple[Task, ...]) -> tuple[Task, ...]:
-        return tuple(sorted((*tasks, *added), key=lambda task: task.by or ""))
-
-    # These tasks are a plan too, but no search has shown that it is the cheapest.
-    has_no_other_work = plan.outcome in (NOTHING_TO_DO, ENDS_EARLY)
-    return plan._replace(
-        outcome=_NOT_PROVEN if has_no_other_work else plan.outcome,
-        status=planned.answer_before.status,
-        tasks=with_added(plan.tasks),
-        for_people=with_added(plan.for_people) if plan.for_people else (),
-    )
+    return plan._replace(tasks=tasks, for_people=for_people)
 
 
 def _add_application_check(task: Task) -> Task:
@@ -220,7 +194,9 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
         short=early_ends,
     )
     if not has_steps:
-        return without_steps
+        # What cannot be done for one application holds up no work for the others.
+        has_other_work = advice.start.programs and not advice.hazards
+        return without_steps._replace(tasks=list_tasks(advice, described)) if has_other_work else without_steps
 
     way = search.ways[0]  # All ways cost the same.
     for_people = list_work(advice, described)

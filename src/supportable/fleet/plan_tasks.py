@@ -197,7 +197,7 @@ def _name_present_release(first: ScheduledStep, start: Deployment) -> str:
 
 
 def _list_phases(advice: Advice, described: PlanSummary) -> Iterator[tuple[Phase, list[_Step]]]:
-    for phase, summary in zip(advice.phases, described.phases, strict=True):
+    for phase, summary in zip(advice.phases or advice.meanwhile, described.phases or described.meanwhile, strict=False):
         first, *others = summary.steps
         if phase.finishes:
             # The phase finishes an upgrade that some nodes already have. A fleet's report has no heading for a phase in which

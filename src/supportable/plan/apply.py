@@ -29,6 +29,7 @@ from supportable.pages.words import joined
 from supportable.plan.model.changing import Current
 from supportable.plan.rewrite import rewriting
 from supportable.plan.rewrite.aliases import replace_aliases
+from supportable.plan.rewrite.applications import list_fields_in_name, with_new_names
 from supportable.plan.rewrite.deployment import opened
 from supportable.plan.rewrite.spelling import with_values
 from supportable.plan.rewrite.statements import contents_of
@@ -56,7 +57,18 @@ def applied(planned: Planned, path: Path) -> Rewriting:
     """Return a deployment file that states the result of a plan. Nothing is written."""
     advice = planned.advice
     assert advice is not None
-    return rewrite(path, differences(advice.start, advice.phases[-1].result) if advice.phases else {})
+    values = differences(advice.start, advice.phases[-1].result) if advice.phases else {}
+    if not advice.start.programs or not advice.phases:
+        return rewrite(path, values)
+
+    # Beside programs, the main application is one name among others, and stays that.
+    named = list_fields_in_name(rewrite(path, {}).old, path.name)
+    has_new_name = any(field in named for field, _ in values)
+    main = {field: value for field, value in advice.phases[-1].result.node_views()[0].items() if field in named and has_new_name}
+    made = rewrite(path, {(field, item): value for (field, item), value in values.items() if field not in named})
+    new = with_new_names(made.new, path.name, advice.start.programs, advice.steps, main)
+    _require_valid_file(path.name, new)
+    return made._replace(new=new)
 
 
 def rewrite(path: Path, values: Mapping[FactRef, Current]) -> Rewriting:

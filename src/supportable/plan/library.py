@@ -34,7 +34,7 @@ class UpgradePlan:
         self.outcome: str = summary.answer
         self.target_met: bool | None = planned.target_met
         self.steps: tuple[StepSummary, ...] = tuple(step for phase in summary.phases for step in phase.steps)
-        self.answer: Answer = planned.answer_after
+        self.answer: Answer = planned.advice.last
 
     def plain(self) -> dict[str, Any]:
         """Return the plan as plain values: the JSON of `plan`."""

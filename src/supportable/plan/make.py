@@ -10,6 +10,7 @@ from functools import partial
 from pathlib import Path
 
 from supportable.answer.answer import Answer
+from supportable.answer.programs.main_program import with_named_programs
 from supportable.answer.recommendation import YEARS as YEARS
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.dates import years_after as years_after
@@ -17,7 +18,6 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import SYSTEM
 from supportable.facts.fields import FIELDS
 from supportable.facts.instances import has_several_applications
-from supportable.facts.programs import Presence
 from supportable.facts.short_term import long_term_only
 from supportable.instances import rank_instances
 from supportable.plan.instances import find_unfit_systems
@@ -113,15 +113,17 @@ class Planning(SharedWork):
         self, known: Deployment, *, on_progress: Callable[[str], None] = _quietly, among_many: bool = False, before: Answer | None = None
     ) -> Planned:
         """Return one deployment's plan. With `among_many`, a named issuer need not apply; `before` is the current answer, if known."""
-        if not has_several_applications(known):
+        known = with_named_programs(known)
+        has_other_machines = any(FIELDS[field].runs_on for field in known.values)
+        if not (known.programs or has_other_machines or has_several_applications(known)):
             return self._plan_main_application(known, on_progress, before, among_many=among_many)
         # Imported lazily for fast startup: most systems have one application.
-        from supportable.plan.stages.further import add_further_work, choose_main_instance
+        from supportable.plan.stages.programs import plan_with_programs
 
-        whole = choose_main_instance(self, known)
-        main = whole.with_programs(program for program in whole.programs if program.presence is not Presence.RUNNING)
-        planned = self._plan_main_application(main, on_progress, before=None, among_many=among_many)
-        return add_further_work(self, planned, whole)
+        def plan_main(request: Request, main: Deployment, *, among_many: bool = False) -> Planned:
+            return self.with_request(request)._plan_main_application(main, on_progress, before=None, among_many=among_many)
+
+        return plan_with_programs(self, plan_main, known, among_many=among_many)
 
     def _plan_main_application(
         self, known: Deployment, on_progress: Callable[[str], None], before: Answer | None, *, among_many: bool

@@ -85,7 +85,7 @@ def test_the_work_is_complete_and_in_order(name):
         ("gfs2 9", "Never mount GFS2 outside its cluster"),
         ("ocfs2", "Only one cluster may mount OCFS2"),
         ("two databases", "Two clusters that use one disk"),
-        ("two databases", "The steps do not move MariaDB 10.11"),
+        ("two databases", "The old system also runs MariaDB 10.11"),
         ("hana move", "two primaries"),
         ("dag", "holds no mailbox"),
         ("server", "after the last copy"),

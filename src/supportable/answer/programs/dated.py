@@ -55,6 +55,7 @@ class DatedProgram(JudgedProgram):
         self._find_system_end = find_system_end
         self._where = tuple(dict.fromkeys(location_of(program.source) for program in programs))
         super().__init__(choose_surest(programs), SYSTEM if self.product.is_appliance else RELEASE, list_nodes(programs, stated))
+        self.names = frozenset(program.full_name for program in programs)
 
     @cached_property
     def _rule(self) -> ClauseOutcome:

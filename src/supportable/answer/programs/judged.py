@@ -56,6 +56,8 @@ class JudgedProgram(ABC):
     def __init__(self, program: Program, field: str, nodes: tuple[str, ...] | None, *, is_on_other_machine: bool = False) -> None:
         self.program, self.field, self.nodes, self.is_on_other_machine = program, field, nodes, is_on_other_machine
         self.name = program.full_name
+        self.names: frozenset[str] = frozenset()
+        """The names in all records that it stands for."""
 
     @property
     @abstractmethod

@@ -63,7 +63,7 @@ class RuledProgram(JudgedProgram, Generic[_Assessment]):
 
     def __init__(self, placed: PlacedProgram, assessment: _Assessment) -> None:
         super().__init__(placed.program, placed.field, placed.nodes, is_on_other_machine=placed.is_on_other_machine)
-        self.assessment = assessment
+        self.assessment, self.names = assessment, placed.names
 
     @cached_property
     def failures(self) -> tuple[Failure, ...]:

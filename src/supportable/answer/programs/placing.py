@@ -46,6 +46,7 @@ class PlacedProgram(NamedTuple):
     nodes: tuple[str, ...] | None = None
     """The nodes that have it, or the other machine; `None` for all nodes."""
     is_on_other_machine: bool = False
+    names: frozenset[str] = frozenset()
 
 
 def place_applications(programs: Iterable[Program], stated: Deployment) -> Iterator[PlacedProgram]:
@@ -60,7 +61,7 @@ def place_applications(programs: Iterable[Program], stated: Deployment) -> Itera
     for same in sorted(alike.values(), key=lambda same: order_application(_read_release(same[0]), design={})):
         program, nodes = choose_surest(same), list_nodes(same, stated)
         alone = supposing(_without_cluster(stated, nodes), _read_release(program), source=program.source)
-        yield PlacedProgram(program, derive(alone), nodes=nodes)
+        yield PlacedProgram(program, derive(alone), nodes=nodes, names=frozenset(record.full_name for record in same))
 
 
 def choose_surest(same: Iterable[Program]) -> Program:

@@ -18,6 +18,7 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OF_CLUSTER, PRODUCT, RELEASE, SERVICE, SYSTEM
 from supportable.facts.fields import FIELDS, TOPICS, Field
 from supportable.facts.restating import OWNERS, product_of, restate
+from supportable.plan.model.program_limits import find_named_programs, name_product
 from supportable.policy.tables.procedures import NumberedReleases
 from supportable.upgrades.releases import UPDATES_OF, release_of, releases_for
 
@@ -25,7 +26,9 @@ Allowed = Mapping[str, tuple[Value | Absence, ...]]
 
 
 def field_named(text: str, deployment: Deployment | None = None) -> str:
-    """Return the field that a name means for a deployment, or raise `UsageError` if it is unknown."""
+    """Return the field that a name means for a deployment, or the product of one of its programs. Raise `UsageError` if it is neither."""
+    if find_named_programs(text, deployment):
+        return name_product(text)
     field = resolve_field(text, FIELDS)
     # A plan brings all nodes to one version, so a limit on the nodes' version is a limit on the cluster's.
     field = OF_CLUSTER.get(field, field)
@@ -44,6 +47,7 @@ def values_by_field(texts: Iterable[str], keep: Sequence[str], option: str, depl
     """
     known = {field: value for field, value in _list_facts(deployment) if not isinstance(value, Absence)}
     written = _split_arguments(texts, keep, option, deployment)
+    of_programs = {key: tuple(written.pop(key)) for key in list(written) if key not in FIELDS}
     known = _with_wanted_owners(known, written)
     if RELEASE in written:
         written[RELEASE] = [_name_release(text, known) for text in written[RELEASE]]
@@ -61,7 +65,7 @@ def values_by_field(texts: Iterable[str], keep: Sequence[str], option: str, depl
                 raise UsageError(f"`{update}` is given to both `--keep` and `{option}`", hint="remove one of them")
             by_field[name] = by_field[name][:1]  # All its values are the same release.
             by_field.setdefault(update, tuple(numbers))
-    return by_field
+    return {**by_field, **of_programs}
 
 
 def _with_wanted_owners(known: Mapping[str, Value], written: Mapping[str, list[str]]) -> dict[str, Value]:
@@ -101,9 +105,15 @@ def _split_arguments(texts: Iterable[str], keep: Sequence[str], option: str, dep
         name = field_named(key, deployment)
         if not equals or not values:
             raise UsageError(f"`{option} {text}` has no value", hint=f"write `{name}=VALUE` or `{name}=VALUE,VALUE`")
-        if name in keep:
-            raise UsageError(f"`{name}` is given to both `--keep` and `{option}`", hint="remove one of them")
-        written.setdefault(name, []).extend(value.strip() for value in values.split(","))
+        for value in map(str.strip, values.split(",")):
+            aim = name
+            if name not in FIELDS and value[:1].isdigit():
+                value = f"{name} {value}"  # `MariaDB=11.4`
+            elif name in (RELEASE, SYSTEM) and find_named_programs(value, deployment):
+                aim = name_product(value)
+            if aim in keep:
+                raise UsageError(f"`{aim}` is given to both `--keep` and `{option}`", hint="remove one of them")
+            written.setdefault(aim, []).append(value)
     return written
 
 

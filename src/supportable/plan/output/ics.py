@@ -3,22 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import groupby
 from typing import Literal
 
 from supportable.pages.calendar import Calendar, Entry, write_calendar
 from supportable.pages.html import sentence
-from supportable.pages.words import joined, printable
+from supportable.pages.words import printable
 from supportable.plan.output.details import requirement_lines_of
 from supportable.plan.output.path_words import path_page
-from supportable.plan.output.start_words import describe_further_task
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import PlanSummary, summary_of
 from supportable.plan.output.words import inside
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.search_space import Requirement
 
-_Kind = Literal["now", "deadline", "end", "further"]
+_Kind = Literal["now", "deadline", "end"]
 
 
 def render(planned: Planned) -> str:
@@ -58,10 +56,6 @@ def _advice_events(planned: Planned, summary: PlanSummary) -> Iterator[Entry]:
         if day:
             details = [phase_summary.title, *map(_describe_step, phase_summary.steps)]
             yield _event(planned, day, "deadline", f"deadline: {_list_titles(phase_summary.steps)}", details)
-    for day, tasks in groupby(planned.further_tasks, key=lambda task: task.by or planned.as_of):
-        due = list(tasks)
-        title = f"upgrade {printable(joined([task.application for task in due]))}"
-        yield _event(planned, day, "further", title, map(describe_further_task, due))
     if advice.expires is not None and (advice.phases or planned.plan.met):
         lines = ("The planned configuration is supported until this date. Plan again well in advance.", *summary.notes)
         yield _event(planned, advice.expires.day, "end", printable(advice.expires.because), lines)

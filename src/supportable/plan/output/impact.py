@@ -65,7 +65,8 @@ def find_place(scheduled: ScheduledStep, *, machine: bool) -> Place:
     """Return where a change of release is made. The titles of the work on a new cluster say so themselves."""
     if scheduled.beside or not scheduled.changes_release:
         return Place.UNSAID
-    if scheduled.procedure is None and scheduled.step.field in (SYSTEM, RELEASE, HYPERVISOR) and not scheduled.reinstalls:
+    is_product = scheduled.program or scheduled.step.field in (SYSTEM, RELEASE, HYPERVISOR)
+    if scheduled.procedure is None and is_product and not scheduled.reinstalls:
         return Place.UNKNOWN
     if scheduled.reinstalls or (scheduled.procedure is not None and scheduled.procedure.reinstalls):
         return Place.REINSTALLED

@@ -14,6 +14,7 @@ from collections.abc import Sequence
 from supportable.answer.answer import Answer
 from supportable.answer.output.json import plain_of
 from supportable.answer.parts import OpenQuestion
+from supportable.evidence.names.applications import OF_A_RELEASE
 from supportable.evidence.output.formatting import shown
 from supportable.facts.dates import next_date
 from supportable.facts.fact import Fact
@@ -49,7 +50,7 @@ def render(planned: Planned) -> str:
         "known": planned.known,
         "certain": planned.certain,
         "model": planned.model.name,
-        "met": plan.met and not planned.further_problems,
+        "met": plan.met and not planned.remaining_problems,
         "proven": plan.proven,
         "all_told": plan.all_listed,
         "at_least": plan.at_least if plan.ways or plan.met else None,
@@ -72,7 +73,7 @@ def _advice(planned: Planned) -> Json | None:
     if advice is None:
         return None
     last, summary = advice.last, summary_of(planned)
-    remaining = [printable(problem.text) for problem in (*planned.remaining_problems, *planned.further_problems)]
+    remaining = [printable(problem.text) for problem in planned.remaining_problems]
     return {
         "until": planned.until,
         "now": _status(planned.answer_before),
@@ -125,10 +126,17 @@ def _scheduled_steps(steps: Sequence[ScheduledStep], summaries: Sequence[StepSum
 
 
 def _scheduled_step(scheduled: ScheduledStep, step_summary: StepSummary) -> Json:
-    return {
+    change = {
         "field": scheduled.step.field,
         "items": list(map(printable, scheduled.nodes)),
         "values": list(map(value, scheduled.step.values)),
+    }
+    if scheduled.program and scheduled.step.field in OF_A_RELEASE:
+        # `workload.release` would be taken for that of the main application.
+        old, new = scheduled.program.old, scheduled.program.new
+        change = {"field": "programs", "items": [printable(old.full_name)], "values": [printable(new.name)]}
+    return {
+        **change,
         "interim": scheduled.interim,
         "title": step_summary.title,
         "heading": step_summary.heading,

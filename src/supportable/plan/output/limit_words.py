@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.fact import ABSENT, Absence, Value
+from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known
 from supportable.pages.words import day_in_words, joined, printable
 from supportable.plan.schedule.in_place import Barrier
@@ -19,7 +20,7 @@ from supportable.upgrades.releases import UPDATES_OF, release_name, releases_for
 def describe_limits(planned: Planned) -> Iterator[str]:
     """Yield a sentence with the limits, if there are any, and one for each ended target, the ignored words and each barrier."""
     nodes = planned.plan.deployment.node_views()
-    if limits := list(_list_limits(planned.limits, nodes)):
+    if limits := [*_list_limits_on_programs(planned.limits), *_list_limits(planned.limits.without_programs(), nodes)]:
         yield printable(f"You asked for: {'; '.join(limits)}.")
     for target in planned.ended_targets:
         yield printable(f"{target.text} This plan therefore does not end on that release.")
@@ -52,6 +53,12 @@ def describe_unread_words(planned: Planned, *, on_a_page: bool) -> str:
 
 def _quote_words(quotes: Sequence[str]) -> str:
     return joined([f"`{printable(words).replace('`', '')}`" for words in quotes])
+
+
+def _list_limits_on_programs(limits: Limits) -> Iterator[str]:
+    for only, named in (("", limits.want), ("only ", limits.allow)):
+        yield from (only + joined(list(map(str, names)), "or") for key, names in named.items() if key not in FIELDS)
+    yield from (f"no change to {key}" for key in limits.keep if key not in FIELDS)
 
 
 def _list_limits(limits: Limits, nodes: Sequence[Known]) -> Iterator[str]:

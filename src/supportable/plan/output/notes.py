@@ -10,8 +10,8 @@ from supportable.answer.stack_row import Layer
 from supportable.evidence.names import name_of
 from supportable.facts.field_names import HYPERVISOR_VERSION, MINOR, RELEASE, SYSTEM
 from supportable.pages.words import joined, printable
+from supportable.plan.model.program_limits import is_other_instance, name_product
 from supportable.plan.output.deadline_words import describe_deadline, title_phase
-from supportable.plan.output.start_words import describe_further_task
 from supportable.plan.output.step_words import StepWords
 from supportable.plan.output.words import inside
 from supportable.plan.schedule.advice import Advice, Phase
@@ -25,8 +25,6 @@ _RELEASE_FIELDS = {Layer.APPLICATION: RELEASE, Layer.OPERATING_SYSTEM: SYSTEM, L
 
 def list_notes(planned: Planned, advice: Advice, *, on_a_page: bool = False) -> Iterator[str]:
     """Yield the remarks, in the order in which they are shown. Those `on_a_page` name no option of the command."""
-    # What is due now stands above the steps.
-    yield from (describe_further_task(task) for task in planned.further_tasks if task.by)
     yield from _note_other_instances(planned, advice)
     yield from _note_early_end(planned, advice, on_a_page=on_a_page)
     yield from _note_guides(advice)
@@ -98,6 +96,9 @@ def _note_other_work(planned: Planned, advice: Advice) -> Iterator[str]:
 
 def _options_behind(end: Deadline, planned: Planned, phase: Phase) -> list[str]:
     """Return the options that may be the reason for the end after a phase. A limit on the guests is none for the end of their hosts."""
+    if ending := [row.program for row in phase.after.stack if row.program and row.until == end.day]:
+        keys = {RELEASE if is_other_instance(program, phase.result) else name_product(program.full_name) for program in ending}
+        return [option for option, key in planned.limits.fields_by_option.items() if key in keys]
     if _ends_without_successor(end, phase, planned.as_of):
         return []
     options = list(planned.restrictions)

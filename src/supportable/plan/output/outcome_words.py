@@ -13,6 +13,7 @@ from supportable.pages.levels import target_words
 from supportable.pages.words import joined
 from supportable.plan.output.deadline_words import describe_deadline
 from supportable.plan.output.limit_words import describe_unread_words
+from supportable.plan.output.start_words import name_unjudged_programs
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.target import is_wish
@@ -81,8 +82,8 @@ def _say_no_change_is_needed(planned: Planned, advice: Advice) -> str:
     before = advice.before
     if find_unfinished_upgrade(advice.start):
         return f"{FINISH_UPGRADE} No other change is known to be needed"
-    if planned.further and planned.further.tasks:
-        return f"Apart from {joined(planned.further.applications)}, no known change is needed"
+    if unjudged := name_unjudged_programs(before):
+        return f"Apart from {unjudged}, no known change is needed"
     if before.fault_warning:
         return "Support requires no other change"
     if any(warning.guide_for for warning, *_ in before.forbidden_elsewhere):

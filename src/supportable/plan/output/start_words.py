@@ -1,16 +1,16 @@
-"""Says what a plan starts from: the releases, the warnings of `check`, and the work that it has no steps for."""
+"""Says what a plan starts from: the releases, and the warnings of `check`."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from supportable.answer.answer import Answer
 from supportable.answer.output.stack_words import product_on_nodes
-from supportable.answer.stack_row import Layer, StackRow
+from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.evidence.names import name_of
 from supportable.facts.field_names import MINOR, SYSTEM
-from supportable.pages.words import day_in_words, joined, printable
+from supportable.pages.words import joined, printable
 from supportable.plan.schedule.advice import Advice
-from supportable.plan.schedule.further_work import FurtherTask
 from supportable.plan.schedule.planned import Planned
 from supportable.upgrades.catching_up import list_members
 from supportable.upgrades.releases import release_name
@@ -42,12 +42,8 @@ def list_warnings(planned: Planned, advice: Advice) -> Iterator[str]:
             yield printable(f"Confirm that {condition}.")
 
 
-def describe_further_task(task: FurtherTask) -> str:
-    """Say what to do for a further application, and by when."""
-    if task.by:
-        when = f"by {day_in_words(task.by)}"
-    elif task.follows_steps:
-        when = "before the new operating system"
-    else:
-        when = "now"
-    return printable(f"To do {when}, with no steps in this plan: {task.why} {task.fix}".strip())
+def name_unjudged_programs(answer: Answer) -> str:
+    """Name the programs that may have ended: those without dates, and ended ones that are only mentioned."""
+    failing = {problem.application for problem in answer.findings}
+    rows = [row for row in answer.stack if row.program and row.program.full_name not in failing]
+    return printable(joined([row.product for row in rows if row.status is RowStatus.OPEN or row.product in answer.undated_software]))

@@ -64,11 +64,11 @@ def find_needed_parts(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], 
     return list_needed_parts(scheduled.procedure, is_cluster=not machine) if is_node_work or interrupts_each_node else ()
 
 
-def prepare_cutover(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], further_applications: Sequence[str]) -> Checklist:
+def prepare_cutover(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], programs: Sequence[str]) -> Checklist:
     """Return what the plan itself adds to the step that moves the service."""
     has_later_work = scheduled.beside and any(other.beside for other in phase[phase.index(scheduled) + 1 :])
-    left_behind = f"The steps do not move {joined(further_applications)}. Move that too, before you stop the old system."
-    return Checklist(warnings=(left_behind,) if further_applications else (), before=(FINISH_FIRST,) if has_later_work else ())
+    left_behind = f"The old system also runs {joined(programs)}. Move {'that' if len(programs) == 1 else 'these'} too, before you stop it."
+    return Checklist(warnings=(left_behind,) if programs else (), before=(FINISH_FIRST,) if has_later_work else ())
 
 
 def list_warnings(scheduled: ScheduledStep, model: Model) -> Checklist:

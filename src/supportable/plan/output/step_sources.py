@@ -33,7 +33,7 @@ class Gap(Enum):
 def find_gap(scheduled: ScheduledStep, procedure: Procedure | None, model: Model) -> Gap | None:
     """Return what a step lacks a vendor's document for."""
     move = model.moves.get(scheduled.step.field)
-    is_upgrade = scheduled.step.field == SERVICE or (move is not None and move.work in _UPGRADES)
+    is_upgrade = scheduled.program or scheduled.step.field == SERVICE or (move is not None and move.work in _UPGRADES)
     if is_upgrade and not (procedure is not None and procedure.source.vendor):
         return Gap.PROCEDURE
     return Gap.PATH if scheduled.path is not None and not scheduled.path.source.vendor else None
@@ -57,7 +57,9 @@ def _name_vendor(scheduled: ScheduledStep, after: Answer) -> str:
     """Return the vendor of what a step installs."""
     layers = (layer for start, layer in _LAYERS.items() if scheduled.step.field.startswith(start))
     layer = Layer.PLATFORM if scheduled.hosts else next(layers, None)
-    rows = [row for row in after.stack if row.layer is layer and row.vendor]
+    rows = [row for row in after.stack if row.layer is layer and row.vendor and not row.program]
+    if scheduled.program:
+        rows = [row for row in after.stack if row.program and row.program.name == scheduled.program.new.name and row.vendor]
     if len({row.vendor for row in rows}) != 1:
         return "the vendor"
     row = rows[0]

@@ -61,6 +61,12 @@ class Machines(NamedTuple):
 
 def write_title(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], machines: Machines, cure: str) -> str:
     """Return a step's title. `cure` is the first sentence of a fix, for a step that has no words of its own."""
+    if scheduled.program:
+        old, new = scheduled.program.old, scheduled.program.new
+        other_machine = FIELDS[scheduled.step.field].runs_on
+        subject = f"{other_machine} from {old.full_name}" if other_machine else old.full_name
+        verb = "Migrate" if scheduled.builds else "Upgrade"
+        return printable(f"{verb} {subject} to {new.name}{' on the new system' if scheduled.beside else ''}")
     step, along = scheduled.step, _describe_along(scheduled.step, scheduled.along)
     value = (printable(scheduled.name) or done_words("{value}", step.field, step.values[0])) + along
     if cure:

@@ -15,6 +15,7 @@ from supportable.pages.words import day_in_words, joined, printable
 from supportable.plan.model.estimates import takes
 from supportable.plan.output import step_instructions as instructions
 from supportable.plan.output.impact import find_place, list_interruptions, write_heading
+from supportable.plan.output.start_words import name_unjudged_programs
 from supportable.plan.output.step_fixes import StepFixes
 from supportable.plan.output.step_sources import ask_for_confirmation, cite_step, find_gap, find_guide
 from supportable.plan.output.step_summary import StepSummary
@@ -37,24 +38,25 @@ class StepWords:
     def __init__(self, planned: Planned, advice: Advice) -> None:
         deployment = planned.plan.deployment
         self._before, self._model = advice.before, planned.model
-        self._left_out = joined(planned.further.applications) if planned.further else ""
-        in_whole_system = _list_applications(planned.further.before) if planned.further else []
-        self._further_applications = [name for name in in_whole_system if name not in _list_applications(advice.before)]
         self._with_estimates = planned.has_own_prices
         self._has_unknown_application = _has_unknown_application(advice.last)
         self._names = [node.name for node in deployment.nodes]
         self._machines = Machines(len(self._names), is_counted=advice.start.node_list.complete, is_single=advice.machine)
-        self._fixes = StepFixes(advice.before.findings, deployment.node_views())
+        self._fixes = StepFixes([problem for problem in advice.before.findings if not problem.application], deployment.node_views())
         self._packs = [compiled for verdict in planned.plan.now for compiled in verdict.packs]
 
     def describe(self, scheduled: ScheduledStep, number: int, phase: Sequence[ScheduledStep], label: str = "") -> StepSummary:
         """Describe one step of a phase."""
-        machine, title = self._machines.is_single, self.title(scheduled, phase)
+        machine = scheduled.program.is_alone if scheduled.program else self._machines.is_single
+        left_behind = _list_left_behind(scheduled, phase)
+        # A program's step is no part of the main application's procedure, and the other way round.
+        phase = [scheduled] if scheduled.program else [other for other in phase if not other.program]
+        title = self.title(scheduled, phase)
         place, effects = find_place(scheduled, machine=machine), self._fixes.find_effects(scheduled)
         interruptions = list_interruptions(scheduled, phase, of_fix=effects, machine=machine)
         needed = instructions.find_needed_parts(scheduled, phase, effects.impact, machine=machine)
         leaves_nodes = Part.RETIRE in needed and not scheduled.hosts
-        cutover = instructions.prepare_cutover(scheduled, phase, self._further_applications) if leaves_nodes else Checklist()
+        cutover = instructions.prepare_cutover(scheduled, phase, left_behind) if leaves_nodes else Checklist()
         scheduled = instructions.place_cutover(scheduled, phase)
 
         leading = _find_leading(scheduled, phase)
@@ -132,8 +134,8 @@ class StepWords:
 
     def _describe_status(self, answer: Answer) -> str:
         until = f" until {day_in_words(answer.until)}" if answer.until else ""
-        # The steps and their results are about the main application.
-        apart = f"apart from {self._left_out}, " if self._left_out else ""
+        unjudged = name_unjudged_programs(answer)
+        apart = f"apart from {unjudged}, " if unjudged else ""
         no_problem = f"{apart}nothing is known to be wrong" if apart else "no known problem"
         if answer.status == SUPPORTED:
             vendors = f" by {joined([issuer_name(issuer) for issuer in answer.supporting])}" if answer.supporting else ""
@@ -143,7 +145,7 @@ class StepWords:
         if answer.status == OPEN and answer.findings:
             return f"{apart}one problem remains: {answer.headline}" if len(answer.problems) == 1 else answer.headline
         if answer.status == OPEN:
-            return f"{no_problem}{until}, depending on the questions below"
+            return f"{no_problem}{until}" + ("" if apart and not answer.questions else ", depending on the questions below")
         return self._describe_remaining_problem(answer)
 
     def _describe_remaining_problem(self, answer: Answer) -> str:
@@ -161,8 +163,11 @@ def _find_leading(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> S
     return next(migrations, scheduled) if scheduled.beside else scheduled
 
 
-def _list_applications(answer: Answer) -> list[str]:
-    return [printable(row.product) for row in answer.stack if row.layer is Layer.APPLICATION]
+def _list_left_behind(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> list[str]:
+    """Return the programs that run on the machines which a step of the main application leaves."""
+    results = [other.result for other in phase[phase.index(scheduled) :] if other.result]
+    programs = results[0].list_running_programs() if results and not scheduled.program else []
+    return list(dict.fromkeys(printable(program.full_name) for program in programs))
 
 
 def _make_printable(checklist: Checklist) -> Checklist:
@@ -182,9 +187,8 @@ def _list_unmet(scheduled: ScheduledStep) -> tuple[str, ...]:
 
 
 def _give_reason(scheduled: ScheduledStep) -> str:
-    if scheduled.path is not None:
-        return printable(scheduled.path.why)
-    return _NO_FIXES if scheduled.optional else ""
+    reasons = (scheduled.program and scheduled.program.reason, scheduled.path and scheduled.path.why, scheduled.optional and _NO_FIXES)
+    return printable(" ".join(reason for reason in reasons if reason))
 
 
 def _has_unknown_application(answer: Answer) -> bool:
@@ -192,7 +196,7 @@ def _has_unknown_application(answer: Answer) -> bool:
     # The answer "supported" already names the release that it assumes, as its condition.
     if answer.status != SUPPORTED and any(RELEASE in question.fields for question in answer.questions):
         return True
-    return any(row.layer is Layer.APPLICATION and row.status is RowStatus.NOT_CHECKED for row in answer.stack)
+    return any(row.layer is Layer.APPLICATION and row.status is RowStatus.NOT_CHECKED and not row.program for row in answer.stack)
 
 
 def _describe_way_back(scheduled: ScheduledStep) -> str:

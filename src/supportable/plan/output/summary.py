@@ -28,7 +28,7 @@ from supportable.plan.output.notes import list_notes
 from supportable.plan.output.offer_words import list_other_offers, warn_of_short_time
 from supportable.plan.output.outcome_words import describe_outcome, waits_for_end_dates
 from supportable.plan.output.questions import ask_about_components, list_open_questions
-from supportable.plan.output.start_words import describe_further_task, describe_start, list_warnings
+from supportable.plan.output.start_words import describe_start, list_warnings
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.step_words import StepWords
 from supportable.plan.output.words import describe_duty
@@ -169,7 +169,6 @@ def _describe_rollout(planned: Planned, advice: Advice) -> tuple[tuple[str, ...]
 def _list_limits(planned: Planned, advice: Advice) -> Iterator[str]:
     yield from describe_limits(planned)
     yield from list_warnings(planned, advice)
-    yield from (describe_further_task(task) for task in planned.further_tasks if task.by is None)
     if not planned.unread_words:
         yield from list_unchecked(advice.before.not_checked, apart_from=advice.before.in_headline.clauses)
 
@@ -212,7 +211,7 @@ def _list_duties(planned: Planned, advice: Advice) -> Iterator[str]:
 
 def _takes_running_node_out(scheduled: ScheduledStep, model: Model) -> bool:
     """Whether a step takes a node of the present cluster offline. Work on a new cluster, or on the hosts, does not count."""
-    if scheduled.beside or scheduled.hosts or not scheduled.step.items:
+    if scheduled.beside or scheduled.hosts or scheduled.program or not scheduled.step.items:
         return False
     move = model.moves.get(scheduled.step.field)
     return move is not None and model.work[move.work].takes_node_out

@@ -79,9 +79,9 @@ class Advice(NamedTuple):
 
     @property
     def leading(self) -> Phase | None:
-        """The first phase with a required step, without its optional updates."""
+        """The first phase with a required step, without its optional updates and the steps of programs."""
         for phase in self.phases:
-            required = tuple(done for done in phase.steps if not done.optional)
+            required = tuple(done for done in phase.steps if not done.optional and not done.program)
             if required:
                 return phase._replace(steps=required)
         return None
@@ -113,7 +113,7 @@ def advice_of(way: Alternative | None, order: Order, planner: Planner, answers: 
     """Return the advice for a plan, or for the unchanged deployment if there is none."""
     ends_of_kept = {end.day for end in answers.end_dates(answers.read) if end.field in planner.space.keep}
     phases = _bring_deadlines_forward(order.phases, before, ignoring=ends_of_kept)
-    short_time = _find_short_time(phases or order.meanwhile, answers)
+    short_time = find_short_time(phases or order.meanwhile, answers)
     offers = tuple(offer for offer in order.offers if _is_of_use(offer, phases, before, short_time))
     is_one_server = is_machine(answers.known) or is_single_server(answers.read)
     works_on_a_cluster = any(implies_cluster(done.step.field) for done in _steps_of(phases))
@@ -154,7 +154,7 @@ def _bring_deadlines_forward(phases: Sequence[Phase], before: Answer, *, ignorin
     return tuple(moved)
 
 
-def _find_short_time(phases: Sequence[Phase], answers: ResultEvaluator) -> ShortTime | None:
+def find_short_time(phases: Sequence[Phase], answers: ResultEvaluator) -> ShortTime | None:
     """Return the first deadline that cannot be kept if the work begins today, and the day on which the last late phase is finished."""
     late = []
     for count, phase in enumerate(phases, 1):

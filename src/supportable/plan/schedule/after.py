@@ -17,6 +17,7 @@ from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.life_cycle.minor_fixes import choose_update
 from supportable.answer.next_step import Target
 from supportable.answer.problems.findings import Failure
+from supportable.answer.programs.judged import JudgedProgram
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import Frame, put_into_words
@@ -98,6 +99,10 @@ class ResultEvaluator:
         if key not in end_dates:
             end_dates[key] = self._assessment(deployment, key).end_dates
         return end_dates[key]
+
+    def list_programs(self, deployment: Deployment) -> tuple[JudgedProgram, ...]:
+        """Return the programs that have end dates."""
+        return self._assessment(deployment, self._key(deployment)).programs
 
     def stream_end(self, deployment: Deployment) -> EndDate | None:
         """Return the first of the answer's deadlines that an update of the minor release removes."""

@@ -61,6 +61,7 @@ def postponing_update(schedule: Schedule, migration: Step, *, along: Sequence[St
     for minor in minors:
         updated = schedule.fork()
         done = updated.on_the_way(schedule.way_to({MINOR: minor}, behind).hops[-1], migration._replace(items=behind))
+        done = updated.judge(done)
         after = updated.answer()
         if after.findings:
             continue
@@ -68,7 +69,7 @@ def postponing_update(schedule: Schedule, migration: Step, *, along: Sequence[St
             continue  # The rules confirm the result of the migration, but not that of the update.
         end = end_of_replaced(along, updated.choice(), schedule.planner, schedule.answers)
         if end is not None and end.day >= add_days(schedule.answers.as_of, WORTH_DAYS):
-            return updated, done._replace(step=done.step._replace(needed=migration.needed), after=after), end
+            return updated, done._replace(step=done.step._replace(needed=migration.needed)), end
     return None
 
 
@@ -111,7 +112,7 @@ def rolling_upgrade(schedule: Schedule, step: Step, by: str | None) -> tuple[Sch
         if done.pair is Pair.OMITTED:
             break
         after = schedule.answer()
-        upgrades.append(done._replace(after=after))
+        upgrades.append(schedule.judge(done))
         end = end_of_replaced([step], schedule.choice(), schedule.planner, schedule.answers)
         gains_time = end is None or end.day >= add_days(by or today, WORTH_DAYS)
         is_enough = release == goal if step.is_wanted else gains_time

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import RELEASE
+from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known
 from supportable.plan.model.option_values import Allowed
 from supportable.upgrades.releases import UPDATES_OF, includes
@@ -39,7 +40,7 @@ class TargetChoice(NamedTuple):
 
 
 class Limits(NamedTuple):
-    """The values of `--keep`, `--allow`, `--want`, `--in-place` and `--until`."""
+    """The values of `--keep`, `--allow`, `--want`, `--in-place` and `--until`. A limit on a program has its product in place of a field."""
 
     keep: tuple[str, ...] = ()
     allow: Allowed = {}  # noqa: RUF012 - never changed
@@ -59,6 +60,11 @@ class Limits(NamedTuple):
         limited = self.fields_by_option.values()
         updates = {**UPDATES_OF, VERSION: RELEASE}
         return {update: release for update, release in updates.items() if release in self.keep and update not in limited}
+
+    def without_programs(self) -> Limits:
+        """Return the limits on the main application and what it runs on."""
+        allow, want = ({key: values for key, values in limit.items() if key in FIELDS} for limit in (self.allow, self.want))
+        return self._replace(keep=tuple(key for key in self.keep if key in FIELDS), allow=allow, want=want)
 
     def cover(self, unread: UnreadLimit) -> bool:
         """Return whether an option already limits what some words are about."""

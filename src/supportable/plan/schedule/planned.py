@@ -13,13 +13,17 @@ from supportable.plan.model.cost_model import Model
 from supportable.plan.path.path import Path
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.ended_targets import EndedTarget
-from supportable.plan.schedule.further_work import FurtherTask, FurtherWork
 from supportable.plan.schedule.in_place import Barrier
 from supportable.plan.schedule.limits import NO_LIMITS, Limits, TargetChoice, UnreadLimit
 from supportable.plan.search.steps import Plan
 from supportable.policy.engine.clauses import Level
 
 _LEVELS = {NOT_SUPPORTED: Level.UNSUPPORTED, LIMITED: Level.LIMITED}
+
+
+def is_below(problem: Problem, level: Level) -> bool:
+    """Return whether a problem keeps a system below a level of support."""
+    return _LEVELS[problem.status] < level
 
 
 class Planned(NamedTuple):
@@ -62,41 +66,20 @@ class Planned(NamedTuple):
     """The typed words that were not read. There are then no steps."""
     ignored_words: tuple[str, ...] = ()
     """The same, if the user asked for a plan without them."""
-    further: FurtherWork | None = None
-    """If the system has further applications: the work for them. All else is about the main one."""
 
     @property
     def answer_before(self) -> Answer:
-        """The answer for the whole system as it is."""
+        """The answer for the system as it is."""
         assert self.advice is not None, "`make` always sets the advice"
-        return self.further.before if self.further else self.advice.before
-
-    @property
-    def answer_after(self) -> Answer:
-        """The answer for the whole system after the last step."""
-        assert self.advice is not None, "`make` always sets the advice"
-        return self.further.after if self.further else self.advice.last
-
-    @property
-    def further_tasks(self) -> tuple[FurtherTask, ...]:
-        """The work for the further applications, for which there are no steps."""
-        return self.further.tasks if self.further else ()
-
-    @property
-    def further_problems(self) -> tuple[Problem, ...]:
-        """The problems of further applications that keep the system below the target."""
-        problems = [task.problem for task in self.further_tasks if task.problem]
-        return tuple(problem for problem in problems if _LEVELS[problem.status] < self.plan.level)
+        return self.advice.before
 
     @property
     def result(self) -> GateResult:
         """Whether the plan meets its target. Every interface takes that from here."""
         plan = self.plan
-        if self.further_problems and not self.is_unclear:
-            return GateResult.NOT_MET
         if plan.first or self.is_unclear:
             return GateResult.UNDECIDED
-        if plan.met and self.open_now and not self.ended_targets:
+        if plan.met and self.open_now and not self.falls_short:
             return GateResult.UNDECIDED
         if plan.met or plan.ways:
             return GateResult.NOT_MET if self.falls_short else GateResult.MET
@@ -124,12 +107,13 @@ class Planned(NamedTuple):
         """The problems that keep the system below the target after the last step of a plan."""
         if self.advice is None or not (self.plan.ways or self.plan.met):
             return ()
-        return tuple(problem for problem in self.advice.last.findings if _LEVELS[problem.status] < self.plan.level)
+        return tuple(problem for problem in self.advice.last.findings if is_below(problem, self.plan.level))
 
     @property
     def numbers_meanwhile(self) -> bool:
         """Whether the work that can be done without a whole plan gets numbered steps, rather than a remark."""
-        return self.limits != NO_LIMITS or bool(self.advice and self.advice.finishes_upgrade)
+        assert self.advice is not None, "`make` always sets the advice"
+        return self.limits != NO_LIMITS or self.advice.finishes_upgrade or any(step.program for step in self.advice.steps)
 
     @property
     def open_now(self) -> bool:

@@ -88,7 +88,7 @@ class Schedule:
     def judge(self, done: ScheduledStep) -> ScheduledStep:
         """Return the step that was just carried out, with its answer."""
         result = self.result()
-        return done._replace(after=self.answers.answer_for(result), failures=self.answers.failures(result))
+        return done._replace(after=self.answers.answer_for(result), failures=self.answers.failures(result), result=result)
 
     def left_of(self, steps: Sequence[Step]) -> tuple[Step, ...]:
         """Return the steps that are not finished."""

@@ -5,17 +5,20 @@ The search's `Step` says only which value a field gets. This record adds how the
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure
+from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (
     HYPERVISOR,
     MINOR,
     NODE_RELEASE,
     SYSTEM,
 )
+from supportable.facts.programs import Presence, Program
 from supportable.facts.scopes import Known
 from supportable.plan.model.cost_model import Price
 from supportable.plan.model.exceptions import RELEASE_SPECIFIC
@@ -26,6 +29,18 @@ from supportable.plan.search.steps import Step
 from supportable.policy.tables.procedures import Procedure, Setting, UpgradePath, numbered_releases
 from supportable.upgrades.pairs import Pair
 from supportable.upgrades.parts import Prerequisite
+
+
+class ProgramChange(NamedTuple):
+    """A program before and after a step, and the sentences that say why the step is needed."""
+
+    old: Program
+    new: Program
+    reason: str
+    is_alone: bool
+    """Whether it is upgraded as on a single server, because the cluster is not known to run it."""
+    other_names: frozenset[str] = frozenset()
+    """What else the input calls the release that the program has today."""
 
 
 class ScheduledStep(NamedTuple):
@@ -71,6 +86,10 @@ class ScheduledStep(NamedTuple):
     """If it begins to finish an upgrade: the nodes that are behind, which may leave the cluster instead."""
     facts: Known = {}  # noqa: RUF012 - never mutated
     """What is known of its first node afterwards."""
+    result: Deployment | None = None
+    """The deployment behind the answer `after` it."""
+    program: ProgramChange | None = None
+    """Set if it is the step of a program. Its `step` then speaks of that as the application."""
 
     @property
     def nodes(self) -> tuple[str, ...]:
@@ -98,7 +117,7 @@ class ScheduledStep(NamedTuple):
     def changes_release(self) -> bool:
         """Whether it installs other software, or another release or update of it."""
         field = self.step.field
-        return field in (*MIGRATION_FIELDS, NODE_RELEASE, *RELEASE_SPECIFIC, HYPERVISOR) or bool(numbered_releases(field))
+        return field in (*MIGRATION_FIELDS, NODE_RELEASE, *RELEASE_SPECIFIC, HYPERVISOR) or bool(self.program or numbered_releases(field))
 
     @property
     def optional(self) -> bool:
@@ -107,3 +126,11 @@ class ScheduledStep(NamedTuple):
             return False
         is_required = self.path is not None or bool(self.step.needed) or self.is_due
         return not is_required
+
+
+def follow_steps(program: Program, steps: Iterable[ScheduledStep]) -> Program:
+    """Return a program as it is after some steps. Several sources and nodes may have the same; a mention stays as it is."""
+    for change in (step.program for step in steps if step.program):
+        if program.presence is not Presence.MENTIONED and program.full_name in (change.old.full_name, *change.other_names):
+            program = program._replace(name=change.new.name, version="")
+    return program

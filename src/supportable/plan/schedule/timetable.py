@@ -168,7 +168,7 @@ def _make_phase(steps: Sequence[ScheduledStep], schedule: Schedule) -> Phase:
     choice, result = schedule.choice(), schedule.result()
     after = schedule.answers.answer_for(result)
     expires = first_deadline(choice, schedule.planner, schedule.answers)
-    last = steps[-1]._replace(after=after, failures=schedule.answers.failures(result))
+    last = steps[-1]._replace(after=after, failures=schedule.answers.failures(result), result=result)
     return Phase(by=None, steps=(*steps[:-1], last), after=after, choice=choice, result=result, expires=expires)
 
 

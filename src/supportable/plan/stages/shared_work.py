@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Sequence
+from copy import copy
 from functools import partial
+from typing import Self
 
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.answer.recommendation import YEARS
@@ -68,6 +70,15 @@ class SharedWork:
         self.days: dict[object, ExpiryFinder] = {}
         self._shared: dict[tuple[str, bool], SharedAnswers] = {}
         self._answering: dict[object, Callable[[Deployment], ResultEvaluator]] = {}
+
+    def with_request(self, request: Request) -> Self:
+        """Return the same work for a request with other limits. Its level, prices and last day must be the same."""
+        other = copy(self)
+        other.request = request
+        if request.want != self.request.want:
+            # The compiled requirements include the wishes.
+            other.requirement_sets, other.days = {}, {}
+        return other
 
     @property
     def whole(self) -> tuple[Pack, ...]:

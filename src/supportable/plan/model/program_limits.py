@@ -1,0 +1,60 @@
+"""Aims `--want`, `--allow` and `--keep` at the program whose product they name.
+
+`--want "application=MariaDB 11.4"` is about the MariaDB beside a PostgreSQL cluster. Such a limit has the name of the product in place
+of a field, and the names of releases as its values: `{"MariaDB": ("MariaDB 11.4",)}`.
+"""
+
+from __future__ import annotations
+
+from supportable.answer.programs.dates_in_use import table_in_use
+from supportable.answer.programs.main_program import with_named_programs
+from supportable.evidence.names import name_of
+from supportable.evidence.names.applications import read_application
+from supportable.evidence.names.written import OTHER, read_value
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import ABSENT
+from supportable.facts.field_names import EDITION, PRODUCT
+from supportable.facts.instances import EXPRESS
+from supportable.facts.programs import Presence, Program
+
+
+def name_product(name: str) -> str:
+    """Return the product in the name of a program, with or without its release; empty if it is not known.
+
+    >>> [name_product(name) for name in ("mariadb-11.4", "postgres", "Tomcat 9", "Acme 1")]
+    ['MariaDB', 'PostgreSQL', 'Apache Tomcat', '']
+    """
+    written = read_value(name, PRODUCT)
+    product = read_application(name).get(PRODUCT) or written.stated.get(PRODUCT, OTHER)
+    if product not in (OTHER, ABSENT) and not written.unread:
+        return name_of(PRODUCT, product)
+    match = table_in_use().match(name)
+    return match.product.title if match else ""
+
+
+def name_release(name: str) -> str:
+    """Return the usual name of a release that has only end dates, and any other name as it is.
+
+    >>> name_release("tomcat 10.1")
+    'Apache Tomcat 10.1'
+    """
+    match = table_in_use().match(name)
+    return match.name if match else name
+
+
+def find_named_programs(name: str, deployment: Deployment | None) -> list[Program]:
+    """Return the programs of the product that a name has; none if that is the product of the main application."""
+    programs = with_named_programs(deployment).programs if deployment else ()
+    if deployment is None or not programs:
+        return []
+    product = name_product(name)
+    if not product or product == name_of(PRODUCT, deployment.values.get(PRODUCT, OTHER)):
+        return []
+    present = [program for program in programs if program.presence is not Presence.MENTIONED]
+    return [program for program in present if name_product(program.full_name) == product]
+
+
+def is_other_instance(program: Program, system: Deployment) -> bool:
+    """Return whether a program is upgraded like the main application. It has the same product, and is no tool's database."""
+    facts = read_application(program.full_name)
+    return bool(facts) and facts[PRODUCT] == system.values.get(PRODUCT) and facts.get(EDITION) != EXPRESS and not program.node

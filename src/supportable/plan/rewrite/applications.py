@@ -1,0 +1,66 @@
+"""Gives applications new names in a deployment file that has several, as in `software: [PostgreSQL 12, MariaDB 10.11]`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+from supportable.evidence.names.applications import OF_A_RELEASE, name_application
+from supportable.facts.field_names import RELEASE
+from supportable.facts.programs import Program
+from supportable.facts.scopes import Known
+from supportable.plan.rewrite.deployment import LocatedFile, opened
+from supportable.plan.rewrite.edits import replaced
+from supportable.plan.rewrite.offsets import Span, edited
+from supportable.plan.rewrite.rewriting import BY_HAND
+from supportable.plan.rewrite.statements import contents_of
+from supportable.plan.schedule.scheduled_step import ScheduledStep, follow_steps
+
+
+def list_fields_in_name(text: str, file: str) -> set[str]:
+    """Return the fields of the main application that change with its name; none if no single value is that name."""
+    located = opened(text, file)
+    found = contents_of(located).observations
+    names = {entry.written for entry in found if entry.field == RELEASE and _find_value(located, entry.written or "", entry.source.line)}
+    stated_apart = {entry.field for entry in found if entry.written not in names}
+    return set(OF_A_RELEASE) - stated_apart if names else set()
+
+
+def with_new_names(text: str, file: str, programs: Sequence[Program], steps: Sequence[ScheduledStep], main: Known) -> str:
+    """Return the text with its programs as they are after some steps. `main` has the facts of any new name of the main application."""
+    observations = contents_of(opened(text, file)).observations
+    for program in programs:
+        located, after = opened(text, file), follow_steps(program, steps)
+        # A program may also be known from evidence.
+        if after != program and _find_value(located, program.name, program.source.line):
+            text = _rename(located, program.full_name, after.name, program.source.line)
+    for entry in observations if main else ():
+        if entry.field == RELEASE:
+            text = _rename(opened(text, file), entry.written or "", name_application(main), entry.source.line)
+    return text
+
+
+def _rename(located: LocatedFile, old: str, new: str, line: int | None) -> str:
+    value = _find_value(located, old, line)
+    if value is None:
+        located.refuse(BY_HAND, None, f"change `{old}` to `{new}` by hand")
+    return edited(located.text, replaced(located, value, _compile_name(old).sub(lambda _: new, value.text, count=1)))
+
+
+def _find_value(located: LocatedFile, name: str, line: int | None) -> Span | None:
+    """Return the first value with a name, from a line on. The line may be that of a key whose list follows."""
+    values = (span for span in _list_values(located.root) if (located.place(span).line or 0) >= (line or 0))
+    return next((span for span in values if name and _compile_name(name).search(span.text)), None)
+
+
+def _compile_name(name: str) -> re.Pattern[str]:
+    """Match a whole item of a list. "SQL Server 2014, Standard Edition" was read as one name, without its comma."""
+    words = r"[\s,;]+".join(map(re.escape, name.split()))
+    return re.compile(rf"(?<!\w){words}(?=\s*(?:$|[,;+&|/]|and ))", re.MULTILINE)
+
+
+def _list_values(span: Span) -> Iterator[Span]:
+    if span.kind == "scalar":
+        yield span
+    for inner in span.below[1::2] if span.kind == "table" else span.below:
+        yield from _list_values(inner)

@@ -1,0 +1,259 @@
+"""Finds the steps for one program, and their place among the steps for the main application.
+
+The search knows one application, so it runs again for the program, alone on the system's machines. Their operating system is the main
+plan's business. A *part* of that plan is its steps up to the next state that was checked, and a *position* is a number of finished parts.
+
+SQL Server 2017 ends in October 2027, and does not run on Windows Server 2025. If the main plan moves there in 2029, the upgrade of the
+program is due in October 2027. If it moves there today, the upgrade is due today, and comes first.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from supportable.answer.answer import Answer
+from supportable.answer.problem import Problem
+from supportable.answer.programs.dated import DatedProgram
+from supportable.answer.programs.judging import RuledProgram
+from supportable.answer.programs.placing import place_other_machines
+from supportable.answer.stack_row import StackRow
+from supportable.evidence.names import name_of
+from supportable.evidence.names.applications import OF_A_RELEASE, name_application, read_application
+from supportable.evidence.names.main_application import make_main
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import Absence, Value
+from supportable.facts.field_names import OF_THE_SYSTEM, PRODUCT, RELEASE, SYSTEM, TOPOLOGY
+from supportable.facts.fields import FIELDS
+from supportable.facts.instances import OWN_FIELDS
+from supportable.facts.programs import Program
+from supportable.facts.short_term import long_term_only
+from supportable.pages.words import day_in_words
+from supportable.plan.model.cost_model import Price
+from supportable.plan.model.program_limits import is_other_instance, name_release
+from supportable.plan.schedule.advice import Advice, Phase
+from supportable.plan.schedule.after import ResultEvaluator
+from supportable.plan.schedule.due_dates import Deadline, earliest
+from supportable.plan.schedule.limits import Limits
+from supportable.plan.schedule.offers import Offer
+from supportable.plan.schedule.planned import Planned, is_below
+from supportable.plan.schedule.scheduled_step import ProgramChange, ScheduledStep, follow_steps
+from supportable.plan.search.steps import Step, StepKind
+from supportable.plan.stages.shared_work import SharedWork
+from supportable.upgrades.releases import is_later
+from supportable.upgrades.successors import longest_lasting
+from supportable.upgrades.way import way_between
+
+PlanMain = Callable[..., Planned]
+"""Plans for a request and a deployment as if it had no programs. It also takes `among_many`."""
+NOW = Deadline("", "")
+"""The deadline of what is due now. It sorts before every day."""
+_OF_MAIN_APPLICATION = (PRODUCT, TOPOLOGY, *OWN_FIELDS)
+_NEEDS_NEW_SYSTEM = "The new release needs the new operating system."
+
+
+class ProgramWork(NamedTuple):
+    """Steps for a program that are `due` together. Without steps, the part before its `position` cures the program, and is due then."""
+
+    position: int
+    due: Deadline
+    steps: tuple[ScheduledStep, ...] = ()
+    offers: tuple[Offer, ...] = ()
+
+
+class _Need(NamedTuple):
+    """When a program must change, and the sentences that say why."""
+
+    due: Deadline
+    reasons: tuple[str, ...] = ()
+
+
+class ProgramPlanner:
+    """Plans for the programs of a system that is at `start`, and then goes through `parts`."""
+
+    def __init__(
+        self, shared: SharedWork, plan_main: PlanMain, answers: ResultEvaluator, start: Deployment, parts: Sequence[Phase]
+    ) -> None:
+        self._shared, self._plan_main, self._answers, self._parts = shared, plan_main, answers, parts
+        self._states = [start, *(part.result for part in parts)]
+
+    def list_work(self, program: Program, limits: Limits) -> Iterator[ProgramWork]:
+        """Yield the work for a program, each as late as its deadline and the main plan allow."""
+        waiting: _Need | None = None
+        """A need that no release meets on the operating system so far."""
+        for position in range(len(self._states)):
+            if waiting and not self._is_still_due(program, position, waiting.due):
+                yield ProgramWork(position, waiting.due)
+                waiting = None
+            while need := waiting or self._find_need(program, position, limits):
+                work = self._plan(program, position, limits, need)
+                if not work.steps:
+                    waiting = need._replace(reasons=tuple(dict.fromkeys((*need.reasons, _NEEDS_NEW_SYSTEM))))
+                    break
+                yield work
+                program, waiting = follow_steps(program, work.steps), None
+
+    def plan_other_machines(self) -> Iterator[ProgramWork]:
+        """Yield a step for each release of another machine, such as a witness. It goes to that of the nodes, if that is later."""
+        start, last = self._states[0], self._states[-1]
+        # A new cluster forgets its witness, which gets no newer by that.
+        last = last.with_facts({field: start.facts[field] for field in start.values if FIELDS[field].runs_on and field not in last.values})
+        # A release that ends after that of the nodes would get no row.
+        others = last.keeping(lambda field, _: not field.startswith(OF_THE_SYSTEM) and field not in _OF_MAIN_APPLICATION)
+        for placed in place_other_machines(last):
+            program, node = placed.program, placed.alone.node_views()[0]
+            need = self._read_need(program, self._answers.answer_for(others))
+            successor = longest_lasting(placed.field, node, self._answers.as_of)
+            if need is None or successor is None:
+                continue
+            of_nodes = last.node_views()[0].get(placed.field)
+            release = of_nodes if of_nodes and is_later(placed.field, node[placed.field], of_nodes) else successor.facts[0][1]
+            field = next(name for name in last.values if FIELDS[name].runs_on == program.node)
+            step = _make_plain_step(program, name_of(placed.field, release), need, field=field, value=release)
+            yield ProgramWork(sum((part.by or "") <= need.due.day for part in self._parts), need.due, (step,))
+
+    def list_problems(self, program: Program, position: int = -1) -> list[Problem]:
+        """Return what keeps a program below the level at a position, by default after all parts."""
+        return self._select_problems(program, self._answers.answer_for(self._place([program], position)))
+
+    def _select_problems(self, program: Program, answer: Answer) -> list[Problem]:
+        own = [problem for problem in answer.shown_findings if problem.application == program.full_name]
+        return [problem for problem in own if is_below(problem, self._shared.request.level)]
+
+    def _place(self, programs: Sequence[Program], position: int) -> Deployment:
+        # A program that has the release of the main application would count as that one.
+        return self._states[position].without(_OF_MAIN_APPLICATION).with_programs(programs)
+
+    def _find_own_need(self, program: Program, position: int) -> _Need | None:
+        return self._read_need(program, self._answers.answer_for(self._place([program], position)))
+
+    def _read_need(self, program: Program, answer: Answer) -> _Need | None:
+        """Return the program's problems, or else its end if that comes before the plan's last day."""
+        if problems := self._select_problems(program, answer):
+            return _Need(NOW, tuple(map(_describe_problem, problems)))
+        end = find_first_end(row for row in answer.stack if row.program and row.program.full_name == program.full_name)
+        return _Need(end) if end and end.day < self._shared.until else None
+
+    def _is_still_due(self, program: Program, position: int, due: Deadline) -> bool:
+        own = self._find_own_need(program, position)
+        return own is not None and own.due.day <= due.day
+
+    def _find_need(self, program: Program, position: int, limits: Limits) -> _Need | None:
+        """Return why a program must change before the next part. Of work that is due on the same day, the main plan's comes first."""
+        own = self._find_own_need(program, position)
+        if not is_as_wanted(program, limits) and (own is None or own.due != NOW):
+            own = _Need(NOW)
+        if position == len(self._parts):
+            return own
+        part = self._parts[position]
+        next_due = Deadline(part.by, part.because) if part.by else NOW
+        if own and own.due.day < next_due.day:
+            return own
+
+        failing = {problem.clause for problem in self.list_problems(program, position)}
+        caused = [problem for problem in self.list_problems(program, position + 1) if problem.clause not in failing]
+        if not caused:
+            return None
+        reasons = [*(own.reasons if own else ()), *map(_describe_problem, caused)]
+        if own and own.due != NOW and not any(problem.last_day for problem in caused):
+            reasons.append(f"Its support ends on {day_in_words(own.due.day)}.")
+        return _Need(next_due, tuple(reasons))
+
+    def _plan(self, program: Program, position: int, limits: Limits, need: _Need) -> ProgramWork:
+        """Return the next steps for a program; none if it is kept, or no better release runs on the operating system."""
+        judged = next(
+            (each for each in self._answers.list_programs(self._place([program], position)) if each.name == program.full_name), None
+        )
+        if limits.keep or judged is None:
+            return ProgramWork(position, need.due)
+        if isinstance(judged, DatedProgram):
+            target = _choose_target(judged, limits)
+            steps_without_procedure = (_make_plain_step(program, target, need, field=RELEASE, value=target),) if target else ()
+            return ProgramWork(position, need.due, steps_without_procedure)
+
+        assert isinstance(judged, RuledProgram), "a program is judged by its dates or by rules"
+        advice = self._plan_alone(program, judged.assessment.stated, position, limits)
+        steps: list[ScheduledStep] = []
+        for phase in advice.phases or advice.meanwhile:
+            for step in phase.steps:
+                new = program._replace(name=name_application(step.facts), version="")
+                if step.step.field in OF_A_RELEASE and new.name != name_application(read_application(program.full_name)):
+                    reason = "" if steps else " ".join(need.reasons)
+                    steps.append(step._replace(program=ProgramChange(program, new, reason, is_alone=advice.machine)))
+                    program = new
+            if steps and not limits.allow:
+                break  # A further upgrade has its own deadline and position.
+        if len(steps) == 1 and self._is_due_with_move(position, need.due):
+            steps = [_migrate(steps[0], advice.start)]
+        return ProgramWork(position, need.due, tuple(steps), tuple(offer for offer in advice.offers if offer.field == RELEASE))
+
+    def _plan_alone(self, program: Program, alone: Deployment, position: int, limits: Limits) -> Advice:
+        state, application = self._states[position], read_application(program.full_name)
+        if is_other_instance(program, state):
+            alone = make_main(state, program).with_programs(())
+
+        allow = dict(limits.allow)
+        later = [at for at in range(position + 1, len(self._states)) if changes_system(self._parts[at - 1])]
+        if later:
+            family = long_term_only(RELEASE, FIELDS[RELEASE].family(str(application[PRODUCT])))
+            releases = limits.want.get(RELEASE) or allow.get(RELEASE) or family
+            candidates = {release: Program(name_of(RELEASE, release), program.source) for release in releases}
+            for answer in (self._answers.answer_for(self._place(list(candidates.values()), at)) for at in later):
+                candidates = {release: named for release, named in candidates.items() if not self._select_problems(named, answer)}
+            allow[RELEASE] = tuple(candidates)
+        request = self._shared.request._replace(keep=(SYSTEM,), allow=allow, want=limits.want, issuers=(), path=False, reasons=False)
+        advice = self._plan_main(request, alone).advice
+        assert advice is not None, "`gather_report` always sets the advice"
+        return advice
+
+    def _is_due_with_move(self, position: int, due: Deadline) -> bool:
+        """Return whether the part before a position moves to new machines, and is not due earlier."""
+        if not position:
+            return False
+        part = self._parts[position - 1]
+        return due.day <= (part.by or "") and any(step.builds and step.step.field == SYSTEM for step in part.steps)
+
+
+def changes_system(part: Phase) -> bool:
+    """Return whether a part installs another operating system, or an update of it."""
+    return any(step.step.field.startswith(OF_THE_SYSTEM) for step in part.steps)
+
+
+def find_first_end(stack: Iterable[StackRow]) -> Deadline | None:
+    """Return the first end of a program that lies ahead."""
+    rows = [row for row in stack if row.program and not row.is_only_mentioned]
+    return earliest(Deadline(row.first_end, f"support for {row.product} ends") for row in rows if row.first_end)
+
+
+def is_as_wanted(program: Program, limits: Limits) -> bool:
+    """Return whether a program has what `--want` names."""
+    facts = read_application(program.full_name) or {RELEASE: name_release(program.full_name)}
+    return all(facts.get(field) in values for field, values in limits.want.items())
+
+
+def _describe_problem(problem: Problem) -> str:
+    return f"{problem.text.removesuffix('.')}, unless {problem.unless}." if problem.unless else problem.text
+
+
+def _choose_target(judged: DatedProgram, limits: Limits) -> str:
+    """Return the release to move to for a program that has only end dates; empty if it has that already."""
+    if named := limits.want.get(RELEASE) or limits.allow.get(RELEASE):
+        return "" if name_release(judged.name) in named else str(named[-1])
+    target = judged.support.target
+    # A date of the distribution holds only for its own package.
+    return f"{target} (distribution's package)" if target and judged.end.system else target
+
+
+def _make_plain_step(program: Program, name: str, need: _Need, *, field: str, value: Value | Absence) -> ScheduledStep:
+    """Return the step to the release of this name, without a procedure."""
+    step = Step(StepKind.CHANGE, field, (), (), (value,), (), does="", price=Price(), cost=0, otherwise=None, needed=())
+    change = ProgramChange(program, program._replace(name=name, version=""), " ".join(need.reasons), is_alone=True)
+    return ScheduledStep(step, (), None, Price(), per_node=False, procedure=None, beside=False, settings=(), program=change)
+
+
+def _migrate(upgrade: ScheduledStep, start: Deployment) -> ScheduledStep:
+    """Return an upgrade as a part of the move to new machines, if one migration reaches its release."""
+    hops = way_between(start.node_views(), {upgrade.step.field: upgrade.step.values[0]}, new_cluster=True).hops
+    if len(hops) != 1 or upgrade.step.field != RELEASE:
+        return upgrade
+    return upgrade._replace(beside=True, procedure=hops[0].procedure, prerequisites=hops[0].prerequisites)

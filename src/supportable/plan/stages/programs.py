@@ -1,0 +1,250 @@
+"""Adds the steps for a system's programs to the plan for its main application, and checks each state with all of them.
+
+The main plan is cut into parts, `program_work.py` places each program's steps between them, and what is due on one day becomes one phase.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+
+from supportable.answer.answer import Answer
+from supportable.answer.assessment import assessment_of
+from supportable.answer.judgement import Judgement, make_judgement
+from supportable.answer.programs.main_instance import with_most_urgent_instance
+from supportable.answer.status import SUPPORTED
+from supportable.evidence.names.applications import read_application
+from supportable.evidence.names.main_application import make_main
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import INFERRED, fact_for
+from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.fields import FIELDS
+from supportable.facts.programs import Program
+from supportable.facts.short_term import long_term_only
+from supportable.pages.words import joined
+from supportable.plan.model.cost_model import Price
+from supportable.plan.model.option_values import Allowed, values_by_field
+from supportable.plan.model.program_limits import is_other_instance, name_product, name_release
+from supportable.plan.schedule.advice import Advice, Phase, find_short_time
+from supportable.plan.schedule.after import ResultEvaluator
+from supportable.plan.schedule.due_dates import earliest
+from supportable.plan.schedule.ended_targets import EndedTarget
+from supportable.plan.schedule.hazards import Hazard
+from supportable.plan.schedule.limits import Limits
+from supportable.plan.schedule.planned import Planned
+from supportable.plan.schedule.scheduled_step import ScheduledStep, follow_steps
+from supportable.plan.search.steps import Alternative, Plan
+from supportable.plan.stages.program_work import PlanMain, ProgramPlanner, ProgramWork, find_first_end, is_as_wanted
+from supportable.plan.stages.shared_work import SharedWork
+from supportable.plan.stages.start import answer_with_warnings
+
+
+def plan_with_programs(shared: SharedWork, plan_main: PlanMain, known: Deployment, *, among_many: bool) -> Planned:
+    """Return the plan for a system that has programs."""
+    request, limits = shared.request, shared.request.limits.without_programs()
+    whole = with_most_urgent_instance(known, assessment_of(_judge(shared, known)).normalised.context_for)
+    answers = shared.answers_on(shared.question.as_of, whole, involved=shared.issuers, brief=among_many)
+    answers.documents = shared.question.documents
+
+    def plan_allowing(allow: Allowed) -> Planned:
+        own = request._replace(keep=limits.keep, allow={**limits.allow, **allow}, want=limits.want)
+        return _add_programs(shared, plan_main, plan_main(own, whole.with_programs(()), among_many=among_many), answers)
+
+    planned = plan_allowing({})
+    if SYSTEM not in limits.fields_by_option.values():
+        planned = _avoid_unfit_systems(planned, plan_allowing)
+    if among_many or shared.question.documents:
+        before, warnings = answers.answer_for(whole), tuple[str, ...]()
+    else:
+        before, warnings = answer_with_warnings(_judge(shared, whole), shared.asides)
+    assert planned.advice is not None, "`gather_report` always sets the advice"
+    advice = planned.advice._replace(before=before)
+    return planned._replace(advice=advice, warnings=warnings, limits=request.limits, restrictions=request.restrictions)
+
+
+def _judge(shared: SharedWork, deployment: Deployment) -> Judgement:
+    as_of, known = shared.question.as_of, shared.question.known
+    return make_judgement(deployment, shared.selected_packs, as_of=as_of, known=known, waivers=shared.waivers_on(as_of))
+
+
+def _avoid_unfit_systems(planned: Planned, plan_allowing: Callable[[Allowed], Planned]) -> Planned:
+    """If a program does not run on the plan's new operating system, return the plan with an earlier one on which it does."""
+    systems, attempt = list(long_term_only(SYSTEM, FIELDS[SYSTEM].values)), planned
+    while attempt.advice and attempt.advice.phases:
+        advice = attempt.advice
+        problems = [problem for problem in attempt.remaining_problems if problem.application]
+        old_rules = {problem.clause for problem in advice.before.findings}
+        if all(problem.clause in old_rules for problem in problems):
+            return attempt
+        reached = advice.phases[-1].result.node_views()[0].get(SYSTEM)
+        if reached not in systems:
+            break
+        systems.remove(reached)
+        attempt = plan_allowing({SYSTEM: tuple(systems)})
+    return planned
+
+
+def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, answers: ResultEvaluator) -> Planned:
+    """Return the main plan with the steps for the programs of `answers.read`."""
+    advice, whole = main.advice, answers.read
+    assert advice is not None, "`gather_report` always sets the advice"
+    parts = [part for phase in advice.phases or advice.meanwhile for part in _split_phase(phase)]
+    planner = ProgramPlanner(shared, plan_main, answers, advice.start, parts)
+    before = answers.answer_for(whole)
+    work: list[ProgramWork] = []
+    missed: list[EndedTarget] = []
+    by_name = {judged.name: judged for judged in answers.list_programs(whole) if not judged.is_on_other_machine}
+    for judged in by_name.values():
+        program = judged.program
+        limits = _find_limits(shared.request.limits, program, whole)
+        own = list(planner.list_work(program, limits))
+        if not is_as_wanted(follow_steps(program, (step for each in own for step in each.steps)), limits):
+            missed.append(_explain_missed_wish(program, shared.request.limits, planner))
+        work += [each._replace(steps=tuple(_with_names(step, judged.names) for step in each.steps)) for each in own]
+    work += planner.plan_other_machines()
+
+    phases = _join_by_day(list(_interleave(parts, work, advice.start, answers)))
+    steps = [step for phase in phases for step in phase.steps]
+    last = phases[-1].after if phases else before
+    offers = {(offer.name, offer.product): offer for offer in (*advice.offers, *(offer for each in work for offer in each.offers))}
+    stopgap = advice.stopgap and advice.stopgap._replace(after=answers.answer_for(advice.stopgap.result.with_programs(whole.programs)))
+    plan = _count_steps_of_programs(main, has_steps=bool(steps), before=before)
+    has_no_plan = not plan.ways and not plan.met
+    advice = advice._replace(
+        start=advice.start.with_programs(whole.programs),
+        before=before,
+        phases=() if has_no_plan else phases,
+        meanwhile=phases if has_no_plan else (),
+        offers=tuple(offers.values()),
+        stopgap=stopgap,
+        expires=earliest([advice.expires, find_first_end(last.stack)]),
+        hazards=tuple(_list_hazards(steps, advice, before)),
+        short_time=find_short_time(phases, answers),
+    )
+    return main._replace(plan=plan, advice=advice, ended_targets=(*main.ended_targets, *missed))
+
+
+def _count_steps_of_programs(main: Planned, *, has_steps: bool, before: Answer) -> Plan:
+    """Return the result of the search. If the main application needs no change, the programs' steps are the whole plan."""
+    plan = main.plan
+    has_own_problem = any(not problem.application for problem in before.findings)
+    is_blocked = not plan.met and bool(plan.core or main.limits.want or has_own_problem)
+    if plan.ways or is_blocked:
+        return plan
+    if not has_steps:
+        # No document applies to an appliance, and yet its date shows that it is supported.
+        return plan._replace(met=plan.met or (before.status == SUPPORTED and not plan.first))
+    nothing = Alternative((), Price(), cost=0, choice={}, after=plan.deployment, verdicts=plan.now)
+    return plan._replace(met=False, first=(), proven=True, ways=(nothing,), at_least=0)
+
+
+def _find_limits(limits: Limits, program: Program, whole: Deployment) -> Limits:
+    """Return the limits on a program, as they would be if it were the main application."""
+    product = name_product(program.full_name)
+    if is_other_instance(program, whole):
+        # Another instance goes to the release that was chosen for the main one, but only by its own deadline.
+        releases = limits.want.get(RELEASE) or limits.allow.get(RELEASE)
+        return Limits(keep=(RELEASE,) if RELEASE in limits.keep else (), allow={RELEASE: releases} if releases else {})
+
+    def read(option: str, named: Allowed) -> Allowed:
+        if product not in named:
+            return {}
+        if not read_application(program.full_name):
+            return {RELEASE: tuple(name_release(str(name)) for name in named[product])}
+        return values_by_field([f"{RELEASE}={name}" for name in named[product]], (), option, make_main(Deployment(""), program))
+
+    return Limits(keep=(RELEASE,) if product in limits.keep else (), allow=read("--allow", limits.allow), want=read("--want", limits.want))
+
+
+def _with_names(step: ScheduledStep, names: frozenset[str]) -> ScheduledStep:
+    return step._replace(program=step.program and step.program._replace(other_names=names))
+
+
+def _explain_missed_wish(program: Program, limits: Limits, planner: ProgramPlanner) -> EndedTarget:
+    product = name_product(program.full_name)
+    wanted = Program(str(limits.want[product][-1]), program.source)
+    texts = (problem.text for problem in planner.list_problems(wanted))
+    return EndedTarget(product, next(texts, f"No upgrade is known from {program.full_name} to {wanted.name}."))
+
+
+def _split_phase(phase: Phase) -> Iterator[Phase]:
+    """Yield the parts of a phase. The last one has its alternatives."""
+    steps: list[ScheduledStep] = []
+    for step in phase.steps[:-1]:
+        steps.append(step)
+        if step.result is not None:
+            yield phase._replace(steps=tuple(steps), result=step.result, instead=(), rebuilding=())
+            steps = []
+    yield phase._replace(steps=(*steps, phase.steps[-1]))
+
+
+def _interleave(parts: Sequence[Phase], work: Sequence[ProgramWork], start: Deployment, answers: ResultEvaluator) -> Iterator[Phase]:
+    """Yield the parts with the programs' work between them. Each state has the programs as they are by then."""
+
+    done: list[ScheduledStep] = []
+    of_other_machines = [step.step for each in work for step in each.steps if FIELDS[step.step.field].runs_on]
+
+    def add_programs(main: Deployment) -> Deployment:
+        forgotten = {step.field: start.fact(step.field) for step in of_other_machines if step.field not in main.values}
+        upgraded = {step.field: fact_for(step.values[0], INFERRED) for step in of_other_machines if step in (each.step for each in done)}
+        main = main.with_facts(forgotten | upgraded)
+        return main.with_programs(follow_steps(program, done) for program in answers.read.programs)
+
+    def check(step: ScheduledStep) -> ScheduledStep:
+        result = step.result and add_programs(step.result)
+        return step._replace(result=result, after=answers.answer_for(result)) if result else step
+
+    for position, main in enumerate((start, *(part.result for part in parts))):
+        # What moves to the new machines comes before any other work there.
+        here = [each for each in work if each.position == position]
+        for each in sorted(here, key=lambda each: (not any(step.beside for step in each.steps), each.due.day)):
+            steps = []
+            for step in each.steps:
+                done.append(step)
+                steps.append(check(step._replace(result=main)))
+            state = add_programs(main)
+            yield Phase(each.due.day or None, tuple(steps), answers.answer_for(state), {}, state, expires=None, because=each.due.because)
+        for part in parts[position : position + 1]:
+            own, instead, rebuilding = (tuple(map(check, way)) for way in (part.steps, part.instead, part.rebuilding))
+            state = add_programs(part.result)
+            yield part._replace(steps=own, instead=instead, rebuilding=rebuilding, result=state, after=answers.answer_for(state))
+
+
+def _join_by_day(parts: Sequence[Phase]) -> tuple[Phase, ...]:
+    """Return the phases. No part is due later than the one that follows it."""
+    phases: list[Phase] = []
+    for part in reversed(parts):
+        if not phases or (part.by or "") < (phases[0].by or ""):
+            phases.insert(0, part)
+            continue
+        later = phases[0]
+        if part.finishes != later.finishes and later.steps:
+            # The heading "Finish the upgrade" stands only above its own steps.
+            phases.insert(0, part._replace(by=later.by, because=later.because))
+            continue
+        steps = list(part.steps)
+        if steps and later.steps and later.steps[0].beside and later.steps[0].program:
+            # The old release of that program never runs on the new machines.
+            steps[-1] = steps[-1]._replace(after=None)
+        is_own_day = part.by == later.by and part.because not in later.because
+        phases[0] = later._replace(
+            steps=(*steps, *later.steps),
+            because=joined([part.because, later.because]) if is_own_day else later.because,
+            at_latest=earliest([part.at_latest, later.at_latest]),
+            finishes=part.finishes,
+            instead=later.instead or part.instead,
+            rebuilding=later.rebuilding or part.rebuilding,
+        )
+    return tuple(phase for phase in phases if phase.steps)
+
+
+def _list_hazards(steps: Sequence[ScheduledStep], main: Advice, before: Answer) -> Iterator[Hazard]:
+    """Yield the main plan's hazards with their new numbers, and the problems that a program has only on the way."""
+    numbers = [number for number, step in enumerate(steps, 1) if step.program is None]
+    yield from (hazard._replace(number=numbers[hazard.number - 1]) for hazard in main.hazards)
+    last = steps[-1].after if steps else None
+    reported = {problem.clause for answer in (before, last or before) for problem in answer.findings if problem.application}
+    for number, step in enumerate(steps, 1):
+        for problem in step.after.findings if step.after else ():
+            if problem.application and not problem.last_day and problem.clause not in reported:
+                reported.add(problem.clause)
+                yield Hazard(number, problem)
