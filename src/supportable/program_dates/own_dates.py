@@ -55,14 +55,20 @@ def _add(table: ProgramTable, entries: Sequence[OwnDates]) -> ProgramTable:
 
 
 def _group_by_product(entry: OwnDates, table: ProgramTable) -> dict[Product, list[Cycle]]:
-    """Return the cycles by the product that their names stand for. Of a user's `.NET`, 4.8 is the Framework, and 8 is not."""
-    named = table.products.get(entry.product.id) or table.find_product(entry.product.title)
-    may_be_several = entry.product.id not in table.products and table.has_name(entry.product.title)
+    """Return the cycles by the product that they are about. A file of endoflife.date has its id, and a user's table only a name."""
+    own = entry.product
+    if own.id in table.products and not entry.cycles[0].is_from_table:
+        return {table.products[own.id]: list(entry.cycles)}
+    named = table.find_product(own.title)
+    if named is None:
+        # An ordinary word, such as Nexus, may be the name of an in-house application. Its dates are not those of our `nexus`.
+        free_id = f"own-{own.id}" if own.id in table.products else own.id
+        return {own._replace(id=free_id): list(entry.cycles)}
     groups: dict[Product, list[Cycle]] = {}
     for cycle in entry.cycles:
-        match = table.match(f"{entry.product.title} {cycle.name}") if may_be_several else None
-        product = match.product if match else named or entry.product
-        groups.setdefault(product, []).append(cycle)
+        # Of a user's `.NET`, 4.8 is the Framework, and 8 is not.
+        match = table.match(f"{own.title} {cycle.name}")
+        groups.setdefault(match.product if match else named, []).append(cycle)
     return groups
 
 

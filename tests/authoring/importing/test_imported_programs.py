@@ -48,7 +48,8 @@ FILES = {
     "rhel.md": product("Red Hat Enterprise Linux", "rhel", ("9", "2020-01-01"), category="os"),
     "broken.md": product("Broken", "broken", ("1", "soon")),
     "empty.md": "",
-    "ours.csv": "Product,Release,End of support\nAcmeSSL,1.1,2030-01-31\n.NET,4.8,2026-01-31\n.NET,6,2031-01-31\nJava,8,2030-12-31\n",
+    "ours.csv": "Product,Release,End of support\nAcmeSSL,1.1,2030-01-31\n.NET,4.8,2026-01-31\n.NET,6,2031-01-31\nJava,8,2030-12-31\n"
+    "Nexus,2,none\n",
 }
 
 
@@ -93,6 +94,9 @@ def judge(table, name, system=WINDOWS, version=""):
         ("JRE 1.7", "2022-07-31"),
         ("AcmeSSL 1.1.1w (x64)", "2030-01-31"),
         ("AcmeSSL 3.0.13", "2026-09-07"),
+        # An ordinary word in a table is the user's own application.
+        ("Nexus 2 (x64)", "open"),
+        ("Sonatype Nexus Repository 2.14", "2025-06-30"),
         # Catch-all rows.
         ("Jenkins 2.100", "ended"),
         ("Jenkins 2.100 Regular", None),

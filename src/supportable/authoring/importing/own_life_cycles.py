@@ -65,12 +65,15 @@ def read_product(product_file: ProductFile, file: str, problems: Problems) -> tu
 
 def _read_cycle(name: str, written: WrittenCycle) -> Cycle:
     end = ENDED if written.has_ended_without_day else written.ends["support"]
+    if end == NO_DATE:
+        end = None
     # A label with `__RELEASE_CYCLE__` in it is a template.
     labels = (on_one_line(label) for label in (text_or_empty(written.entry, "codename"), written.label) if "__" not in label)
-    return make_cycle(name, "" if end in (None, NO_DATE) else str(end))._replace(
+    code_names = [label for label in labels if label not in ("", "null", name)]
+    return make_cycle(name, end or "")._replace(
         extended=find_extension(written.ends.get("extended"), end) or "",
         is_long_term=is_long_term(cells_of(written.entry)),
-        code_names=tuple(dict.fromkeys(label for label in labels if label not in ("", "null", name))),
+        code_names=tuple(dict.fromkeys(code_names)),
     )
 
 
@@ -87,8 +90,8 @@ def _describe_product(product_file: ProductFile, title: str) -> Product:
     if ours := shipped_table().map_addresses().get(product_file.name) or shipped_table().find_product(title):
         return Product(ours.id, ours.title, OWN_VENDOR, plain)
     identifiers = list(_list_identifiers(product_file))
-    vendors = [found[1] for text in identifiers if (found := _VENDOR.fullmatch(text))]
-    packages = [_NUMBER.sub("#", found[1]) for text in identifiers if (found := _PACKAGE.fullmatch(text))]
+    vendors = [found[1] for found in map(_VENDOR.fullmatch, identifiers) if found]
+    packages = [_NUMBER.sub("#", found[1]) for found in map(_PACKAGE.fullmatch, identifiers) if found]
     return Product(
         identifier_of(product_file.name),
         title,
@@ -104,12 +107,13 @@ def _describe_product(product_file: ProductFile, title: str) -> Product:
 def _list_names(product_file: ProductFile, title: str) -> list[str]:
     """Return the title, and the addresses of the product's page, which have the names that people use: `/kafka` for Apache Kafka."""
     addresses = [product_file.name, *_list_words(product_file, "alternate_urls"), *_list_words(product_file, "aliases")]
-    by_words = {parse_name(title).words: title}
+    distinct = {parse_name(title): title}
     for address in addresses:
         name = on_one_line(re.sub("[/_-]", " ", address))
-        if len(name) >= _SHORTEST_NAME and not (shipped_table().has_name(name) or is_built_in(name) or is_too_general(name)):
-            by_words.setdefault(parse_name(name).words, name)
-    return list(by_words.values())
+        is_taken = shipped_table().has_name(name) or is_built_in(name)
+        if len(name) >= _SHORTEST_NAME and not is_taken and not is_too_general(name):
+            distinct.setdefault(parse_name(name), name)
+    return list(distinct.values())
 
 
 def _list_words(product_file: ProductFile, key: str) -> list[str]:
