@@ -37,6 +37,7 @@ def list_product(entry: str, folder: Path, monkeypatch) -> None:
     monkeypatch.setattr(life_cycle_products, "FILE", folder / "products.yaml")
     products, _ = life_cycle_products._read()
     monkeypatch.setitem(life_cycle_products.PRODUCTS, "freebsd", products["freebsd"])
+    monkeypatch.setitem(life_cycle_products.DATED_PRODUCTS, "freebsd", products["freebsd"])
 
 
 def test_the_recipe_gives_a_pack(tmp_path, monkeypatch):
