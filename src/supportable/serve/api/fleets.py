@@ -55,7 +55,7 @@ def delete_fleet(call: Call) -> Response:
 
 def check_fleet(call: Call) -> Response:
     """Get how many clusters are supported, and why the others are not."""
-    return when_ready(fleets.report(call, fleets.load(call), kind="check"))
+    return when_ready(fleets.report(call, fleets.load(call), kind="summary"))
 
 
 def fleet_answers(call: Call) -> Response:

@@ -268,7 +268,7 @@ def _recheck(call: Call, fleet: str) -> None:
 
 
 def report(call: Call, fleet: Fleet, *, kind: str) -> Report | None:
-    """Return the `check`, `answers`, `forecast` or `plan` of a fleet; `None` while it is being computed."""
+    """Return the `check`, `summary` (only its JSON), `answers`, `forecast` or `plan` of a fleet; `None` while it is being computed."""
     return call.console.report(*_build_report_task(call, fleet, kind))
 
 
@@ -282,6 +282,8 @@ def _build_report_task(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, C
     until = call.given.get("until") or clock.add_days(clock.today(), FORECAST_DAYS)
     if until <= clock.today():
         raise Refusal(422, f"{until} is not after today", "specify a future date for the forecast")
+    if kind == "check" and call.given.get("save") == "json":
+        kind = "summary"
     stored = _describe_for_worker(call, fleet)
     return (kind, stored, until), partial(fleet_tasks.report, stored, call.console.question(), kind=kind, until=until)
 

@@ -117,7 +117,7 @@ def measure_export(fleet: StoredFleet, question: PolicyQuery, uploads: Mapping[s
 
 
 def report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str) -> Mapping[str, str]:
-    """Return a report's text by format. `kind` is `forecast` (up to `until`), `plan` or `answers`; any other gives the check."""
+    """Return a report's text by format. `kind` is `forecast` (up to `until`), `plan`, `answers`, `summary` or `check`."""
     fleet_question, cache = write_fleet_files(fleet, question), question.cache
     if kind == "forecast":
         from supportable.fleet import over_time
@@ -134,6 +134,10 @@ def report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str) 
         rows = Path("+answers.csv")  # no upload can have this name
         judging.check_fleet(fleet_question, None, report_progress, cache, answers=f"spreadsheet:{rows}")
         return {"csv": rows.read_bytes().decode()}
+    if kind == "summary":
+        # JSON shows neither plans nor fixes.
+        checked = judging.check_fleet(fleet_question._replace(names_releases=False), None, report_progress, cache)
+        return {"json": judging.render(checked, "json", 80)}
     checked = judging.check_fleet(fleet_question._replace(plans_max=PLANS_MAX), None, report_progress, cache)
     return {form: judging.render(checked, form, 80) for form in ("html", "json")}
 
