@@ -94,15 +94,17 @@ def answer_of(judgement: Judgement, cache: SharedCache | None = None) -> Answer:
     return put_into_words(decision)
 
 
-def answer_in_context(deployment: Deployment, context_for: ContextFor, *, as_of: str, names_releases: bool = False) -> Answer:
+def answer_in_context(
+    deployment: Deployment, context_for: ContextFor, *, as_of: str, names_releases: bool = False, needs_rows: bool = True
+) -> Answer:
     """Return the answer for a row of a fleet, which needs no strict verdicts or details.
 
     With `names_releases`, an urgent system gets the releases to move to, which takes several times as long as the rest.
-    They depend on the day, so a check without one names none.
+    They depend on the day, so a check without one names none. For `needs_rows`, see `decide`.
     """
     in_effect, context_for = with_active_contracts(deployment, as_of), on_day(context_for, as_of)
     assessment = assess(in_effect, context_for)
-    decision = decide(assessment, as_of=as_of)
+    decision = decide(assessment, as_of=as_of, needs_rows=needs_rows)
     if names_releases and as_of and decision.group in URGENT:
         decision = decision._replace(next_steps=find_next_steps(decision, assessment, among_many=True))
     decision = with_asides(decision, NO_ASIDES, in_effect, context_for)

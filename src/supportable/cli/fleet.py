@@ -14,6 +14,7 @@ import os
 import re
 import sys
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import nullcontext
 from functools import partial
 from pathlib import Path
 
@@ -35,6 +36,7 @@ from supportable.cli.fleet_shared import (
     show_progress,
 )
 from supportable.cli.given_system import spell_command
+from supportable.cli.hidden_pandas import hide_pandas
 from supportable.cli.question import packs_of, vocabulary_argument
 from supportable.cli.terminal import (
     MET,
@@ -80,7 +82,8 @@ def commands() -> Mapping[str, Command]:
 def _interruptible(run: Callable[[argparse.Namespace], int], options: argparse.Namespace) -> int:
     from supportable.fleet.inventory.formats.interrupts import cancel_queries_on_interrupt
 
-    with cancel_queries_on_interrupt():
+    is_on_spark = getattr(options, "engine", "") == "spark"
+    with cancel_queries_on_interrupt(), nullcontext() if is_on_spark else hide_pandas():
         return run(options)
 
 
@@ -216,7 +219,10 @@ def _question_for_check(options: argparse.Namespace, *, full: bool) -> judging.F
     is_html = options.format == "html"
     shows_fixes = is_html or (options.format == "text" and full)
     question = fleet_question(options)._replace(
-        different_max=options.different, plans_max=PLANS_MAX if is_html else 0, names_releases=shows_fixes
+        different_max=options.different,
+        plans_max=PLANS_MAX if is_html else 0,
+        names_releases=shows_fixes,
+        shows_levels=full or options.format != "text",
     )
     return question if options.deciding else question._replace(searches=0, alone=False)
 

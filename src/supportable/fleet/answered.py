@@ -229,6 +229,11 @@ class FleetAnswers(NamedTuple):
     unknown_only_for_software: int = 0
     """How many systems are Unknown only because they run software without dates."""
 
+    @property
+    def has_failure(self) -> bool:
+        """Whether a system is not supported, or has limited support."""
+        return bool(self.statuses.get(LIMITED) or self.statuses.get(NOT_SUPPORTED))
+
 
 def life_cycle_warnings(answers: FleetAnswers | None, as_of: str) -> list[str]:
     """Return the warning of old life cycles, if one is due. Without answers, all installed life cycles count."""

@@ -14,7 +14,7 @@ from __future__ import annotations
 import tempfile
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from functools import partial
+from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -30,7 +30,7 @@ from supportable.fleet.actions import fleet_actions
 from supportable.fleet.answer_tables import answers_output
 from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STRICT_VERDICTS, Actions, ranked
 from supportable.fleet.engines.answer_processes import on_all_cores
-from supportable.fleet.engines.answers import AnswerCollector
+from supportable.fleet.engines.answers import LISTED_MAX, AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.doubts import rows_in_effect, schema_with_doubts, with_doubts
 from supportable.fleet.inventory.formats.opening import open_mapped
@@ -101,6 +101,9 @@ class FleetQuestion(NamedTuple):
     names_releases: bool = True
     """Whether the fixes of a check name the releases to move to, which takes longer. Those in the table of answers always do."""
 
+    shows_levels: bool = True
+    """Whether the summary shows the issuers' levels. If not, a small fleet has none where its answers decide its `standing`."""
+
     def load_mapping(self) -> InventoryMapping:
         """Load or propose the mapping, after the vocabularies of the packs, whose fields and values it may use."""
         load_vocabularies(self.packs)
@@ -145,18 +148,17 @@ def check_fleet(
     # Commit the output last, after closing the inventory: both may be tables of the same database.
     with _levels_output(output) as writer, answers_output(answers, asked.as_of) as answer_writer, opened_fleet(asked) as (fleet, folder):
         from supportable.fleet.engines.derived import possible_topics, with_derived
-        from supportable.fleet.engines.issuers import IssuerJudge
 
         refuse_to_overwrite_inventory(fleet, output)
         groups = (*GROUPS, *(name for name in fleet.schema.names if name.endswith(LABEL)))
         maker, batches = _choose_engine(engine, rows_in_effect(fleet, asked.as_of))
         searching = asked.alone or bool(asked.searches and writer)
-        strict = compiled_with_topics(compiled, possible_topics(fleet.schema))
-        judges = [IssuerJudge(issuer, packs, groups, maker, searching=searching) for issuer, packs in with_levels(strict).items()]
+        levels = _LevelJudges(compiled, possible_topics(fleet.schema), groups, maker, searching=searching)
+        needs_levels = asked.shows_levels or asked.alone or writer is not None
         # The table names the deciding facts, which are known only after the last row. Until then, its rows wait on disk.
         buffer = JudgedRows(folder / "judged") if writer is not None and asked.searches else None
         refuse_to_overwrite_inventory(fleet, answers)
-        answering = answering_for(asked, compiled, answers is not None, names_releases=asked.names_releases or answers is not None)
+        answering = answering_for_check(asked, compiled, list_each=answers is not None)
         endings = EndOfSupportCounter(compiled, asked.as_of, asked.known)
         # This set grows as the rows are read. A normalised file has no statuses.
         retired = fleet.retired_rows.keys if isinstance(fleet, Fleet) else set()
@@ -167,16 +169,20 @@ def check_fleet(
             endings.take(batch)
             if answering is not None:
                 answering.take(stated_batch, retired=retired)
-            _judge_batch(batch, judges, buffer, writer)
+            levels.waiting.append(batch)
             done += batch.num_rows
+            if needs_levels or done > LISTED_MAX:
+                levels.judge_waiting(buffer, writer)
             on_progress(done)
 
         if buffer is not None and writer is not None:
-            _write_rows(buffer, writer, judges, asked.searches, on_progress)
+            _write_rows(buffer, writer, levels.judges, asked.searches, on_progress)
         if asked.alone:
             on_progress("looking for single facts that decide a result")
-        issuers = tuple(summary_of(judge.issuer, judge.final_counts() if asked.alone else judge.partial_counts()) for judge in judges)
+        issuers = levels.summarise(alone=asked.alone) if needs_levels else ()
         fleet_answers = answering.found(on_progress) if answering is not None else None
+        if not needs_levels and not (fleet_answers and fleet_answers.has_failure):
+            issuers = levels.summarise(alone=False)
         if answering is not None:
             answer_writer.add_environments(fleet)
             answer_writer.write(answering, bool(fleet.tally.left_out))
@@ -184,7 +190,7 @@ def check_fleet(
             where=asked.inventory,
             issuers=issuers,
             report=fleet.report(),
-            says=clause_texts(issuers, strict),
+            says=clause_texts(issuers, levels.packs) if issuers else {},
             as_of=asked.as_of,
             known=asked.known,
             answers=fleet_answers,
@@ -195,14 +201,44 @@ def check_fleet(
         )
 
 
-def _judge_batch(batch: Any, judges: Sequence[IssuerJudge], buffer: JudgedRows | None, writer: Output | None) -> None:
-    """Evaluate a batch for each issuer. Rows are buffered in `buffer` only if deciding facts are still to be searched for."""
-    for place, judge in enumerate(judges):
-        rows = judge.judge_batch(batch, writer is not None)
-        if buffer is not None:
-            buffer.write(place, rows)
-        elif writer is not None:
-            writer.write(judge.with_deciding_facts(rows, {}))
+class _LevelJudges:
+    """The judges of all issuers. Their lookup tables cost more than the answers of a small fleet, so they are built on first use."""
+
+    def __init__(
+        self, compiled: Sequence[Compiled], topics: Sequence[str], groups: Sequence[str], engine: EngineMaker, *, searching: bool
+    ) -> None:
+        self._compiled, self._topics, self._groups, self._engine, self._searching = compiled, topics, groups, engine, searching
+        self.waiting: list[Any] = []
+        """The batches that have not been judged."""
+
+    @cached_property
+    def packs(self) -> list[Compiled]:
+        """The packs with their rules on the fleet's topics."""
+        return compiled_with_topics(self._compiled, self._topics)
+
+    @cached_property
+    def judges(self) -> list[IssuerJudge]:
+        """One for each issuer that assigns levels."""
+        from supportable.fleet.engines.issuers import IssuerJudge
+
+        packs_by_issuer = with_levels(self.packs).items()
+        return [IssuerJudge(issuer, packs, self._groups, self._engine, searching=self._searching) for issuer, packs in packs_by_issuer]
+
+    def judge_waiting(self, buffer: JudgedRows | None = None, writer: Output | None = None) -> None:
+        """Evaluate the waiting batches. Rows are buffered in `buffer` only if deciding facts are still to be searched for."""
+        for batch in self.waiting:
+            for place, judge in enumerate(self.judges):
+                rows = judge.judge_batch(batch, writer is not None)
+                if buffer is not None:
+                    buffer.write(place, rows)
+                elif writer is not None:
+                    writer.write(judge.with_deciding_facts(rows, {}))
+        self.waiting = []
+
+    def summarise(self, *, alone: bool) -> tuple[IssuerSummary, ...]:
+        """Return each issuer's summary of all batches; with `alone`, also the single facts that would decide its results."""
+        self.judge_waiting()
+        return tuple(summary_of(judge.issuer, judge.final_counts() if alone else judge.partial_counts()) for judge in self.judges)
 
 
 def _write_rows(buffer: JudgedRows, writer: Output, judges: Sequence[IssuerJudge], searches: int, on_progress: Progress) -> None:
@@ -382,14 +418,25 @@ def answering_for(
     distribute: Distribute = on_all_cores,
     *,
     names_releases: bool = False,
+    needs_rows: bool = True,
 ) -> AnswerCollector | None:
     """Return the collector of answers, or `None` with `--document`. With `list_each`, it answers every deployment without a limit."""
     if question.documents:
         if list_each:
             raise UsageError("`--answers` cannot be used with `--document`", hint="use only one of them")
         return None
-    make_collector = partial(AnswerCollector, compiled, question.as_of, distribute=distribute, names_releases=names_releases)
+    make_collector = partial(
+        AnswerCollector, compiled, question.as_of, distribute=distribute, names_releases=names_releases, needs_rows=needs_rows
+    )
     return make_collector(keys_max=NO_LIMIT) if list_each else make_collector(different_max=question.different_max)
+
+
+def answering_for_check(
+    question: FleetQuestion, compiled: Sequence[Compiled], *, list_each: bool, distribute: Distribute = on_all_cores
+) -> AnswerCollector | None:
+    """Return the collector for `fleet check`. A summary that is too short for fixes shows no rows of a stack either."""
+    is_detailed = question.names_releases or list_each
+    return answering_for(question, compiled, list_each, distribute, names_releases=is_detailed, needs_rows=is_detailed)
 
 
 def actions_for(question: FleetQuestion, answering: AnswerCollector | None, on_progress: Progress, cache: Path | None) -> Actions | None:

@@ -145,7 +145,7 @@ def _compute_answers(
     from supportable.fleet.engines.spark_answers import in_executors
 
     distribute = partial(in_executors, session, question.inventory)
-    answering = judging.answering_for(question, compiled, list_each, distribute, names_releases=question.names_releases or list_each)
+    answering = judging.answering_for_check(question, compiled, list_each=list_each, distribute=distribute)
     endings = EndOfSupportCounter(compiled, question.as_of, question.known)
     for batch in batches:
         endings.take(with_derived(batch))

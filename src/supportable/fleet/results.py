@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 from supportable.answer import groups
 from supportable.answer.gate import GateResult
-from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN
+from supportable.answer.status import OPEN
 from supportable.fleet.answered import Actions, AnswerChange, EndOfSupport, FleetAnswers, ProblemCount
 from supportable.fleet.answers_compared import SystemChange, find_failing
 from supportable.pages.levels import LEVELS, Group
@@ -90,7 +90,7 @@ class FleetCheck(NamedTuple):
         levels = {level: sum(issuer.levels.get(level, 0) for issuer in self.issuers) for level in LEVELS}
         # An answer knows more than the levels: what fails for every application, and which cells were not recognised.
         statuses = self.answers.statuses if self.answers is not None else {}
-        if statuses.get(LIMITED) or statuses.get(NOT_SUPPORTED):
+        if self.answers is not None and self.answers.has_failure:
             return GateResult.NOT_MET
         if levels["limited"] or levels["unsupported"]:
             # The strict levels ignore extended support. If no answer has a problem, that may be all that they fail for.

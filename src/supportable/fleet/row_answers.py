@@ -27,10 +27,13 @@ Rows = Sequence[Mapping[str, Any]]
 class RowAnswerer:
     """Answers rows by some packs on one date. An answer does not depend on which rows were answered before."""
 
-    def __init__(self, packs: Sequence[Compiled], as_of: str, *, names_releases: bool = False) -> None:
-        """With `names_releases`, the fixes of urgent systems name the releases to move to, as `check` does."""
+    def __init__(self, packs: Sequence[Compiled], as_of: str, *, names_releases: bool = False, needs_rows: bool = True) -> None:
+        """With `names_releases`, the fixes of urgent systems name the releases to move to, as `check` does.
+
+        Without `needs_rows`, the stack and the blind spots of a system that is not supported are incomplete, which saves time.
+        """
         self._packs, self._as_of = packs, as_of
-        self.names_releases = names_releases
+        self.names_releases, self._needs_rows = names_releases, needs_rows
         self._heads = heads_of([pack.pack for pack in packs])
         self._placeholders = [self._heads.skipped(at, partial(packs.__getitem__, at)) for at in range(len(packs))]
         self._memory = SharedCache()
@@ -43,14 +46,16 @@ class RowAnswerer:
     def portable(self) -> PortableAnswerer:
         """Return what another process needs to give the same answers."""
         packs = tuple(compiled.pack for compiled in self._packs)
-        return PortableAnswerer(vocabulary.added_vocabularies(), packs, self._as_of, self.names_releases)
+        return PortableAnswerer(vocabulary.added_vocabularies(), packs, self._as_of, self.names_releases, self._needs_rows)
 
     def _answer(self, deployment: Deployment) -> Answer:
         if self._memory.full:
             self._memory, self._packs_by_outcomes = SharedCache(), {}
         deployment = derive(deployment)
         context_for = partial(context_among_many, packs=self._packs_for(deployment), memory=self._memory)
-        answer = answer_in_context(deployment, context_for, as_of=self._as_of, names_releases=self.names_releases)
+        answer = answer_in_context(
+            deployment, context_for, as_of=self._as_of, names_releases=self.names_releases, needs_rows=self._needs_rows
+        )
         # No report of a fleet shows these. Only the stack says which programs a system has.
         stack = answer.stack if any(row.program for row in answer.stack) else ()
         return answer._replace(fine=(), stack=stack, understood=())
@@ -72,11 +77,13 @@ class PortableAnswerer(NamedTuple):
     packs: tuple[Pack, ...]
     as_of: str
     names_releases: bool = False
+    needs_rows: bool = True
 
     def opened(self) -> RowAnswerer:
         """Add the fields of the user's packs to this process, and compile the packs."""
         vocabulary.add(self.vocabularies)
-        return RowAnswerer([compile_pack(pack) for pack in self.packs], self.as_of, names_releases=self.names_releases)
+        packs = [compile_pack(pack) for pack in self.packs]
+        return RowAnswerer(packs, self.as_of, names_releases=self.names_releases, needs_rows=self.needs_rows)
 
 
 Distribute = Callable[[RowAnswerer, Iterable[Rows], int], Generator[list[Answer], None, None]]

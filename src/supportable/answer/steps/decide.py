@@ -117,8 +117,11 @@ def _is_supported_apart_from(software: Collection[str], assessment: Assessment, 
     return not find_caveats(assessment, Status.SUPPORTED, (), None, as_of=as_of).may_lack_fixes
 
 
-def decide(assessment: Assessment, *, as_of: str) -> Decision:
-    """Return the decision with what a fleet shows. For a single system, `make.complete_decision` adds the rest."""
+def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> Decision:
+    """Return the decision with what a fleet shows. For a single system, `make.complete_decision` adds the rest.
+
+    Without `needs_rows`, a system that has lost all support gets only the rows of its programs. The others alone would need step 3.
+    """
     context, evaluated = assessment.context, assessment.evaluated
     status = decide_status(assessment)
     mentions = (*_list_doubtful_programs(assessment), *_judge_mentions(assessment, as_of=as_of))
@@ -137,7 +140,8 @@ def decide(assessment: Assessment, *, as_of: str) -> Decision:
     questions = list_questions(assessment, status, caveats.editions, guess)
     caveats = caveats._replace(unfinished_upgrade=_find_half_upgraded(assessment, problems, questions))
 
-    stack = _list_rows(assessment, problems, mentions)
+    skips_own_rows = not needs_rows and status is Status.NOT_SUPPORTED
+    stack = _list_rows(() if skips_own_rows else assessment.statuses.stack, assessment, problems, mentions)
     gaps = assessment.statuses.gaps if status is Status.NOT_COVERED else ()
     deadlines = () if needs_action(status, problems) else assessment.list_deadlines(as_of)
 
@@ -203,10 +207,12 @@ def _judge_mentions(assessment: Assessment, *, as_of: str) -> tuple[DoubtfulProg
     return tuple(judge_mentions([*mentioned, *find_mentions(numbered)], assessment, as_of=as_of))
 
 
-def _list_rows(assessment: Assessment, problems: Sequence[Problem], mentions: Sequence[DoubtfulProgram]) -> tuple[StackRow, ...]:
-    """Return the rows of all products and programs, each with the day on which its support ended."""
+def _list_rows(
+    own_rows: Sequence[StackRow], assessment: Assessment, problems: Sequence[Problem], mentions: Sequence[DoubtfulProgram]
+) -> tuple[StackRow, ...]:
+    """Return the rows of the system's own products and of all programs, each with the day on which its support ended."""
     own_problems = [problem for problem in problems if not problem.application]
-    rows = [add_day_of_end(row, own_problems, assessment) for row in assessment.statuses.stack]
+    rows = [add_day_of_end(row, own_problems, assessment) for row in own_rows]
     of_programs = [program.row for program in assessment.dated_programs]
     if assessment.normalised.main_package:
         main = of_programs.pop(0)._replace(program=None)

@@ -64,11 +64,15 @@ class AnswerCollector:
         different_max: int = NO_LIMIT,
         distribute: Distribute = on_all_cores,
         names_releases: bool = False,
+        needs_rows: bool = True,
     ) -> None:
-        """Keys are stored for up to `keys_max` rows. Nothing is answered above `different_max` distinct configurations."""
+        """Keys are stored for up to `keys_max` rows. Nothing is answered above `different_max` distinct configurations.
+
+        `names_releases` and `needs_rows` are those of `RowAnswerer`.
+        """
         self._packs, self._as_of, self._keys_max, self._different_max = packs, as_of, keys_max, different_max
         self._digester: RowDigester | None = None
-        self._distribute, self._names_releases = distribute, names_releases
+        self._distribute, self._names_releases, self._needs_rows = distribute, names_releases, needs_rows
         self.too_many = False
         self._label_column = ""
         self._reset()
@@ -153,7 +157,7 @@ class AnswerCollector:
         interned: dict[Any, Any] = {}
         self._answers = []
         on_progress(_describe_progress(0, total))
-        answerer = RowAnswerer(self._packs, self._as_of, names_releases=self._names_releases)
+        answerer = RowAnswerer(self._packs, self._as_of, names_releases=self._names_releases, needs_rows=self._needs_rows)
         with closing(self._distribute(answerer, self._chunks(), total)) as chunks:
             for answers in chunks:
                 self._answers += [Answer._make(_intern(part, interned) for part in answer) for answer in answers]

@@ -54,7 +54,7 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False, *, colo
         lines += ["", *_details(fleet, width)]
     else:
         lines += ["", *_closing(fleet, answers, plan, width)]
-    if not fleet.issuers:
+    if answers is None and not fleet.issuers:
         lines += ["", "No policy pack was selected."]
     return "\n".join(lines) + "\n"
 
