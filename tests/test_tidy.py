@@ -112,7 +112,7 @@ OUTER = {
     "case/stores": "places postgresql sqlite",
     "evidence": "read",
     "evidence/archives": "contents entries tars zips",
-    "evidence/names": "table",
+    "evidence/names": "product_parts table",
     "evidence/node_reports": "report",
     "evidence/opening": "walking",
     "evidence/output": "facts_command",

@@ -85,7 +85,8 @@ def test_the_printed_lines_make_exactly_the_counted_systems_fine(run, command, t
 def test_the_lines_fit_a_mapping_without_names_and_a_column_of_versions(run, command, tmp_path):
     (tmp_path / "a.csv").write_text("Host,OS,Application,Version\nshop,RHEL 9,Webshop,9\ndb,RHEL 9,PostgreSQL,16\n")
     text = run("explain a.csv shop").stdout
-    (tmp_path / "map.yaml").write_text(command("fleet", "init", tmp_path / "a.csv").stdout + text[text.index("\nnames:") :])
+    without_names = command("fleet", "init", tmp_path / "a.csv").stdout.partition("\nnames:")[0]
+    (tmp_path / "map.yaml").write_text(without_names + text[text.index("\nnames:") :])
 
     assert "All 2 systems are fine" in run("check a.csv --mapping map.yaml").stdout
 

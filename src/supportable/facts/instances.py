@@ -12,14 +12,7 @@ EXPRESS = "express"
 """Beside a full edition, this one of SQL Server may be a witness or a tool's database, and no replica."""
 UNCLUSTERED = "-"
 """Comes before the name of an instance that is only installed on a node."""
-INSTANCE = "one of several instances"
-"""The `Source.place` of the words that give one instance in an inventory, whose rows share a key. Stored facts are recognised by it."""
 OWN_FIELDS = (RELEASE, VERSION, SERVICE_PACK, CUMULATIVE_UPDATE, "workload.edition", *VERSION_ON_NODE.values())
-
-
-def has_several_applications(deployment: Deployment) -> bool:
-    """Return whether programs run beside the main application, or an inventory lists several instances of it."""
-    return bool(deployment.list_running_programs()) or any(words.source.place == INSTANCE for words in deployment.words)
 
 
 def leave_application_open(deployment: Deployment) -> Deployment:
@@ -29,7 +22,7 @@ def leave_application_open(deployment: Deployment) -> Deployment:
     if is_mentioning or has_unread_words or any(FIELDS[field].runs_on for field in deployment.values):
         # A mention, unread words or another machine may have any product, also an operating system.
         return Deployment(deployment.name)
-    if not deployment.programs and not has_several_applications(deployment):
+    if not deployment.programs:
         return deployment
     return deployment.without((PRODUCT, TOPOLOGY, *OWN_FIELDS))
 

@@ -16,11 +16,11 @@ from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.groups import Group
+from supportable.answer.programs.main_instance import list_instances
 from supportable.answer.programs.main_program import with_named_programs
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, SYSTEM
 from supportable.facts.fields import FIELDS
-from supportable.facts.instances import INSTANCE
 from supportable.fleet.impact import Change
 from supportable.fleet.plan_tasks import Task, is_end_of_hosts, list_tasks, list_work, make_plain_step
 from supportable.pages.html import sentence
@@ -143,7 +143,7 @@ def _add_application_check(task: Task) -> Task:
 
 def _has_unknown_application(deployment: Deployment) -> bool:
     """Whether the inventory says something about the application, and yet its product is not known."""
-    if any(cell.source.place == INSTANCE for cell in deployment.words):
+    if list_instances(deployment):
         return False  # The inventory names several instances, and each was recognised.
     is_mentioned = PRODUCT in deployment.facts or any(cell.field == PRODUCT for cell in deployment.words)
     return is_mentioned and PRODUCT not in deployment.values

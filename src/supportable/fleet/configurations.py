@@ -15,7 +15,6 @@ from supportable.facts.deployment import Deployment, Item, Listing
 from supportable.facts.fact import ABSENT, Absence, Unknown, Value
 from supportable.facts.field_names import MINOR
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, in_order
-from supportable.facts.instances import INSTANCE
 from supportable.facts.item_names import placeholder_name
 from supportable.facts.scopes import atoms_of
 from supportable.facts.unsettled import list_unsettled
@@ -95,7 +94,6 @@ class FactCodes:
         """Return a value that is equal for deployments with the same plan. `engines/configurations.py` groups whole tables of rows."""
         not_understood = frozenset((words.field, words.words) for words in deployment.words if not words.fields)
         programs = frozenset((program.full_name, program.presence, program.node) for program in deployment.programs)
-        instances = frozenset(words.fields for words in deployment.words if words.source.place == INSTANCE)
         unattributed = frozenset((observation.field, observation.value) for observation in deployment.unattributed)
         listings = tuple(self._encode_listing(name, deployment.listing(name)) for name in self.listings)
         unchecked = deployment.accepted, deployment.unchecked
@@ -104,7 +102,6 @@ class FactCodes:
             listings,
             not_understood,
             programs,
-            instances,
             unattributed,
             tuple(list_unsettled(deployment)),
             unchecked,

@@ -16,30 +16,35 @@ The columns (names, texts, versions and ISO dates are strings; integers have 64 
 - One for each topic, something that a system uses (`uses.vm-snapshots`). Here NULL means "not used", unless the topic is in `|doubts`.
 - `|doubts` (optional): marks, separated by spaces, for what the inventory says but the other columns cannot hold.
 
-The marks, in which TEXT, CHOICES, COLUMN and VALUE are percent-encoded:
+The marks, in which the parts in capitals other than FIELD are percent-encoded:
 
 - `FIELD`: its values conflicted or were not recognised.
-- `FIELD?TEXT?CHOICES`: a cell that was not recognised and what it could mean, or the release of a second application.
+- `FIELD?TEXT?CHOICES`: a cell that was not recognised and what it could mean.
 - `FIELD!disputed:VALUE`: one of the releases on which rows of the inventory disagree.
 - `nodes.os.release=WORD`: an operating system that no pack (a set of a vendor's rules) covers.
 - `nodes.os.release!configured`: the operating system is only a setting of a virtual machine.
 - `nodes.os.release!assumed:TEXT`: what was assumed to read a cell.
 - `cluster.service!inferred`: the cluster software was inferred.
-- `workload.release!instance:FIELD:VALUE,...`: one of several instances of an application on each machine.
-- `workload.release!mentioned:TEXT,COLUMN`: a release in a cell that gave no fact. `,alone` follows if a piece of the cell is nothing else.
+- `program:NAME,VERSION,PRESENCE,NODE,COLUMN`: a program beside the row's application (`facts/programs.py`). One without dates has no NODE,
+  and changes no other mark, so rows that differ only in such programs differ only in these marks.
+
+Files of 0.8.0 and earlier have their programs as `workload.product?NAME?`, `workload.release!instance:FIELD:VALUE,...` and
+`workload.release!mentioned:NAME,COLUMN[,alone]`.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from functools import lru_cache
+from functools import lru_cache, partial
 from itertools import chain
 from typing import Any
 from urllib.parse import quote, unquote
 
 from supportable.evidence.names import name_of
-from supportable.evidence.names.applications import can_run_beside, read_application
+from supportable.evidence.names.applications import is_unknown_software, write_program
+from supportable.evidence.names.main_application import read_program
+from supportable.evidence.names.written import Facts
 from supportable.evidence.readers.written.deployment_inference import explain_inference
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
 from supportable.facts.disputed_values import describe_dispute
@@ -57,11 +62,11 @@ from supportable.facts.field_names import (
     VIRTUAL,
 )
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, in_order
-from supportable.facts.instances import INSTANCE
 from supportable.facts.item_names import placeholder_name
 from supportable.facts.namesakes import mark_namesakes
-from supportable.fleet.row_applications import names_release, with_further_applications
-from supportable.fleet.row_mentions import CellMention, with_mentions
+from supportable.facts.programs import Presence, Program
+from supportable.facts.vocabulary import per_catalogue
+from supportable.fleet.row_programs import UNRECOGNISED, with_row_programs
 from supportable.policy.engine.clauses import Pack, fields_in, fields_read
 
 KEY = "key"
@@ -69,8 +74,12 @@ DOUBTS = "|doubts"
 CONFIGURED_MARK = f"{SYSTEM}!configured"
 INFERRED_MARK = f"{SERVICE}!inferred"
 _ASSUMED = f"{SYSTEM}!assumed:"
-_INSTANCE = f"{RELEASE}!instance:"
-MENTIONED = f"{RELEASE}!mentioned:"
+_PROGRAM = "program:"
+_STORED_INSTANCE = f"{RELEASE}!instance:"
+_STORED_MENTION = f"{RELEASE}!mentioned:"
+INVENTORY = Source("inventory")
+"""The source of what a row says, until its file and line are known."""
+_PRESENCES = {presence.value: presence for presence in Presence}
 INSTANCE_FIELDS = (PRODUCT, *VERSION_ON_NODE, EDITION)
 _OF_PLATFORM = (VIRTUAL, HYPERVISOR, HYPERVISOR_VERSION, CLOUD)
 _CONFIGURED = "the release comes only from the virtual machine's settings"
@@ -110,27 +119,48 @@ def assumption_in(mark: str) -> str | None:
     return unquote(mark.removeprefix(_ASSUMED)) if mark.startswith(_ASSUMED) else None
 
 
-def mention_mark(name: str, column: str, *, is_alone: bool) -> str:
-    """Return the `|doubts` entry for a release in a cell that gave no fact.
+def program_mark(name: str, presence: Presence = Presence.RUNNING, *, version: str = "", node: str = "", column: str = "") -> str:
+    """Return the `|doubts` entry for a program.
 
-    >>> list_mentions(mention_mark("MySQL 8.0", "Role, use", is_alone=False))
-    [CellMention(name='MySQL 8.0', column='Role, use', is_alone=False)]
+    >>> program_mark("MySQL 8.0", Presence.MENTIONED, column="Role, use")
+    'program:MySQL%208.0,,mentioned,,Role%2C%20use'
     """
-    if is_alone and can_run_beside(read_application(name)):
-        return unread_mark(PRODUCT, name)  # A further application.
-    mark = f"{MENTIONED}{quote(name, safe='')},{quote(column, safe='')}"
-    return f"{mark},alone" if is_alone else mark
+    return _PROGRAM + ",".join(quote(part, safe="") for part in (name, version, presence.value, node, column))
 
 
-def list_mentions(doubts: str) -> list[CellMention]:
-    """Return the mentions that `|doubts` holds."""
-    mentions = []
-    for mark in doubts.split():
-        if mark.startswith(MENTIONED):
-            name, _, rest = mark.removeprefix(MENTIONED).partition(",")
-            column, _, alone = rest.partition(",")
-            mentions.append(CellMention(unquote(name), unquote(column), bool(alone)))
-    return mentions
+def list_programs(doubts: str, source: Source = INVENTORY) -> list[Program]:
+    """Return the programs that `|doubts` holds. `source` is the row."""
+    programs = (_parse_program(mark) for mark in doubts.split())
+    return [program._replace(source=source) for program in programs if program]
+
+
+@partial(per_catalogue, maxsize=1 << 16)
+def _parse_program(mark: str) -> Program | None:
+    """Return the program of a mark; `None` if the mark is of another kind."""
+    if mark.startswith(_PROGRAM):
+        # In a file that another tool wrote, a part may be missing or misspelt. The program then counts as running.
+        name, version, presence, node, column, *_ = map(unquote, f"{mark.removeprefix(_PROGRAM)},,,,".split(","))
+        return Program(name, INVENTORY, _PRESENCES.get(presence, Presence.RUNNING), version, node, column) if name else None
+    if mark.startswith(_STORED_MENTION):
+        name, column, alone, *_ = map(unquote, f"{mark.removeprefix(_STORED_MENTION)},,".split(","))
+        return Program(name, INVENTORY, Presence.RUNNING if alone else Presence.MENTIONED, column=column)
+    if mark.startswith(_STORED_INSTANCE):
+        pairs = (pair.partition(":") for pair in mark.removeprefix(_STORED_INSTANCE).split(","))
+        with suppress(ValueError, KeyError):  # A release of a pack that is no longer there stays in doubt.
+            return write_program({field: FIELDS[field].parse(unquote(text)) for field, _, text in pairs}, INVENTORY)
+    if mark.count("?") == 2 and mark.endswith("?"):
+        field, name, _ = map(unquote, mark.split("?"))
+        program = Program(name, INVENTORY)
+        # A cell that gave the row's own release, and has other words too, is no further program.
+        if field in (PRODUCT, RELEASE) and (read_program(program) or (field == PRODUCT and is_unknown_software(name))):
+            return program
+    return None
+
+
+def list_releases(doubts: str) -> list[Facts]:
+    """Return the facts of each application's release that runs or is installed, according to `|doubts`."""
+    present = [read_program(program) for program in list_programs(doubts) if program.presence is not Presence.MENTIONED]
+    return [facts for facts in present if RELEASE in facts]
 
 
 def disputed_mark(field: str, value: Value) -> str:
@@ -138,10 +168,11 @@ def disputed_mark(field: str, value: Value) -> str:
     return f"{field}!disputed:{quote(str(value), safe='')}"
 
 
-def mark_versions(by_machine: Iterable[Iterable[Mapping[str, Any]]]) -> set[str]:
+def mark_versions(by_machine: Iterable[Iterable[Mapping[str, Any]]], column: str) -> set[str]:
     """Return the `|doubts` entries for a deployment whose rows in the inventory name several releases.
 
     If every machine that has a product has the same releases of it, these are instances side by side. Otherwise the rows disagree.
+    `column` is the one that has the applications.
     """
     machines = []
     for rows in by_machine:
@@ -155,30 +186,13 @@ def mark_versions(by_machine: Iterable[Iterable[Mapping[str, Any]]]) -> set[str]
                 release_sets.add(releases)
         if len(release_sets) > 1:
             return {disputed_mark(RELEASE, row[RELEASE]) for row in every_row}
-    return {instance_mark(row) for row in every_row}
+    instances = (write_program(row, INVENTORY) for row in every_row)
+    return {program_mark(instance.name, version=instance.version, column=column) for instance in instances}
 
 
-def instance_mark(row: Mapping[str, Any]) -> str:
-    """Return the `|doubts` entry for one of several instances."""
-    facts = (f"{field}:{quote(str(row[field]), safe='')}" for field in INSTANCE_FIELDS if row.get(field) is not None)
-    return _INSTANCE + ",".join(facts)
-
-
-def list_instances(doubts: str) -> list[dict[str, Any]]:
-    """Return the facts of each instance that `|doubts` holds."""
-    instances = []
-    for mark in doubts.split():
-        if mark.startswith(_INSTANCE):
-            pairs = (pair.partition(":") for pair in mark.removeprefix(_INSTANCE).split(","))
-            with suppress(ValueError):  # A release of a pack that is no longer there stays in doubt.
-                instances.append({field: FIELDS[field].parse(unquote(text)) for field, _, text in pairs if field in INSTANCE_FIELDS})
-    return instances
-
-
-def list_further(doubts: str) -> list[dict[str, Any]]:
-    """Return the facts of each release that `|doubts` holds as an unread cell."""
-    unread = [words for words in _list_unread(doubts, Source("")) if names_release(words)]
-    return [dict(read_application(words.words)) for words in unread]
+def has_instances(doubts: str) -> bool:
+    """Return whether `|doubts` has several releases side by side, and none on which rows disagree."""
+    return len(list_releases(doubts)) > 1 and disputed_mark(RELEASE, "") not in doubts
 
 
 def columns_read(packs: Iterable[Pack]) -> tuple[tuple[str, ...], tuple[str, ...]]:
@@ -228,21 +242,20 @@ def doubted_deployment(row: Mapping[str, Any], source: Source | None = None) -> 
     """Convert a row to a deployment, including its `|doubts`. A field in doubt becomes `Unknown`, so that no default stands in for it."""
     deployment = deployment_of_row(row, source)
     doubts = row.get(DOUBTS) or ""
-    origin = source or Source("inventory")
-    deployment = _with_unknown_facts(deployment, doubts, origin)
-    deployment = deployment.with_words(_list_interpretations(doubts, deployment, origin))
-    deployment = with_mentions(deployment, list_mentions(doubts), origin)
-    return with_further_applications(deployment, origin)
+    origin = source or INVENTORY
+    marks = [mark for mark in doubts.split() if not _parse_program(mark)]
+    deployment = _with_unknown_facts(deployment, marks, origin)
+    deployment = deployment.with_words(_list_interpretations(marks, deployment, origin))
+    return with_row_programs(deployment, list_programs(doubts, origin))
 
 
-def _with_unknown_facts(deployment: Deployment, doubts: str, origin: Source) -> Deployment:
+def _with_unknown_facts(deployment: Deployment, marks: Sequence[str], origin: Source) -> Deployment:
     """Add an `Unknown` with its reason for each field in doubt, wherever the deployment or an item has no fact for it."""
-    marks = doubts.split()
     # By listing. `None` stands for the deployment itself.
     unknowns: dict[str | None, dict[str, Fact]] = {}
     for field in sorted(mark for mark in marks if mark in FIELDS):
         unknowns.setdefault(FIELDS[field].listing, {})[field] = Unknown(_reason_for_doubt(field, marks, origin), (origin,))
-    if RELEASE in deployment.values and f"{PRODUCT}?" in doubts:
+    if RELEASE in deployment.values and any(mark.startswith(f"{PRODUCT}?") for mark in marks):
         # The release shows the product, whatever name stands beside it.
         unknowns.get(None, {}).pop(PRODUCT, None)
     uncovered_systems = [mark.partition("=")[2].replace("_", " ") for mark in marks if "=" in mark]
@@ -262,7 +275,7 @@ def _reason_for_doubt(field: str, marks: Sequence[str], origin: Source) -> str:
     unread = {mark.partition("?")[0] for mark in marks if "?" in mark}
     # One cell gives all fields of the platform.
     if field in unread or (field in _OF_PLATFORM and not unread.isdisjoint(_OF_PLATFORM)):
-        return "its value in the inventory was not recognised"
+        return UNRECOGNISED
     prefix = disputed_mark(field, "")
     releases = [unquote(mark.removeprefix(prefix)) for mark in marks if mark.startswith(prefix)]
     if releases:
@@ -280,27 +293,18 @@ def marks_of_release_sets(doubts: str) -> list[str]:
     return marks
 
 
-def _list_interpretations(doubts: str, deployment: Deployment, source: Source) -> Iterator[Interpretation]:
-    """Yield what an answer quotes beside the facts: the instances, the cells that were not understood, and warnings."""
-    for instance in list_instances(doubts):
-        name = name_of(RELEASE, instance.get(RELEASE, ""))
-        yield Interpretation(name, name, tuple(instance.items()), source._replace(place=INSTANCE))
-    for mark in doubts.split():
+def _list_interpretations(marks: Sequence[str], deployment: Deployment, source: Source) -> Iterator[Interpretation]:
+    """Yield what an answer quotes beside the facts: the cells that were not understood, and warnings."""
+    for mark in marks:
         if mark.count("?") == 2:
-            yield from _list_unread(mark, source)
+            field, text, choices = map(unquote, mark.split("?"))
+            yield Interpretation(text, choices, (), source, field=field)
         elif mark == CONFIGURED_MARK:
             yield from _warn_of_releases(deployment, _CONFIGURED, source)
         elif assumption := assumption_in(mark):
             yield from _warn_of_releases(deployment, f"assumed: {assumption}", source)
         elif mark == INFERRED_MARK and SERVICE in deployment.values:
             yield explain_inference("a cluster in the inventory", {SERVICE: deployment.values[SERVICE]}, source)
-
-
-def _list_unread(doubts: str, source: Source) -> Iterator[Interpretation]:
-    for mark in doubts.split():
-        if mark.count("?") == 2:
-            field, text, choices = map(unquote, mark.split("?"))
-            yield Interpretation(text, choices, (), source, field=field)
 
 
 def _warn_of_releases(deployment: Deployment, warning: str, source: Source) -> Iterator[Interpretation]:

@@ -20,6 +20,8 @@ parts:
     rule|type|status|state|role|version|size|count|nodes|numberof|address|ip$|class|software|service|mode|level|quorum|witness|valid|
     owner|group$(?<!availabilitygroup)|disk|node$|clustered|host|esx|vmware|vsphere|vcenter|hypervisor|nutanix|proxmox|compute|
     datastore|storage|kubernetes|k8s
+  # The name of the programs that GLPI's agent has found, under `Software - Name`.
+  installed software: (software|logiciels)(name|nom)
   # The words around an application's name, above a column that says whether a machine has it.
   presence: is|has|runs|service|present|installed|detected|found|running|discover(y|ed)|instances?|count
   # Parts of the names that people give to clusters of hosts.

@@ -6,7 +6,8 @@ parts: [
   client, driver, tool, odbc, jdbc, ole db, oledb, connector, lib, library, setup, installer, utility, utilities, documentation,
   common file, shared feature, shared management, database engine shared, database client, system clr type, management studio, management object, browser, vss writer, localdb,
   compact, clr type, t sql, transact sql, scriptdom, data tier, data tier application, policies, books online, batch parser, connection info, dmf, xevent,
-  diagnostic, full text, distributed replay, data quality, master data, development studio, backward compatibility, adomd,
+  diagnostic, full text, distributed replay, data quality, master data, development studio, backward compatibility, adomd, analysis services adomd,
+  analysis management object, rs add in, rs addin,
   upgrade advisor, migration assistant, workbench,
 ]
 

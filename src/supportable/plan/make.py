@@ -17,7 +17,6 @@ from supportable.facts.dates import years_after as years_after
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import SYSTEM
 from supportable.facts.fields import FIELDS
-from supportable.facts.instances import has_several_applications
 from supportable.facts.short_term import long_term_only
 from supportable.instances import rank_instances
 from supportable.plan.instances import find_unfit_systems
@@ -115,7 +114,7 @@ class Planning(SharedWork):
         """Return one deployment's plan. With `among_many`, a named issuer need not apply; `before` is the current answer, if known."""
         known = with_named_programs(known)
         has_other_machines = any(FIELDS[field].runs_on for field in known.values)
-        if not (known.programs or has_other_machines or has_several_applications(known)):
+        if not (known.programs or has_other_machines):
             return self._plan_main_application(known, on_progress, before, among_many=among_many)
         # Imported lazily for fast startup: most systems have one application.
         from supportable.plan.stages.programs import plan_with_programs

@@ -396,3 +396,18 @@ def test_an_inventory_that_is_not_in_the_normal_form_needs_no_mapping(inventory)
     found = check_fleet(FleetQuestion(str(inventory[0]), judging.NORMAL), None, lambda _: None, None)
 
     assert found.report.deployments == 70
+
+
+def test_spark_judges_the_programs_of_a_fleet_as_the_default_engine_does(spark, tmp_path):
+    """The inventory has programs that run, are installed and are mentioned. The stored file has the marks of 0.8.0."""
+    stored = Path(__file__).parents[2] / "stored" / "2fe42dbaf" / "normalised"
+    rows = [f"{row},{'MySQL 5.7' if 'current' in row else ''}" for row in (stored / "inventory.csv").read_text().splitlines()[1:]]
+    (tmp_path / "a.csv").write_text("\n".join(["Cluster,Server,OS,Application,Cluster software,Role,Found", *rows, ""]))
+    (tmp_path / "a.yaml").write_text((stored / "mapping.yaml").read_text() + "  Found: {names: products, installed: true}\n")
+    for source, urgent in (((str(tmp_path / "a.csv"), tmp_path / "a.yaml"), 4), ((str(stored / "normal.parquet"),), 3)):
+        question = FleetQuestion(*source, as_of="2027-01-05", known="2027-01-05", searches=0, alone=False)
+        here = check_fleet(question, None, lambda _: None, None)
+        there = on_spark.check_fleet(question, None, lambda _: None, None, on_spark.Cluster(session=spark))
+
+        assert (there.answers, there.ended, there.losses) == (here.answers, here.ended, here.losses)
+        assert here.answers.urgency["act-now"] == urgent

@@ -1,6 +1,6 @@
 """Chooses the main one among the instances that an inventory lists for one machine.
 
-The most urgent stands for the system, with all its rules. The others become programs.
+The most urgent stands for the system, with all its rules. The others stay programs.
 """
 
 from collections.abc import Sequence
@@ -10,63 +10,65 @@ from supportable.answer.life_cycle.alone import life_cycles_alone
 from supportable.answer.life_cycle.end_dates import end_dates_of
 from supportable.answer.problems.fails_for_all import surely_failing
 from supportable.answer.problems.trying import supposing, try_deployment
-from supportable.evidence.names.applications import DESIGN, find_product, name_application, order_application, rate_as_main
-from supportable.evidence.names.written import Facts
+from supportable.evidence.names import name_of
+from supportable.evidence.names.applications import DESIGN, order_application, rate_as_main
+from supportable.evidence.names.main_application import read_program
 from supportable.facts.builds import SERVICE_PACK
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.fact import Interpretation
+from supportable.facts.disputed_values import read_disputed_values
+from supportable.facts.fact import Interpretation, Unknown
 from supportable.facts.field_names import PRODUCT, RELEASE
-from supportable.facts.instances import INSTANCE, OWN_FIELDS
+from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.programs import Program
 from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Level
 
 
+def list_instances(deployment: Deployment) -> list[Program]:
+    """Return the programs that have an equal claim to be the main application, which is why its release is not known."""
+    disputes = [deployment.facts.get(field) for field in (RELEASE, SERVICE_PACK)]
+    reasons = [fact.reason for fact in disputes if isinstance(fact, Unknown) and fact.disputed]
+    # A dispute that names its values is one between sources, or between rows that should agree.
+    if not reasons or any(map(read_disputed_values, reasons)):
+        return []
+    shared = {field: deployment.values[field] for field in (PRODUCT, RELEASE) if field in deployment.values}
+    releases = [program for program in deployment.list_running_programs() if RELEASE in read_program(program)]
+    instances = [program for program in releases if not program.node and shared.items() <= read_program(program).items()]
+    return instances if len(instances) > 1 else []
+
+
 def with_most_urgent_instance(deployment: Deployment, context_for: ContextFor) -> Deployment:
-    """Return the deployment with the facts of one instance, and the names of the others. A release from another source stays."""
-    instances = [words for words in deployment.words if words.source.place == INSTANCE]
+    """Return the deployment with the facts of one instance. The others stay programs."""
+    instances = list_instances(deployment)
     if not instances:
         return deployment
-    deployment = deployment.with_words(words for words in deployment.words if words not in instances)
-    if not deployment.is_disputed(RELEASE) and not deployment.is_disputed(SERVICE_PACK):
-        product = deployment.values.get(PRODUCT)
-        return _with_further(deployment, [words for words in instances if _read(words)[PRODUCT] != product])
-
     main, with_main = _choose_main(deployment, instances, context_for)
-    warning = main._replace(source=main.source._replace(place=None), warning=_explain_choice(main, instances))
+    facts = read_program(main)
+    name = name_of(RELEASE, facts[RELEASE])
+    warning = Interpretation(name, name, tuple(facts.items()), main.source, warning=_explain_choice(main, instances))
     with_main = with_main.with_words((*with_main.words, warning))
-    return _with_further(with_main, [words for words in instances if words != main])
+    return with_main.with_programs(program for program in deployment.programs if program != main)
 
 
-def _read(instance: Interpretation) -> Facts:
-    facts = dict(instance.fields)
-    return {PRODUCT: find_product(facts[RELEASE]), **facts}
-
-
-def _explain_choice(main: Interpretation, instances: Sequence[Interpretation]) -> str:
-    names = {words: words.text for words in instances}
+def _explain_choice(main: Program, instances: Sequence[Program]) -> str:
+    names = {program: name_of(RELEASE, read_program(program)[RELEASE]) for program in instances}
     if len(set(names.values())) == 1:
         # They differ only in their service pack.
-        names = {words: name_application(_read(words)) for words in instances}
+        names = {program: program.name for program in instances}
     return f"it has {joined(list(dict.fromkeys(names.values())))}, and {names[main]} is the most urgent"
 
 
-def _with_further(deployment: Deployment, instances: Sequence[Interpretation]) -> Deployment:
-    programs = [Program(name_application(_read(words)), words.source._replace(place=None)) for words in instances]
-    return deployment.with_programs((*deployment.programs, *programs))
-
-
-def _choose_main(deployment: Deployment, instances: Sequence[Interpretation], context_for: ContextFor) -> tuple[Interpretation, Deployment]:
+def _choose_main(deployment: Deployment, instances: Sequence[Program], context_for: ContextFor) -> tuple[Program, Deployment]:
     """Return the most urgent instance that the cluster may be about, and the deployment with its facts."""
     design = {field: deployment.values[field] for field in DESIGN if field in deployment.values}
-    ordered = sorted(instances, key=lambda words: order_application(_read(words), design))
-    best = rate_as_main(_read(ordered[0]), design)
-    candidates = [words for words in ordered if rate_as_main(_read(words), design) == best]
+    ordered = sorted(instances, key=lambda program: order_application(read_program(program), design))
+    best = rate_as_main(read_program(ordered[0]), design)
+    candidates = [program for program in ordered if rate_as_main(read_program(program), design) == best]
 
     rest = deployment.without(OWN_FIELDS)
-    tried = {words: derive(supposing(rest, _read(words), source=words.source)) for words in candidates}
-    main = min(tried, key=lambda words: _rank(tried[words], context_for))
+    tried = {program: derive(supposing(rest, read_program(program), source=program.source)) for program in candidates}
+    main = min(tried, key=lambda program: _rank(tried[program], context_for))
     return main, tried[main]
 
 

@@ -13,7 +13,6 @@ from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Interpretation
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, PRODUCT, SYSTEM, WITH_LIFE_CYCLES
-from supportable.facts.instances import INSTANCE
 from supportable.facts.programs import Program
 from supportable.facts.restating import with_product_of_nodes
 
@@ -85,8 +84,7 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
 
     filled = fill_missing_nodes(with_product_of_nodes(deployment))
     stated = filled.deployment
-    has_instances = any(written.source.place == INSTANCE for written in stated.words)
-    if has_instances or any(map(stated.is_disputed, WITH_LIFE_CYCLES)):
+    if any(map(stated.is_disputed, WITH_LIFE_CYCLES)):
         # Imported lazily for fast startup: most input has no dispute.
         from supportable.answer.life_cycle.disputed_releases import settle_ended_disputes
         from supportable.answer.programs.main_instance import with_most_urgent_instance

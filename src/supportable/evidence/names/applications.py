@@ -40,6 +40,8 @@ _BETWEEN_NAMES = re.compile(r"[,;+&\n]| and ")
 """A slash is not among them, because `SQL Server 2016/2019` leaves open which one runs."""
 _BETWEEN_PROGRAMS = re.compile(r"[;|\n]|,(?!\d)|(?<!\d),|(?<!\+)\+(?!\+)")
 """In a list of any programs, the `+` of `C++` and the comma of `9,6` separate nothing."""
+_PACKAGE_VERSION = re.compile(r"\d\.\d[\w.]{0,20}-\d[\w.]{0,20}(?:\+[\w.~]{1,20})+")
+"""Its `+` separates nothing: `8.2.7-1+deb12u1`."""
 _IN_BRACKETS = re.compile(r"\([^()\n]*\)|(?<!^)\[[^\[\]\n]*\]")
 """A remark, as in `SQL Server 2019 (SSRS, SSIS)`. Square brackets at the start enclose a list instead."""
 _ALSO_IN_NAMES = re.compile(r"&| and | / (?=\D)")
@@ -65,7 +67,7 @@ def rank_application(value: object) -> Rank:
     return Rank.END_DATES if is_secondary({PRODUCT: value}) else Rank.RULES
 
 
-@partial(per_catalogue, maxsize=1024)
+@partial(per_catalogue, maxsize=16384)
 def read_application(name: str) -> Facts:
     """Return the facts in a text that is nothing but the name of a release; none for any other text.
 
@@ -82,6 +84,7 @@ def read_application(name: str) -> Facts:
     return {PRODUCT: find_product(value.stated[RELEASE]), **value.facts}
 
 
+@partial(per_catalogue, maxsize=16384)
 def read_undated_product(name: str) -> Facts:
     """Return the facts in the name of an application that has rules and no releases; none for any other text.
 
@@ -97,6 +100,7 @@ def read_undated_product(name: str) -> Facts:
     return value.facts
 
 
+@partial(per_catalogue, maxsize=16384)
 def is_unknown_software(name: str) -> bool:
     """Return whether an unread name is that of an application that no pack dates. Others may only have to be written better.
 
@@ -153,6 +157,8 @@ def split_list(text: str) -> list[str]:
 
     >>> split_list("Backup & Replication 12; MySQL 5.7 and Tomcat (blue, green), Visual C++")
     ['Backup & Replication 12', 'MySQL 5.7', 'Tomcat (blue, green)', 'Visual C++']
+    >>> split_list("php 8.2.7-1+deb12u1+b2, IIS+MySQL 5.7")
+    ['php 8.2.7-1+deb12u1+b2', 'IIS', 'MySQL 5.7']
     """
     pieces = []
     for piece in _split_outside_brackets(text, _BETWEEN_PROGRAMS):
@@ -163,7 +169,9 @@ def split_list(text: str) -> list[str]:
 
 
 def _split_outside_brackets(text: str, separator: re.Pattern[str]) -> list[str]:
-    masked = _IN_BRACKETS.sub(lambda remark: "_" * len(remark[0]), text)
+    masked = text
+    for unbroken in (_IN_BRACKETS, _PACKAGE_VERSION):
+        masked = unbroken.sub(lambda part: "_" * len(part[0]), masked)
     pieces = []
     start = 0
     for match in separator.finditer(masked):
@@ -218,6 +226,18 @@ def name_application(facts: Facts) -> str:
         longer = f"{name} ({whose}'s package)"
         return longer if read_application(longer) else name
     return name
+
+
+def write_program(facts: Facts, source: Source) -> Program:
+    """Return the program from whose name and version `read_application` gets these facts about a release again.
+
+    >>> write_program({RELEASE: "sql-server-2019", VERSION: "15.0.4261.1"}, Source("a.csv")).full_name
+    'SQL Server 2019 15.0.4261.1'
+    """
+    name, version = name_application(facts), str(facts.get(VERSION) or "")
+    adds_version = bool(version) and read_application(name).get(VERSION) != version
+    is_read_back = adds_version and read_application(f"{name} {version}").get(VERSION) == version
+    return Program(name, source, version=version if is_read_back else "")
 
 
 def order_application(facts: Facts, design: Facts) -> tuple[object, ...]:

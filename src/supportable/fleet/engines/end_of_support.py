@@ -35,8 +35,7 @@ from supportable.fleet.rows import (
     deployment_of_row,
     doubted_deployment,
     fields_bought,
-    list_further,
-    list_instances,
+    list_releases,
     marks_of_release_sets,
 )
 from supportable.policy.engine.compile import Compiled
@@ -202,8 +201,8 @@ class EndOfSupportCounter:
     def _ends_in_doubts(self, batch: Any) -> Iterator[tuple[_End, Any]]:
         """Yield the ends of the releases in the column `|doubts`, with their row indices.
 
-        That column lists *marks* (`fleet/rows.py`). Those read here stand for a cell that can mean several operating systems, for one of
-        several instances on a machine, or for a further application beside the row's own.
+        That column lists *marks* (`fleet/rows.py`). Those read here stand for a cell that can mean several operating systems, or for a
+        program beside the row's own application.
         """
         import numpy
 
@@ -215,8 +214,8 @@ class EndOfSupportCounter:
         for code, doubts in enumerate(batch.column(DOUBTS).take(firsts).to_pylist()):
             for mark in marks_of_release_sets(doubts or ""):
                 codes_by_mark.setdefault(mark, []).append(code)
-            for instance in (*list_instances(doubts or ""), *list_further(doubts or "")):
-                for ending in self._look_up(instance, is_of_node=False):
+            for release in list_releases(doubts or ""):
+                for ending in self._look_up(dict(release), is_of_node=False):
                     codes_by_end.setdefault(ending, []).append(code)
         for ending, indices in codes_by_end.items():
             yield ending, numpy.flatnonzero(numpy.isin(codes, indices))

@@ -13,9 +13,12 @@ from collections import Counter
 from collections.abc import Collection, Iterator
 from typing import Any
 
+from supportable.evidence.names.release_names import read_release_name
 from supportable.facts.field_names import NODE_RELEASE, SYSTEM
+from supportable.facts.programs import Presence
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST
+from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.proposal.profiles import likely_release_column
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.foreign_roles import doubt_foreign_roles
@@ -29,7 +32,7 @@ from supportable.fleet.inventory.rows.unread_parts import (
     list_unread_sheets,
 )
 from supportable.fleet.left_out import list_missing_pages
-from supportable.fleet.rows import KEY, absent_column, complete_column, disputed_mark, list_further
+from supportable.fleet.rows import KEY, absent_column, complete_column, disputed_mark, list_programs
 from supportable.pages.words import joined, shortened
 
 _LINES_SHOWN = 5
@@ -123,8 +126,9 @@ def _count_without_release(batch: Any, tally: Tally) -> int:
 def _has_release_in_doubts(marks: Collection[str], tally: Tally) -> bool:
     """Whether a deployment has releases to judge although its fields are empty.
 
-    `marks` are its entries in the `|doubts` column, which may hold several operating systems or a further application.
+    `marks` are its entries in the `|doubts` column, which may hold several operating systems or programs.
     """
     disputed = disputed_mark(SYSTEM, "")
     has_several_systems = any(mark in tally.release_sets or mark.startswith(disputed) for mark in marks)
-    return has_several_systems or bool(list_further(" ".join(marks)))
+    programs = [program for program in list_programs(" ".join(marks)) if program.presence is not Presence.MENTIONED]
+    return has_several_systems or any(has_dates(program) or read_release_name(program.name) for program in programs)

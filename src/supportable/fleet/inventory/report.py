@@ -20,7 +20,7 @@ from supportable.errors import Place
 from supportable.files.yaml_text import key_text
 from supportable.fleet.advised import Advised
 from supportable.fleet.left_out import LeftOut
-from supportable.fleet.rows import CONFIGURED_MARK, INFERRED_MARK, INSTANCE_FIELDS, assumption_in, list_instances
+from supportable.fleet.rows import CONFIGURED_MARK, INFERRED_MARK, INSTANCE_FIELDS, assumption_in, has_instances
 from supportable.pages.numbers import many, number
 from supportable.pages.words import joined, shortened
 from supportable.redaction.text import redact_with_accounts
@@ -155,6 +155,7 @@ class Tally:
         """For each column, the number of unrecognised cells that still gave a fact."""
         self._unchecked: Counter[tuple[str, str]] = Counter()
         self._called_other: Counter[str] = Counter()
+        self._installed: dict[str, set[str]] = {}
         self._unmatched: Counter[tuple[str, str, str]] = Counter()
         self._duplicates = 0
         self._incomplete_lists = 0
@@ -235,6 +236,12 @@ class Tally:
         """Record a text that names a release which is not used."""
         self._unchecked[column, text] += rows
 
+    def count_installed(self, column: str, name: str) -> None:
+        """Count an installed program that has no dates."""
+        names = self._installed.setdefault(column, set())
+        if len(names) < DIFFERENT_AT_MOST:
+            names.add(name)
+
     def called_other(self, text: str, rows: int) -> None:
         """Record a name with a version that the mapping calls `other`."""
         if text in self._called_other or len(self._called_other) < DIFFERENT_AT_MOST:
@@ -263,6 +270,8 @@ class Tally:
                 f"Not checked: the further product or release in {many(self._unchecked.total(), 'cell')}, such as `{text}` in `{column}`. "
                 "To check it, map only that column."
             )
+        for column, installed in self._installed.items():
+            yield f"Only counted, and changing no group: {many(len(installed), 'installed program')} without end dates in `{column}`."
         if self._called_other:
             names = [self.show(text, text) for text, _ in _most_frequent_first(self._called_other)[:_OTHERS_SHOWN]]
             more = f" and {number(len(self._called_other) - len(names))} more" if len(self._called_other) > len(names) else ""
@@ -287,15 +296,19 @@ class Tally:
 
     def dispute(self, field: str, keys: Iterable[str]) -> None:
         """Record the deployments that have conflicting or unrecognised values for a field."""
-        for key in keys:
-            fields = frozenset((field, *self.disputed.get(key, ())))
-            self.disputed[key] = self._shared_mark_sets.setdefault(fields, fields)
+        self.add_marks(frozenset([field]), keys)
+
+    def add_marks(self, marks: frozenset[str], keys: Iterable[str]) -> None:
+        """Add entries of `|doubts` to the deployments with these keys."""
+        for key in keys if marks else ():
+            merged = marks.union(self.disputed.get(key, ()))
+            self.disputed[key] = self._shared_mark_sets.setdefault(merged, merged)
 
     def _count_instance_fields(self) -> Counter[str]:
         """Count the fields in which the instances of a system differ. That is no disagreement, because each is judged."""
         counted: Counter[str] = Counter()
         for marks, systems in Counter(self.disputed.values()).items():
-            if list_instances(" ".join(marks)):
+            if has_instances(" ".join(marks)):
                 counted.update(dict.fromkeys(marks.intersection(INSTANCE_FIELDS), systems))
         return counted
 

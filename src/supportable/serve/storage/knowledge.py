@@ -18,6 +18,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
 from supportable.evidence.names import name_of
+from supportable.evidence.names.applications import write_program
 from supportable.evidence.read import Reading
 from supportable.evidence.waiver import Ending, Waiver
 from supportable.facts.asides import Asides
@@ -55,6 +56,7 @@ from supportable.serve.storage.collection_dates import (
     with_set_aside,
 )
 
+_STORED_INSTANCE = "one of several instances"
 BYTES_MAX = 2_000_000
 ITEMS_MAX = 100
 """The limit for one list, such as nodes. Deployments are judged in the server's process, so their size bounds its response time."""
@@ -197,6 +199,11 @@ def knowledge_from_json(text: str) -> Knowledge:
     # Up to 0.8.0, the name of a program was also stored among the words.
     as_programs = {(program.name, program.source) for program in deployment.programs}
     words = tuple(phrase for phrase in words if phrase.fields or (phrase.words, phrase.source) not in as_programs)
+    # So was each of the instances that an inventory listed.
+    instances = [phrase for phrase in words if phrase.source.place == _STORED_INSTANCE]
+    words = tuple(phrase for phrase in words if phrase not in instances)
+    converted = (write_program(dict(phrase.fields), phrase.source._replace(place=None)) for phrase in instances)
+    deployment = deployment.with_programs((*deployment.programs, *converted))
     waivers = tuple(map(_load_waiver, plain["waivers"]))
     collected = (*stored_dates(plain.get("collected", ())), *stored_losses(plain.get("lost", ())))
     collected = with_set_aside(collected, plain.get("set_aside", ()))

@@ -262,20 +262,20 @@ def test_a_release_in_any_column_is_the_main_application_or_a_further_one(tmp_pa
     found, report = systems(tmp_path / "a.csv", f"Host,OS,Database,{header}\n{rows}")
 
     assert [found[key].values[RELEASE] for key in "abc"] == ["2016", "2013", "sql-server-2019"]
-    assert {key: words.words for key, deployment in found.items() for words in deployment.words} == {"b": "SQL Server 2022"}
-    assert found["b"].list_further_applications() == list(found["b"].words)
+    releases = {key: program.name for key in "abc" for program in found[key].programs}
+    assert releases == {"b": "SQL Server 2022"} and not any(deployment.words for deployment in found.values())
     assert not any("Exchange" in omission for omission in report.omissions)
 
 
 @pytest.mark.parametrize(("header", "is_named"), [("Application", True), ("Notes", False)])
-def test_a_further_application_without_dates_is_named_and_changes_no_system(tmp_path, header, is_named):
-    """A name without a number is mostly the owner's own, and a number in a note is no release."""
+def test_a_further_application_without_dates_is_a_program_only_in_a_column_of_software(tmp_path, header, is_named):
     cells = ["Zorblax 2013", "Zorblax 2013", "Apache Tomcat 7", "Payroll", ""]
     rows = "".join(f"h{at},Windows Server 2022,SQL Server 2022,{cell}\n" for at, cell in enumerate(cells))
     found, report = systems(tmp_path / "a.csv", f"Host,OS,Database,{header}\n{rows}")
 
     assert {(deployment.values[RELEASE], deployment.words) for deployment in found.values()} == {("sql-server-2022", ())}
-    assert ["3 cells, such as `Zorblax 2013`" in omission for omission in report.omissions] == [True] * is_named
+    assert [program.name for deployment in found.values() for program in deployment.programs] == (cells[:-1] if is_named else [])
+    assert report.omissions == ()
 
 
 def test_a_second_column_of_systems_is_used_or_named(tmp_path):

@@ -18,7 +18,7 @@ GROUPS = {
     "two-products.csv": {"db1": "act-now", "db2": "fine", "mx1": "act-now"},
     "kernel.csv": {"a2": "act-now", "a5": "fine"},
     "express.csv": {"db1": "unknown", "db2": "unknown"},
-    "roles.csv": {"iis": "fine", "ad": "fine", "nginx": "fine", "tomcat": "fine", "both": "act-now", "ora": "unknown", "rhel": "act-now"},
+    "roles.csv": {"iis": "fine", "ad": "fine", "nginx": "fine", "tomcat": "fine", "both": "act-now", "ora": "act-now", "rhel": "act-now"},
     "guest-types.csv": {"app01": "fine", "app02": "fine", "fax": "act-now", "git": "act-now", "mon": "fine", "vcsa": "unknown"},
     "kernel-column.csv": dict.fromkeys(("arc-w1", "arc-w2", "arc-l1", "arc-l2", "arc-l3"), "fine"),
     "hosts.csv": {"e1": "act-now", "e2": "fine", "a": "fine", "b": "fine", "c": "unknown"},

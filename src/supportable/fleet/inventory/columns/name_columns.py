@@ -70,6 +70,8 @@ class Reading(NamedTuple):
     """The column with the minor version, if `with` holds the major one."""
     also: tuple[str, ...] = ()
     """What some cells of a column of operating systems give besides: the kernel, or an application."""
+    is_installed: bool = False
+    """Whether it is a scanner's list of installed software."""
 
     @property
     def columns(self) -> list[str]:

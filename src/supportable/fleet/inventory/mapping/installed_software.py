@@ -4,15 +4,45 @@ from __future__ import annotations
 
 import re
 
-from supportable.evidence.names.applications import is_made_for_product
+from supportable.evidence.names.applications import is_made_for_product, read_application
 from supportable.evidence.names.product_parts import begins_with_part, is_only_part
-from supportable.evidence.names.release_names import locate_releases
+from supportable.evidence.names.release_names import locate_releases, read_release_name
 from supportable.evidence.names.written import WrittenValue
 from supportable.evidence.readers.databases.sql_server_objects import reported_version
+from supportable.facts.field_names import RELEASE
+from supportable.facts.programs import Program
 from supportable.fleet.inventory.mapping.known_exports import known_exports
+from supportable.program_dates.names import find_package
+from supportable.program_dates.own_dates import known_table
 
 _BUILD = re.compile(r"\b1[0-3](?:\.[0-9]+){3}\b")
 """A build of SQL Server 2008 to 2016, such as `11.4.7001.0`. The installer puts the service pack in its second number."""
+
+
+def has_dates(program: Program) -> bool:
+    """Whether a pack, or the table of common programs, knows the release that a program's name and version give."""
+    if read_application(program.full_name):
+        return True
+    match = known_table().match(program.name, program.version)
+    return match is not None and bool(match.version)
+
+
+def is_client_package(program: Program) -> bool:
+    """Whether a package is named like a database, but only has its client.
+
+    >>> from supportable.facts.fact import Source
+    >>> [is_client_package(Program(name, Source("a.csv"), version="13.16-1.el9")) for name in ("postgresql", "postgresql-server")]
+    [True, False]
+    """
+    is_package = program.name.islower() and find_package(program.name, program.version) is not None
+    is_in_table = known_table().find_product(program.name) is not None
+    return is_package and is_in_table and known_table().match(program.name, program.version) is None
+
+
+def names_release(text: str, release: object) -> bool:
+    """Whether a text has the name of this release, with its product and its number side by side."""
+    named = (facts for start, end in locate_releases(text) for facts in read_release_name(text[start:end]))
+    return any(facts.get(RELEASE) == release for facts in named)
 
 
 def name_engine(text: str) -> str:
@@ -52,6 +82,8 @@ def may_be_other_program(text: str, value: WrittenValue) -> bool:
     if is_made_for_product(text):
         return True
     places = list(locate_releases(text))
+    if places and RELEASE in value.facts and not names_release(text, value.facts[RELEASE]):
+        return True  # The version in `SharePoint Foundation 2013 SQL Express 15.0.4569.1506` is that of SharePoint.
     if places and re.search(known_exports()["sql_server"]["name"], text):
         # SQL Server has more parts than we list, and all have its name and year.
         return all(begins_with_part(text[end:]) for _, end in places)

@@ -21,9 +21,10 @@ from supportable.errors import Place
 from supportable.evidence.names.applications import name_application, read_application
 from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.derived import topics_from
-from supportable.facts.fact import ABSENT, Absence, Value
+from supportable.facts.fact import ABSENT, Absence, Source, Value
 from supportable.facts.field_names import ON_NODE, PRODUCT, RELEASE, SERVICE, TOPOLOGY
 from supportable.facts.fields import FIELDS, LISTINGS, Field, fold, topics_in
+from supportable.facts.programs import Program
 from supportable.fleet.inventory.mapping.cell_values import (
     NOTHING,
     CellValue,
@@ -35,6 +36,7 @@ from supportable.fleet.inventory.mapping.cell_values import (
     truth_of,
     with_subject,
 )
+from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.listed_programs import list_programs
 
 NO_CLUSTER = r"(?i)^(-+|–|\?|null|none|no|nein|n/a|#n/a|#nv|keine?r?|aucun|\(empty\)|stand-?alone)$"
@@ -48,6 +50,7 @@ ROW_NUMBER = "(row)"
 CLUSTER_SIGNS = ("cluster.name", TOPOLOGY)
 """The fields that can show that a system is a cluster."""
 NAME_OF_ITEM = "name"
+NODE_NAME = f"nodes.{NAME_OF_ITEM}"
 ITEMS_AT_MOST = 64
 EVERY_ITEM = 0
 """The item number of a column that applies to all items."""
@@ -121,6 +124,8 @@ class Column(NamedTuple):
     """Further fields that a cell can set where no other column does, such as the fence agent in a column about fencing."""
     is_extra: bool = False
     """Whether only the names of products that have releases are read, because the column is about something else too."""
+    is_installed: bool = False
+    """Whether it is a scanner's list of installed software, in which a program without dates changes nothing."""
     is_mixed: bool = False
     """Whether some cells name an operating system and others an application. A mapping then has a `Column` for each kind."""
 
@@ -196,8 +201,12 @@ class Column(NamedTuple):
 
     def list_further(self, text: str) -> list[str]:
         """Return the programs that a cell lists besides the main one: `IIS 10` for `SharePoint Server 2019; IIS 10`."""
-        others = self.split(text)[1:]
-        return self._list_beside(others, self.meaning(text) or {}) if others else []
+        first, *others = self.split(text)
+        main = self.meaning(text) or {}
+        # A column that passes over unknown names may begin with a program that has only dates.
+        if self.ignore_others and self.lists_programs and not self._read_name(first).whole:
+            others.insert(0, first)
+        return self._list_beside(others, main)
 
     def list_all(self, text: str, main: Meaning) -> list[str]:
         """Return the programs of a cell, in a row whose `main` application is in another column."""
@@ -210,18 +219,26 @@ class Column(NamedTuple):
             if facts and RELEASE in facts:
                 # These names are read again without the mapping, so its own words and bare versions are spelled out.
                 names.append(name if read_application(name) else name_application(facts))
-            elif not (self.ignore_others or self.has_own_meaning(name) or self._can_go_unmentioned(name, main)):
+            elif not self.has_own_meaning(name) and self._counts_as_program(name, main):
                 names.append(with_subject(self.of, name))
         return names
 
+    def _counts_as_program(self, name: str, main: Meaning) -> bool:
+        """Whether a name that gives no release of a pack is kept."""
+        if self._read_name(name).facts == NOTHING:
+            return False  # A driver or an update, or a name that an extra column passes over.
+        if has_dates(Program(name, Source(self.name))):
+            return True
+        return not self.ignore_others and not self._can_go_unmentioned(name, main)
+
     def _can_go_unmentioned(self, name: str, main: Meaning) -> bool:
-        """Whether a further program can go unmentioned: a driver, or software without end dates, such as `DNS`.
+        """Whether a further program can go unmentioned: software without end dates, such as `DNS`.
 
         A role of the operating system, such as `IIS 10`, is mentioned, because it depends on which system the machine runs.
         """
         facts = self._read_name(name).whole
         if not facts or is_system_role(name):
-            return facts == NOTHING
+            return False
         if PRODUCT not in facts:
             return facts.items() <= main.items()
         # Beside a database, SAP has rules that are not checked.
@@ -357,7 +374,7 @@ class InventoryMapping(NamedTuple):
     def machine(self) -> str | None:
         """The column with the machine name, if each row is a machine."""
         for column in self.columns:
-            if column.fields == (f"nodes.{NAME_OF_ITEM}",) and column.item is None:
+            if column.fields == (NODE_NAME,) and column.item is None:
                 return column.name
         return None
 

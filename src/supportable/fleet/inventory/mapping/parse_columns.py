@@ -19,7 +19,6 @@ from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, PRODUCT,
 from supportable.facts.fields import FIELDS, TOPICS, Field, fold
 from supportable.files.yaml_checks import Problems, known_keys, near
 from supportable.files.yaml_nodes import Node, Scalar, Table
-from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.mapping.cell_values import Meaning, fields_stated_with, implied_fields
 from supportable.fleet.inventory.mapping.model import (
     EVERY_ITEM,
@@ -43,7 +42,7 @@ from supportable.fleet.inventory.mapping.parse_fields import (
 from supportable.fleet.inventory.mapping.yaml_values import optional_word_at, pairs_at, word_at, words_at
 
 IGNORED = "ignored"
-_ONLY_WITH_NAMES = ("with", "or", "exact", "of", "extra")
+_ONLY_WITH_NAMES = ("with", "or", "exact", "of", "extra", "installed")
 COLUMN_KEYS = ("field", "names", "each", "columns", "values", "absent", "unknown", "item", *_ONLY_WITH_NAMES, "others", "also")
 
 
@@ -186,8 +185,9 @@ def _parse_names_column(
     if len({listing_of(name) for name in fields}) > 1 or not fields:
         problems.add(f"the names in `{table}` set fields of both the deployment and its items", node.place, "make two tables")
         return None
-    # Every name under a header such as `Software` is a program, so `extra` does not apply there.
-    is_list_of_programs = targets[:1] == (PRODUCT,) and "product" in roles_of([key.text])
+    is_installed = optional_word_at(node, "installed", problems, tuple(TRUTHS)) == "true"
+    if is_installed and targets[:1] != (PRODUCT,):
+        problems.add("`installed` applies only to a column of applications", node.place, "use it together with `names: products`")
     return Column(
         name=key.text,
         fields=fields,
@@ -199,7 +199,8 @@ def _parse_names_column(
         version_column=versions[0] if versions else None,
         minor_column=versions[1] if len(versions) > 1 else None,
         ignore_others=_ignores_others(node, problems),
-        is_extra=optional_word_at(node, "extra", problems, tuple(TRUTHS)) == "true" and not is_list_of_programs,
+        is_extra=optional_word_at(node, "extra", problems, tuple(TRUTHS)) == "true",
+        is_installed=is_installed,
         fallback_column=optional_word_at(node, "or", problems),
         exact_column=optional_word_at(node, "exact", problems),
         of=optional_word_at(node, "of", problems),

@@ -57,6 +57,8 @@ def lines_of_readings(
         if reading.minor is not None:
             settings["with"] = f"[{settings['with']}, {key_text(reading.minor)}]"
         options = "".join(f", {word}: {other}" for word, other in settings.items())
+        if reading.is_installed:
+            options += ", installed: true"
         if reading.also:
             options += f", also: [{', '.join(reading.also)}]"
         if reading.column in (*roles.get("hardware", ()), *roles.get("notes", ())):
@@ -68,6 +70,8 @@ def lines_of_readings(
         if row_kind == "deployment" and listing_of(tables[table].fields[0]):
             options += ", item: all"
         comment = f"read as releases of {reading.more['of']}" if "of" in reading.more else ""
+        if reading.is_installed:
+            comment = "programs without end dates are only counted"
         lines[reading.column] = Line(f"{{names: {table}{options}}}", table, unrecognised, comment)
     return lines
 

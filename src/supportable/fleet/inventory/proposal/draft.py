@@ -16,11 +16,12 @@ from typing import NamedTuple
 
 from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile, Proposal, proposal_of
-from supportable.fleet.inventory.columns.header_roles import tool_of
+from supportable.fleet.inventory.columns.header_roles import spellings, tool_of
 from supportable.fleet.inventory.columns.key_columns import KeyProposal, Row, names_cluster, proposed_key
 from supportable.fleet.inventory.columns.name_columns import RELEASES, Reading, best_readings, extra_readings, without_columns
 from supportable.fleet.inventory.columns.value_roles import TABLES, is_flag, roles_from_profiles
 from supportable.fleet.inventory.mapping.cell_values import WHOLE_WITH_POINT
+from supportable.fleet.inventory.mapping.known_exports import expression
 from supportable.fleet.inventory.mapping.model import ROW_NUMBER, NamesTable
 from supportable.fleet.inventory.proposal.cluster_columns import rejected_cluster_columns
 from supportable.fleet.inventory.proposal.column_lines import (
@@ -142,6 +143,9 @@ def _choose_layout(profiles: list[ColumnProfile], tables: Mapping[str, NamesTabl
         proposals |= {profile.name: proposal_of(profile, tables) for profile in profiles if not profile.describes_programs}
     roles, others, spread = _detect_numbered_nodes(roles_from_profiles(profiles, tables), proposals)
     readings = best_readings(roles, tables, rows, headers)
+    if installed := _find_installed_column(profiles, roles):
+        versions = roles.get("product version", ())[:1]
+        readings["product"] = Reading(installed, {"with": versions[0]} if versions else {}, is_installed=True)
     software_columns = {column for reading in readings.values() for column in reading.columns}
 
     # The software was chosen first, because a `Cluster` with unrelated operating systems is no failover cluster, and so no key.
@@ -156,7 +160,7 @@ def _choose_layout(profiles: list[ColumnProfile], tables: Mapping[str, NamesTabl
         key = key._replace(rows="deployment")
 
     instance = []
-    if not any(profile.lists_installed for profile in profiles):
+    if not installed:
         instance = _choose_instance_columns(key, roles, readings, rows, _list_releases("product", readings, tables, rows))
     labels = _choose_labels(roles, key, rows)
     node_count = next((column for column in roles.get("count", ()) if _holds_integers(column, profiles)), None)
@@ -166,6 +170,15 @@ def _choose_layout(profiles: list[ColumnProfile], tables: Mapping[str, NamesTabl
     if node_count is not None:
         taken.add(node_count)
     return MappingDraft(profiles, roles, readings, others, spread, key, doubted, instance, labels, node_count, lines={}, taken=taken)
+
+
+def _find_installed_column(profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]]) -> str | None:
+    """Return the column in which a scanner lists all installed software, with a row for each program or with all in one cell."""
+    marked = [profile.name for profile in profiles if profile.lists_installed]
+    # GLPI, which takes its data from an agent, writes all headers as `GROUP - FIELD`.
+    of_glpi = [name for name in roles.get("product", ()) if " - " in name]
+    in_one_cell = [name for name in of_glpi if re.fullmatch(expression("parts", "installed software"), spellings(name)[0])]
+    return next(iter((*marked, *in_one_cell)), None)
 
 
 def _is_export_of_hypervisor(profiles: Sequence[ColumnProfile]) -> bool:

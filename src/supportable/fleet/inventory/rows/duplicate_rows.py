@@ -67,7 +67,7 @@ def merge_stored_rows(fleet: MappedRows, stored_rows: Any) -> Iterator[Any]:
 def _merge_deployment(fleet: MappedRows, rows: list[dict[str, Any]]) -> dict[str, Any]:
     if len(rows) > 1:
         fleet.tally.duplicate(str(rows[0][KEY]), len(rows))
-        rows = clear_side_rows(rows, fleet.tally)
+        rows = clear_side_rows(rows, fleet.programs)
         rows = _merge_only_node(fleet, rows)
     merged, disagreements = merge_rows(rows)
     for field in disagreements:
@@ -75,7 +75,7 @@ def _merge_deployment(fleet: MappedRows, rows: list[dict[str, Any]]) -> dict[str
         fleet.tally.dispute(field, [merged[KEY]])
     if RELEASE in disagreements:
         is_one_machine = len(merged.get(NODES) or ()) == 1
-        for mark in mark_versions([rows] if is_one_machine else [[row] for row in rows]):
+        for mark in mark_versions([rows] if is_one_machine else [[row] for row in rows], fleet.programs.column):
             fleet.tally.dispute(mark, [merged[KEY]])
     return merged
 

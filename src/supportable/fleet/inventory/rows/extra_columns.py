@@ -42,10 +42,11 @@ def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], cod
             continue
         rows = numpy.flatnonzero(positions == number)
         differs, repeats = numpy.zeros(len(rows), bool), numpy.zeros(len(rows), bool)
-        for cells in earlier if system is not None else ():
-            is_same = cells.codes[rows] == coder.code(system)
-            differs |= ~is_same & (cells.codes[rows] != UNKNOWN)
-            repeats |= is_same
+        if system is not None:
+            for cells in earlier:
+                is_same = cells.codes[rows] == coder.code(system)
+                differs |= ~is_same & (cells.codes[rows] != UNKNOWN)
+                repeats |= is_same
         # Words around a release, as in "moved from X", may deny that it is running.
         is_unclear = cell.has_unread or system is None
         is_only_recorded = differs | (~repeats & is_unclear)

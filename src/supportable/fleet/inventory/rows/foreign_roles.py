@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from supportable.facts.field_names import NODES, PRODUCT, SYSTEM
+from supportable.facts.field_names import NODES, SYSTEM
 from supportable.facts.system_roles import is_foreign_role
 from supportable.fleet.inventory.report import Tally
-from supportable.fleet.rows import KEY, unread_mark
+from supportable.fleet.rows import KEY, program_mark
 
 
 def doubt_foreign_roles(batch: Any, tally: Tally) -> None:
@@ -31,4 +31,4 @@ def doubt_foreign_roles(batch: Any, tally: Tally) -> None:
     for role, keys_with_role in tally.roles.items():
         without_role = [system for system in stated if is_foreign_role(role, [system])]
         on_such_system = keys.filter(pc.is_in(systems, pyarrow.array(without_role, systems.type)))
-        tally.dispute(unread_mark(PRODUCT, role), keys_with_role.intersection(on_such_system.to_pylist()))
+        tally.dispute(program_mark(role), keys_with_role.intersection(on_such_system.to_pylist()))

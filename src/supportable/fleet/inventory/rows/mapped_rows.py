@@ -53,13 +53,15 @@ from supportable.fleet.inventory.rows.batch_builder import BatchBuilder, list_al
 from supportable.fleet.inventory.rows.everywhere import Everywhere
 from supportable.fleet.inventory.rows.extra_columns import select_extra_cells
 from supportable.fleet.inventory.rows.idle_hosts import IdleHosts
+from supportable.fleet.inventory.rows.installed_programs import take_installed
 from supportable.fleet.inventory.rows.instances import with_instances
 from supportable.fleet.inventory.rows.json_lists import parse_json_lists
 from supportable.fleet.inventory.rows.keyless import OWN_KEY, Keyless
 from supportable.fleet.inventory.rows.letter_case import ClusterSpellings
 from supportable.fleet.inventory.rows.members import ClusterOf
 from supportable.fleet.inventory.rows.misleading_rows import ManagedServices, configured_only, read_exact_names
-from supportable.fleet.inventory.rows.program_columns import find_side_cells
+from supportable.fleet.inventory.rows.program_columns import find_side_cells, with_whole_lists
+from supportable.fleet.inventory.rows.program_marks import ProgramMarks, split_version
 from supportable.fleet.inventory.rows.release_search import ReleaseSearch
 from supportable.fleet.inventory.rows.retired_rows import RetiredRows
 from supportable.fleet.inventory.rows.translator import Translated, Translator
@@ -76,7 +78,7 @@ class MappedRows:
     def __init__(self, inventory: Inventory, mapping: InventoryMapping) -> None:
         self.inventory = inventory
         self._idle_hosts = IdleHosts(inventory, mapping)
-        self.mapping = mapping = self._idle_hosts.extend_mapping()
+        self.mapping = mapping = with_whole_lists(self._idle_hosts.extend_mapping())
         inventory.expect_mapping(mapping)
         columns = inventory.all_columns()
         read = mapping.columns_read()
@@ -84,6 +86,7 @@ class MappedRows:
         inventory.secret_cells = SecretCells(mapping, shown.hidden_names)
         self.tally = _start_tally(inventory, mapping, columns)
         self.tally.show = shown.show
+        self.programs = ProgramMarks(mapping, self.tally)
         self.codes = {field: FieldCoder(field) for field in (*FIELDS, *mapping.topics) if not stored_as_text(field)}
         self._translators = {
             column.identity: Translator(self._mark_if_rounded(column, columns), self.codes, self.tally)
@@ -128,7 +131,7 @@ class MappedRows:
         import pyarrow.compute as pc
 
         keyless = Keyless(self.mapping, self.tally)
-        search = ReleaseSearch(self.inventory, self.mapping, self.tally)
+        search = ReleaseSearch(self.inventory, self.mapping, self.tally, self.programs)
         batches = self.inventory.batches(self.names, self.lists, self.tally, search.choose_columns)
         for batch in _index_rows(chain(batches, self._idle_hosts.list_rows(self.names, self.tally))):
             raw, keys = self._select_rows(batch, keyless)
@@ -214,8 +217,8 @@ class MappedRows:
         by_field: dict[str, list[Cells]] = {}
         # What a column only implies, such as a version beside a name, fills gaps and never disputes another column.
         implied: dict[str, list[Cells]] = {}
-        arrays = {column.identity: self._complete_cells(column, table) for column in columns}
-        self._take_side_cells([column for column in columns if column.lists_programs], arrays, keys)
+        arrays = {column.identity: self._complete_cells(column, table, keys) for column in columns}
+        self._take_side_cells([column for column in columns if column.lists_programs], arrays, table, keys)
         # Extra columns come last, because they are used only where the others give no release.
         for column in sorted(columns, key=lambda column: column.is_extra):
             array, exact_names = arrays[column.identity], read_exact_names(column, table)
@@ -225,7 +228,7 @@ class MappedRows:
             for field, cells in (translated.cells | self.everywhere.markers_for(column, array)).items():
                 target = implied if field in column.also else by_field
                 target.setdefault(field, []).append(cells)
-            self._record(translated, keys)
+            self._record(column, translated, table, keys)
             for mark, rows in self._managed.doubts(column, table):
                 self.tally.dispute(mark, keys.take(rows).to_pylist())
             if (configured := configured_only(column, table, translated.cells, exact_names)) is not None:
@@ -239,28 +242,35 @@ class MappedRows:
             result[field] = reduce(filled_from, [result[field], *many] if field in result else many)
         return result
 
-    def _complete_cells(self, column: Column, table: Any) -> Any:
-        """Return the texts to read for a column, with what its other columns add."""
+    def _complete_cells(self, column: Column, table: Any, keys: Any) -> Any:
+        """Return the texts to translate for a column, with what its other columns add, and without the programs of a scanner's list."""
         array, exact_names = list_texts(column, table), read_exact_names(column, table)
         if exact_names is not None:
             array = texts_or(exact_names, array)
-        return self._managed.without_versions(column, array, table)
+        array = self._managed.without_versions(column, array, table)
+        if column.is_installed:
+            return take_installed(column, array, table, keys, marks=self.programs, tally=self.tally)
+        return array
 
-    def _take_side_cells(self, columns: Sequence[Column], arrays: dict[tuple[str, tuple[str, ...]], Any], keys: Any) -> None:
+    def _take_side_cells(self, columns: Sequence[Column], arrays: dict[tuple[str, tuple[str, ...]], Any], table: Any, keys: Any) -> None:
         """Record the programs that run beside the application of another column, and empty their cells in `arrays`."""
         import numpy
         import pyarrow.compute as pc
 
         is_side = {column.identity: numpy.zeros(len(keys), bool) for column in columns}
         for cell in find_side_cells(columns, [arrays[column.identity] for column in columns]):
-            self._record(self._translators[cell.column.identity].translate_side_cell(cell), keys)
+            self._record(cell.column, self._translators[cell.column.identity].translate_side_cell(cell), table, keys)
             is_side[cell.column.identity][cell.rows] = True
         for identity, rows in is_side.items():
             if rows.any():
                 arrays[identity] = pc.if_else(rows, None, text_column(arrays[identity]))
 
-    def _record(self, translated: Translated, keys: Any) -> None:
-        """Record the doubts and roles of a column under the keys of their rows."""
+    def _record(self, column: Column, translated: Translated, table: Any, keys: Any) -> None:
+        """Record the doubts, programs and roles of a column under the keys of their rows."""
+        versions = text_column(table.column(column.version_column)) if translated.programs and column.version_column else None
+        for names, rows in translated.programs:
+            version = versions[rows[0]].as_py() if versions is not None else None
+            self.programs.add_rows([split_version(name, version, column) for name in names], table, keys, rows)
         for mark, rows in translated.doubts:
             self.tally.dispute(mark, keys.take(rows).to_pylist())
         for role, rows in translated.roles:

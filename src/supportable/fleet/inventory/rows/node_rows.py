@@ -13,10 +13,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from supportable.facts.field_names import NODES, OF_CLUSTER
+from supportable.facts.field_names import NODES, OF_CLUSTER, PRODUCT
 from supportable.facts.fields import FIELDS
-from supportable.fleet.inventory.cells import UNKNOWN, VALUES_FROM, Cells, merged_runs, non_empty, stored_as_text
-from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, is_name_of_item
+from supportable.fleet.inventory.cells import UNKNOWN, VALUES_FROM, Cells, merged_runs, non_empty, stated_rows, stored_as_text
+from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, NODE_NAME, is_name_of_item
 from supportable.fleet.inventory.rows.mapped_rows import YES, MappedRows
 from supportable.fleet.inventory.rows.node_versions import NodeVersions, mark_disputed_releases
 from supportable.fleet.inventory.rows.side_applications import clear_side_cells
@@ -103,10 +103,12 @@ class NodeRows:
 
         # Merging makes a field unknown where rows differ, so two harmless differences are taken out first:
         # a row for IIS beside one for SQL Server, and nodes with different versions of one application.
+        has_application = stated_rows(cells[PRODUCT]) if PRODUCT in cells else numpy.zeros(len(runs), bool)
         cells |= clear_side_cells(fleet, cells, starts=starts, runs=runs, keys=run_keys)
+        self._add_waiting_programs(row_keys, cells.get(NODE_NAME), has_application)
         versions = NodeVersions(fleet, cells, starts, run_keys)
         if versions.differ and NODES in fleet.mapping.listings:
-            cells |= versions.move(runs, _number_machines(cells.get(f"{NODES}.{NAME_OF_ITEM}"), runs))
+            cells |= versions.move(runs, _number_machines(cells.get(NODE_NAME), runs))
         cluster_cells = {
             field: merged_runs(field, cells[field], starts, tally, run_keys) for field in [*self._labels, *self._cluster_fields]
         }
@@ -122,6 +124,22 @@ class NodeRows:
             offsets = numpy.concatenate([[0], numpy.cumsum(node_counts)])
             listings = fleet.builder.build_listing(NODES, node_cells, offsets, self._find_complete(table, starts, node_counts))
         yield fleet.builder.build_batch(run_keys, cluster_cells, listings)
+
+    def _add_waiting_programs(self, row_keys: Any, names: Cells | None, has_application: Any) -> None:
+        """Record the programs of single nodes, now that all rows of their clusters are known."""
+        import pyarrow
+        import pyarrow.compute as pc
+
+        programs = self.fleet.programs
+        if not programs.waiting or names is None:
+            return
+        is_waiting = pc.is_in(row_keys, pyarrow.array(list(programs.waiting), row_keys.type)).to_numpy(zero_copy_only=False)
+        nodes: dict[str, list[str]] = {key: [] for key in row_keys.filter(is_waiting).to_pylist()}
+        rows = is_waiting & has_application
+        for key, name in zip(row_keys.filter(rows).to_pylist(), names.texts.filter(rows).to_pylist(), strict=True):
+            nodes[key] += filter(None, [name])
+        for key, with_application in nodes.items():
+            programs.add_waiting(key, with_application)
 
     def _find_complete(self, table: Any, starts: Any, node_counts: Any) -> Any:
         """Return a mask of the deployments whose nodes are known to be all listed."""

@@ -13,9 +13,10 @@ from supportable.evidence.names.applications import OF_A_RELEASE
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import PRODUCT
 from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.mapping.cell_values import CellValue, Meaning
 from supportable.fleet.inventory.mapping.listed_programs import rank_program
-from supportable.fleet.inventory.mapping.model import Column
+from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
 
 
 class SideCell(NamedTuple):
@@ -25,6 +26,15 @@ class SideCell(NamedTuple):
     text: str
     main: Meaning
     rows: Any
+
+
+def with_whole_lists(mapping: InventoryMapping) -> InventoryMapping:
+    """Return the mapping without `extra` under a header such as `Software`, where every name is a program."""
+    columns = []
+    for column in mapping.columns:
+        is_list = column.is_extra and column.lists_programs and "product" in roles_of([column.name])
+        columns.append(column._replace(is_extra=False) if is_list else column)
+    return mapping._replace(columns=tuple(columns))
 
 
 def find_side_cells(columns: Sequence[Column], arrays: Sequence[Any]) -> Iterator[SideCell]:

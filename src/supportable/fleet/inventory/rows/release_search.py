@@ -1,10 +1,10 @@
 """Search every cell of an inventory for releases that gave no fact, so that old software in a note, a name or an unmapped column counts.
 
-Each find is recorded in the tally as a *mark* on the key (the cluster or machine) of its row, with its words and its column. Whether
+Each find is recorded in the tally as a program of the cluster or machine of its row, with its words and its column. Whether
 the release has ended is decided later, when the system is judged:
 
-- A piece of a cell that is nothing but a release (`is_alone`) is judged, like `SQL Server 2016` in `HR system + SQL Server 2016`.
-- Any other mention, like `MySQL 8.0 for the shop`, prevents "supported" if the release has ended (`answer/programs/mentions.py`).
+- A piece of a cell that is nothing but a release (`is_alone`) runs, like `SQL Server 2016` in `HR system + SQL Server 2016`.
+- Any other, like `MySQL 8.0 for the shop`, is mentioned. That prevents "supported" if it has ended (`answer/programs/mentions.py`).
 - In a note, commas also separate the parts of a sentence. So its releases are only mentioned, unless it has no other words.
 
 Arrow sorts out the cells that cannot name a release, and Python reads each of the others once. A column's *role* is what its header
@@ -18,10 +18,11 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import Any
 
-from supportable.evidence.names.applications import read_application, split_list
+from supportable.evidence.names.applications import is_made_for_product, read_application, split_list
 from supportable.evidence.names.release_names import may_be_numbered, write_release_filter
 from supportable.evidence.names.running_releases import Found
 from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SYSTEM
+from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import concatenated, list_texts, text_column, texts_or
 from supportable.fleet.inventory.columns.header_roles import (
     is_about_other_thing,
@@ -38,7 +39,8 @@ from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.mentioned_releases import find_role, holds_names, may_hold_software, search_cell
 from supportable.fleet.inventory.rows.misleading_rows import read_exact_names
-from supportable.fleet.rows import mention_mark
+from supportable.fleet.inventory.rows.program_marks import ProgramMarks
+from supportable.fleet.rows import INVENTORY, program_mark
 
 _SOFTWARE = {PRODUCT, RELEASE, SYSTEM, HYPERVISOR, "cluster.witness.os.release"}
 _VERSION = (
@@ -57,8 +59,8 @@ class ReleaseSearch:
     Throughout, `name` is the header of a searched column, and a `Column` is an entry of the mapping.
     """
 
-    def __init__(self, inventory: Inventory, mapping: InventoryMapping, tally: Tally) -> None:
-        self._inventory, self._mapping, self._tally = inventory, mapping, tally
+    def __init__(self, inventory: Inventory, mapping: InventoryMapping, tally: Tally, programs: ProgramMarks) -> None:
+        self._inventory, self._mapping, self._tally, self._programs = inventory, mapping, tally, programs
         self.has_found_plain_release = False
         """Whether a piece of any cell was nothing but a release."""
         self._headers = list(inventory.columns())
@@ -177,16 +179,20 @@ class ReleaseSearch:
         rows = pc.is_in(texts, pyarrow.array(with_release, texts.type))
         if not rows.true_count:
             return
+        rows_by_find: dict[Found, list[int]] = {}
         facts_by_row = self._list_mapped_facts(table.filter(rows))
-        for text, key, row_facts in zip(texts.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), facts_by_row, strict=True):
+        for text, row, row_facts in zip(texts.filter(rows).to_pylist(), pc.indices_nonzero(rows).to_pylist(), facts_by_row, strict=True):
             for found in self._search_cached(name, text):
                 if not found.is_among(row_facts):
-                    self._mark(found, name, key)
+                    rows_by_find.setdefault(found, []).append(row)
+        for found, found_rows in rows_by_find.items():
+            self._programs.add_rows([self._note_find(found, name)], table, keys, found_rows)
 
-    def _mark(self, found: Found, name: str, key: str) -> None:
-        self._tally.dispute(mention_mark(found.name, name, is_alone=found.is_alone), [key])
+    def _note_find(self, found: Found, name: str) -> Program:
+        """Return the program for a release in the column `name`, and note that column for the report."""
         self._tally.found_in.setdefault(name, found.name)
         self.has_found_plain_release |= found.is_alone
+        return Program(found.name, INVENTORY, Presence.RUNNING if found.is_alone else Presence.MENTIONED, column=name)
 
     def _search_cell(self, name: str, text: str) -> list[Found]:
         """Return the releases in a cell of the column `name`, without those that the mapping already reads from it or explains."""
@@ -194,6 +200,8 @@ class ReleaseSearch:
         mapped_as = [column for column in self._mapping.columns if column_called(column.name, [name]) == name]
         if any(column.has_own_meaning(text) for column in mapped_as):
             return []
+        if any(column.is_installed for column in mapped_as) and is_made_for_product(text):
+            return []  # A scanner gives each program its own version.
         pieces = split_list(text)
         unexplained = [piece for piece in pieces if not any(column.has_own_meaning(piece) for column in mapped_as)]
         mentions = search_cell(text if unexplained == pieces else "; ".join(unexplained))
@@ -251,7 +259,8 @@ class ReleaseSearch:
             if SYSTEM not in dict(row_facts):
                 for found in search_cell(f"Server {version}"):
                     # A bare `2019` may be the year of the hardware.
-                    self._mark(found._replace(is_alone=found.is_alone and not version.isdigit()), name, key)
+                    is_certain = found.is_alone and not version.isdigit()
+                    self._programs.add([self._note_find(found._replace(is_alone=is_certain), name)], [key])
 
     def _list_nameless_versions(self, headers: Sequence[str]) -> Iterator[tuple[str, str]]:
         """Yield the columns such as `DB Version`, each with the field that says what they are the version of."""
@@ -276,5 +285,5 @@ class ReleaseSearch:
         for version, key, row_facts in zip(versions.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), facts_by_row, strict=True):
             names_software = any(row_field == field and isinstance(value, str) for row_field, value in row_facts)
             if not names_software:
-                self._tally.dispute(mention_mark(version, name, is_alone=False), [key])
+                self._tally.dispute(program_mark(version, Presence.MENTIONED, column=name), [key])
                 self._tally.nameless_versions.setdefault(name, "products" if field == PRODUCT else "hypervisors")

@@ -1,7 +1,7 @@
 """Choose the main application where the rows of one cluster or machine name several, such as SQL Server in one and IIS in another.
 
 Rows that disagree would make the application unknown. So a row that names a lower-ranking *side* application loses its facts about it,
-and only the name is recorded in the tally. If that name has a release, it is judged as a further application.
+and its name is recorded as a program.
 Rows of equal rank, such as those of two databases, are left to `node_versions.py`.
 
 `clear_side_cells` does this by columns, for rows that are machines. `clear_side_rows` does it for rows that are whole clusters.
@@ -9,7 +9,7 @@ Rows of equal rank, such as those of two databases, are left to `node_versions.p
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from supportable.evidence.names import name_of
@@ -17,10 +17,12 @@ from supportable.evidence.names.applications import Rank, name_application, rank
 from supportable.evidence.names.side_applications import describes_application
 from supportable.facts.field_names import EDITION, PRODUCT, RELEASE
 from supportable.facts.instances import EXPRESS
+from supportable.facts.programs import Program
 from supportable.fleet.inventory.cells import Cells, differing_runs, only_where, stated_rows
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.mapping.model import NODE_NAME
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
-from supportable.fleet.rows import KEY, unread_mark
+from supportable.fleet.inventory.rows.program_marks import ProgramMarks
+from supportable.fleet.rows import INVENTORY, KEY
 
 _UNSTATED = -1
 
@@ -49,13 +51,13 @@ def clear_side_cells(fleet: MappedRows, cells: Mapping[str, Cells], *, starts: A
     rows = numpy.flatnonzero(is_side)
     fields = [field for field in (PRODUCT, RELEASE, EDITION) if field in cells]
     columns = [fleet.codes[field].decoded(cells[field].codes[rows]).to_pylist() for field in fields]
-    for key, *values in zip(keys.take(runs[rows]).to_pylist(), *columns, strict=True):
-        for mark in _list_marks(dict(zip(fields, values, strict=True))):
-            fleet.tally.dispute(mark, [key])
+    names = cells[NODE_NAME].texts.take(rows).to_pylist() if NODE_NAME in cells else [None] * len(rows)
+    for key, node, *values in zip(keys.take(runs[rows]).to_pylist(), names, *columns, strict=True):
+        fleet.programs.add(_list_programs(dict(zip(fields, values, strict=True)), fleet.programs.column), [key], [node])
     return {field: only_where(cells[field], ~is_side) for field in cells if describes_application(field)}
 
 
-def clear_side_rows(rows: Sequence[dict[str, Any]], tally: Tally) -> list[dict[str, Any]]:
+def clear_side_rows(rows: Sequence[dict[str, Any]], programs: ProgramMarks) -> list[dict[str, Any]]:
     """Return the normalised rows of one deployment, without the facts of such applications."""
     products = {row[PRODUCT] for row in rows if row.get(PRODUCT)}
     released = {row.get(PRODUCT) for row in rows if row.get(RELEASE)}
@@ -67,8 +69,7 @@ def clear_side_rows(rows: Sequence[dict[str, Any]], tally: Tally) -> list[dict[s
         if row.get(PRODUCT) not in side:
             cleared.append(row)
             continue
-        for mark in _list_marks(row):
-            tally.dispute(mark, [row[KEY]])
+        programs.add(_list_programs(row, programs.column), [row[KEY]])
         cleared.append({column: value for column, value in row.items() if not describes_application(column)})
     return cleared
 
@@ -82,8 +83,9 @@ def _rank(product: str, has_release: Any, is_only_express: Any) -> Any:
     return 2 * (int(rank_application(product)) - is_only_express * 1) + has_release
 
 
-def _list_marks(row: Mapping[str, Any]) -> Iterator[str]:
-    if row.get(RELEASE):
-        yield unread_mark(PRODUCT, name_application(row))
-    elif rank_application(row[PRODUCT]) is not Rank.NOTHING:
-        yield unread_mark(PRODUCT, name_of(PRODUCT, row[PRODUCT]))
+def _list_programs(row: Mapping[str, Any], column: str) -> list[Program]:
+    """Return the application of a row as a program; nothing for `other`."""
+    if rank_application(row[PRODUCT]) is Rank.NOTHING:
+        return []
+    name = name_application(row) if row.get(RELEASE) else name_of(PRODUCT, row[PRODUCT])
+    return [Program(name, INVENTORY, column=column)]

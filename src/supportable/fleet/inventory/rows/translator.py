@@ -18,6 +18,7 @@ from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.fact import ABSENT, Absence
 from supportable.facts.field_names import PRODUCT, SYSTEM
 from supportable.facts.fields import FIELDS, fold
+from supportable.facts.programs import Program
 from supportable.facts.written_dates import is_ambiguous
 from supportable.fleet.inventory.cells import (
     UNKNOWN,
@@ -29,11 +30,12 @@ from supportable.fleet.inventory.cells import (
     text_column,
 )
 from supportable.fleet.inventory.mapping.cell_values import CellValue, is_numbered_name
+from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import Column
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.program_columns import SideCell
-from supportable.fleet.rows import assumed_mark, uncovered_mark, unread_mark
+from supportable.fleet.rows import INVENTORY, assumed_mark, uncovered_mark, unread_mark
 from supportable.redaction.text import WORDS, redact_with_accounts
 
 _REMEMBERED_AT_MOST = 100_000
@@ -46,6 +48,8 @@ class Translated(NamedTuple):
     doubts: tuple[tuple[str, Any], ...] = ()
     roles: tuple[tuple[str, Any], ...] = ()
     """Likewise the roles of an operating system, such as `IIS 10`."""
+    programs: tuple[tuple[list[str], Any], ...] = ()
+    """Likewise the names of the programs in a cell, apart from the one that gave the facts."""
 
 
 class Translator:
@@ -67,11 +71,11 @@ class Translator:
         return self._translate_distinct(array)
 
     def translate_side_cell(self, cell: SideCell) -> Translated:
-        """Return the doubts and roles of a cell whose programs all run beside the application of another column."""
+        """Return the programs and roles of a cell, which all run beside the application of another column."""
         names = self.column.list_all(cell.text, cell.main)
-        marks = self._mark_further(names, cell.text, len(cell.rows))
+        programs = self._show_programs(names, cell.text, len(cell.rows))
         self._count_other_software(cell.text, len(cell.rows))
-        return Translated({}, tuple((mark, cell.rows) for mark in marks), tuple((role, cell.rows) for role in self._list_roles(names)))
+        return Translated({}, roles=tuple((role, cell.rows) for role in self._list_roles(names)), programs=((programs, cell.rows),))
 
     def _reset_cache(self) -> None:
         """Empty the cache. It is a table with one entry for each text, of which `_readings` and the lists by field are the columns.
@@ -100,7 +104,8 @@ class Translator:
         main = self.column.split(text)[0]
         if main != text:
             self._main_program[text] = main
-            self._further_programs[text] = self.column.list_further(text)
+        if self.column.lists_programs and (further := self.column.list_further(text)):
+            self._further_programs[text] = further
         for field, entries in self._values_by_field.items():
             value = (cell.facts or {}).get(field)
             if field in self._absent_by_field:
@@ -135,7 +140,23 @@ class Translator:
             for text, rows in zip(texts, numpy.bincount(positions, minlength=len(texts)).tolist(), strict=False):
                 self._count_other_software(text, rows)
             roles = tuple(self._find_roles(texts, positions))
-        return Translated(cells, tuple(self._find_doubts(texts, positions)), roles)
+        doubts, programs = [], []
+        for text, cell, rows in self._find_doubtful(texts, positions):
+            names = self._show_programs(self._further_programs.get(text, []), text, len(rows))
+            if self._is_unknown_program(cell):
+                # Its name is kept like that of any other program.
+                names += self._show_programs([" ".join(self._main_program.get(text, text).split())], text, len(rows))
+                if cell.facts is None:
+                    doubts.append((PRODUCT, rows))
+            else:
+                doubts += [(mark, rows) for mark in self._mark_main(text, cell, len(rows))]
+            programs.append((names, rows))
+        return Translated(cells, tuple(doubts), roles, tuple(programs))
+
+    def _is_unknown_program(self, cell: CellValue) -> bool:
+        """Whether a cell of applications names none that has rules: `Acme 7`, or `Tomcat 9`, which reads as the product `other`."""
+        has_no_product = cell.facts is None or cell.facts.get(PRODUCT) == OTHER
+        return self.column.main_field == PRODUCT and has_no_product and cell.has_unread and not cell.choices
 
     def _find_roles(self, texts: list[str], positions: Any) -> Iterator[tuple[str, Any]]:
         """Yield each role of an operating system, such as `IIS 10`, with its rows, so that `foreign_roles.py` can doubt it on Linux.
@@ -166,8 +187,8 @@ class Translator:
         if rows and is_other and is_numbered_name(name) and not is_system_role(name):
             self._tally.called_other(name, rows)
 
-    def _find_doubts(self, texts: list[str], positions: Any) -> Iterator[tuple[str, Any]]:
-        """Count the texts that were not understood, and yield their doubts, each with the numbers of its rows."""
+    def _find_doubtful(self, texts: list[str], positions: Any) -> Iterator[tuple[str, CellValue, Any]]:
+        """Yield each text that says more than its facts, with its reading and the numbers of its rows."""
         import numpy
 
         cells = [self._readings[self._entry_of_text[text]] for text in texts]
@@ -183,20 +204,22 @@ class Translator:
         for number in doubtful:
             rows = by_text[starts[number] : starts[number + 1]]
             # A value in the column's dictionary need not occur in this batch.
-            if not len(rows):
-                continue
-            text = texts[number]
-            marks = [*self._mark_further(self._further_programs.get(text, []), text, len(rows))]
-            marks += self._mark_main(text, cells[number], len(rows))
-            yield from ((mark, rows) for mark in marks)
+            if len(rows):
+                yield texts[number], cells[number], rows
 
-    def _mark_further(self, names: list[str], text: str, row_count: int) -> Iterator[str]:
-        """Yield a mark for each further program in the cell `text`. The answer judges a release, and names any other as not checked."""
+    def _show_programs(self, names: list[str], text: str, row_count: int) -> list[str]:
+        """Return what may be shown of these programs in the cell `text`, and count those that are not recognised."""
+        shown = []
         for name in names:
-            if self.column.meaning(name) is None:
-                self._tally.unknown(self.column.name, name, row_count, text)
-            if not is_system_role(name):  # `_list_roles` takes these.
-                yield unread_mark(PRODUCT, name if self.column.read(name).whole else self._tally.show(name, text))
+            if is_system_role(name):
+                continue  # `_list_roles` takes these.
+            cell = self.column.read(name)
+            if cell.whole or has_dates(Program(name, INVENTORY)):
+                shown.append(name)
+                continue
+            self._tally.unknown(self.column.name, name, row_count, text)
+            shown.append(self._tally.show(name, text))
+        return shown
 
     def _mark_main(self, written: str, cell: CellValue, row_count: int) -> Iterator[str]:
         """Yield the doubts for a cell's main name, and count its rows in the tally if it was not fully understood."""

@@ -19,6 +19,7 @@ from supportable.fleet.inventory.formats.workbooks import list_hidden_sheets, ot
 from supportable.fleet.inventory.mapping.model import ROW_NUMBER, InventoryMapping
 from supportable.fleet.inventory.proposal.profiles import machines_with_releases, rows_of
 from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.rows.program_marks import ProgramMarks
 from supportable.fleet.inventory.rows.release_search import ReleaseSearch
 from supportable.fleet.left_out import LeftOut, Page, leave_out
 
@@ -55,7 +56,8 @@ def _holds_releases(path: Path, part: str) -> bool:
     try:
         with open_inventory(str(path), sheet=part) as inventory:
             tally = Tally()
-            search = ReleaseSearch(inventory, InventoryMapping(part, "node", (ROW_NUMBER,), ()), tally)
+            mapping = InventoryMapping(part, "node", (ROW_NUMBER,), ())
+            search = ReleaseSearch(inventory, mapping, tally, ProgramMarks(mapping, tally))
             for raw in inventory.batches([ROW_NUMBER], {}, Tally(), search.choose_columns):
                 search.take(raw.chosen, raw.columns, raw.columns.column(ROW_NUMBER))
             names_systems = not roles_of(list(inventory.columns())).keys().isdisjoint(("machine", "cluster"))

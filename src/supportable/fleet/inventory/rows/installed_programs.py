@@ -1,0 +1,68 @@
+"""Read a scanner's list of installed software (`installed: true` in a mapping), which has drivers and desktop tools too.
+
+A program with end dates is recorded as installed. Any other is only counted: it changes no group, and a machine has hundreds.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from supportable.evidence.names.applications import read_application, write_program
+from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.programs import Presence, Program
+from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.mapping.cell_values import NOTHING
+from supportable.fleet.inventory.mapping.installed_software import has_dates, is_client_package, names_release
+from supportable.fleet.inventory.mapping.model import Column
+from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.rows.program_marks import ProgramMarks, split_version
+from supportable.fleet.rows import INVENTORY
+
+
+def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: ProgramMarks, tally: Tally) -> Any:
+    """Record the programs of a column, and return it with only the names of cluster software, which are facts like any other."""
+    import numpy
+    import pyarrow
+
+    encoded = text_column(array).fill_null("").dictionary_encode()
+    positions = encoded.indices.to_numpy(zero_copy_only=False)
+    # One sort finds the rows of all texts.
+    by_text = numpy.argsort(positions, kind="stable")
+    starts = numpy.searchsorted(positions[by_text], numpy.arange(len(encoded.dictionary) + 1))
+    versions = text_column(table.column(column.version_column)) if column.version_column else None
+    remaining = []
+    for number, text in enumerate(encoded.dictionary.to_pylist()):
+        rows = by_text[starts[number] : starts[number + 1]]
+        version = versions[rows[0]].as_py() if versions is not None else None
+        programs, cluster_software = [], []
+        # Beside a column of versions, a cell is one name, whatever commas it has.
+        for name in filter(None, column.split(text) if versions is None else [text]):
+            facts = column.read(name).whole
+            if facts and PRODUCT not in facts:
+                cluster_software.append(name)
+            elif program := _find_dated(column, name, version):
+                programs.append(program._replace(presence=Presence.INSTALLED, column=column.name))
+            else:
+                tally.count_installed(column.name, name)
+        if programs:
+            marks.add_rows(programs, table, keys, rows)
+        remaining.append("; ".join(cluster_software) or None)
+    return pyarrow.array(remaining, pyarrow.string()).take(encoded.indices)
+
+
+def _find_dated(column: Column, text: str, version: str | None) -> Program | None:
+    """Return the program of a text that ends with this version, if it has end dates."""
+    written = split_version(text, version, column)
+    # The mapping may translate the name without its version.
+    own_text = next(filter(column.has_own_meaning, (text, written.name)), None)
+    cell = column.read(own_text or text)
+    if cell.facts == NOTHING or is_client_package(written):
+        return None
+    if cell.facts is None or RELEASE not in cell.facts:
+        return written if has_dates(written) and own_text is None else None
+    if cell.has_unread and not names_release(text, cell.facts[RELEASE]):
+        return None  # The `SE` of `Visual J# 2.0 Redistributable - SE` is no Exchange Server SE.
+    if cell.facts.items() <= read_application(text).items():
+        return written
+    # The name is read again without the mapping, so it is spelled out: `SQL Server 2012 Database Engine Services 11.4.7001.0`.
+    return write_program(cell.facts, INVENTORY)

@@ -1,0 +1,102 @@
+"""Adds to the deployment of a row the programs that its `|doubts` list (`rows.py`).
+
+The row's own columns have at most one application, and may lack the operating system. A program takes such an empty place: `CentOS 7`
+under `Role` becomes the system of a machine that has no other.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from supportable.evidence.names.main_application import read_program, with_likeliest_main
+from supportable.evidence.names.release_names import read_release_name
+from supportable.evidence.names.written import Facts
+from supportable.facts.deployment import Deployment, item_of
+from supportable.facts.fact import Interpretation, Unknown, fact_for
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, RELEASE, SERVICE, SYSTEM, VIRTUAL
+from supportable.facts.fields import FIELDS
+from supportable.facts.programs import Presence, Program
+
+UNRECOGNISED = "its value in the inventory was not recognised"
+"""The reason for a fact whose cell was not understood."""
+_IS_HOST = "nodes.hypervisor_host"
+
+
+def with_row_programs(deployment: Deployment, programs: Sequence[Program]) -> Deployment:
+    """Return the deployment of a row with its programs, and with the likeliest of them as the main application."""
+    if not programs:
+        return deployment
+    of_machines = [program for program in programs if is_about_machine(program)]
+    applications = [program for program in programs if program not in of_machines and not _is_vaguer(program, programs)]
+    deployment = with_likeliest_main(_name_unknown_application(deployment.with_programs(applications)))
+    if PRODUCT not in deployment.facts and (SERVICE in deployment.values or len(deployment.nodes) > 1):
+        deployment = _choose_installed_application(deployment)
+    for program in of_machines:
+        deployment = _add_to_machines(program, of_machines, deployment)
+    return deployment
+
+
+def is_about_machine(program: Program) -> bool:
+    """Whether a program that runs is a release, but not just that of one application: `CentOS 7`, `ESXi 6.7`."""
+    return program.presence is Presence.RUNNING and not read_program(program) and bool(read_release_name(program.full_name))
+
+
+def _is_vaguer(program: Program, programs: Sequence[Program]) -> bool:
+    """Whether an installed program only repeats another: Windows lists `SQL Server 2016` beside its engine, which has the build."""
+    facts = read_program(program) if program.presence is Presence.INSTALLED else {}
+    return bool(facts) and any(other.node == program.node and facts.items() < read_program(other).items() for other in programs)
+
+
+def _name_unknown_application(deployment: Deployment) -> Deployment:
+    """Where the cell of the application gave no fact, let an unknown program stand for it, unless a known one can."""
+    is_quoted = any(words.field == PRODUCT for words in deployment.words)
+    if not isinstance(deployment.facts.get(PRODUCT), Unknown) or is_quoted:
+        return deployment
+    running = deployment.list_running_programs()
+    unknown = [program for program in running if not read_program(program)]
+    if not unknown or deployment.is_disputed(RELEASE):
+        return deployment
+    if RELEASE in deployment.values or any(read_program(program) and not program.node for program in running):
+        return deployment.without([PRODUCT])
+    main = unknown[0]
+    words = Interpretation(main.full_name, "", (), main.source, field=PRODUCT)
+    named = deployment.with_own_facts({**deployment.facts, PRODUCT: Unknown(UNRECOGNISED, (main.source,))})
+    return named.with_words((*deployment.words, words)).with_programs(program for program in deployment.programs if program != main)
+
+
+def _choose_installed_application(cluster: Deployment) -> Deployment:
+    """Take a server that is installed on all nodes for the application of their cluster, so that its rules on clusters apply."""
+    installed = [program for program in cluster.programs if program.presence is Presence.INSTALLED and read_program(program)]
+    as_running = {program._replace(presence=Presence.RUNNING): program for program in installed}
+    chosen = with_likeliest_main(cluster.with_programs(as_running))
+    others = [program for program in cluster.programs if program not in installed]
+    return chosen.with_programs([*others, *(as_running[program] for program in chosen.programs)])
+
+
+def _add_to_machines(program: Program, all_such: Sequence[Program], deployment: Deployment) -> Deployment:
+    """Return the deployment with an operating system or a hypervisor as facts of its nodes, or else as a mention."""
+    facts = _read_for_machines(program, deployment)
+    # Two cells may name different operating systems.
+    has_rival = any(_read_for_machines(other, deployment).keys() & facts.keys() for other in all_such if other.name != program.name)
+    if not facts or has_rival:
+        return deployment.with_programs((*deployment.programs, program._replace(presence=Presence.MENTIONED)))
+    known = {field: fact_for(value, program.source) for field, value in facts.items()}
+    nodes = deployment.nodes or [item_of(deployment.name, {})]
+    return deployment.with_nodes([node.with_facts({**known, **node.facts}) for node in nodes])
+
+
+def _read_for_machines(program: Program, deployment: Deployment) -> Facts:
+    """Return the facts that a program gives the nodes. There are none if a node has such a release already, or contradicts them."""
+    releases = read_release_name(program.full_name)
+    if len(releases) != 1 or not all(FIELDS[field].listing for field in releases[0]):
+        return {}
+    facts = dict(releases[0])
+    if HYPERVISOR in facts and any(SYSTEM in node.facts for node in deployment.nodes):
+        # A machine with an operating system is not the hypervisor, but a virtual machine on it.
+        facts.pop(_IS_HOST, None)
+        facts[VIRTUAL] = True
+    for node in deployment.nodes:
+        for field in facts.keys() & node.facts.keys():
+            if field in (SYSTEM, HYPERVISOR_VERSION) or node.values.get(field) != facts[field]:
+                return {}
+    return facts
