@@ -416,6 +416,15 @@ def test_evidence_comes_back_as_facts_without_secrets(call):
     assert reply["unread"] and "hunter2" not in json.dumps([reply, mistaken, refused])
 
 
+def test_programs_are_taken_and_shown(call):
+    facts = {"workload": "SQL Server 2022", "nodes.os": "Windows Server 2022", "programs": ["PostgreSQL 12"]}
+    reply = call("check", facts=facts, as_of=DAY)
+    assert reply["status"] == "not-supported" and any(row.startswith("PostgreSQL 12") for row in reply["stack"])
+
+    evidence = {"a.yaml": "application: SQL Server 2022\nnodes: [a, b]\nprograms: [{name: MySQL 5.7, presence: installed, node: b}]"}
+    assert "program: MySQL 5.7 is installed on b" in call("check", evidence=evidence, as_of=DAY, full=True)["facts_read"]
+
+
 def test_an_option_at_its_default_does_not_read_as_switched_off(call):
     """In `facts`, `none` means no."""
     cib = "<cib><configuration><crm_config/><nodes/><resources/></configuration></cib>"

@@ -42,8 +42,8 @@ UNUSED_MODULES = {
     "serve/access": "owner_names proxy tokens",
     "serve/views": "access administration advice api_reference ask case_form case_step cases deployments filters fleets mapping_form "
     "overview plans risks sign_in sources systems",
-    "serve/use_cases": "cases components enrolment entries letters node_reports plans report_refusals risks steps support_calendar "
-    "system_files system_sources waivers",
+    "serve/use_cases": "cases components enrolment entries letters node_reports plans programs report_refusals risks steps "
+    "support_calendar system_files system_sources waivers",
     "serve/storage": "backup changes copying refused_reports",
     "serve/sources": "membership",
     "serve/web": "bodies dispatch guard",

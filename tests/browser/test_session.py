@@ -45,6 +45,11 @@ def headline(reply):
     return unescape(re.search(r'class="(?:answer|tone)">(.*?)<', reply["html"])[1])
 
 
+def test_the_facts_include_the_programs(reply):
+    file = b"os: Windows Server 2022\nnodes: 2\nsoftware: [SQL Server 2022, PostgreSQL 12]\n"
+    assert "Programs PostgreSQL 12 Ended 21 November 2024 Runs source Read from a.yaml:3" in words_of(reply(files={"a.yaml": file}))
+
+
 def test_the_engine_needs_only_the_core_libraries():
     """Pyodide gets no web framework, database driver or compiled library, and the build leaves out some of the product's packages."""
     program = "import sys, supportable.browser.session; print(*sys.modules)"

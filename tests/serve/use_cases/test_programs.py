@@ -61,7 +61,7 @@ def export(console, application, database, system="Windows Server 2019", **more)
 def press(console, name, button, page="", **typed):
     """Press a button in the form of one program, as a browser without scripts does."""
     page = page or console.page(FACTS)
-    reply = console.press(page[page.index(f'"what"><bdi>{name}</bdi>') :], button, **{"program": name, **typed})
+    reply = console.press(page[page.index(f'"what program"><bdi>{name}</bdi>') :], button, **{"program": name, **typed})
     console.work()
     return reply
 
@@ -143,7 +143,7 @@ def test_a_typed_name_stays_text_and_loses_its_secrets(shop):
     assert "Tr0ub4dor3" not in page + str(shop.get("/deployments/shop")) + shop.page("/deployments/shop/history")
 
 
-@pytest.mark.parametrize("name", ["PostgreSQL 12", "PostgreSQL 17", "SQL Server 2014 Express", "Acme Shop 9"])
+@pytest.mark.parametrize("name", ["PostgreSQL 12", "PostgreSQL 17", "SQL Server 2014 Express", "Apache Tomcat 8.5", "Acme Shop 9"])
 def test_every_way_to_add_a_program_gives_what_a_file_gives(console, name):
     """The form, the API, the file under Settings and a pasted line; and `facts`, sent back."""
     expected = outcome(upload(console, f"{SHOP}software: [{name}]\n", path="/deployments", name="whole"))
@@ -161,7 +161,7 @@ def test_every_way_to_add_a_program_gives_what_a_file_gives(console, name):
         lambda: console.post("/deployments/shop/readings", pasted=f"programs: [{name}]"),
         edit,
     ]
-    if "PostgreSQL" in name:
+    if name.startswith(("PostgreSQL", "Apache")):
         ways.append(lambda: console.post("/deployments/shop/readings", pasted=f"software: [{name}]"))
     upload(console, SHOP, path="/deployments", name="shop")
     for number, way in enumerate(ways):
@@ -261,6 +261,17 @@ def test_a_long_list_shows_first_what_matters(shop):
     assert len(page) < 400_000
     press(shop, "Acme Tool 77", "Remove")
     assert len(programs(shop)) == 150
+
+    on_each_node = [{**program, "node": node} for program in installed for node in ("sql1", "sql2")]
+    shop.post("/deployments/shop/readings", programs=on_each_node)
+    assert "Acme Tool 77 on 2 nodes" in text_of(shop.page(FACTS))
+
+
+def test_each_spelling_of_a_release_has_its_state(shop):
+    names = [{"name": "Apache Tomcat 8.5 Tomcat8 (remove only)", "version": "8.5.100"}, {"name": "Tomcat 8.5"}, {"name": "Postgres 12.4"}]
+    shop.post("/deployments/shop/readings", programs=[*({**name, "presence": "installed"} for name in names), "PostgreSQL 12"])
+    assert [program["status"] for program in shop.get("/deployments/shop/facts")["programs"]] == ["not-supported"] * 4
+    assert [system["name"] for system in shop.systems(product="Apache Tomcat")] == ["shop"]
 
 
 def test_lists_find_rows_and_deployments_by_any_program(shop):

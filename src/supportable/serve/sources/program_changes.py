@@ -16,6 +16,7 @@ from supportable.evidence.names.main_application import read_program
 from supportable.facts.field_names import NODES, PRODUCT
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
+from supportable.program_dates.table import shipped_table
 
 _FROM_THE_VERSION_ON = re.compile(r" v?\d.*")
 
@@ -33,8 +34,11 @@ def identify_program(program: Program) -> tuple[str, str, str]:
 
 
 def identify_product(program: Program) -> str:
-    """Return a key that all releases of a program's product share. If no pack knows it, that is its name without the version."""
-    return str(read_program(program).get(PRODUCT) or _FROM_THE_VERSION_ON.sub("", program.name).casefold())
+    """Return a key that all releases of a program's product share. For an unknown one, that is its name without the version."""
+    if facts := read_program(program):
+        return str(facts[PRODUCT])
+    match = shipped_table().match(program.name, program.version)
+    return match.product.id if match else _FROM_THE_VERSION_ON.sub("", program.name).casefold()
 
 
 def identify_subject(program: Program) -> tuple[str, str, str]:

@@ -60,7 +60,7 @@ _STORED_INSTANCE = "one of several instances"
 BYTES_MAX = 2_000_000
 ITEMS_MAX = 100
 """The limit for one list, such as nodes. Deployments are judged in the server's process, so their size bounds its response time."""
-PROGRAMS_MAX = 2_000
+PROGRAMS_MAX = 10_000
 FILES_LISTED = 300
 
 

@@ -37,6 +37,7 @@ from supportable.fleet.known_fields import KnownFields, describe_loss, known_fie
 from supportable.pages.status import CONDITIONAL, LABELS, TONES, label_of, plain_status, shown_status
 from supportable.policy.engine.clauses import Basis
 from supportable.policy.tables.products import release_fields
+from supportable.program_dates.table import shipped_table
 from supportable.report.row_causes import Causes, ComingEnd, find_causes
 from supportable.report.system_rows import SystemRow, choose_cause
 
@@ -262,8 +263,10 @@ def _list_program_rows(answer: Answer) -> list[StackRow]:
 
 def _list_filter_names(row: StackRow) -> list[str]:
     """Return the product of a row and then its release, without the updates and the edition."""
-    facts = read_application(row.product)
-    return [name_of(field, facts[field]) for field in (field_names.PRODUCT, field_names.RELEASE)] if facts else [row.product]
+    if facts := read_application(row.product):
+        return [name_of(field, facts[field]) for field in (field_names.PRODUCT, field_names.RELEASE)]
+    match = shipped_table().match(row.product)
+    return [match.product.title, row.product] if match else [row.product]
 
 
 def find_due_of_routes(answers: Iterable[Answer], day: str) -> str:

@@ -14,6 +14,8 @@ from supportable.evidence.names.main_application import can_be_main, is_main, re
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Source
 from supportable.facts.programs import Presence, Program
+from supportable.program_dates.support import find_support
+from supportable.program_dates.table import shipped_table
 from supportable.serve.sources.program_changes import identify_program
 
 
@@ -38,7 +40,9 @@ class ProgramRow(NamedTuple):
 
 def list_program_rows(deployment: Deployment, answer: Answer) -> list[ProgramRow]:
     """Return each program once: those that run first, and otherwise by name."""
-    judged = {_identify_release(row.program): row for row in answer.stack if row.program}
+    # If the nodes' operating systems give a release several rows, one that has ended comes last, and so counts.
+    with_program = sorted((row for row in answer.stack if row.program), key=lambda row: bool(row.ended))
+    judged = {_identify_release(row.program, answer.as_of): row for row in with_program if row.program}
     rows: dict[object, ProgramRow] = {}
     for number, program in enumerate(deployment.programs, 1):
         if is_main(program, deployment):
@@ -46,16 +50,21 @@ def list_program_rows(deployment: Deployment, answer: Answer) -> list[ProgramRow
         if first := rows.get(identify_program(program)):
             rows[identify_program(program)] = first._replace(sources=(*first.sources, program.source))
         else:
-            row = judged.get(_identify_release(program))
+            row = judged.get(_identify_release(program, answer.as_of))
             words = describe_row_briefly(row, answer) if row else None
             rows[identify_program(program)] = ProgramRow(program, number, (program.source,), row, words, can_be_main(program, deployment))
-    listed = set(map(_identify_release, deployment.programs))
+    listed = {_identify_release(program, answer.as_of) for program in deployment.programs}
     for release, row in judged.items():
         if row.program and release not in listed:
             rows[release] = ProgramRow(row.program, 0, (row.program.source,), row, describe_row_briefly(row, answer))
     return sorted(rows.values(), key=lambda entry: (list(Presence).index(entry.program.presence), identify_program(entry.program)))
 
 
-def _identify_release(program: Program) -> object:
+def _identify_release(program: Program, as_of: str) -> object:
     """The answer has one row for all spellings of a release, and for all nodes that have it."""
-    return frozenset(read_program(program).items()) or program.full_name.casefold()
+    if facts := read_program(program):
+        return frozenset(facts.items())
+    match = shipped_table().match(program.name, program.version)
+    if match is None or not match.version:
+        return program.full_name.casefold()
+    return find_support(shipped_table(), match, "", as_of).release, match.origin

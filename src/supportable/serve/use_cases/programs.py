@@ -23,8 +23,8 @@ from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
 
 _NAME = Input("program", "Name and release", maximum=NAME_MAX, is_redacted=True)
-_PRESENCE = Input("presence", "It", choices={presence.value: presence.words for presence in Presence}, default=Presence.RUNNING.value)
-_NODE = Input("node", "On")
+_PRESENCE = Input("presence", "Presence", choices={presence.value: presence.words for presence in Presence}, default=Presence.RUNNING.value)
+_NODE = Input("node", "Node")
 _NUMBER = Input("number", "Program", "number", default=0)
 _READING = Input("reading", "Reading", "number", required=True)
 _SAVE, _REMOVE, _MAKE_MAIN = "save", "remove", "make-main"
@@ -73,14 +73,16 @@ def edit(call: Call) -> SavedDeployment:
 
 def _read_form(call: Call, deployment: Deployment, changed: Program | None) -> list[Program]:
     """Return the programs that the form names. `changed` is the one that it was opened for."""
-    # A stored name may have a comma in it.
-    names = [call["program"]] if changed and call["program"] == changed.full_name else split_list(call["program"])
-    if not any(map(str.isalnum, "".join(names))):
+    if not any(map(str.isalnum, call["program"])):
         raise Refusal(422, "the program has no name", "write its name and release, such as `PostgreSQL 16`")
     nodes = [node.name for node in deployment.nodes]
     if call["node"] not in ("", *nodes, changed.node if changed else ""):
         raise unknown_word(call["node"], nodes, "node of this deployment")
-    programs = [Program(name, Source(USER_INPUT), Presence(call["presence"]), node=call["node"]) for name in names]
+    typed = Program("", Source(USER_INPUT), Presence(call["presence"]), node=call["node"])
+    if changed and call["program"] == changed.full_name:
+        # A stored name may have a comma in it, and that of a package needs its version apart.
+        return [typed._replace(name=changed.name, version=changed.version)]
+    programs = [typed._replace(name=name) for name in split_list(call["program"])]
     for program in programs:
         if is_main(program, deployment):
             raise Refusal(422, f"`{program.name}` is already the main application", "name a program that is there beside it")

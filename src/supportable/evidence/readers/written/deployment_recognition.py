@@ -23,6 +23,8 @@ _SHORT_YAML = re.compile(r"(?:(?:[a-z][\w -]{0,40}:(?: [^\n]*+)?|[ #-][^\n]*+|)\
 """Text whose keys begin in lower case, unlike the labels in a mail or in the output of a command."""
 _LIST_OF_SOFTWARE = re.compile(rf"(?:{SOFTWARE}|{PROGRAMS}):(?: *+\[.*\]|(?: *+\r?\n *+- .*+)++)")
 """A text that is nothing but this one list, as somebody pastes it to add to a system."""
+_VERSION = re.compile(r"\w v?\d")
+"""A playbook's `software: [git, python3]` has none."""
 _GUESSED_KEY = re.compile(r"""(?m)^[\s{"']{0,20}[A-Za-z][\w -]{0,40}["']?:""")
 
 
@@ -40,13 +42,13 @@ def recognises(evidence: Evidence) -> bool:
         foreign_keys = keys - _KEYS - _SHORT_KEYS
         if not keys.isdisjoint(_MAIN_KEYS) or len(foreign_keys) <= len(keys & _KEYS):
             return True
-    if _LIST_OF_SOFTWARE.fullmatch(evidence.text.strip()):
-        return True
     if is_named_so and _has_only_fields(head):
         return True
     # What is left may be a short file that has only guessed keys, such as `database`.
     if len(evidence.text) > len(head):
         return False
+    if _LIST_OF_SOFTWARE.fullmatch(head.strip()) and _VERSION.search(head):
+        return True
     may_be_yaml = is_named_so or _SHORT_YAML.fullmatch(head)
     if not may_be_yaml or not _GUESSED_KEY.search(head):
         return False
