@@ -12,6 +12,7 @@ from running_console import DAY
 from schema_checks import validator
 from team_server import bundle_of
 
+WITH_EXPORTS = pytest.mark.system("waits for a console to judge several exports")
 WINDOWS = "os: Windows Server 2022\nnodes: [sql1, sql2]\n"
 SHOP = f"{WINDOWS}application: SQL Server 2022 Enterprise\n"
 FACTS = "/deployments/shop/evidence"
@@ -143,6 +144,7 @@ def test_a_typed_name_stays_text_and_loses_its_secrets(shop):
     assert "Tr0ub4dor3" not in page + str(shop.get("/deployments/shop")) + shop.page("/deployments/shop/history")
 
 
+@pytest.mark.system("takes a dozen steps for each program")
 @pytest.mark.parametrize("name", ["PostgreSQL 12", "PostgreSQL 17", "SQL Server 2014 Express", "Apache Tomcat 8.5", "Acme Shop 9"])
 def test_every_way_to_add_a_program_gives_what_a_file_gives(console, name):
     """The form, the API, the file under Settings and a pasted line; and `facts`, sent back."""
@@ -188,6 +190,14 @@ def test_a_pasted_list_or_output_never_replaces_the_main_application_by_another_
         assert applications(console) == ("PostgreSQL 16", expected)
     upload(console, "application: MariaDB 11.4\n", "new.yaml")
     assert applications(console)[0] == "MariaDB 11.4"
+
+
+def test_a_main_application_without_rules_is_kept_too(console):
+    upload(console, "os: Windows Server 2022\nnodes: 2\napplication: Apache Tomcat 8.5\n", path="/deployments", name="shop")
+    for pasted in ("software: [PostgreSQL 17]", "software: [nginx 1.18]"):
+        console.post("/deployments/shop/readings", pasted=pasted)
+    press(console, "PostgreSQL 17", "Make it the main application")
+    assert applications(console) == ("PostgreSQL 17", ["Apache Tomcat 8.5", "nginx 1.18"])
 
 
 def test_a_program_leaves_with_its_file_and_its_node(shop):
@@ -274,6 +284,7 @@ def test_each_spelling_of_a_release_has_its_state(shop):
     assert [system["name"] for system in shop.systems(product="Apache Tomcat")] == ["shop"]
 
 
+@WITH_EXPORTS
 def test_lists_find_rows_and_deployments_by_any_program(shop):
     add(shop, "SQL Server 2014 SP3 Express")
     rows = ("a,SQL Server 2019,PostgreSQL 12", "b,PostgreSQL 12,SQL Server 2019", "c,SQL Server 2019,", "d,SQL Server 2019,MySQL 8.4")
@@ -284,6 +295,7 @@ def test_lists_find_rows_and_deployments_by_any_program(shop):
     assert "a SQL Server 2019, PostgreSQL 12 · Windows" in page and "b SQL Server 2019, PostgreSQL 12 · Windows" in page
 
 
+@WITH_EXPORTS
 def test_a_removed_program_of_a_row_stays_away_until_the_export_gives_another_release(row):
     assert "Runs; fleet cmdb" in text_of(row.page(FACTS))
     press(row, "PostgreSQL 12", "Remove")
@@ -297,6 +309,7 @@ def test_a_removed_program_of_a_row_stays_away_until_the_export_gives_another_re
         assert programs(row) == ([release] if release else [])
 
 
+@WITH_EXPORTS
 def test_a_changed_program_of_a_row_holds_until_the_export_changes_it(row):
     press(row, "PostgreSQL 12", "Save", program="PostgreSQL 15")
     press(row, "PostgreSQL 15", "Save", program="PostgreSQL 16")
@@ -307,6 +320,7 @@ def test_a_changed_program_of_a_row_holds_until_the_export_changes_it(row):
     assert programs(row) == ["MySQL 5.7", "PostgreSQL 17"]
 
 
+@WITH_EXPORTS
 def test_after_making_a_program_of_a_row_main_both_follow_the_export(row):
     press(row, "PostgreSQL 12", "Make it the main application")
     assert applications(row) == ("PostgreSQL 12", ["SQL Server 2019"])
@@ -318,6 +332,7 @@ def test_after_making_a_program_of_a_row_main_both_follow_the_export(row):
     assert applications(row) == ("SQL Server 2022", ["PostgreSQL 17"])
 
 
+@WITH_EXPORTS
 def test_an_added_program_as_main_hides_nothing_of_a_row(row):
     row.post("/deployments/shop/readings", field="workload.edition", value="Enterprise")
     add(row, "MySQL 8.4")

@@ -24,8 +24,9 @@ from supportable.evidence.names.applications import (
     read_undated_product,
 )
 from supportable.evidence.names.written import OTHER, Facts
+from supportable.facts.builds import VERSION
 from supportable.facts.deployment import Deployment, deployment_of
-from supportable.facts.fact import ABSENT, Fact, Source, fact_for
+from supportable.facts.fact import ABSENT, Fact, Interpretation, Source, fact_for
 from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE, SERVICE
 from supportable.facts.programs import Presence, Program
 from supportable.facts.restating import list_details
@@ -95,12 +96,20 @@ def is_main(program: Program, deployment: Deployment) -> bool:
     return bool(facts) and facts.items() <= deployment.values.items()
 
 
+def list_names_of_other(deployment: Deployment) -> list[Interpretation]:
+    """Return the words that name the main application, if that is `other` because no pack has rules on it: `Tomcat 8.5`."""
+    if deployment.values.get(PRODUCT) != OTHER:
+        return []
+    return [phrase for phrase in deployment.words if phrase.field == PRODUCT and phrase.is_unread]
+
+
 def _replace_main(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployment:
     programs = (*deployment.programs, *_list_main_as_programs(deployment))
     design = _read_design(deployment)
     details = [field for field in (PRODUCT, *OF_A_RELEASE, *list_details(PRODUCT)) if field not in design]
     # The record of the words that named the former application would state it again.
     words = [phrase for phrase in deployment.words if dict(phrase.fields).keys().isdisjoint((PRODUCT, RELEASE))]
+    words = [phrase for phrase in words if phrase not in list_names_of_other(deployment)]
     changed = deployment.without(details).with_facts(facts).with_words(words).with_programs(programs)
     return derive_again(changed, newer=facts, before=deployment)
 
@@ -118,7 +127,7 @@ def _list_main_as_programs(deployment: Deployment) -> list[Program]:
     if RELEASE in main:
         return [Program(name_application(main), _find_source(deployment))]
     if main.get(PRODUCT, OTHER) in (OTHER, ABSENT):
-        return []
+        return [Program(phrase.words, phrase.source, version=str(main.get(VERSION, ""))) for phrase in list_names_of_other(deployment)]
     return [Program(name_of(PRODUCT, main[PRODUCT]), _find_source(deployment))]
 
 

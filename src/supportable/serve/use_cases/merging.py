@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 
 from supportable.ask.starter_file.writing import COMMANDS_HINT, is_saved_as_unknown
-from supportable.evidence.names.main_application import prefer_as_main, without_main
+from supportable.evidence.names.main_application import list_names_of_other, prefer_as_main, without_main
 from supportable.evidence.names.written import OTHER
 from supportable.evidence.node_reports.later_reports import place_reports
 from supportable.evidence.plain_values import Answers, with_answers
@@ -84,14 +84,15 @@ def _keep_main_application(reading: Reading, old: Deployment) -> Reading:
     new = reading.deployment
     is_listed = any(phrase.words.casefold().startswith(f"{SOFTWARE}:") for phrase in new.words)
     is_command_output = bool(reading.read) and not has_deployment_file(reading.read)
-    if not (is_listed or is_command_output) or old.values.get(PRODUCT, OTHER) in (OTHER, ABSENT):
+    has_main = old.values.get(PRODUCT, OTHER) not in (OTHER, ABSENT) or list_names_of_other(old)
+    if not (is_listed or is_command_output) or not has_main:
         return reading
     new = prefer_as_main(new, old.values)
+    is_same_product = new.values.get(PRODUCT) in (None, old.values[PRODUCT]) and not list_names_of_other(new)
+    if is_same_product:
+        return reading._replace(deployment=new)
     files = {file for file, _ in reading.read if file != PASTED_TEXT}
     is_file_replaced = any(source.file in files for source in old.fact(PRODUCT).sources)
-    is_other_product = new.values.get(PRODUCT) not in (None, old.values[PRODUCT])
-    if not is_other_product:
-        return reading._replace(deployment=new)
     return reading if is_file_replaced or TOPOLOGY in new.values else reading._replace(deployment=without_main(new))
 
 
