@@ -243,6 +243,7 @@ def test_the_only_program_is_planned_and_changed_like_any_other(tmp_path, lines,
     ("words", "releases"),
     [
         ("Upgrade MySQL to 9.7", ["PostgreSQL 18", "MySQL 9.7"]),
+        ("Upgrade PostgreSQL to 19 and MySQL to 8.4", ["PostgreSQL 19", "MySQL 8.4"]),
         ("Upgrade to PostgreSQL 19 and MySQL 8.4", ["PostgreSQL 19", "MySQL 8.4"]),
         ("Nothing later than MySQL 8.4", ["PostgreSQL 18", "MySQL 8.4"]),
         ("Keep MySQL 8.0", ["PostgreSQL 18", "MySQL 8.0"]),

@@ -163,7 +163,9 @@ def _choose_reading(readings: Sequence[NamedRelease], number: re.Match[str], rel
         # An upgrade is likelier than a step back.
         earlier = [release for release in releases if release.end < start]
         for reading in readings:
-            goes_back = any(reading.find_difference(old) and not reading.follows(old) for old in earlier)
+            # Beside a second application, only the product's own releases say that.
+            own = [old for old in earlier if old.product == reading.product and old.part == RELEASE]
+            goes_back = any(reading.find_difference(old) and not reading.follows(old) for old in own or earlier)
             if not goes_back:
                 return reading
     return readings[0] if readings else None
