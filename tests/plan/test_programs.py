@@ -10,9 +10,11 @@ from functools import cache
 
 import pytest
 
+from console_in_process import console_in_process
 from supportable import Advisor, check_change, plan_upgrade, read_files
 from supportable.change.requested import read_request
 from supportable.errors import UsageError
+from supportable.mcp.tools import Tools
 from supportable.plan import apply, make
 from supportable.serve.use_cases.plan_options import list_plan_options, read_targets
 
@@ -143,8 +145,9 @@ def test_a_limit_aims_at_the_program_that_it_names(option):
     assert [row.product for row in planned.answer.stack[:2]] == ["SQL Server 2022", "MySQL 9.7"] and planned.target_met
 
 
-def test_a_kept_program_keeps_its_problem():
-    kept = plan(SERVER, keep="MySQL")
+@pytest.mark.parametrize("text", [SERVER, SERVER.replace("cluster: none\n", "")])
+def test_a_kept_program_keeps_its_problem(text):
+    kept = plan(text, keep="MySQL")
 
     assert not kept.steps and kept.target_met is False and "You asked for: no change to MySQL." in kept.render()
 
@@ -262,3 +265,12 @@ def test_a_timeline_has_the_end_of_a_program_with_only_dates(command, tmp_path):
     (tmp_path / "a.yaml").write_text("os: Windows Server 2022\nsoftware: [SQL Server 2022, Node.js 22]\n")
 
     assert "Node.js 22 will end on 30 April 2027" in " ".join(command("timeline", "a.yaml", "--as-of", DAY, cwd=tmp_path).stdout.split())
+
+
+def test_the_tools_and_the_console_have_the_step(tmp_path):
+    facts = {"os": "RHEL 9", "cluster": "none", "software": ["SQL Server 2022", "MySQL 8.0"]}
+
+    assert "Upgrade MySQL 8.0 to MySQL 8.4" in str(Tools(ADVISOR).plan(facts=facts, as_of=DAY)["steps"])
+    with console_in_process(tmp_path) as console:
+        console.post("/deployments", name="a", facts=facts)
+        assert "Upgrade MySQL 8.4 to MySQL 9.7" in str(console.get("/deployments/a/plan", program="MySQL 9.7"))

@@ -97,7 +97,8 @@ class ProgramPlanner:
         """Yield a step for each release of another machine, such as a witness. It goes to that of the nodes, if that is later."""
         start, last = self._states[0], self._states[-1]
         # A new cluster forgets its witness, which gets no newer by that.
-        last = last.with_facts({field: start.facts[field] for field in start.values if FIELDS[field].runs_on and field not in last.values})
+        forgotten = [field for field in start.values if FIELDS[field].runs_on and field not in last.values]
+        last = last.with_facts({field: start.facts[field] for field in forgotten})
         # A release that ends after that of the nodes would get no row.
         others = last.keeping(lambda field, _: not field.startswith(OF_THE_SYSTEM) and field not in _OF_MAIN_APPLICATION)
         for placed in place_other_machines(last):
@@ -110,7 +111,8 @@ class ProgramPlanner:
             release = of_nodes if of_nodes and is_later(placed.field, node[placed.field], of_nodes) else successor.facts[0][1]
             field = next(name for name in last.values if FIELDS[name].runs_on == program.node)
             step = _make_plain_step(program, name_of(placed.field, release), need, field=field, value=release)
-            yield ProgramWork(sum((part.by or "") <= need.due.day for part in self._parts), need.due, (step,))
+            earlier_parts = [part for part in self._parts if (part.by or "") <= need.due.day]
+            yield ProgramWork(len(earlier_parts), need.due, (step,))
 
     def list_problems(self, program: Program, position: int = -1) -> list[Problem]:
         """Return what keeps a program below the level at a position, by default after all parts."""
@@ -161,9 +163,8 @@ class ProgramPlanner:
 
     def _plan(self, program: Program, position: int, limits: Limits, need: _Need) -> ProgramWork:
         """Return the next steps for a program; none if it is kept, or no better release runs on the operating system."""
-        judged = next(
-            (each for each in self._answers.list_programs(self._place([program], position)) if each.name == program.full_name), None
-        )
+        dated = self._answers.list_programs(self._place([program], position))
+        judged = next((each for each in dated if each.name == program.full_name), None)
         if limits.keep or judged is None:
             return ProgramWork(position, need.due)
         if isinstance(judged, DatedProgram):
@@ -193,7 +194,8 @@ class ProgramPlanner:
             alone = make_main(state, program).with_programs(())
 
         allow = dict(limits.allow)
-        later = [at for at in range(position + 1, len(self._states)) if changes_system(self._parts[at - 1])]
+        # The target must also run on each operating system that follows.
+        later = [at for at in range(position + 1, len(self._states)) if _changes_system(self._parts[at - 1])]
         if later:
             family = long_term_only(RELEASE, FIELDS[RELEASE].family(str(application[PRODUCT])))
             releases = limits.want.get(RELEASE) or allow.get(RELEASE) or family
@@ -214,7 +216,7 @@ class ProgramPlanner:
         return due.day <= (part.by or "") and any(step.builds and step.step.field == SYSTEM for step in part.steps)
 
 
-def changes_system(part: Phase) -> bool:
+def _changes_system(part: Phase) -> bool:
     """Return whether a part installs another operating system, or an update of it."""
     return any(step.step.field.startswith(OF_THE_SYSTEM) for step in part.steps)
 
@@ -238,7 +240,7 @@ def _describe_problem(problem: Problem) -> str:
 def _choose_target(judged: DatedProgram, limits: Limits) -> str:
     """Return the release to move to for a program that has only end dates; empty if it has that already."""
     if named := limits.want.get(RELEASE) or limits.allow.get(RELEASE):
-        return "" if name_release(judged.name) in named else str(named[-1])
+        return "" if judged.name in named or name_release(judged.name) in named else str(named[-1])
     target = judged.support.target
     # A date of the distribution holds only for its own package.
     return f"{target} (distribution's package)" if target and judged.end.system else target

@@ -90,22 +90,13 @@ def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, answer
     parts = [part for phase in advice.phases or advice.meanwhile for part in _split_phase(phase)]
     planner = ProgramPlanner(shared, plan_main, answers, advice.start, parts)
     before = answers.answer_for(whole)
-    work: list[ProgramWork] = []
-    missed: list[EndedTarget] = []
-    by_name = {judged.name: judged for judged in answers.list_programs(whole) if not judged.is_on_other_machine}
-    for judged in by_name.values():
-        program = judged.program
-        limits = _find_limits(shared.request.limits, program, whole)
-        own = list(planner.list_work(program, limits))
-        if not is_as_wanted(follow_steps(program, (step for each in own for step in each.steps)), limits):
-            missed.append(_explain_missed_wish(program, shared.request.limits, planner))
-        work += [each._replace(steps=tuple(_with_names(step, judged.names) for step in each.steps)) for each in own]
-    work += planner.plan_other_machines()
+    work, missed = _find_work(planner, answers, shared.request.limits)
 
     phases = _join_by_day(list(_interleave(parts, work, advice.start, answers)))
     steps = [step for phase in phases for step in phase.steps]
     last = phases[-1].after if phases else before
-    offers = {(offer.name, offer.product): offer for offer in (*advice.offers, *(offer for each in work for offer in each.offers))}
+    offers_for_programs = [offer for each in work for offer in each.offers]
+    offers = {(offer.name, offer.product): offer for offer in (*advice.offers, *offers_for_programs)}
     stopgap = advice.stopgap and advice.stopgap._replace(after=answers.answer_for(advice.stopgap.result.with_programs(whole.programs)))
     plan = _count_steps_of_programs(main, has_steps=bool(steps), before=before)
     has_no_plan = not plan.ways and not plan.met
@@ -123,6 +114,24 @@ def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, answer
     return main._replace(plan=plan, advice=advice, ended_targets=(*main.ended_targets, *missed))
 
 
+def _find_work(planner: ProgramPlanner, answers: ResultEvaluator, limits: Limits) -> tuple[list[ProgramWork], list[EndedTarget]]:
+    """Return the work for all programs, and the wishes for them that it does not meet."""
+    work: list[ProgramWork] = []
+    missed: list[EndedTarget] = []
+    # A program is judged for each node whose operating system gives it another date.
+    by_name = {judged.name: judged for judged in answers.list_programs(answers.read) if not judged.is_on_other_machine}
+    for judged in by_name.values():
+        program = judged.program
+        own_limits = _find_limits(limits, program, answers.read)
+        for each in planner.list_work(judged.program, own_limits):
+            program = follow_steps(program, each.steps)
+            steps = tuple(_with_names(step, judged.names) for step in each.steps)
+            work.append(each._replace(steps=steps))
+        if not is_as_wanted(program, own_limits):
+            missed.append(_explain_missed_wish(judged.program, limits, planner))
+    return [*work, *planner.plan_other_machines()], missed
+
+
 def _count_steps_of_programs(main: Planned, *, has_steps: bool, before: Answer) -> Plan:
     """Return the result of the search. If the main application needs no change, the programs' steps are the whole plan."""
     plan = main.plan
@@ -130,6 +139,8 @@ def _count_steps_of_programs(main: Planned, *, has_steps: bool, before: Answer) 
     is_blocked = not plan.met and bool(plan.core or main.limits.want or has_own_problem)
     if plan.ways or is_blocked:
         return plan
+    if not has_steps and before.findings:
+        return plan._replace(met=True, first=())  # No answer to a question cures the problem of a program.
     if not has_steps:
         # No document applies to an appliance, and yet its date shows that it is supported.
         return plan._replace(met=plan.met or (before.status == SUPPORTED and not plan.first))
@@ -179,13 +190,13 @@ def _split_phase(phase: Phase) -> Iterator[Phase]:
 
 def _interleave(parts: Sequence[Phase], work: Sequence[ProgramWork], start: Deployment, answers: ResultEvaluator) -> Iterator[Phase]:
     """Yield the parts with the programs' work between them. Each state has the programs as they are by then."""
-
     done: list[ScheduledStep] = []
     of_other_machines = [step.step for each in work for step in each.steps if FIELDS[step.step.field].runs_on]
 
     def add_programs(main: Deployment) -> Deployment:
         forgotten = {step.field: start.fact(step.field) for step in of_other_machines if step.field not in main.values}
-        upgraded = {step.field: fact_for(step.values[0], INFERRED) for step in of_other_machines if step in (each.step for each in done)}
+        finished = [scheduled.step for scheduled in done]
+        upgraded = {step.field: fact_for(step.values[0], INFERRED) for step in of_other_machines if step in finished}
         main = main.with_facts(forgotten | upgraded)
         return main.with_programs(follow_steps(program, done) for program in answers.read.programs)
 
@@ -194,9 +205,8 @@ def _interleave(parts: Sequence[Phase], work: Sequence[ProgramWork], start: Depl
         return step._replace(result=result, after=answers.answer_for(result)) if result else step
 
     for position, main in enumerate((start, *(part.result for part in parts))):
-        # What moves to the new machines comes before any other work there.
         here = [each for each in work if each.position == position]
-        for each in sorted(here, key=lambda each: (not any(step.beside for step in each.steps), each.due.day)):
+        for each in sorted(here, key=_rank_work):
             steps = []
             for step in each.steps:
                 done.append(step)
@@ -207,6 +217,11 @@ def _interleave(parts: Sequence[Phase], work: Sequence[ProgramWork], start: Depl
             own, instead, rebuilding = (tuple(map(check, way)) for way in (part.steps, part.instead, part.rebuilding))
             state = add_programs(part.result)
             yield part._replace(steps=own, instead=instead, rebuilding=rebuilding, result=state, after=answers.answer_for(state))
+
+
+def _rank_work(work: ProgramWork) -> tuple[bool, str]:
+    """Sort what moves to the new machines before any other work there, and the rest by its deadline."""
+    return not any(step.beside for step in work.steps), work.due.day
 
 
 def _join_by_day(parts: Sequence[Phase]) -> tuple[Phase, ...]:
