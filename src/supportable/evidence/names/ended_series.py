@@ -6,37 +6,39 @@ It does not matter then which one runs, so the newest stands for them. `MySQL 8`
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from typing import NamedTuple
 
-from supportable.evidence.names import name_of
+from supportable.evidence.names import understand
 from supportable.evidence.names.index import index
 from supportable.evidence.names.table import SERIES
-from supportable.evidence.names.written import WrittenValue, read_value
-from supportable.facts.builds import VERSION
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import RELEASE, SYSTEM
 from supportable.facts.vocabulary import release_date_tables
 
 
-def read_ended_series(text: str, value: WrittenValue, read: Callable[[str], WrittenValue]) -> WrittenValue | None:
-    """Return the value of a text with its release. `value` has only its product and major version, and `read` reads another text."""
-    major = str(value.stated[VERSION])
+class SpelledOut(NamedTuple):
+    """A text with the full number of a release. With `is_assumed`, the original did not have that number."""
+
+    text: str
+    is_assumed: bool
+
+
+def spell_out_series(text: str, product: str, major: str) -> SpelledOut | None:
+    """Return a text with a release in place of its major version; `None` if that leaves open whether it is supported.
+
+    >>> spell_out_series("Oracle 11g RAC", "oracle-database", "11").text
+    'Oracle 11.2 RAC'
+    """
     # The banner `Oracle Database 12c Release 12.1.0.2.0` gives the number in full later on.
-    full = re.search(rf" {major}\.\d[\d.]*", text)
-    number = full[0] if full else _find_newest_ended(str(value.facts[PRODUCT]), major)
-    if number is None:
-        return None
+    full = re.search(rf" ({major}\.\d[\d.]*)", text)
+    number = full[1] if full else _find_newest_ended(product, major)
     rest = text.replace(full[0], "") if full else text
-    name, *endings = re.split(rf"(?<![\d.]){major}(?:\.?[a-zA-Z])?(?![\w.])", rest, maxsplit=1)
-    spelled_out = read(" ".join([name, number, *endings]))
-    if not endings or RELEASE not in spelled_out.stated:
+    written = re.search(rf"(?<![\d.]){major}(?:\.?[a-zA-Z])?(?![\w.])", rest)
+    if number is None or written is None:
         return None
-    if full:
-        return spelled_out
-    if SYSTEM in read_value(f"{name} Linux {major}", SYSTEM).stated and rest.endswith(major):
+    name, ending = rest[: written.start()], rest[written.end() :]
+    if text == name + major and SYSTEM in understand(f"{name} Linux {major}", field=SYSTEM).fields:
         return None  # `Oracle 9` may be Oracle Linux 9.
-    newest = name_of(RELEASE, spelled_out.stated[RELEASE])
-    assumption = f"`{text}` means {newest}, the newest release of that name; all of them have ended"
-    return spelled_out._replace(stated={**spelled_out.stated, VERSION: major}, assumption=assumption)
+    return SpelledOut(name + number + ending, is_assumed=full is None)
 
 
 def _find_newest_ended(product: str, major: str) -> str | None:

@@ -33,6 +33,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from functools import cache
 from types import MappingProxyType
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -290,24 +291,39 @@ def _read_short_release(text: str, field: str, known: Mapping[str, Value]) -> Wr
 
 def _read_ended_series(text: str, field: str, known: Mapping[str, Value], by_names: WrittenValue) -> WrittenValue | None:
     """Read an application that has a major version and no release, as `Oracle 12c` does."""
-    has_only_major = str(by_names.stated.get("workload.version")).isdecimal() and RELEASE not in {**by_names.facts, **known}
+    major = str(by_names.stated.get("workload.version"))
+    has_only_major = major.isdecimal() and RELEASE not in {**by_names.facts, **known}
     if field not in (PRODUCT, RELEASE) or PRODUCT not in by_names.facts or not has_only_major:
         return None
-    from supportable.evidence.names.ended_series import read_ended_series
+    from supportable.evidence.names.ended_series import spell_out_series
 
-    return read_ended_series(text, by_names, lambda name: _read_for_first_fitting_field(name, field, known))
+    full = spell_out_series(text, str(by_names.facts[PRODUCT]), major)
+    if full is None:
+        return None
+    value = _read_for_first_fitting_field(full.text, field, known)
+    if RELEASE not in value.stated:
+        return None
+    if not full.is_assumed:
+        return value
+    assumption = f"`{text}` means {name_of(RELEASE, value.stated[RELEASE])}, the newest release of that name; all of them have ended"
+    return value._replace(stated={**value.stated, "workload.version": major}, assumption=assumption)
 
 
 def _read_short_product(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
     """Read a number after a name that is too short for sentences, but is clear as a key or as an application."""
-    from supportable.evidence.names.aliases import meanings_of
-
     short = _SHORT_NAME.fullmatch(text)
-    names = meanings_of(short["name"], "products") if short else ()
-    if short is None or not names:
+    name = _list_short_products().get(short["name"].lower()) if short else None
+    if short is None or name is None:
         return None
-    value = read_value(f"{names[0]} {short['rest']}", field, known)
+    value = read_value(f"{name} {short['rest']}", field, known)
     return value if RELEASE in value.stated else None
+
+
+@cache
+def _list_short_products() -> dict[str, str]:
+    from supportable.evidence.names.table import lines
+
+    return {key: name for group, key, name in lines("names/keys.yaml") if group == "products"}
 
 
 def _read_setting(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
