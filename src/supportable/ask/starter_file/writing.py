@@ -44,7 +44,7 @@ from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Interpretation, 
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, PROGRAMS, THIRD_PARTY, UNCLEAR, USES, topics_in
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.named_components import Found, listed, named
-from supportable.facts.programs import Presence
+from supportable.facts.programs import Presence, Program
 from supportable.facts.unsettled import list_unsettled, spell_doubt
 from supportable.pages.words import printable
 from supportable.policy.tables.choices import Choice
@@ -208,14 +208,24 @@ def _write_assumed(assumed: Mapping[str, Value | Absence]) -> Iterator[str]:
 
 def _write_programs(deployment: Deployment) -> Iterator[str]:
     """Yield the section `programs`. One that runs on all nodes needs only its name."""
-    if deployment.programs:
+    # A list of packages has hundreds that no date is known for.
+    programs = [program for program in deployment.programs if program.presence is not Presence.INSTALLED or _is_known(program)]
+    if programs:
         yield add_comment(f"{PROGRAMS}:", "what else these machines have")
-    for program in deployment.programs:
+    for program in programs:
         if program.presence is Presence.RUNNING and not program.node:
             yield f"  - {write_text(program.full_name)}"
         else:
             parts = [f"{key}: {write_text(text)}" for key, text in write_program(program).items()]
             yield f"  - {{{', '.join(parts)}}}"
+
+
+def _is_known(program: Program) -> bool:
+    # Imported lazily for fast startup: few systems have installed programs.
+    from supportable.evidence.names.main_application import read_program
+    from supportable.program_dates.table import shipped_table
+
+    return bool(read_program(program) or shipped_table().match(program.name, program.version))
 
 
 def _write_unclear(doubts: Sequence[Unsettled], deployment: Deployment) -> Iterator[str]:

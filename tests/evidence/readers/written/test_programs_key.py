@@ -37,6 +37,11 @@ def test_every_program_is_written_so_that_it_is_read_again():
         assert again.values["workload.release"] == "sql-server-2022" and not any(phrase.is_unread for phrase in again.words)
 
 
+def test_a_starter_file_omits_installed_programs_without_dates():
+    deployment = read(f"{SERVER}programs: [{{name: Acme 9, presence: installed}}, {{name: Tomcat 9, presence: installed}}]\n")
+    assert described(read(start_file(deployment, (), "a.yaml"))) == ["Tomcat 9 is installed"]
+
+
 def test_the_facts_list_each_with_its_source():
     deployment = read(SERVER + LISTED)
     assert "  MySQL 5.7 is installed on db1\n      a.yaml:7 (programs)\n" in render(deployment, (), (), 100)
