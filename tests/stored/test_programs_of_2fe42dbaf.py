@@ -25,7 +25,7 @@ PROGRAMS = {
     "foreign": ["PostgreSQL 12: mentioned"],
     "second2": ["PostgreSQL 12: running"],
     "mention2": ["MySQL 5.7: mentioned"],
-    "instances2": ["SQL Server 2022: running"],
+    "instances2": ["SQL Server 2014: running", "SQL Server 2022: running"],
     "plain2": [],
 }
 

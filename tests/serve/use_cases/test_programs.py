@@ -345,6 +345,17 @@ def test_an_added_program_as_main_hides_nothing_of_a_row(row):
     assert applications(row) == ("MySQL 8.4", ["SQL Server 2022"])
 
 
+@WITH_EXPORTS
+def test_each_instance_of_a_row_has_its_state_and_the_last_one_is_the_main_application(console):
+    rows = "".join(f"shop,Windows Server 2019,SQL Server {release},\n" for release in (2014, 2022))
+    console.export("cmdb", HEADER + rows, mapping=MAPPING)
+    console.post(f"/systems/{console.systems()[0]['id']}/deployment")
+    states = [(program["ended"], program["until"]) for program in console.get("/deployments/shop/facts")["programs"]]
+    assert states == [("2024-07-09", None), (None, "2033-01-11")]
+    press(console, "SQL Server 2014", "Remove")
+    assert applications(console) == ("SQL Server 2022", [])
+
+
 def report_of(hours_ago, **files):
     when = datetime.fromisoformat(f"{DAY}T12:00:00").replace(tzinfo=UTC) - timedelta(hours=hours_ago)
     return bundle_of(

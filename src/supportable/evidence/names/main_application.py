@@ -25,7 +25,7 @@ from supportable.evidence.names.applications import (
 )
 from supportable.evidence.names.written import OTHER, Facts
 from supportable.facts.builds import VERSION
-from supportable.facts.deployment import Deployment, deployment_of
+from supportable.facts.deployment import Deployment, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Fact, Interpretation, Source, fact_for
 from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE, SERVICE
 from supportable.facts.programs import Presence, Program
@@ -104,7 +104,12 @@ def list_names_of_other(deployment: Deployment) -> list[Interpretation]:
 
 
 def _replace_main(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployment:
-    programs = (*deployment.programs, *_list_main_as_programs(deployment))
+    former = _list_main_as_programs(deployment)
+    lacked_release = RELEASE not in deployment.values and not deployment.nodes_by_release()
+    if lacked_release and PRODUCT in facts and values_of(facts)[PRODUCT] == deployment.values.get(PRODUCT):
+        # The new one only adds the release to the same product.
+        former = []
+    programs = (*deployment.programs, *former)
     design = _read_design(deployment)
     details = [field for field in (PRODUCT, *OF_A_RELEASE, *list_details(PRODUCT)) if field not in design]
     # The record of the words that named the former application would state it again.

@@ -9,7 +9,8 @@ from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.output.stack_words import RowText, describe_row_briefly
-from supportable.answer.stack_row import StackRow
+from supportable.answer.programs.main_instance import list_instances
+from supportable.answer.stack_row import Layer, StackRow
 from supportable.evidence.names.main_application import can_be_main, is_main, read_program
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Source
@@ -50,7 +51,7 @@ def list_program_rows(deployment: Deployment, answer: Answer) -> list[ProgramRow
         if first := rows.get(identify_program(program)):
             rows[identify_program(program)] = first._replace(sources=(*first.sources, program.source))
         else:
-            row = judged.get(_identify_release(program, answer.as_of))
+            row = judged.get(_identify_release(program, answer.as_of)) or _find_main_row(program, deployment, answer)
             words = describe_row_briefly(row, answer) if row else None
             rows[identify_program(program)] = ProgramRow(program, number, (program.source,), row, words, can_be_main(program, deployment))
     listed = {_identify_release(program, answer.as_of) for program in deployment.programs}
@@ -58,6 +59,13 @@ def list_program_rows(deployment: Deployment, answer: Answer) -> list[ProgramRow
         if row.program and release not in listed:
             rows[release] = ProgramRow(row.program, 0, (row.program.source,), row, describe_row_briefly(row, answer))
     return sorted(rows.values(), key=lambda entry: (list(Presence).index(entry.program.presence), identify_program(entry.program)))
+
+
+def _find_main_row(program: Program, deployment: Deployment, answer: Answer) -> StackRow | None:
+    """Return the row of the main application, if the answer chose this program as that among several instances."""
+    if program not in list_instances(deployment):
+        return None
+    return next((row for row in answer.stack if row.layer is Layer.APPLICATION and row.program is None), None)
 
 
 def _identify_release(program: Program, as_of: str) -> object:

@@ -5,6 +5,7 @@ A form is about one program, which it names by its `number` in the list of one `
 
 from __future__ import annotations
 
+from supportable.answer.programs.main_instance import list_instances
 from supportable.errors import unknown_word
 from supportable.evidence.names.applications import OF_A_RELEASE, split_list
 from supportable.evidence.names.main_application import can_be_main, is_main, make_main
@@ -61,6 +62,11 @@ def edit(call: Call) -> SavedDeployment:
         known = _make_main(call, stored, chosen)
     elif call["action"] == _REMOVE:
         known = set_programs(stored.known, others)
+        instances = list_instances(deployment)
+        remaining = list_missing(instances, among=[chosen] if chosen else [])
+        if len(remaining) == 1:
+            # With one instance left, the release of the application is no longer open.
+            known = _make_main(call, stored._replace(known=known), remaining[0])
     else:
         typed = _read_form(call, deployment, chosen)
         known = set_programs(stored.known, [*others, *typed])
