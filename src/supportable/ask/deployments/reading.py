@@ -17,6 +17,8 @@ from functools import partial
 from typing import NamedTuple
 
 from supportable.answer.parts import Understood
+from supportable.ask.context.added_programs import separate_programs
+from supportable.ask.context.asked_programs import separate_subject
 from supportable.ask.context.conflicts import Resolved, Resolver
 from supportable.ask.context.remarks import find_misleading
 from supportable.ask.context.single_nodes import separate_nodes
@@ -26,9 +28,7 @@ from supportable.ask.deployments.confirmed_assumptions import OwnWords, find_own
 from supportable.ask.deployments.node_count import count_nodes
 from supportable.ask.deployments.system_building import System, build_system
 from supportable.ask.statements.extracting import Statements, statements_in
-from supportable.ask.text.added_programs import separate_programs
 from supportable.ask.text.asked_dates import DAY, find_open_dates, time_asked
-from supportable.ask.text.asked_programs import separate_subject
 from supportable.ask.text.bare_releases import family_name
 from supportable.ask.text.posts import asks, clean_post, sentence_places
 from supportable.ask.text.spelling import correct_typos, typos_in

@@ -31,9 +31,9 @@ from supportable.answer.problems.sentences import point_release_name
 from supportable.answer.stack_row import RowStatus
 from supportable.answer.status import OPEN, POINT, SUPPORTED
 from supportable.answer.steps.decide import decide
+from supportable.ask.context.asked_programs import is_only_programs
 from supportable.ask.deployments.reading import Parsed, stated_facts
 from supportable.ask.judging.systems import Engine
-from supportable.ask.text.asked_programs import is_only_programs
 from supportable.ask.text.text_form import asks_if_supported
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Values, derive

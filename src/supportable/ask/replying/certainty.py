@@ -31,9 +31,9 @@ from supportable.answer.parts import Rule
 from supportable.answer.points import LifeCycle
 from supportable.answer.problem import Problem
 from supportable.answer.status import NOT_COVERED, ONE_SYSTEM, OPEN, POINT, SUPPORTED
+from supportable.ask.context.asked_programs import is_only_programs
 from supportable.ask.deployments.reading import Parsed, stated_facts
 from supportable.ask.judging.asked_point import point_of
-from supportable.ask.text.asked_programs import is_only_programs
 from supportable.ask.text.posts import asks, sentences_of
 from supportable.ask.text.text_form import Form, asks_if_supported, asks_something_else, opens_a_question
 from supportable.evidence.phrases.idioms import text_of

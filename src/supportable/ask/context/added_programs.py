@@ -14,10 +14,10 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from supportable.ask.context.asked_programs import has_only_dates
 from supportable.ask.statements.extracting import statements_in
 from supportable.ask.statements.feature_names import is_known
 from supportable.ask.statements.software import software_in
-from supportable.ask.text.asked_programs import has_only_dates
 from supportable.ask.text.posts import asks, sentences_of
 from supportable.ask.text.text_form import Form, opens_a_question
 from supportable.evidence.names.applications import DESIGN, OF_A_RELEASE, can_run_beside, choose_main, is_unknown_software, read_application

@@ -5,8 +5,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from supportable import Advisor
+from supportable.ask.context.added_programs import NAMES_MAX, separate_programs
 from supportable.ask.deployments.reading import parse
-from supportable.ask.text.added_programs import NAMES_MAX, separate_programs
 
 DAY = "2027-01-05"
 SQL = "SQL Server 2022 on Windows Server 2022"
