@@ -147,7 +147,7 @@ def test_a_scanners_list_gives_installed_programs_and_counts_the_undated(read, a
     assert [(program.name, program.version) for program in list_programs(rows["web"][DOUBTS])] == [
         ("Apache Tomcat 8.5 Tomcat8 (remove only)", "8.5.100")
     ]
-    assert report.unknown_names == () and "4 installed programs without end dates in `Software`" in report.omissions[0]
+    assert report.unknown_names == () and "dated, 4 not checked" in report.omissions[0]
 
 
 def test_only_the_format_or_the_mapping_makes_a_list_a_scanners(read, answerer):

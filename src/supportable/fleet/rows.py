@@ -293,6 +293,12 @@ def marks_of_release_sets(doubts: str) -> list[str]:
     return marks
 
 
+def list_unread_systems(doubts: str) -> list[str]:
+    """Return the cells that name no operating system of the packs. An appliance's is among them."""
+    marks = (mark.split("?") for mark in doubts.split() if mark.startswith(f"{SYSTEM}?"))
+    return [unquote(parts[1]) for parts in marks if parts[2:] == [""]]
+
+
 def _list_interpretations(marks: Sequence[str], deployment: Deployment, source: Source) -> Iterator[Interpretation]:
     """Yield what an answer quotes beside the facts: the cells that were not understood, and warnings."""
     for mark in marks:

@@ -170,7 +170,7 @@ def _compare_builds(table: ProgramTable, match: Match, day: str) -> Support:
         return Support(Standing.UNDATED, match.name)
     release = f"{match.product.title} {match.numbers[0]}"
     if ends[-1].is_over(day):
-        return Support(Standing.ENDED, release, ends[-1])
+        return Support(Standing.ENDED, release, ends[-1]._replace(maintainer=match.product.vendor))
     if ends[0].is_over(day):
         return Support(Standing.WHOSE_BUILD, release, ends[0], ends[-1])
     return Support(Standing.SUPPORTED, release, ends[0])

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 from typing import Any
 
 from supportable.answer.answer import Answer
@@ -25,6 +26,7 @@ from supportable.facts.field_names import NODES, OF_CLUSTER, PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.answered import STATUSES, EndOfSupport, ProblemCount, ranked
 from supportable.fleet.answers_counted import DeploymentGroup, merge_groups
+from supportable.fleet.engines.program_ends import End, ProgramEnds
 from supportable.fleet.engines.row_codes import distinct_rows
 from supportable.fleet.rows import (
     DOUBTS,
@@ -35,7 +37,6 @@ from supportable.fleet.rows import (
     deployment_of_row,
     doubted_deployment,
     fields_bought,
-    list_releases,
     marks_of_release_sets,
 )
 from supportable.policy.engine.compile import Compiled
@@ -44,7 +45,6 @@ from supportable.report.system_rows import ROWS_MAX
 
 _LABEL = "|label"
 """The suffix of the column by which the user groups the fleet, such as its owners."""
-_End = Ending | Problem
 
 
 class EndOfSupportCounter:
@@ -57,12 +57,13 @@ class EndOfSupportCounter:
         fields = sorted({*columns_read(definitions)[0], *fields_bought(definitions)} & FIELDS.keys())
         self._node_fields = [name for name in fields if FIELDS[name].listing == NODES]
         self._deployment_fields = [name for name in fields if FIELDS[name].listing is None]
-        self._cached_ends: dict[str, list[_End]] = {}
-        self._counts: Counter[_End] = Counter()
-        self._keys: dict[_End, list[str]] = {}
-        self._groups: dict[_End, Counter[str]] = {}
+        self._cached_ends: dict[str, list[End]] = {}
+        self._programs = ProgramEnds(as_of, partial(self._look_up, is_of_node=False))
+        self._counts: Counter[End] = Counter()
+        self._keys: dict[End, list[str]] = {}
+        self._groups: dict[End, Counter[str]] = {}
 
-    def rows_having(self, batch: Any) -> dict[_End, Any]:
+    def rows_having(self, batch: Any) -> dict[End, Any]:
         """Return the past and upcoming ends of support in a batch, each with the indices of the affected rows.
 
         Releases are taken from three places:
@@ -74,7 +75,7 @@ class EndOfSupportCounter:
         import numpy
         import pyarrow.compute as pc
 
-        rows_by_ending: dict[_End, list[Any]] = {}
+        rows_by_ending: dict[End, list[Any]] = {}
         is_judged_by_node = numpy.zeros(batch.num_rows, bool)
         if NODES in batch.schema.names:
             nodes = batch.column(NODES)
@@ -86,11 +87,16 @@ class EndOfSupportCounter:
             members = numpy.flatnonzero(is_judged_by_node[parents])
             for ending, rows in self._ends_of_application_on_nodes(batch, items, parents, members):
                 rows_by_ending.setdefault(ending, []).append(rows)
+        is_package = numpy.zeros(batch.num_rows, bool)
+        for endings, rows in self._programs.of_main_packages(batch):
+            is_package[rows] = True
+            for ending in endings:
+                rows_by_ending.setdefault(ending, []).append(rows)
         for ending, rows in self._ends_by_row(batch, self._deployment_fields, batch.num_rows):
-            judged_as_whole = rows[~is_judged_by_node[rows]]
+            judged_as_whole = rows[~(is_judged_by_node[rows] | is_package[rows])]
             if len(judged_as_whole):
                 rows_by_ending.setdefault(ending, []).append(judged_as_whole)
-        for ending, rows in self._ends_in_doubts(batch):
+        for ending, rows in (*self._ends_of_release_sets(batch), *self._programs.of_programs(batch)):
             rows_by_ending.setdefault(ending, []).append(rows)
         return {ending: numpy.unique(numpy.concatenate(indices)) for ending, indices in rows_by_ending.items()}
 
@@ -147,7 +153,7 @@ class EndOfSupportCounter:
         ]
         return tuple(sorted(problem_counts, key=lambda problem: (STATUSES.index(problem.status), -problem.deployments, problem.text)))
 
-    def _ends_by_row(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[_End, Any]]:
+    def _ends_by_row(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[End, Any]]:
         """Yield each past or upcoming end of support with its row indices. `table` is a batch or an array of node structs."""
         import numpy
 
@@ -161,14 +167,14 @@ class EndOfSupportCounter:
         codes, firsts = distinct_rows(columns, rows)
         values = zip(*(column.take(firsts).to_pylist() for column in columns), strict=True)
         is_of_node = fields is self._node_fields
-        codes_by_end: dict[_End, list[int]] = {}
+        codes_by_end: dict[End, list[int]] = {}
         for code, row in enumerate(values):
             for ending in self._look_up(dict(zip(names, row, strict=True)), is_of_node=is_of_node):
                 codes_by_end.setdefault(ending, []).append(code)
         for ending, affected in codes_by_end.items():
             yield ending, numpy.flatnonzero(numpy.isin(codes, affected))
 
-    def _ends_of_application_on_nodes(self, batch: Any, items: Any, parents: Any, members: Any) -> Iterator[tuple[_End, Any]]:
+    def _ends_of_application_on_nodes(self, batch: Any, items: Any, parents: Any, members: Any) -> Iterator[tuple[End, Any]]:
         """Yield the ends of the application on some nodes, with the indices of their rows.
 
         `items` has all nodes of the batch, `parents` the row of each, and `members` the indices of those to judge. Each gets a row of its
@@ -190,7 +196,7 @@ class EndOfSupportCounter:
         ):
             yield ending, rows[indices]
 
-    def _look_up(self, facts: dict[str, Any], *, is_of_node: bool) -> list[_End]:
+    def _look_up(self, facts: dict[str, Any], *, is_of_node: bool) -> list[End]:
         """Return the ends of the releases that the facts of one node, or of one application, name."""
         cache_key = repr(sorted((name, value) for name, value in facts.items() if value is not None))
         if cache_key not in self._cached_ends:
@@ -198,27 +204,17 @@ class EndOfSupportCounter:
             self._cached_ends[cache_key] = self._ends_of(deployment)
         return self._cached_ends[cache_key]
 
-    def _ends_in_doubts(self, batch: Any) -> Iterator[tuple[_End, Any]]:
-        """Yield the ends of the releases in the column `|doubts`, with their row indices.
-
-        That column lists *marks* (`fleet/rows.py`). Those read here stand for a cell that can mean several operating systems, or for a
-        program beside the row's own application.
-        """
+    def _ends_of_release_sets(self, batch: Any) -> Iterator[tuple[End, Any]]:
+        """Yield the ends of the cells that can mean several operating systems, with their row indices. Their marks are in `|doubts`."""
         import numpy
 
         if DOUBTS not in batch.schema.names or batch.column(DOUBTS).null_count == batch.num_rows:
             return
         codes, firsts = distinct_rows([batch.column(DOUBTS)], batch.num_rows)
         codes_by_mark: dict[str, list[int]] = {}
-        codes_by_end: dict[_End, list[int]] = {}
         for code, doubts in enumerate(batch.column(DOUBTS).take(firsts).to_pylist()):
             for mark in marks_of_release_sets(doubts or ""):
                 codes_by_mark.setdefault(mark, []).append(code)
-            for release in list_releases(doubts or ""):
-                for ending in self._look_up(dict(release), is_of_node=False):
-                    codes_by_end.setdefault(ending, []).append(code)
-        for ending, indices in codes_by_end.items():
-            yield ending, numpy.flatnonzero(numpy.isin(codes, indices))
         for mark, indices in codes_by_mark.items():
             if mark not in self._cached_ends:
                 row = {**_row_with_only_node({}), DOUBTS: mark}
@@ -226,7 +222,7 @@ class EndOfSupportCounter:
             for ending in self._cached_ends[mark]:
                 yield ending, numpy.flatnonzero(numpy.isin(codes, indices))
 
-    def _ends_of(self, deployment: Deployment) -> list[_End]:
+    def _ends_of(self, deployment: Deployment) -> list[End]:
         assessment = assessment_of(make_judgement(deployment, self._packs, as_of=self._as_of, known=self._known))
         return [*coming_ends(assessment), *past_ends(assessment)]
 

@@ -13,9 +13,10 @@ from collections import Counter
 from collections.abc import Collection, Iterator
 from typing import Any
 
+from supportable.answer.programs.main_program import is_appliance
 from supportable.evidence.names.release_names import read_release_name
 from supportable.facts.field_names import NODE_RELEASE, SYSTEM
-from supportable.facts.programs import Presence
+from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST
 from supportable.fleet.inventory.mapping.installed_software import has_dates
@@ -32,7 +33,7 @@ from supportable.fleet.inventory.rows.unread_parts import (
     list_unread_sheets,
 )
 from supportable.fleet.left_out import list_missing_pages
-from supportable.fleet.rows import KEY, absent_column, complete_column, disputed_mark, list_programs
+from supportable.fleet.rows import INVENTORY, KEY, absent_column, complete_column, disputed_mark, list_programs, list_unread_systems
 from supportable.pages.words import joined, shortened
 
 _LINES_SHOWN = 5
@@ -131,4 +132,5 @@ def _has_release_in_doubts(marks: Collection[str], tally: Tally) -> bool:
     disputed = disputed_mark(SYSTEM, "")
     has_several_systems = any(mark in tally.release_sets or mark.startswith(disputed) for mark in marks)
     programs = [program for program in list_programs(" ".join(marks)) if program.presence is not Presence.MENTIONED]
+    programs += [Program(name, INVENTORY) for name in list_unread_systems(" ".join(marks)) if is_appliance(name)]
     return has_several_systems or any(has_dates(program) or read_release_name(program.name) for program in programs)

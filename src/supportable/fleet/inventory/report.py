@@ -155,7 +155,7 @@ class Tally:
         """For each column, the number of unrecognised cells that still gave a fact."""
         self._unchecked: Counter[tuple[str, str]] = Counter()
         self._called_other: Counter[str] = Counter()
-        self._installed: dict[str, set[str]] = {}
+        self._installed: dict[str, dict[str, bool]] = {}
         self._unmatched: Counter[tuple[str, str, str]] = Counter()
         self._duplicates = 0
         self._incomplete_lists = 0
@@ -236,11 +236,11 @@ class Tally:
         """Record a text that names a release which is not used."""
         self._unchecked[column, text] += rows
 
-    def count_installed(self, column: str, name: str) -> None:
-        """Count an installed program that has no dates."""
-        names = self._installed.setdefault(column, set())
+    def count_installed(self, column: str, name: str, *, is_dated: bool) -> None:
+        """Count an installed program."""
+        names = self._installed.setdefault(column, {})
         if len(names) < DIFFERENT_AT_MOST:
-            names.add(name)
+            names[name] = is_dated
 
     def called_other(self, text: str, rows: int) -> None:
         """Record a name with a version that the mapping calls `other`."""
@@ -271,7 +271,9 @@ class Tally:
                 "To check it, map only that column."
             )
         for column, installed in self._installed.items():
-            yield f"Only counted, and changing no group: {many(len(installed), 'installed program')} without end dates in `{column}`."
+            dated = sum(installed.values())
+            if undated := len(installed) - dated:
+                yield f"Installed, in `{column}`: {many(dated, 'program')} dated, {number(undated)} not checked and changing no group."
         if self._called_other:
             names = [self.show(text, text) for text, _ in _most_frequent_first(self._called_other)[:_OTHERS_SHOWN]]
             more = f" and {number(len(self._called_other) - len(names))} more" if len(self._called_other) > len(names) else ""

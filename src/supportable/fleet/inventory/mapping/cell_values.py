@@ -22,7 +22,7 @@ from supportable.evidence.names.table import SERIES
 from supportable.evidence.names.written import WrittenValue, read_value
 from supportable.evidence.readers.naming.windows_releases import WINDOWS_EVALUATION, server_builds
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, PRODUCT, RELEASE, SERVICE, SYSTEM, VIRTUAL
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, EXTENDED_RELEASES, HYPERVISOR, PRODUCT, RELEASE, SERVICE, SYSTEM, VIRTUAL
 from supportable.facts.fields import FIELDS, TOPICS, Field, fold
 from supportable.facts.vocabulary import all_names, per_catalogue
 from supportable.facts.written_dates import iso_date
@@ -280,6 +280,8 @@ def fields_stated_with(field: str) -> frozenset[str]:
     """
     versions = {other for other, value in _list_implications(field) if value.startswith(SERIES)}
     others = {*versions, *FIELDS[field].or_else, f"{field}_version"}
+    if field == RELEASE:
+        others.add(DISTRIBUTION_PACKAGE)
     if field == VIRTUAL:
         others |= {HYPERVISOR, "nodes.cloud", *fields_stated_with(HYPERVISOR)}
     return frozenset(other for other in others if other in FIELDS or other in TOPICS)

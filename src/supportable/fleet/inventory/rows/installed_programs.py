@@ -40,10 +40,11 @@ def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: 
             facts = column.read(name).whole
             if facts and PRODUCT not in facts:
                 cluster_software.append(name)
-            elif program := _find_dated(column, name, version):
+                continue
+            program = _find_dated(column, name, version)
+            tally.count_installed(column.name, name, is_dated=program is not None)
+            if program:
                 programs.append(program._replace(presence=Presence.INSTALLED, column=column.name))
-            else:
-                tally.count_installed(column.name, name)
         if programs:
             marks.add_rows(programs, table, keys, rows)
         remaining.append("; ".join(cluster_software) or None)

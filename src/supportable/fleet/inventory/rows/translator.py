@@ -13,6 +13,7 @@ import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from supportable.answer.programs.main_program import is_appliance
 from supportable.errors import InventoryError, Place
 from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.fact import ABSENT, Absence
@@ -229,6 +230,10 @@ class Translator:
         if cell.whole is not None:
             return
         if cell.facts is None and SYSTEM in column.fields:
+            if is_appliance(text):
+                # The table of programs dates it when the row is judged.
+                yield from (unread_mark(SYSTEM, text, ""), *_list_doubted_fields(column, cell))
+                return
             system = uncovered_system(text)
             if system:
                 # `Windows 11 Pro` has no policy here, but is no unknown name that the user could explain.
