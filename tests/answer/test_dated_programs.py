@@ -9,6 +9,7 @@ from supportable import Advisor, read_files
 from supportable.answer.groups import Group
 from supportable.answer.programs.end_days import list_end_days
 from supportable.facts.dates import add_days
+from supportable.facts.third_party import components_of
 from supportable.program_dates.records import ENDED, UNPROMISED, WITH_SYSTEM
 from supportable.program_dates.table import shipped_table
 
@@ -63,10 +64,10 @@ def test_a_version_may_have_a_key_of_its_own():
 
 
 def test_a_program_that_is_a_component_too_stays_one():
-    answer = check(RHEL_9 + "software: [Veeam Backup & Replication 13]")
+    text = RHEL_9 + "software: [Veeam Backup & Replication 13]"
 
-    assert answer.group is Group.FINE
-    assert {"Veeam", "Veeam Backup & Replication 13"} <= rows_of(answer).keys()
+    assert check(text).group is Group.FINE
+    assert [component.product for component in components_of(read_files({"a.yaml": text}).deployment)] == ["Veeam"]
 
 
 def test_a_coming_end_is_the_deadline_and_has_a_step():
@@ -229,6 +230,13 @@ def test_every_format_names_the_end(command, tmp_path, form):
     assert run.returncode == 10
     assert "Apache Tomcat 8.5 ended on 31" in " ".join(run.stdout.split())
     assert form == "junit" or "endoflife.date" in run.stdout
+
+
+def test_a_dated_program_is_not_also_an_unchecked_component():
+    text = RHEL_9 + "third_party: [Zabbix agent]\n"
+
+    assert "Zabbix agent" in check(text).unchecked_items
+    assert "Zabbix agent" not in check(text + "programs: [Zabbix 7.0]").unchecked_items
 
 
 def test_the_timeline_has_the_end_of_a_program(command, tmp_path):

@@ -101,6 +101,11 @@ class DatedProgram(JudgedProgram):
         """Never: such a program is a `DoubtfulProgram`."""
         return False
 
+    def replaces(self, row: StackRow) -> bool:
+        """Return whether a row has the same product as a third-party component that no rule is about: `Zabbix agent`."""
+        is_unchecked = row.layer is Layer.COMPONENT and row.status is RowStatus.NOT_CHECKED
+        return is_unchecked and table_in_use().find_product(row.product) == self.product
+
     def add_to(self, machine: Machine) -> Machine:
         """Return the life cycles of a single machine with its own, if it runs or is the first to end."""
         ends_first = bool(self.end_dates) and all(self.end_dates[0].day < end.day for end in machine.releases)

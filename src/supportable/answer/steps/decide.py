@@ -213,6 +213,7 @@ def _list_rows(
     """Return the rows of the system's own products and of all programs, each with the day on which its support ended."""
     own_problems = [problem for problem in problems if not problem.application]
     rows = [add_day_of_end(row, own_problems, assessment) for row in own_rows]
+    rows = [row for row in rows if not any(program.replaces(row) for program in assessment.dated_programs)]
     of_programs = [program.row for program in assessment.dated_programs]
     if assessment.normalised.main_package:
         main = of_programs.pop(0)._replace(program=None)

@@ -104,6 +104,12 @@ class ResultEvaluator:
         """Return the programs that have end dates."""
         return self._assessment(deployment, self._key(deployment)).programs
 
+    def list_further_programs(self, deployment: Deployment) -> tuple[JudgedProgram, ...]:
+        """Return them without the main application, which is among them if it is a distribution's package."""
+        assessment = self._assessment(deployment, self._key(deployment))
+        dated = assessment.dated_programs
+        return (*assessment.ruled_programs, *(dated[1:] if assessment.normalised.main_package else dated))
+
     def stream_end(self, deployment: Deployment) -> EndDate | None:
         """Return the first of the answer's deadlines that an update of the minor release removes."""
         if all(MINOR not in node.values for node in deployment.nodes):

@@ -119,7 +119,7 @@ def _find_work(planner: ProgramPlanner, answers: ResultEvaluator, limits: Limits
     work: list[ProgramWork] = []
     missed: list[EndedTarget] = []
     # A program is judged for each node whose operating system gives it another date.
-    by_name = {judged.name: judged for judged in answers.list_programs(answers.read) if not judged.is_on_other_machine}
+    by_name = {judged.name: judged for judged in answers.list_further_programs(answers.read) if not judged.is_on_other_machine}
     for judged in by_name.values():
         program = judged.program
         own_limits = _find_limits(limits, program, answers.read)
