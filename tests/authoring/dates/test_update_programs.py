@@ -78,6 +78,7 @@ def test_an_ended_release_comes_back_only_if_that_is_confirmed(install, end):
         ({"tomcat": [release("41.0", "soon")]}, NOW, "is not a date"),
         ({"tomcat": [release("41.0", None)] * 2}, NOW, "twice"),
     ],
+    ids=["old", "no releases", "no date", "twice"],
 )
 def test_an_old_or_malformed_source_changes_nothing(install, tmp_path, products, made, message):
     with pytest.raises(SupportableError, match=message):
