@@ -28,6 +28,16 @@ def test_the_file_gives_the_same_answer_and_contains_no_names(command, tmp_path)
     assert after.stdout.partition(": ")[2].strip() in text
 
 
+def test_the_file_has_the_programs_that_have_dates(command, tmp_path):
+    (tmp_path / "mine.yaml").write_text("os: Windows Server 2022\nsoftware: [SQL Server 2022, Tomcat 8.5, MySQL 5.7, Payroll 3]\n")
+    before = command("check", "mine.yaml", "--report-wrong", "wrong.yaml", "--quiet", *DAYS, cwd=tmp_path)
+    after = command("check", "wrong.yaml", "--quiet", *DAYS, cwd=tmp_path)
+
+    text = (tmp_path / "wrong.yaml").read_text()
+    assert "Apache Tomcat 8.5" in text and "MySQL 5.7" in text and "payroll" not in text.casefold()
+    assert (after.returncode, after.stdout.partition(": ")[2]) == (before.returncode, before.stdout.partition(": ")[2])
+
+
 def test_evidence_gives_a_file_that_can_be_run(command, tmp_path):
     """The file written from a whole bundle is anonymised and gives the same answer when it is checked."""
     bundle = Path(__file__).parents[2] / "examples" / "contoso-mail"

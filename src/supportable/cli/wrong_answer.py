@@ -6,7 +6,7 @@ The answer mentions machine names, so it is recomputed from the anonymised facts
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from importlib.metadata import version
 
 import yaml
@@ -17,6 +17,8 @@ from supportable.case.packets.pseudonyms import names_of
 from supportable.case.packets.redaction import Redaction, fields_to_include, redact_deployment
 from supportable.evidence.exported_values import values_from
 from supportable.facts.deployment import Deployment
+from supportable.facts.fact import Source
+from supportable.facts.programs import Program
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import topics_of
 
@@ -57,4 +59,14 @@ def _anonymise(judgement: Judgement, packs: Sequence[Compiled]) -> Deployment:
     rules = [(clause, compiled.pack.matrices) for compiled in packs for clause in compiled.pack.clauses]
     redaction = Redaction(names_of([judgement.deployment], (), "", rules), rules)
     fields = fields_to_include(rules, ()) | topics_of(judgement.deployment)
-    return redact_deployment(judgement.in_effect, redaction, fields).deployment
+    redacted = redact_deployment(judgement.in_effect, redaction, fields).deployment
+    return redacted.with_programs(_list_dated_programs(judgement))
+
+
+def _list_dated_programs(judgement: Judgement) -> Iterator[Program]:
+    """Yield the programs that have a vendor, under our names for them. The user's own words could be private."""
+    # The release of another machine, such as the witness, is among the facts.
+    own_machines = {"", *(node.name for node in judgement.deployment.nodes)}
+    for row in judgement.answer.stack if judgement.answer else ():
+        if row.program and row.vendor and row.program.node in own_machines:
+            yield Program(row.product, Source(""), row.program.presence)
