@@ -101,6 +101,13 @@ def test_guests_stay_the_machines(tmp_path, text):
     assert set(read_text(tmp_path, text)) == {line.split(",")[1] for line in text.splitlines()[1:]}
 
 
+def test_machines_under_an_unknown_header_are_offered(tmp_path):
+    path = write(tmp_path / "a.csv", "Asset Tag,OperatingSystem,DisplayName,DisplayVersion,Publisher", INSTALLED)
+
+    with pytest.raises((InventoryError, MappingError), match="DisplayName"):
+        systems(path)
+
+
 def test_the_vendor_of_a_package_is_not_the_operating_system(tmp_path):
     text = "hostname,name,version,vendor\na,mysql-server,5.7.44,Oracle\na,bash,4.2,CentOS\na,sed,4.2,CentOS\nb,bash,4.2,CentOS\n"
 

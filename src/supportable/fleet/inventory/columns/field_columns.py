@@ -99,6 +99,8 @@ class ColumnProfile(NamedTuple):
     rows: int
     lists_installed: bool = False
     """Whether it names the program, in a scanner's list with one row for each machine and program."""
+    has_programs: bool = False
+    """Whether it names the machine in such a list."""
     describes_programs: bool = False
     """Whether its cells differ in the rows of one machine of such a list, so that it says nothing about the machine."""
 

@@ -6,6 +6,7 @@ A program is on several hosts, and has a version, a publisher or the name of a r
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
@@ -17,6 +18,7 @@ from supportable.fleet.inventory.mapping.load import load_names
 _REPEATED = 1.1
 """With fewer rows for each name, a repeated one is an accident, such as a guest that has a replica."""
 _FEW = 0.2
+_HOST_NAME = re.compile(r"(?=.*[A-Za-z])[\w.-]+")
 _NAMES_TRIED = 500
 
 
@@ -36,6 +38,20 @@ def find_program_column(roles: Mapping[str, Sequence[str]], rows: Sequence[Row])
         host = next((column for column in roles.get("machine", ()) if column != name), None)
         if host is not None and (found := _judge_column(name, host, roles, rows)):
             return found
+        if host is None and (found := _guess_host_column(name, roles, rows)):
+            return found
+    return None
+
+
+def _guess_host_column(name: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> ProgramColumn | None:
+    """Return the column `name` if its cells repeat, and may be the programs of a column of single words under an unknown header."""
+    if len(rows) <= _REPEATED * len({row[name] for row in rows}):
+        return None
+    with_role = {column for columns in roles.values() for column in columns}
+    for host in rows[0]:
+        if host not in with_role and all(_HOST_NAME.fullmatch(row[host] or "") for row in rows):
+            found = _judge_column(name, host, roles, rows)
+            return found and found._replace(is_certain=False)
     return None
 
 
@@ -84,7 +100,8 @@ def mark_programs(profiles: Sequence[ColumnProfile], programs: ProgramColumn, ro
     marked = []
     for profile in profiles:
         describes_programs = bool(profile.values) and _differs_on_machines(profile.name, programs.host, rows)
-        marked.append(profile._replace(lists_installed=profile.name == programs.name, describes_programs=describes_programs))
+        profile = profile._replace(lists_installed=profile.name == programs.name, has_programs=profile.name == programs.host)
+        marked.append(profile._replace(describes_programs=describes_programs))
     return marked
 
 

@@ -184,6 +184,8 @@ def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile]) -> lis
     wanted = [column for columns in roles.values() for column in columns]
     filled = [profile.name for profile in profiles if profile.values]
     wanted += version_columns(filled)
+    if roles.get("machine") == roles.get("program"):
+        wanted += filled  # The machines may stand under a header that is not known.
     for major, minor in major_and_minor_columns(filled):
         wanted += [major, minor]
     wanted += possible_host_clusters([profile.name for profile in profiles])
