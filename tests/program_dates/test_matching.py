@@ -219,3 +219,8 @@ def test_renewing_never_removes_a_cycle():
     new = LifeCycle((Cycle("3"), Cycle("2", "2027-01-01")), "new", "2027-01-01")
 
     assert renew(old, new) == LifeCycle((*new.cycles, Cycle("1", "2020-01-01")), "new", "2027-01-01")
+
+
+@pytest.mark.parametrize(("name", "version"), [("java-1.4.2-gcj-compat", "1.4.2.0"), ("java-1.6.0-openjdk", "1.6.0.41")])
+def test_a_package_with_a_number_in_its_name_is_the_same_without_the_release_in_its_version(name, version):
+    assert TABLE.match(name, version) == TABLE.match(name, f"{version}-1.el6")

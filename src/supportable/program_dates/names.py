@@ -47,6 +47,8 @@ _TOKEN = re.compile(rf"(?P<word>\b(?:k8s|f5|[mo]?365)\b)|(?:\bv)?(?P<version>{_V
 _FIRST_VERSION = re.compile(rf"(?:[0-9]+:|v)?({_VERSION})")
 _PACKAGE_NAME = re.compile(r"[A-Za-z][A-Za-z0-9.+_-]*(?::[a-z0-9]+)?")
 _PACKAGE_VERSION = re.compile(r"[0-9]+:[0-9][^ ]*|[0-9][^ -]*-[^ ]+")
+# `java-1.5.0-gcj` is a package even beside a plain version. As an everyday name, it would be an update of Java 5.
+_NUMBERED_PACKAGE = re.compile(rf"[a-z]+-{_VERSION}(?:-[a-z]+)+")
 _LINE = re.compile(r"(?P<name>[A-Za-z][^ ]*)[ -](?P<version>[0-9][^ -]*-[^ -]+)")
 _ARCHITECTURE = re.compile(r":[a-z0-9]+$|\.(?:x86_64|noarch|aarch64|i686|ppc64le|s390x)$")
 _NUMBER = re.compile(_VERSION)
@@ -95,7 +97,8 @@ def find_package(name: str, version: str) -> Package | None:
     """Return the package, if a name and a version have the form of one: `nginx` with `1.24.0-2`, or both in one line."""
     if len(name) > LONGEST_NAME or len(version) > LONGEST_NAME:
         return None
-    if _PACKAGE_NAME.fullmatch(name) and _PACKAGE_VERSION.fullmatch(version):
+    is_numbered = bool(version) and _NUMBERED_PACKAGE.fullmatch(name)
+    if is_numbered or (_PACKAGE_NAME.fullmatch(name) and _PACKAGE_VERSION.fullmatch(version)):
         return parse_package(name, version)
     line = None if version else _LINE.fullmatch(name)
     return parse_package(line["name"], line["version"]) if line else None
