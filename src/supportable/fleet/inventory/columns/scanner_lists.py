@@ -47,7 +47,8 @@ def _guess_host_column(name: str, roles: Mapping[str, Sequence[str]], rows: Sequ
     """Return the column `name` if its cells repeat, and may be the programs of a column of single words under an unknown header."""
     if len(rows) <= _REPEATED * len({row[name] for row in rows}):
         return None
-    with_role = {column for columns in roles.values() for column in columns}
+    # Hosts such as `db2` can make their column look like one of products.
+    with_role = {column for role, columns in roles.items() if role != "product" for column in columns}
     for host in rows[0]:
         if host not in with_role and all(_HOST_NAME.fullmatch(row[host] or "") for row in rows):
             found = _judge_column(name, host, roles, rows)

@@ -43,7 +43,8 @@ def roles_from_profiles(profiles: Sequence[ColumnProfile], tables: Mapping[str, 
     roles: dict[str, list[str]] = {}
     for role, names in roles_of([profile.name for profile in profiles]).items():
         roles[role] = [name for name in names if name in filled]
-    roles["machine"] += [name for name, profile in filled.items() if profile.has_programs and name not in roles["machine"]]
+    hosts = [name for name, profile in filled.items() if profile.has_programs]
+    roles["machine"] = list(dict.fromkeys((*roles.get("machine", ()), *hosts)))
     _split_cluster_columns(roles, filled, tables[TABLES["service"]])
     _drop_misleading_headers(roles, filled, tables[TABLES["platform"]])
     if not roles["machine"] and not roles["cluster"]:
