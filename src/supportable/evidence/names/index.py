@@ -7,6 +7,7 @@ Each such pair is a *sense*; the parser chooses among them. A *series* is the re
 before their numbers (`rhel`). The names come from the *packs*, which hold each vendor's rules and vocabulary. Users can add their own.
 """
 
+from bisect import bisect_left
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
@@ -42,6 +43,13 @@ class Index(NamedTuple):
     """The products, series and releases that a pack marks as having only end dates. `names/words.yaml` lists further ones."""
     listed_in: Mapping[Sense, str]
     """The user's file that lists the releases of a series."""
+    spellings: tuple[str, ...]
+    """All names in `values`, `heads` and `words`, and all identifiers, sorted."""
+
+    def has_beginning(self, letters: str) -> bool:
+        """Return whether any name or keyword begins with these letters."""
+        place = bisect_left(self.spellings, letters)
+        return place < len(self.spellings) and self.spellings[place].startswith(letters)
 
 
 @per_catalogue
@@ -96,7 +104,13 @@ def _build_index() -> Index:
         earlier=_map_earlier_releases(releases),
         secondary=_list_secondary(releases, also),
         listed_in={series: file for series, file in files.items() if file},
+        spellings=_sort_spellings(values, heads, *words.values()),
     )
+
+
+def _sort_spellings(*names: Iterable[str]) -> tuple[str, ...]:
+    identifiers = [joined(value) for field in (*FIELDS.values(), *TOPICS.values()) for value in field.values]
+    return tuple(sorted(set(identifiers).union(*names)))
 
 
 def _list_secondary(releases: Mapping[Sense, Mapping[str, str]], also: Mapping[Sense, tuple[tuple[str, str], ...]]) -> frozenset[str]:

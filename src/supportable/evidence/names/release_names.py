@@ -25,7 +25,7 @@ from typing import NamedTuple
 from supportable.evidence.names.atoms import Atom, atoms, joined
 from supportable.evidence.names.host_versions import SUITE_VERSIONS, is_host_version
 from supportable.evidence.names.index import index
-from supportable.evidence.names.written import Facts, WrittenValue, read_value
+from supportable.evidence.names.written import Facts, WrittenValue, begins_with_unknown_word, read_value
 from supportable.facts.builds import VERSION
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, RELEASE, SYSTEM
 from supportable.facts.fields import FIELDS
@@ -68,7 +68,9 @@ def read_release_name(name: str) -> tuple[Facts, ...]:
     """
     if not name[:1].isalpha():
         return ()
-    for field in (PRODUCT, SYSTEM, HYPERVISOR):
+    # Only an application has other names than those of the packs, as a package does. A key may stand before any: `OS = RHEL 9`.
+    is_no_machine = begins_with_unknown_word(name) and "=" not in name and ":" not in name
+    for field in (PRODUCT,) if is_no_machine else (PRODUCT, SYSTEM, HYPERVISOR):
         value = read_value(name, field)
         if not value.has_typo and (releases := _list_releases(value)):
             return releases

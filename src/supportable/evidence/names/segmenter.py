@@ -88,6 +88,9 @@ class Segmenter:
 
     def _match_longest(self, at: int) -> Piece:
         """Return the longest piece that starts here. Of two that are equally long, the earlier attempt wins."""
+        # In a list of programs, most words begin no name.
+        if not self.series and not self.index.has_beginning(self.atoms[at].text):
+            return self._match_build(at) or self._match_patch(at) or Piece("unknown", at, self._find_word_end(at))
         heads = self._list_heads(at)
         attempts = [
             self._match_release(at, heads),  # `RHEL 9`

@@ -13,6 +13,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.index import index
 from supportable.facts.field_names import SYSTEM
 from supportable.facts.short_term import short_term_releases
+from supportable.facts.vocabulary import per_catalogue
 
 KERNEL = "nodes.os.kernel"
 MINOR = "nodes.os.minor_release"
@@ -65,6 +66,7 @@ def _complete_year(text: str, read: _Read) -> FullName | None:
     return FullName(name, "" if number["month"] else f"`{number['year']}` means {name_of(SYSTEM, release)}")
 
 
+@per_catalogue
 def _list_releases_of(year: str) -> list[tuple[str, str]]:
     """Return the number and the identifier of each release that is numbered by this year and a month."""
     names = index()

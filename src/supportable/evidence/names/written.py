@@ -33,7 +33,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from functools import cache
+from functools import cache, partial
 from types import MappingProxyType
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -44,6 +44,7 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, NODE_RELEASE, PRODUCT, RELEASE, VERSION_ON_NODE
 from supportable.facts.fields import FIELDS, NOT_SET
 from supportable.facts.system_roles import find_roles
+from supportable.facts.vocabulary import per_catalogue
 
 if TYPE_CHECKING:
     from supportable.evidence.names.mentions import NameMention
@@ -59,6 +60,8 @@ PRODUCT_FIELDS = frozenset({
 
 OTHER = "other"
 """The value for a product that has no identifier of its own."""
+_NAMES_CACHED = 1 << 15
+"""An inventory has the same names in many cells, and several steps read each."""
 _PLATFORM = ("nodes.hypervisor", "nodes.cloud", "nodes.virtual")
 _RUNS_ON_A_MACHINE = ("nodes.os.release", "workload.product", "cluster.service")
 """Written for one of these fields, the name of a hypervisor describes a host."""
@@ -76,6 +79,7 @@ _MAY_NAME_PACKAGE = re.compile(r"[0-9](?:[-A-Za-z]| [(\w])")
 _SHORT_NAME = re.compile(r"(?P<name>[A-Za-z]+)[ _-]?(?P<rest>[1-9].*)")
 _WHOLE_SETTING = re.compile(r"(?P<key>[^=:]+)[=:] ?(?P<value>[^=:]+)")
 _SETTING = re.compile(r"(?<![\w-])(?P<key>[\w-]+)(?: ?[=:] ?| (?=true|false))(?P<value>[^ ,;=:]+)")
+_FIRST_WORD = re.compile(r"[A-Za-z]+(?= )")
 _WITH_VERSION = re.compile(r"(.+?) v?([0-9][0-9.]*)")
 
 
@@ -135,6 +139,15 @@ def read_value(text: str, field: str, known: Mapping[str, Value] | None = None) 
     >>> read_value("fence_azure_arm", "cluster.fencing_enabled").stated
     {'cluster.fence_agent': 'azure'}
     """
+    return _read_value(text, field, known) if known else _read_alone(text, field)
+
+
+@partial(per_catalogue, maxsize=_NAMES_CACHED)
+def _read_alone(text: str, field: str) -> WrittenValue:
+    return _read_value(text, field, known=None)
+
+
+def _read_value(text: str, field: str, known: Mapping[str, Value] | None) -> WrittenValue:
     text = _DETACHED_R2.sub(r"\1 R2\2", " ".join(text.split())).removeprefix(_AGENT_CLASS)
     if with_owner := read_named_version(text, field):
         return with_owner
@@ -181,7 +194,7 @@ def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], by_na
         return by_names._replace(unread=(UnreadWords(text, releases),))
     if field in _WITH_RELEASES and (plain := _read_without_decoration(text, field, known, by_names)):
         return plain
-    if field == "nodes.os.release" and (spelled_out := _read_short_release(text, field, known)):
+    if field == "nodes.os.release" and (spelled_out := _read_short_release(text, field, known, by_names)):
         return spelled_out
     if field in (PRODUCT, RELEASE) and (in_full := _read_short_product(text, field, known)):
         return in_full
@@ -269,14 +282,14 @@ def _read_without_decoration(text: str, field: str, known: Mapping[str, Value], 
     return plain if has_release and is_complete else None
 
 
-def _read_short_release(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
-    """Read an operating system as inventories shorten it (`Ubuntu 22`), or one that is followed by its kernel."""
+def _read_short_release(text: str, field: str, known: Mapping[str, Value], of_text: WrittenValue) -> WrittenValue | None:
+    """Read an operating system as inventories shorten it (`Ubuntu 22`), or one that is followed by its kernel. `of_text` is reading 3."""
     if not any(map(str.isdigit, text)):
         return None
     from supportable.evidence.names.short_releases import KERNEL, MINOR, spell_out
 
     def read(name: str) -> WrittenValue:
-        by_names = _read_for_first_fitting_field(name, field, known)
+        by_names = of_text if name == text else _read_for_first_fitting_field(name, field, known)
         plain = _read_without_decoration(name, field, known, by_names) or by_names
         return WrittenValue({}) if plain.unread or plain.has_typo else plain
 
@@ -374,7 +387,7 @@ def _read_for_first_fitting_field(text: str, field: str, known: Mapping[str, Val
     is_named_elsewhere = not _is_whole_value(text, field) and any(_is_whole_value(text, other) for other in FIELDS[field].or_else)
     if not direct.unread and not direct.has_typo and not is_named_elsewhere:
         return direct
-    if field == "workload.product" and not direct.facts:
+    if field == "workload.product" and not direct.facts and not begins_with_unknown_word(text):
         # As the application, a protocol means the server for it: "NFS". In a sentence it is more often the storage.
         served = _read_for_field(f"{text} server", field, known)
         if field in served.stated and not served.unread and not served.has_typo:
@@ -408,9 +421,21 @@ def _read_for_other_field(text: str, field: str) -> WrittenValue:
     definition = FIELDS[field]
     if definition.kind in ("boolean", "integer") and _is_name_of(field, text):
         return WrittenValue({field: True if definition.kind == "boolean" else 1})
-    if definition.kind in ("boolean", "name") and not is_truth_word(text):
+    if definition.kind in ("boolean", "name") and not is_truth_word(text) and not begins_with_unknown_word(text):
         return _read_for_field(text, field, {})
     return WrittenValue({})
+
+
+def begins_with_unknown_word(text: str) -> bool:
+    """Return whether no name begins like a text. Its first word then stays unread for every field, so further tries are useless.
+
+    >>> begins_with_unknown_word("Acme RHEL 9"), begins_with_unknown_word("RHEL 9 Acme")
+    (True, False)
+    """
+    from supportable.evidence.names.index import index
+
+    word = _FIRST_WORD.match(text)
+    return word is not None and not index().has_beginning(word[0].lower())
 
 
 def _is_whole_value(text: str, field: str) -> bool:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from functools import partial
 
 from supportable.evidence.names.atoms import joined
 from supportable.facts.vocabulary import per_catalogue
@@ -17,6 +18,8 @@ from supportable.policy.tables.exports import ROLES, Export, exports
 
 _TRAILING_NAME = re.compile(r"(?i)(?<=\w)(\.| - | |_)(name|nom|nombre|nome|naam|nazwa)$")
 """The end of "Server name" or "Clusters - Name", in several languages."""
+_HEADERS_CACHED = 4096
+"""The search for releases asks about the header of each cell."""
 _HYPERVISOR_HEADERS = ("cluster", "clustername", "clusterid", "host")
 
 
@@ -57,6 +60,7 @@ def is_listed(name: str, role: str) -> bool:
     return any(spelling in _header_ranks()[role] for spelling in spellings(name))
 
 
+@partial(per_catalogue, maxsize=_HEADERS_CACHED)
 def is_about_other_thing(name: str) -> bool:
     """Whether a header has words for another time or thing. A proposed mapping takes no fact from such a column.
 
@@ -97,6 +101,7 @@ def is_second_column(name: str, role: str, headers: Sequence[str]) -> bool:
     return is_marked and any(other != name for other in roles_of(headers).get(role, ()))
 
 
+@partial(per_catalogue, maxsize=_HEADERS_CACHED)
 def _has_words(name: str, words: str) -> bool:
     """Whether a header has these words, or their plural. `vCenter` counts as two words."""
     wanted = _fold_header(words)

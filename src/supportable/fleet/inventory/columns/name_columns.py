@@ -93,6 +93,15 @@ class Reading(NamedTuple):
             version = f"{without_point(version)}.{without_point(minor)}"
         return with_subject(self.more.get("of"), f"{name} {version}".strip())
 
+    def count_texts(self, rows: Sequence[Row]) -> Counter[str]:
+        """Return the number of rows that have each text. Equal cells are put together once, since a scanner's list has many."""
+        cells_by_column = [[row.get(column) for row in rows] for column in self.columns]
+        texts: Counter[str] = Counter()
+        for cells, count in Counter(zip(*cells_by_column, strict=True)).items():
+            if text := self.text(dict(zip(self.columns, cells, strict=True))):
+                texts[text] += count
+        return texts
+
 
 def best_readings(
     roles: Mapping[str, Sequence[str]], tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str]
@@ -116,7 +125,7 @@ def best_readings(
 
 def _add_further_fields(reading: Reading, rows: Sequence[Row]) -> Reading:
     """Extend the reading of operating systems to the kernels and applications among them."""
-    texts = Counter(filter(None, map(reading.text, rows))).most_common(_TEXTS_TRIED)
+    texts = reading.count_texts(rows).most_common(_TEXTS_TRIED)
     if any(_names_kernel(text) for text, _ in texts):
         reading = reading._replace(also=(KERNEL,))
     unrecognised = tuple((text, count) for text, count in reading.unrecognised if not names_only_application(text))
@@ -305,7 +314,7 @@ def _list_major_and_minor_candidates(
 
 def _read_texts(reading: Reading, table: NamesTable, rows: Sequence[Row]) -> list[tuple[str, int, Meaning]]:
     """Return the most frequent texts of a reading, each with its number of rows and its meaning."""
-    texts = Counter(filter(None, map(reading.text, rows))).most_common(_TEXTS_TRIED)
+    texts = reading.count_texts(rows).most_common(_TEXTS_TRIED)
     return [(text, count, table.meaning(text) or {}) for text, count in texts]
 
 

@@ -17,7 +17,7 @@ from collections.abc import Callable
 from functools import lru_cache
 
 from supportable.evidence.names.applications import read_application
-from supportable.evidence.names.release_names import locate_releases, write_release_filter
+from supportable.evidence.names.release_names import locate_releases
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.report import NOT_SHOWN, SHOWN_AT_MOST
 from supportable.redaction.text import redact_with_accounts
@@ -71,8 +71,6 @@ def hide_cell(text: str) -> str:
 
 def list_releases(text: str) -> list[str]:
     """Return the names of the releases in a text, as they are written."""
-    if not re.search(write_release_filter(), text):
-        return []
     return [text[start:end] for start, end in locate_releases(text)]
 
 
@@ -89,6 +87,7 @@ def _join_harmless_words(cell: str) -> str:
     return " ".join(words)
 
 
+@lru_cache(maxsize=4096)
 def _speaks_of_secret(text: str) -> bool:
     # `Community` is an edition here, and no password of SNMP.
     words = [word for word in _split_words(text) if word.lower() != "community"]

@@ -152,8 +152,8 @@ def _read_everyday_name(text: str, field: str, settable: tuple[str, ...]) -> Cel
     # Recognising only the "64-bit" in `Photon OS (64-bit)` does not identify the system.
     lacks_identity = field in _IDENTIFYING and field not in facts
     is_unidentified = has_unread and (not value.stated or lacks_identity)
-    is_other_product = field == PRODUCT and may_be_other_program(text, value)
-    if facts and not (value.has_typo or is_unidentified or is_other_product):
+    is_identified = bool(facts) and not value.has_typo and not is_unidentified
+    if is_identified and not (field == PRODUCT and may_be_other_program(text, value)):
         return CellValue(facts, has_unread, choices, assumption=value.assumption)
 
     # Both `Windows Server` and `Windows Server 2008/2012` have choices, but only the second names its releases.

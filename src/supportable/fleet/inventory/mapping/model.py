@@ -89,6 +89,14 @@ class NamesTable(NamedTuple):
         return CellValue(entry) if entry else read_cell(text, self.targets[0], self.targets)
 
 
+class ListedCell(NamedTuple):
+    """The reading of a cell, with the name of its `main` program and the `further` ones: `IIS 10` in `IIS 10; SharePoint Server 2019`."""
+
+    cell: CellValue
+    main: str
+    further: list[str]
+
+
 class Column(NamedTuple):
     """One mapped column, and how its cells are read. `_read_name` has the order of the rules."""
 
@@ -178,7 +186,10 @@ class Column(NamedTuple):
 
     def read(self, text: str) -> CellValue:
         """Read a cell. If it lists several programs, the result is that of the main one."""
-        cell, *others = map(self._read_name, self.split(text))
+        return self._read_names(self.split(text))
+
+    def _read_names(self, names: list[str]) -> CellValue:
+        cell, *others = map(self._read_name, names)
         for facts in (other.whole for other in others):
             # Cluster software belongs to the main application, wherever it stands in the list.
             if cell.facts and facts and PRODUCT not in facts:
@@ -199,14 +210,14 @@ class Column(NamedTuple):
             return [text]
         return list_programs(text, self._read_name)
 
-    def list_further(self, text: str) -> list[str]:
-        """Return the programs that a cell lists besides the main one: `IIS 10` for `SharePoint Server 2019; IIS 10`."""
-        first, *others = self.split(text)
-        main = self.meaning(text) or {}
+    def read_list(self, text: str) -> ListedCell:
+        """Read a cell, and name its programs."""
+        names = self.split(text)
+        cell, first, others = self._read_names(names), names[0], names[1:]
         # A column that passes over unknown names may begin with a program that has only dates.
         if self.ignore_others and self.lists_programs and not self._read_name(first).whole:
             others.insert(0, first)
-        return self._list_beside(others, main)
+        return ListedCell(cell, first, self._list_beside(others, cell.facts or {}))
 
     def list_all(self, text: str, main: Meaning) -> list[str]:
         """Return the programs of a cell, in a row whose `main` application is in another column."""

@@ -10,7 +10,6 @@ An entry is filled in where there is a good guess: for a bare version of Windows
 from __future__ import annotations
 
 import json
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
 from supportable.facts.fields import fold
@@ -97,7 +96,7 @@ def _suggest_systems(
     """Return an entry for `names`, with its reason, for each bare version of Windows and each hypervisor among the systems."""
     if "system" not in readings:
         return {}
-    texts = Counter(filter(None, map(readings["system"].text, rows)))
+    texts = readings["system"].count_texts(rows)
     servers = server_releases((text for text, _ in texts.most_common(NAMES_LISTED)), tables[TABLES["system"]])
     suggested = {text: (release, "no row names a desktop, so is this a server?") for text, release in servers.items()}
     if lists_guests(headers):

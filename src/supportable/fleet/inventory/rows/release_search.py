@@ -232,8 +232,8 @@ class ReleaseSearch:
 
     def _read_cell(self, number: int, text: str | None) -> frozenset[tuple[str, object]]:
         """Return the fields and values that a cell gives in the column `_software_columns[number]`, also for further applications."""
-        column = self._software_columns[number]
-        programs = [column.meaning(text or ""), *map(read_application, column.list_further(text or ""))]
+        listed = self._software_columns[number].read_list(text or "")
+        programs = [listed.cell.facts, *map(read_application, listed.further)]
         return frozenset(fact for facts in filter(None, programs) for fact in facts.items())
 
     def _list_mapped_facts(self, table: Any) -> Iterator[set[tuple[str, object]]]:

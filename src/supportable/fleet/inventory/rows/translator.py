@@ -99,13 +99,12 @@ class Translator:
         entry = self._entry_of_text.get(text)
         if entry is not None:
             return entry
-        cell = self.column.read(text)
+        cell, main, further = self.column.read_list(text)
         entry = self._entry_of_text[text] = len(self._readings)
         self._readings.append(cell)
-        main = self.column.split(text)[0]
         if main != text:
             self._main_program[text] = main
-        if self.column.lists_programs and (further := self.column.list_further(text)):
+        if further:
             self._further_programs[text] = further
         for field, entries in self._values_by_field.items():
             value = (cell.facts or {}).get(field)
