@@ -1,14 +1,23 @@
 """What a fleet skips or shares to save time changes no result."""
 
+import itertools
 import subprocess
 import sys
 
 import pytest
 
 from shipped import CACHE
+from supportable.answer import assessment
 from supportable.fleet import judging
+from supportable.fleet.configuration_plans import plan_configuration
+from supportable.fleet.row_answers import RowAnswerer
+from supportable.fleet.rows import DOUBTS, doubted_deployment, program_mark
+from supportable.plan.make import Planning, Request
+from supportable.policy.load import compiled_packs
+from supportable.policy.question import PolicyQuery
 
 DAY = "2027-01-05"
+QUESTION = PolicyQuery(as_of=DAY, known=DAY, cache=CACHE)
 ENDED = "Host,OS,Application\na,Windows Server 2008 R2,SQL Server 2012\nb,RHEL 9,Tomcat 8.5; Acme 3\nc,RHEL 9,PostgreSQL 17\n"
 CURRENT = "Host,OS\na,Windows Server 2025\n"
 
@@ -43,3 +52,39 @@ def test_the_command_does_not_load_pandas(tmp_path):
     done = subprocess.run([sys.executable, "-c", program], cwd=tmp_path, capture_output=True, text=True, check=True)
 
     assert "3 systems" in done.stdout and done.stdout.endswith("False\n")
+
+
+def make_row(system, *programs):
+    nodes = [{"name": None, "nodes.os.release": system}]
+    row = {"key": "a", "workload.product": "sql-server", "workload.release": "sql-server-2019", "nodes": nodes, "nodes|complete": True}
+    return row | {DOUBTS: " ".join(program_mark(name, column="Software") for name in programs)}
+
+
+def test_an_answer_does_not_depend_on_the_programs_of_earlier_rows():
+    programs = ["Tomcat 8.5", "Acme 3", "PostgreSQL 12", "SQL Server 2014", "FortiOS 7.2"]
+    pairs = list(itertools.combinations(programs, 2))
+    rows = [make_row(system, *pair) for system in ("windows-server-2016", "rhel-9") for pair in pairs]
+    packs = compiled_packs(QUESTION)
+
+    assert RowAnswerer(packs, DAY).answers(rows) == RowAnswerer(packs, DAY).answers(rows[::-1])[::-1]
+
+
+def test_machines_that_differ_only_in_programs_run_the_rules_once(monkeypatch):
+    runs, evaluate = [], assessment.evaluate
+    monkeypatch.setattr(assessment, "evaluate", lambda normalised: runs.append(1) or evaluate(normalised))
+    rows = [make_row("windows-server-2022", "PostgreSQL 17", f"Acme {number}") for number in range(9)]
+
+    answers = RowAnswerer(compiled_packs(QUESTION), DAY).answers(rows)
+
+    assert len(runs) == 2  # For SQL Server, and for PostgreSQL.
+    assert [answer.undated_software for answer in answers] == [(f"Acme {number}",) for number in range(9)]
+
+
+def test_machines_that_differ_only_in_programs_share_the_main_plan():
+    first, second = (doubted_deployment(make_row("windows-server-2016", name)) for name in ("Tomcat 8.5", "Node.js 16"))
+    planning = Planning(Request(), QUESTION)
+
+    plans = [plan_configuration(planning, deployment) for deployment in (first, second)]
+
+    assert len(planning.main_plans) == 1
+    assert plans[0] != plans[1] == plan_configuration(Planning(Request(), QUESTION), second)

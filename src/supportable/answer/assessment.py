@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Hashable
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
@@ -12,6 +13,7 @@ from supportable.answer.judgement import Judgement
 from supportable.answer.life_cycle.end_dates import EndDate, earliest_first
 from supportable.answer.life_cycle.stream_ends import with_stream_ends
 from supportable.answer.parts import Assumption
+from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure
 from supportable.answer.programs.judged import NO_PROGRAMS, JudgedProgram, SortedPrograms
 from supportable.answer.programs.judging import RuledProgram, UndatedProgram, judge_ruled_programs, list_undated_programs
@@ -31,21 +33,34 @@ class Assessment:
     """The records of steps 1 to 3, and what follows.
 
     Without `counts_partners`, the releases that send data to the system, such as the source of log shipping, are not judged.
+    The steps read no program. So `alike`, an assessment of the same facts without programs, may supply their records: see `assess`.
     """
 
-    def __init__(self, normalised: Normalised, evaluated: Evaluated, *, counts_partners: bool = True) -> None:
+    def __init__(
+        self,
+        normalised: Normalised,
+        evaluated: Evaluated,
+        *,
+        counts_partners: bool = True,
+        alike: Assessment | None = None,
+        sharing: Hashable = None,
+    ) -> None:
         self.normalised = normalised
         self.evaluated = evaluated
-        self._counts_partners = counts_partners
+        self._counts_partners, self._alike, self._sharing = counts_partners, alike, sharing
+        self.own_problems: dict[str, tuple[Problem, ...]] = alike.own_problems if alike else {}
+        """By day, the `failures` in words. `decide` fills this."""
 
     @cached_property
     def assumed(self) -> Assumed:
         """The record of step 3."""
-        return assume(self.normalised, self.evaluated)
+        return self._alike.assumed if self._alike else assume(self.normalised, self.evaluated)
 
     @cached_property
     def assumptions(self) -> tuple[Assumption, ...]:
         """The assumptions to show. They are listed on demand, because a plan assesses many candidates that it never shows."""
+        if self._alike:
+            return self._alike.assumptions
         doubted_fields: set[str] = set()
         for doubt in self.doubts:
             # A doubt concerns the fields that the input speaks of, and those that it might set.
@@ -65,6 +80,8 @@ class Assessment:
     @cached_property
     def doubts(self) -> tuple[Doubt, ...]:
         """The unsettled input that could make the status worse."""
+        if self._alike:
+            return self._alike.doubts
         if not self.evaluated.unsettled:
             return ()
         # Imported lazily for fast startup: most input is read completely.
@@ -75,6 +92,8 @@ class Assessment:
     @cached_property
     def statuses(self) -> Statuses:
         """The status of each product, and what no rule covers."""
+        if self._alike:
+            return self._alike.statuses
         return decide_statuses(self.normalised, self.evaluated, self.assumed, self.doubts)
 
     @cached_property
@@ -89,7 +108,8 @@ class Assessment:
 
     @cached_property
     def _assessed_programs(self) -> tuple[RuledProgram[Assessment], ...]:
-        judged = judge_ruled_programs(self.sorted_programs.ruled, self, partial(assess, context_for=self.normalised.context_for))
+        assess_alone = partial(assess, context_for=self.normalised.context_for, sharing=self._sharing)
+        judged = judge_ruled_programs(self.sorted_programs.ruled, self, assess_alone)
         partners = [program for program in judged if program.is_on_other_machine and program.field != SYSTEM]
         return tuple(program for program in judged if self._counts_partners or program not in partners)
 
@@ -185,10 +205,26 @@ class Assessment:
         return self.normalised.context
 
 
-def assess(deployment: Deployment, context_for: ContextFor) -> Assessment:
-    """Return the assessment of a deployment as it was read."""
+def assess(deployment: Deployment, context_for: ContextFor, sharing: Hashable = None) -> Assessment:
+    """Return the assessment of a deployment as it was read.
+
+    With `sharing`, systems that differ only in their programs run steps 2 and 3 once, and so does a program that many of them have.
+    It is any key that tells this `context_for` from others with the same memory.
+    """
     normalised = normalise(deployment, context_for)
-    return Assessment(normalised, evaluate(normalised))
+    memory = normalised.context.memory
+    if sharing is None or memory is None:
+        return Assessment(normalised, evaluate(normalised))
+    # Imported lazily for fast startup: only fleets share.
+    from supportable.answer.evaluation.same_facts import identify_facts
+
+    # In step 1, a program can become the main application, or take the rules on operating systems away.
+    key = (sharing, identify_facts(deployment), identify_facts(normalised.stated), normalised.context.packs)
+    if key not in memory.assessments:
+        without_programs = normalised._replace(programs=())
+        memory.assessments[key] = Assessment(without_programs, evaluate(without_programs))
+    alike = memory.assessments[key]
+    return Assessment(normalised, alike.evaluated, alike=alike, sharing=sharing)
 
 
 def assessment_of(judgement: Judgement, cache: SharedCache | None = None) -> Assessment:

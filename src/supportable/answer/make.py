@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Hashable, Sequence
 
 from supportable.answer.answer import Answer
 from supportable.answer.assessment import Assessment, assess, assessment_of
@@ -95,15 +95,21 @@ def answer_of(judgement: Judgement, cache: SharedCache | None = None) -> Answer:
 
 
 def answer_in_context(
-    deployment: Deployment, context_for: ContextFor, *, as_of: str, names_releases: bool = False, needs_rows: bool = True
+    deployment: Deployment,
+    context_for: ContextFor,
+    *,
+    as_of: str,
+    names_releases: bool = False,
+    needs_rows: bool = True,
+    sharing: Hashable = None,
 ) -> Answer:
     """Return the answer for a row of a fleet, which needs no strict verdicts or details.
 
     With `names_releases`, an urgent system gets the releases to move to, which takes several times as long as the rest.
-    They depend on the day, so a check without one names none. For `needs_rows`, see `decide`.
+    They depend on the day, so a check without one names none. For `needs_rows`, see `decide`; for `sharing`, `assess`.
     """
     in_effect, context_for = with_active_contracts(deployment, as_of), on_day(context_for, as_of)
-    assessment = assess(in_effect, context_for)
+    assessment = assess(in_effect, context_for, sharing)
     decision = decide(assessment, as_of=as_of, needs_rows=needs_rows)
     if names_releases and as_of and decision.group in URGENT:
         decision = decision._replace(next_steps=find_next_steps(decision, assessment, among_many=True))

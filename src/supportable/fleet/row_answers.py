@@ -52,9 +52,12 @@ class RowAnswerer:
         if self._memory.full:
             self._memory, self._packs_by_outcomes = SharedCache(), {}
         deployment = derive(deployment)
-        context_for = partial(context_among_many, packs=self._packs_for(deployment), memory=self._memory)
+        packs = self._packs_for(deployment)
+        context_for = partial(context_among_many, packs=packs, memory=self._memory)
+        # Rows without programs all differ in their facts.
+        sharing = tuple(packs) if deployment.programs else None
         answer = answer_in_context(
-            deployment, context_for, as_of=self._as_of, names_releases=self.names_releases, needs_rows=self._needs_rows
+            deployment, context_for, as_of=self._as_of, names_releases=self.names_releases, needs_rows=self._needs_rows, sharing=sharing
         )
         # No report of a fleet shows these. Only the stack says which programs a system has.
         stack = answer.stack if any(row.program for row in answer.stack) else ()

@@ -10,6 +10,7 @@ from functools import partial
 from pathlib import Path
 
 from supportable.answer.answer import Answer
+from supportable.answer.evaluation.same_facts import identify_facts
 from supportable.answer.programs.main_program import with_named_programs
 from supportable.answer.recommendation import YEARS as YEARS
 from supportable.evidence.read import Reading, read_evidence
@@ -44,6 +45,8 @@ from supportable.plan.stages.targets import choose_targets
 from supportable.plan.stages.unread_words import drop_unread_words, list_unread_words
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.question import PolicyQuery
+
+_MAIN_PLANS_MAX = 200
 
 
 def plan(
@@ -122,7 +125,16 @@ class Planning(SharedWork):
         def plan_main(request: Request, main: Deployment, *, among_many: bool = False) -> Planned:
             return self.with_request(request)._plan_main_application(main, on_progress, before=None, among_many=among_many)
 
-        return plan_with_programs(self, plan_main, known, among_many=among_many)
+        return plan_with_programs(self, partial(self._recall_plan, plan_main) if among_many else plan_main, known, among_many=among_many)
+
+    def _recall_plan(self, plan_main: Callable[..., Planned], request: Request, main: Deployment, *, among_many: bool = False) -> Planned:
+        """Return one plan for all systems that differ only in their programs."""
+        key = (repr(request), identify_facts(main), main.programs, among_many)
+        if key not in self.main_plans:
+            if len(self.main_plans) >= _MAIN_PLANS_MAX:
+                self.main_plans.clear()
+            self.main_plans[key] = plan_main(request, main, among_many=among_many)
+        return self.main_plans[key]
 
     def _plan_main_application(
         self, known: Deployment, on_progress: Callable[[str], None], before: Answer | None, *, among_many: bool

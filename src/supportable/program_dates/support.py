@@ -15,6 +15,7 @@
 
 from collections.abc import Sequence
 from enum import StrEnum
+from functools import lru_cache
 from typing import NamedTuple
 
 from supportable.program_dates.records import (
@@ -87,6 +88,7 @@ class Support(NamedTuple):
     """The releases that share the version's numbers and disagree, such as `4.9 Edge` and `4.9-lts`."""
 
 
+@lru_cache(maxsize=4096)  # Many machines of a fleet have the same release on the same system.
 def find_support(table: ProgramTable, match: Match, system: str, day: str, *, is_installed: bool = False) -> Support:
     """Return the standing of a program on an operating system, such as `rhel-9`, which is empty if it is not known."""
     product = match.product

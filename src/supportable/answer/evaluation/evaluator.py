@@ -22,6 +22,8 @@ from supportable.verdict.explain import Explainer
 
 RESULTS_MAX = 30_000
 """The number of results at which a memory is full: about ten megabytes."""
+ASSESSMENTS_MAX = 500
+"""The number of whole assessments at which it is full too."""
 
 Result = TypeVar("Result")
 _NEW = object()
@@ -37,6 +39,7 @@ class SharedCache:
         self.readers: dict[ClauseOutcome, Callable[[_Numbers], Hashable]] = {}
         self.worded: dict[ClauseOutcome, _TextInputs] = {}
         self.results: dict[Hashable, Any] = {}
+        self.assessments: dict[Hashable, Any] = {}
 
     def recalled(self, key: Hashable, work: Callable[[], Result]) -> Result:
         """Return the cached result for a key, computing it if necessary."""
@@ -48,7 +51,7 @@ class SharedCache:
     @property
     def full(self) -> bool:
         """Whether the next answer should start a new memory."""
-        return len(self.results) > RESULTS_MAX
+        return len(self.results) > RESULTS_MAX or len(self.assessments) > ASSESSMENTS_MAX
 
 
 class _TextInputs(NamedTuple):

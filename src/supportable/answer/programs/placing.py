@@ -33,6 +33,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key, placeholder_name
 from supportable.facts.programs import Presence, Program
 
+_SUREST_FIRST = tuple(Presence)
 _OF_PURCHASES = (APPLICATION_EXTENDED_SUPPORT, CLOUD, HYPERVISOR)
 """Extended support may be stated, or come with the platform, as Extended Security Updates do in Azure."""
 
@@ -66,7 +67,7 @@ def place_applications(programs: Iterable[Program], stated: Deployment) -> Itera
 
 def choose_surest(same: Iterable[Program]) -> Program:
     """Return the one of several records of a program that stands for all."""
-    return min(same, key=lambda program: list(Presence).index(program.presence))
+    return min(same, key=lambda program: _SUREST_FIRST.index(program.presence))
 
 
 def list_nodes(same: Iterable[Program], stated: Deployment) -> tuple[str, ...] | None:

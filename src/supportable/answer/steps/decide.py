@@ -270,6 +270,12 @@ def _order_problem(problem: Problem, counting: Collection[str]) -> tuple[bool, b
 
 def _list_own_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]:
     """Return the failures in words and with their fixes, the worst first."""
+    if as_of not in assessment.own_problems:
+        assessment.own_problems[as_of] = _word_failures(assessment, as_of=as_of)
+    return assessment.own_problems[as_of]
+
+
+def _word_failures(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]:
     context, failures = assessment.context, assessment.failures
     problems = problems_in_order(failures, Evaluator(assessment.stated, context.memory))
     problems = mark_ends_of_hosts(problems, failures, context.known)

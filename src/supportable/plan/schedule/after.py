@@ -145,7 +145,8 @@ class ResultEvaluator:
         if key not in self._assessments:
             judgement = None if self._is_brief else self._judged(deployment)
             in_effect = with_active_contracts(deployment, self.as_of)
-            self._assessments[key] = assess(in_effect, partial(self._context_for, judgement=judgement))
+            sharing = self._issuers if self._is_brief and deployment.programs else None
+            self._assessments[key] = assess(in_effect, partial(self._context_for, judgement=judgement), sharing)
         return self._assessments[key]
 
     def _context_for(self, deployment: Deployment, judgement: Judgement | None) -> Context:

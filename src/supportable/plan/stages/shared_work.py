@@ -24,6 +24,7 @@ from supportable.plan.model.successors import on_successor, with_wanted_successo
 from supportable.plan.model.topics import with_topic_moves
 from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.schedule.after import ResultEvaluator, SharedAnswers
+from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.target_search import RequirementsByDate
 from supportable.plan.stages.request import Request
 from supportable.policy.engine.clauses import Pack
@@ -68,6 +69,8 @@ class SharedWork:
         self.issuers = tuple(dict.fromkeys(compiled.pack.issuer for compiled in self.selected_packs))
         self.requirement_sets: dict[object, RequirementsByDate] = {}
         self.days: dict[object, ExpiryFinder] = {}
+        self.main_plans: dict[object, Planned] = {}
+        """In a fleet, the plans for one application: the main one of systems that have programs, or a program alone."""
         self._shared: dict[tuple[str, bool], SharedAnswers] = {}
         self._answering: dict[object, Callable[[Deployment], ResultEvaluator]] = {}
 
