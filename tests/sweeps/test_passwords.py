@@ -128,7 +128,9 @@ def test_real_names_of_software_are_shown():
     assert [name for name in map(str.strip, names.split(",")) if show_cell(name) != name] == []
 
 
-@pytest.mark.parametrize("row", ["Exported by ann madeup,,", "db2,RHEL 9,Wiki (ann/madeup)", "db2,RHEL 9,Jira; root; madeup"])
+@pytest.mark.parametrize(
+    "row", ["Exported by ann madeup,,", "db2,RHEL 9,Wiki (ann/madeup)", "db2,RHEL 9,Wiki (ann/Pa;madeup)", "db2,RHEL 9,Jira; root; madeup"]
+)
 def test_a_plain_word_is_not_shown_after_a_footer_or_an_account(tmp_path, row):
     path = tmp_path / "a.csv"
     path.write_text(f"Server,OS,Application\ndb1,RHEL 9,PostgreSQL 16\n{row}\n")
@@ -137,3 +139,42 @@ def test_a_plain_word_is_not_shown_after_a_footer_or_an_account(tmp_path, row):
         shown = [[batch.to_pylist() for batch in with_doubts(fleet)], fleet.report(), start_mapping(str(path))]
 
     assert "madeup" not in str(shown)
+
+
+UNLABELLED = ["wombat77", "qzvtkmrw", "Blue-Falcon-92", "tiger lily moon", "00447719", "kj4h", "Zebra#4471"]
+MACHINES = [[f"db{number}", f"sql-{number // 2}", "RHEL 9", "Ops"] for number in range(20)]
+
+
+def save_machines(folder, rows):
+    path = folder / "a.csv"
+    path.write_text("\n".join(map(",".join, [["Server", "Cluster", "OS", "Owner"], *MACHINES, *rows])) + "\n")
+    return path
+
+
+@pytest.mark.parametrize("row", ["Zugangscode,{},,", "Zugangscode,,,{}", "Şifre,{},?,Ops", "ilo-07,{},,\nilo-08,{},,"])
+def test_a_row_in_which_nothing_is_understood_shows_no_cluster_or_owner(tmp_path, row):
+    path = save_machines(tmp_path, [[row.replace("{}", password).replace(",", "x" * n + ",", 1)] for n, password in enumerate(UNLABELLED)])
+
+    with opened_fleet(FleetQuestion(str(path))) as (fleet, _):
+        rows = [row for batch in with_doubts(fleet) for row in batch.to_pylist()]
+        shown = [rows, fleet.report(), start_mapping(str(path))]
+    with console_in_process(tmp_path / "data") as console:
+        console.send("POST", "/fleets", files={"export": (path.name, path.read_bytes())})
+        shown += [console.page(page) for page in ("/systems", "/fleets/a", "/fleets/a/mapping")]
+
+    assert [password for password in UNLABELLED if password in str(shown)] == []
+    assert len(rows) == len(MACHINES) // 2 + len(UNLABELLED)
+
+
+def test_a_hidden_cluster_is_named_by_a_machine_and_keeps_its_nodes_and_its_stored_name(tmp_path):
+    hidden = ["web2,shop,,", "web1,SHOP,,", "web1,till,,"]
+    known = ["db20,sql-0,,", "db21,sql-77,,", "mail-a,mail,,", "Total,42,,"]
+    path = save_machines(tmp_path, [[row] for row in (*hidden, *known)])
+    written = path.read_text()
+
+    nodes = {row["key"]: [node["name"] for node in row["nodes"]] for row in read_rows(path)}
+    remove_secrets(path, None)
+
+    assert (nodes["cluster of web1"], nodes["cluster of web1 (2)"]) == (["web2", "web1"], ["web1"])
+    assert (nodes["sql-0"], nodes["sql-77"], nodes["mail"]) == (["db0", "db1", "db20"], ["db21"], ["mail-a"])
+    assert len(nodes) == 14 and path.read_text() == written

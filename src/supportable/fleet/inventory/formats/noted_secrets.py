@@ -29,6 +29,7 @@ from supportable.fleet.inventory.formats.secret_labels import (
     may_be_label,
 )
 from supportable.fleet.inventory.formats.source import Source
+from supportable.fleet.inventory.formats.unexplained_names import UnexplainedNames
 from supportable.fleet.inventory.mapping.column_names import column_called, is_untitled
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER, Column, InventoryMapping
@@ -50,9 +51,11 @@ class ShownCells:
         noted: Counter[tuple[str, str]] = Counter()
         in_unknown_rows: set[str] = set()
         in_understood_rows: set[str] = set()
+        names = UnexplainedNames(mapping, list_naming_columns(mapping))
         for table in _read_tables(inventory, _list_columns_to_read(inventory, mapping)):
             is_understood = find_understood_rows(table, mapping)
             noted.update(count_noted(table, mapping, is_understood))
+            names.take(table, is_understood)
             for column in list_fact_columns(table, mapping):
                 texts = text_column(list_texts(column, table))
                 in_unknown_rows.update(texts.filter(~is_understood).unique().to_pylist())
@@ -63,6 +66,13 @@ class ShownCells:
         self._only_in_unknown_rows = {fold(text) for text in in_unknown_rows - in_understood_rows if text}
         self.hidden_names = number_names(noted, self._noted, mapping)
         """By column, the placeholder for each name that may be a secret."""
+        own_words = _list_own_words(mapping)
+        # The server stores a noted secret as its placeholder.
+        unexplained = names.list_placeholders(
+            lambda text: text.startswith(SECRET) or _is_harmless(text, own_words), partial(self.show_name, mapping.machine or "")
+        )
+        for column, placeholders in unexplained.items():
+            self.hidden_names[column] = placeholders | self.hidden_names.get(column, {})
 
     def show(self, text: str, cell: str = "") -> str:
         """Return what `show_cell` does, unless the place of the cell speaks against showing it."""

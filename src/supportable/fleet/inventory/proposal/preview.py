@@ -12,6 +12,7 @@ from typing import Any
 
 from supportable.errors import MappingError
 from supportable.fleet.inventory.columns.key_columns import Row, clusters_in_words, names_cluster
+from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.secret_labels import has_password_mark
 from supportable.fleet.inventory.mapping.load import read_mapping
@@ -30,10 +31,14 @@ def cluster_previews(inventory: Inventory, proposed: str) -> list[dict[str, Any]
         mapping = read_mapping(proposed, "")
     except MappingError:
         return []
+    hidden_names = ShownCells(inventory, mapping).hidden_names
     if ROW_NUMBER in mapping.key:
         mapping = mapping._replace(key=(), columns=())
     columns = list(dict.fromkeys([*mapping.key, *filter(None, [mapping.machine]), *list(inventory.columns())[:_COLUMNS_AT_MOST]]))
     rows = rows_of(inventory, columns, ROWS_AT_MOST)
+    for column in hidden_names.keys() & columns:
+        for row in rows:
+            row[column] = hidden_names[column].get(row[column] or "", row[column])
     # With `without_key: above`, the key's own cells do not show the clusters.
     hidden = mapping.key if mapping.without_key == "above" else None
     previews = []

@@ -1,0 +1,84 @@
+"""Replaces the clusters, owners and other names that stand only in rows in which nothing was understood.
+
+Under `Server,Cluster,OS`, the row `Zugangscode,wombat77,` may be a note, so its system is called `cluster of Zugangscode`. A name is
+explained, and stays, if it is part of its machine's name, or if an understood row has it apart from its numbers: `sql-7` beside `sql-1`.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.mapping.model import InventoryMapping
+from supportable.fleet.inventory.report import NOT_SHOWN
+from supportable.fleet.inventory.row_kinds import rows_without_text
+
+
+class UnexplainedNames:
+    """Follows the `columns` of names through the batches of an inventory. The column that names each row is always shown."""
+
+    def __init__(self, mapping: InventoryMapping, columns: Iterable[str]) -> None:
+        self._mapping = mapping
+        self._row_name = mapping.machine or mapping.key[-1]
+        self._columns = set(columns) - {self._row_name}
+        self._understood_shapes: dict[str, set[str]] = defaultdict(set)
+        self._machines: dict[tuple[str, str, str], set[str]] = defaultdict(set)
+        """The machines of the other rows, by the column, text and shape of each name."""
+
+    def take(self, table: Any, is_understood: Any) -> None:
+        """Note the names in a batch."""
+        import pyarrow
+
+        mapped = table.select([name for name in table.schema.names if name in self._mapping.columns_read()])
+        is_unknown = ~is_understood
+        # A total must keep its cells to be told from a machine.
+        is_unknown[rows_without_text(mapped, [])] = False
+        has_machines = self._row_name in table.schema.names
+        machines = table.column(self._row_name) if has_machines else pyarrow.nulls(table.num_rows)
+        machines = text_column(machines.filter(is_unknown)).fill_null("").to_pylist()
+        for column in self._columns.intersection(table.schema.names):
+            texts = self._read_names(table, column)
+            self._understood_shapes[column].update(_list_shapes(texts.filter(is_understood).unique()).unique().to_pylist())
+            unknown = texts.filter(is_unknown)
+            for text, shape, machine in zip(unknown.to_pylist(), _list_shapes(unknown).to_pylist(), machines, strict=True):
+                if text:
+                    self._machines[column, text, shape].add(machine)
+
+    def _read_names(self, table: Any, column: str) -> Any:
+        import pyarrow.compute as pc
+
+        texts = text_column(table.column(column))
+        is_filled_down = self._mapping.without_key == "above" and column in self._mapping.key
+        return pc.fill_null_forward(texts) if is_filled_down else texts
+
+    def list_placeholders(self, is_harmless: Callable[[str], bool], show_machine: Callable[[str], str]) -> dict[str, dict[str, str]]:
+        """Return by column what is shown instead of each unexplained name. Different names stay different, or their systems would merge."""
+        spellings: dict[tuple[str, str], list[str]] = defaultdict(list)
+        machines: dict[tuple[str, str], set[str]] = defaultdict(set)
+        for (column, text, shape), of_name in self._machines.items():
+            if shape not in self._understood_shapes[column] and not is_harmless(text):
+                # Letter case does not split a cluster.
+                name = column, text.lower() if column == self._mapping.key[-1] else text
+                spellings[name].append(text)
+                machines[name].update(map(show_machine, filter(None, of_name)))
+        placeholders: dict[str, dict[str, str]] = {}
+        uses: Counter[tuple[str, str]] = Counter()
+        for (column, text), of_name in machines.items():
+            if any(text.lower() in machine.lower() for machine in of_name):
+                continue
+            shown = f"cluster of {min(of_name)}" if of_name and column == self._mapping.key[-1] else NOT_SHOWN
+            uses[column, shown.lower()] += 1
+            number = uses[column, shown.lower()]
+            placeholders.setdefault(column, {}).update(
+                dict.fromkeys(spellings[column, text], shown if number == 1 else f"{shown} ({number})")
+            )
+        return placeholders
+
+
+def _list_shapes(texts: Any) -> Any:
+    """Return the texts in lower case, with a 0 for each short number."""
+    import pyarrow.compute as pc
+
+    return pc.replace_substring_regex(pc.utf8_lower(texts), r"\d{1,3}", "0")
