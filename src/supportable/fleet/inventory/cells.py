@@ -10,7 +10,7 @@ the codes 3, 0, 3 merge to 3, and 3, 4 to unknown. A run is a stretch of adjacen
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any, NamedTuple
 
 from supportable.facts.fact import Absence, Value
@@ -37,6 +37,23 @@ class Cells(NamedTuple):
         if self.codes is not None:
             return Cells(self.codes[positions])
         return Cells(None, self.texts.take(positions), None if self.absent is None else self.absent[positions])
+
+    @property
+    def is_absent(self) -> Any:
+        """A mask of the rows that say that there is no such thing."""
+        import numpy
+
+        if self.codes is not None:
+            return self.codes == IS_ABSENT
+        return numpy.zeros(len(self.texts), bool) if self.absent is None else self.absent
+
+
+def unknown_cells(field: str, rows: int) -> Cells:
+    """Return cells that say nothing about a field."""
+    import numpy
+    import pyarrow
+
+    return Cells(None, pyarrow.nulls(rows, pyarrow.string())) if stored_as_text(field) else Cells(numpy.zeros(rows, numpy.int64))
 
 
 def stored_as_text(field: str) -> bool:
@@ -66,15 +83,19 @@ class FieldCoder:
 
     def decoded(self, codes: Any) -> Any:
         """Return the values of codes as an Arrow array, NULL where unknown or absent."""
-        import numpy
         import pyarrow
 
-        known = codes >= VALUES_FROM
         if self.kind == "integer":
-            return pyarrow.array(codes - VALUES_FROM, pyarrow.int64(), mask=~known)
+            return _list_positions(codes)
         kind = pyarrow.bool_() if self.kind == "boolean" else pyarrow.string()
-        positions = pyarrow.array(numpy.where(known, codes - VALUES_FROM, 0), pyarrow.int64(), mask=~known)
-        return pyarrow.array(self.values, kind).take(positions)
+        return pyarrow.array(self.values, kind).take(_list_positions(codes))
+
+
+def _list_positions(codes: Any) -> Any:
+    """Return the position of each code among the values, or NULL if it is unknown or absent."""
+    import pyarrow
+
+    return pyarrow.array(codes - VALUES_FROM, pyarrow.int64(), mask=codes < VALUES_FROM)
 
 
 def text_column(array: Any) -> Any:
@@ -140,6 +161,27 @@ def non_empty(array: Any) -> Any:
     return array.is_valid().to_numpy(zero_copy_only=False)
 
 
+def any_filled(table: Any, names: Iterable[str]) -> Any:
+    """Return a numpy mask of the rows in which any of these columns is filled."""
+    import numpy
+
+    return numpy.logical_or.reduce([numpy.zeros(table.num_rows, bool), *(non_empty(table.column(name)) for name in names)])
+
+
+def count_texts(texts: Any) -> dict[str, int]:
+    """Return the number of rows of each text in a column."""
+    counts = texts.drop_null().value_counts()
+    return dict(zip(counts.field("values").to_pylist(), counts.field("counts").to_pylist(), strict=True))
+
+
+def map_texts(texts: Any, function: Callable[[str], object], kind: str = "string") -> Any:
+    """Return a function's result for each cell, as an Arrow array of the type `kind`. Each distinct text is read once; NULL stays."""
+    import pyarrow
+
+    encoded = encoded_column(texts)
+    return pyarrow.array(map(function, distinct_texts(encoded.dictionary)), kind).take(encoded.indices)
+
+
 def merged(field: str, cells: Sequence[Cells], tally: Tally) -> tuple[Cells, Any]:
     """Merge several columns for one field. Also return the rows in which they disagree, where the field is unknown."""
     import numpy
@@ -157,10 +199,8 @@ def filled_from(cells: Cells, other: Cells) -> Cells:
 
     if cells.codes is not None:
         return Cells(numpy.where(cells.codes == UNKNOWN, other.codes, cells.codes))
-    nowhere = numpy.zeros(len(cells.texts), bool)
-    absent, other_absent = (nowhere if part.absent is None else part.absent for part in (cells, other))
-    unknown = cells.texts.is_null().to_numpy(zero_copy_only=False) & ~absent
-    return Cells(None, pc.if_else(unknown, other.texts, cells.texts), absent | (unknown & other_absent))
+    unknown = ~stated_rows(cells) & ~cells.is_absent
+    return Cells(None, pc.if_else(unknown, other.texts, cells.texts), cells.is_absent | (unknown & other.is_absent))
 
 
 def without_absence(cells: Cells, rows: Any) -> Cells:
@@ -215,7 +255,6 @@ def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tal
     If `texts` is given, the codes stand for its strings.
     """
     import numpy
-    import pyarrow
 
     stated = highest != UNKNOWN
     agree = stated & (lowest == highest)
@@ -223,10 +262,8 @@ def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tal
     codes = numpy.where(agree, highest, UNKNOWN)
     if texts is None:
         return Cells(codes)
-    known = codes >= VALUES_FROM
-    positions = pyarrow.array(numpy.where(known, codes - VALUES_FROM, 0), pyarrow.int64(), mask=~known)
     absent = codes == IS_ABSENT
-    return Cells(None, texts.take(positions), absent if absent.any() else None)
+    return Cells(None, texts.take(_list_positions(codes)), absent if absent.any() else None)
 
 
 def _comparable_codes(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:
@@ -246,14 +283,8 @@ def _comparable_codes(field: str, cells: Sequence[Cells]) -> tuple[list[Any], An
         first_codes = [first_by_version.setdefault(version_key(text), code) for code, text in enumerate(spellings, VALUES_FROM)]
         lookup = numpy.asarray([UNKNOWN, IS_ABSENT, *first_codes], numpy.int64)
         numbers = lookup[numbers]
-    parts, at = [], 0
-    for cell in cells:
-        part = numbers[at : at + len(cell.texts)].copy()
-        if cell.absent is not None:
-            part[cell.absent] = IS_ABSENT
-        parts.append(part)
-        at += len(cell.texts)
-    return parts, texts.dictionary
+    parts = numpy.split(numbers, len(cells))
+    return [numpy.where(cell.is_absent, IS_ABSENT, part) for cell, part in zip(cells, parts, strict=True)], texts.dictionary
 
 
 def encoded_column(array: Any) -> Any:

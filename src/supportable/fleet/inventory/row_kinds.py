@@ -17,7 +17,7 @@ from typing import Any
 from supportable.errors import Place
 from supportable.facts.field_names import PRODUCT
 from supportable.facts.fields import fold
-from supportable.fleet.inventory.cells import non_empty, text_column
+from supportable.fleet.inventory.cells import any_filled, count_texts, non_empty, text_column
 from supportable.fleet.inventory.mapping.model import ROW_INDEX, ROW_NUMBER, InventoryMapping
 from supportable.fleet.inventory.report import Tally
 
@@ -85,15 +85,12 @@ def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[s
     import pyarrow.compute as pc
 
     for name, words in leave_out:
-        texts = text_column(table.column(table.schema.get_field_index(name)))
-        distinct = texts.dictionary_encode()
-        is_text_excluded = [fold(text) in words for text in distinct.dictionary.to_pylist()]
-        is_row_excluded = pyarrow.array(is_text_excluded, pyarrow.bool_()).take(distinct.indices).fill_null(False)
-        if is_row_excluded.true_count:
-            for entry in pc.value_counts(texts.filter(is_row_excluded)).to_pylist():
-                reason = f"excluded by the mapping: `{name}` is `{entry['values']}`"
-                tally.set_aside(place, reason, rows=entry["counts"], lost=False)
-            table = table.filter(pc.invert(is_row_excluded))
+        texts = text_column(table.column(name))
+        excluded = {text: rows for text, rows in count_texts(texts).items() if fold(text) in words}
+        for text, rows in excluded.items():
+            tally.set_aside(place, f"excluded by the mapping: `{name}` is `{text}`", rows=rows, lost=False)
+        if excluded:
+            table = table.filter(pc.invert(pc.is_in(texts, pyarrow.array(list(excluded)))))
     return table
 
 
@@ -176,27 +173,18 @@ def _label_of(cells: Mapping[str, object], naming: Sequence[str]) -> str | None:
     return next(iter(labels), None)
 
 
-def data_rows(table: Any, keys: Any, mapping: InventoryMapping, place: Place, tally: Tally) -> Any:
-    """Return a mask of the rows that have a key, and record the others."""
-    import pyarrow
-
-    has_key = keys.is_valid().to_numpy(zero_copy_only=False)
-    if keys.null_count:
-        _record_keyless_rows(table.filter(pyarrow.array(~has_key)), mapping, place, tally)
-    return pyarrow.array(has_key)
-
-
-def _record_keyless_rows(table: Any, mapping: InventoryMapping, place: Place, tally: Tally) -> None:
+def record_keyless_rows(table: Any, mapping: InventoryMapping, place: Place, tally: Tally) -> None:
+    """Record why each of these rows, which have no key, is skipped."""
     import numpy
 
-    is_empty = ~_any_filled(table, [name for name in table.schema.names if name != ROW_INDEX])
+    is_empty = ~any_filled(table, [name for name in table.schema.names if name != ROW_INDEX])
     node_columns = _list_node_columns(mapping)
-    is_node = _any_filled(table, node_columns) if node_columns else ~is_empty
+    is_node = any_filled(table, node_columns) if node_columns else ~is_empty
     # A number in place of the machine, in a row without any text, is a count whose label is not mapped.
     is_count = numpy.zeros(table.num_rows, bool)
     if mapping.machine is not None:
         is_count[rows_without_text(table, [mapping.machine])] = True
-        is_count &= _any_filled(table, [mapping.machine])
+        is_count &= any_filled(table, [mapping.machine])
     key_columns = " and ".join(f"`{name}`" for name in mapping.key)
     no_key = f"no key in {key_columns}"
     for reason, rows, lost in (
@@ -219,9 +207,3 @@ def _list_node_columns(mapping: InventoryMapping) -> list[str]:
         applications = [column for column in mapping.columns if column.main_field == PRODUCT]
         names += [column.name for column in applications if not column.is_extra]
     return names
-
-
-def _any_filled(table: Any, names: Sequence[str]) -> Any:
-    import numpy
-
-    return numpy.logical_or.reduce([non_empty(table.column(table.schema.get_field_index(name))) for name in names])

@@ -111,19 +111,14 @@ def _redact_cell(cell: Any) -> Any:
     return redact(cell) if isinstance(cell, str) else cell
 
 
-def _hide_labelled(row: Sequence[Any]) -> list[Any]:
-    """Hide each value that follows a cell such as `Root password:`, in a row that is not read as a machine."""
-    cells = list(row)
+def _clean_free_row(row: Sequence[Any]) -> list[Any]:
+    """Clean a row whose cells belong to no column, such as a title, a note or a footer. The value after `Root password:` is hidden."""
+    cells = list(map(_redact_cell, row))
     filled = [place for place, cell in enumerate(row) if cell != ""]
     for label, value in pairwise(filled):
         if may_be_label(str(row[label]).strip()):
             cells[value] = SECRET
     return cells
-
-
-def _clean_free_row(row: Sequence[Any]) -> list[Any]:
-    """Clean a row whose cells belong to no column, such as a title, a note or a footer."""
-    return [_redact_cell(cell) for cell in _hide_labelled(row)]
 
 
 def _replace_notes(row: Sequence[Any], notes: Mapping[str, str]) -> list[Any]:

@@ -10,13 +10,13 @@ import hmac
 import re
 import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 from secrets import token_hex
 from typing import Any
 
 from supportable.facts.fields import FIELDS, fold
 from supportable.files.cache import cached
-from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.cells import map_texts, text_column
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER, Column, InventoryMapping
 from supportable.pages.words import joined
 from supportable.redaction.text import names_secret, redact
@@ -116,10 +116,7 @@ class SecretCells:
         for place, name in enumerate(batch.schema.names):
             has_secrets = name in self._hidden_names or is_hidden(name, self._mapping)
             if has_secrets and not pyarrow.types.is_nested(batch.column(place).type):
-                cells = text_column(batch.column(place)).dictionary_encode()
-                shown = [self._hide_cell(name, text) for text in cells.dictionary.to_pylist()]
-                column = pyarrow.array(shown, pyarrow.string()).take(cells.indices)
-                batch = batch.set_column(place, name, column)
+                batch = batch.set_column(place, name, map_texts(text_column(batch.column(place)), partial(self._hide_cell, name)))
         return batch
 
     def _hide_cell(self, header: str, text: str) -> str:

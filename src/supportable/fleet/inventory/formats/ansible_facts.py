@@ -21,6 +21,7 @@ from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import SYSTEM
 from supportable.files.decoding import decode
+from supportable.fleet.inventory.formats.source import Source
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS
 from supportable.fleet.inventory.report import Tally
 
@@ -59,10 +60,8 @@ def _is_about_one_host(text: str) -> bool:
     return "facts" in keys or ("distribution" in keys and "\n" in text.strip())
 
 
-class AnsibleFacts:
+class AnsibleFacts(Source):
     """The output of `ansible -m setup --tree`, or a fact cache."""
-
-    whole = True
 
     def __init__(self, where: str, files: Sequence[Path]) -> None:
         self.place = Place(where)
@@ -84,9 +83,6 @@ class AnsibleFacts:
         schema = pyarrow.schema([(name, pyarrow.string()) for name in names])
         for start in range(0, len(rows), BATCH_ROWS):
             yield pyarrow.RecordBatch.from_pylist(rows[start : start + BATCH_ROWS], schema)
-
-    def close(self) -> None:
-        """Do nothing: no file stays open between reads."""
 
     @cached_property
     def _rows(self) -> dict[Path, dict[str, str]]:

@@ -1,9 +1,9 @@
 """Reads CSV files and workbook sheets as Arrow record batches of strings. Each step runs once, when it is first needed:
 
-1. `_text_file` saves a sheet as CSV.
-2. `_detect_format` finds the encoding, the delimiter and the header.
-3. `_readable_file` rewrites the file with one record per line, unless it was found to be well-formed UTF-8 and has no further table with
-   passwords.
+1. `_saved_sheet` is a sheet saved as CSV.
+2. `_format` has the encoding, the delimiter and the header.
+3. `_readable_file` is the file rewritten with one record per line, unless it was found to be well-formed UTF-8 and has no further table
+   with passwords.
 
 DuckDB then reads the rows. An uneven row (one with too few or too many cells) comes last, if it is unambiguous. Any other malformed
 line is reported to the `Tally`, with its line number in the original file.
@@ -15,6 +15,7 @@ import glob
 import heapq
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
+from functools import cached_property
 from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -34,6 +35,7 @@ from supportable.files.text_lines import (
 )
 from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
 from supportable.fleet.inventory.formats.later_tables import LaterTables, has_later_secrets
+from supportable.fleet.inventory.formats.source import Source, make_text_batch
 from supportable.fleet.inventory.formats.uneven_rows import UnevenRows, is_footer
 from supportable.fleet.inventory.formats.workbooks import KINDS, ROUNDED, Sheet, list_hidden_sheets, save_sheet, sheets_to_choose_from
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, literal
@@ -83,10 +85,9 @@ class _Rejected(NamedTuple):
     cells: Sequence[str] = ()
 
 
-class CsvFile:
+class CsvFile(Source):
     """A CSV file (RFC 4180) or workbook sheet, possibly with titles above the header."""
 
-    whole = True
     unit = "line"
 
     def __init__(
@@ -100,40 +101,32 @@ class CsvFile:
         self._stated_sheet = sheet
         self.joined_sheet: str | None = None
         """Another sheet of the workbook that is read too."""
-        self._saved_sheet: Sheet | None = None
-        """The sheet that was read."""
         self._notes: list[str] = []
-        self._rounded_columns: frozenset[int] = frozenset()
-        self._text_path: Path | None = None
-        self._format: _Format | None = None
-        self._readable: _ReadableFile | None = None
         self._deciding: Collection[str] = ()
 
     def expect_columns(self, mapped: Collection[str], deciding: Collection[str]) -> None:
         """Name the columns as the mapping (the user's description of the file) does. An uneven row must have all `deciding` ones."""
-        form = self._detect_format()
-        names = form.header.name_columns(mapped)
-        self._format = form._replace(names=names)
+        names = self._format.header.name_columns(mapped)
+        self._format = self._format._replace(names=names)
         self._deciding = {column_called(name, names) for name in deciding}
 
     def describe_missing_header(self) -> str | None:
         """Return the words for a file that has no header, or `None` if it has one."""
-        form = self._detect_format()
+        form = self._format
         if form.begins_unreadably:
             return f"the inventory has no header that can be read (line {form.header.above + 1} has an open quote or is cut off)"
         return "the inventory has no header" if form.header.is_missing else None
 
     def columns(self) -> dict[str, str]:
         """Return the columns of the header, without those that have neither a name nor any value in the first rows."""
-        form = self._detect_format()
+        form = self._format
         named = ((place, name) for place, name in enumerate(form.names) if place not in form.header.empty)
-        return {name: ROUNDED if place in self._rounded_columns else "text" for place, name in named}
+        rounded = self._saved_sheet.rounded if self._saved_sheet else frozenset()
+        return {name: ROUNDED if place in rounded else "text" for place, name in named}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
         """Yield the rows of these columns, skipping malformed lines."""
-        import pyarrow
-
-        form, read = self._detect_format(), self._readable_file()
+        form, read = self._format, self._readable_file
         for note in (*self._sheet_notes(), *self._notes):
             tally.note(f"{self.path.name}: {note}")
         if self._saved_sheet is not None:
@@ -146,31 +139,21 @@ class CsvFile:
             f"store_rejects = true, rejects_limit = 0, rejects_table = 'rejected', rejects_scan = 'rejected_scans'"
         )
         select_list = ", ".join(f"replace(c{form.names.index(name)}, chr({ord(LINE_BREAK)}), chr(10))" for name in names)
-        with explain_errors(self.place, "the file cannot be read as CSV"):
-            connection = self._workspace.connect()
-            try:
-                # DuckDB treats every file name as a glob, and browsers save files as `export[1].csv`.
-                text = f"SELECT {select_list} FROM read_csv({literal(glob.escape(str(read.path.absolute())))}, {options})"  # noqa: S608 - names are numbers
-                for batch in connection.sql(text).to_arrow_reader(BATCH_ROWS):
-                    tally.rows += batch.num_rows
-                    yield pyarrow.RecordBatch.from_arrays(batch.columns, names=list(names))
-                rows = self._recover_rows(_list_rejected(connection, form, read), form, tally)
-                while recovered := list(islice(rows, BATCH_ROWS)):
-                    arrays = []
-                    for place in map(form.names.index, names):
-                        cells = [row[place].replace(LINE_BREAK, "\n") or None for row in recovered]
-                        arrays.append(pyarrow.array(cells, pyarrow.string()))
-                    yield pyarrow.RecordBatch.from_arrays(arrays, names=list(names))
-            finally:
-                connection.close()
-
-    def close(self) -> None:
-        """Do nothing: no file stays open between reads."""
+        with explain_errors(self.place, "the file cannot be read as CSV"), self._workspace.connect() as connection:
+            # DuckDB treats every file name as a glob, and browsers save files as `export[1].csv`.
+            text = f"SELECT {select_list} FROM read_csv({literal(glob.escape(str(read.path.absolute())))}, {options})"  # noqa: S608 - names are numbers
+            for batch in connection.sql(text).to_arrow_reader(BATCH_ROWS):
+                tally.rows += batch.num_rows
+                yield batch.rename_columns(list(names))
+            rows = self._recover_rows(_list_rejected(connection, form, read), form, tally)
+            while recovered := list(islice(rows, BATCH_ROWS)):
+                places = list(map(form.names.index, names))
+                yield make_text_batch([[row[place].replace(LINE_BREAK, "\n") or None for place in places] for row in recovered], names)
 
     def number_rows(self, tally: Tally) -> Iterator[int]:
         """Yield the line of each row that `batches` gave when it filled this tally."""
-        read, rejected = self._readable_file(), tally.rejected_lines[self.place]
-        has_empty_rows = len(self._detect_format().names) == 1
+        read, rejected = self._readable_file, tally.rejected_lines[self.place]
+        has_empty_rows = len(self._format.names) == 1
         with explain_errors(self.place, "the file cannot be read"), opened(read.path) as file:
             for number, line in islice(enumerate(file, read.offset + 1), read.skip, None):
                 if number not in rejected and (has_empty_rows or line.strip(b"\r\n")):
@@ -210,15 +193,15 @@ class CsvFile:
             else:
                 tally.lose_line(place, reason)
 
+    @cached_property
+    def _saved_sheet(self) -> Sheet | None:
+        """The sheet that is read, if the file is a workbook."""
+        return save_sheet(self.path, self._stated_sheet, self._workspace.folder) if self.path.suffix.lower() in KINDS else None
+
+    @property
     def _text_file(self) -> Path:
-        """Return the text file to read: the file itself, or the workbook sheet saved as CSV."""
-        if self._text_path is None:
-            self._text_path = self.path
-            if self.path.suffix.lower() in KINDS:
-                sheet = save_sheet(self.path, self._stated_sheet, self._workspace.folder)
-                self._text_path, self._rounded_columns = sheet.path, sheet.rounded
-                self._saved_sheet = sheet
-        return self._text_path
+        """The text file to read: the file itself, or the workbook sheet saved as CSV."""
+        return self._saved_sheet.path if self._saved_sheet else self.path
 
     def _sheet_notes(self) -> list[str]:
         """Say which sheet was chosen, if others are not read."""
@@ -227,11 +210,10 @@ class CsvFile:
         ignored = [f"`{other}`" for other in self._saved_sheet.others if other != self.joined_sheet]
         return [f"read the sheet `{self._saved_sheet.name}`; ignored {', '.join(ignored[:6])}"] if ignored else []
 
-    def _detect_format(self) -> _Format:
-        """Detect the encoding, delimiter and header from the start of the file, once."""
-        if self._format is not None:
-            return self._format
-        path = self._text_file()
+    @cached_property
+    def _format(self) -> _Format:
+        """The encoding, delimiter and header, as the start of the file shows them."""
+        path = self._text_file
         with explain_errors(self.place, "the file cannot be read"):
             encoding = UTF_8 if self._saved_sheet else encoding_of(path, self._stated_encoding)
             with opened_text(path, encoding) as file:
@@ -251,19 +233,16 @@ class CsvFile:
         elif header.above:
             self._notes.append(f"the header is on line {header.above + 1}; the lines above it were ignored")
         is_unreadable = any(record.wrong and record.line == header.above + 1 for record in first)
-        self._format = _Format(encoding, header, unique_names(header.names), is_unreadable)
-        return self._format
+        return _Format(encoding, header, unique_names(header.names), is_unreadable)
 
+    @cached_property
     def _readable_file(self) -> _ReadableFile:
-        """Return the file for DuckDB to read: the original, or a cleaned copy."""
-        if self._readable is not None:
-            return self._readable
-        path, form = self._text_file(), self._detect_format()
+        """The file for DuckDB to read: the original, or a cleaned copy."""
+        path, form = self._text_file, self._format
         through, folder = form.header.through, self._workspace.folder
         with explain_errors(self.place, "the file cannot be read"):
             if form.encoding.codec == UTF_8.codec and is_plain(path) and not has_later_secrets(path, form.encoding, form.header):
-                self._readable = _ReadableFile(path, through, 0)
-                return self._readable
+                return _ReadableFile(path, through, 0)
             wrong = []
             replaced_lines = 0
             last_line = through
@@ -286,8 +265,7 @@ class CsvFile:
                     last_line = record.line
         if not self._stated_encoding and (note := describe_reading(form.encoding, replaced_lines)):
             self._notes.append(f"{note}; to override, set `csv: {{encoding: ...}}` in the mapping")
-        self._readable = _ReadableFile(clean_copy, 0, through, tuple(wrong))
-        return self._readable
+        return _ReadableFile(clean_copy, 0, through, tuple(wrong))
 
 
 def _list_rejected(connection: Any, form: _Format, read: _ReadableFile) -> Iterator[_Rejected]:

@@ -11,13 +11,15 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
-from supportable.errors import InventoryError, Place, SupportableError, UsageError, nearest
+from supportable.errors import InventoryError, Place, SupportableError, UsageError
 from supportable.files.installation import install_command
+from supportable.files.yaml_checks import near
+from supportable.fleet.inventory.formats.source import Source, make_text_batch
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, first_line, quoted
 from supportable.fleet.inventory.report import Tally
 
 
-def table_source(where: str, workspace: Workspace) -> DuckdbTable | SqliteTable | PostgresqlTable:
+def table_source(where: str, workspace: Workspace) -> Source:
     """Return the source for a database URL; raise `UsageError` if it specifies no table."""
     kind, head, table = table_named(where)
     if kind.startswith("postgres"):
@@ -42,14 +44,32 @@ def table_named(where: str) -> tuple[str, str, str]:
     return kind, head, table
 
 
-class DuckdbTable:
+class _Table(Source):
+    """A table or view, which may be written with its schema, and the connection to its database."""
+
+    _connection: Any
+
+    def __init__(self, table: str, place: Place) -> None:
+        self.place = place
+        self._table = table
+        self._name = ".".join(quoted(part) for part in table.split("."))
+
+    def close(self) -> None:
+        """Close the connection."""
+        self._connection.close()
+
+    def _not_found(self, tables: Sequence[str]) -> InventoryError:
+        """Close the connection, and return the error for a table that is not among these."""
+        self.close()
+        hint = near(self._table, tables, f"available tables: {', '.join(tables[:20]) or 'none'}")
+        return InventoryError(f"table `{self._table}` not found", self.place, hint)
+
+
+class DuckdbTable(_Table):
     """One table or view of a DuckDB file, opened for reading only."""
 
-    whole = True
-
     def __init__(self, path: Path, table: str, workspace: Workspace) -> None:
-        self.place = Place(f"{path}#{table}")
-        self._name = ".".join(quoted(part) for part in table.split("."))
+        super().__init__(table, Place(f"{path}#{table}"))
         with explain_errors(self.place, "the file cannot be read as a DuckDB database"):
             self._connection = workspace.connect(str(path), read_only=True)
             self._connection.execute("BEGIN")
@@ -57,8 +77,7 @@ class DuckdbTable:
                 name for (name,) in self._connection.execute("SELECT table_name FROM information_schema.tables ORDER BY 1").fetchall()
             ]
         if table.rpartition(".")[2] not in tables:
-            self._connection.close()
-            raise _table_not_found(table, tables, self.place)
+            raise self._not_found(tables)
 
     def columns(self) -> dict[str, str]:
         """Return the columns with their types."""
@@ -73,19 +92,12 @@ class DuckdbTable:
                 tally.rows += batch.num_rows
                 yield batch
 
-    def close(self) -> None:
-        """Close the connection."""
-        self._connection.close()
 
-
-class SqliteTable:
+class SqliteTable(_Table):
     """One table or view of an SQLite file, opened read-only. SQLite values are dynamically typed, so all are read as text."""
 
-    whole = True
-
     def __init__(self, path: Path, table: str) -> None:
-        self.place = Place(f"{path}#{table}")
-        self._name = ".".join(quoted(part) for part in table.split("."))
+        super().__init__(table, Place(f"{path}#{table}"))
         # DuckDB fetches rows from its own threads, one at a time.
         self._connection = sqlite3.connect(
             f"file:{quote(str(path.resolve()))}?mode=ro", uri=True, isolation_level=None, check_same_thread=False
@@ -99,13 +111,11 @@ class SqliteTable:
             self._connection.close()
             raise InventoryError(f"the file cannot be read as an SQLite database: {first_line(error)}", self.place) from None
         if table.rpartition(".")[2] not in tables:
-            self._connection.close()
-            raise _table_not_found(table, tables, self.place)
-        self._table = table.rpartition(".")[2]
+            raise self._not_found(tables)
 
     def columns(self) -> dict[str, str]:
         """Return the columns with their declared types."""
-        rows = self._connection.execute("SELECT name, type FROM pragma_table_info(?)", (self._table,))
+        rows = self._connection.execute("SELECT name, type FROM pragma_table_info(?)", (self._table.rpartition(".")[2],))
         return {name: kind.lower() or "any" for name, kind in rows}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
@@ -113,37 +123,26 @@ class SqliteTable:
         select_list = ", ".join(f"CAST({quoted(name)} AS TEXT)" for name in names)
         try:
             cursor = self._connection.execute(f"SELECT {select_list} FROM {self._name}")  # noqa: S608 - quoted
-            while rows := cursor.fetchmany(BATCH_ROWS):
-                tally.rows += len(rows)
-                yield _make_text_batch(rows, names)
+            yield from _fetch_batches(cursor, names, tally)
         except sqlite3.Error as error:
             raise InventoryError(f"the table cannot be read: {first_line(error)}", self.place) from None
 
-    def close(self) -> None:
-        """Close the connection."""
-        self._connection.close()
 
-
-class PostgresqlTable:
+class PostgresqlTable(_Table):
     """One table or view of a PostgreSQL database, read as text in a single read-only transaction."""
 
-    whole = True
-
     def __init__(self, url: str, table: str) -> None:
-        self._connection, self.place = connected(url, table, "the inventory", InventoryError)
+        self._connection, place = connected(url, table, "the inventory", InventoryError)
+        super().__init__(table, place)
         import psycopg
 
         self._error = psycopg.Error
-        schema, _, name = table.rpartition(".")
-        self._wanted = (name, schema or None)
-        self._name = ".".join(quoted(part) for part in table.split("."))
         try:
             self._connection.execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")
-            self._columns = self.columns()
-            if not self._columns:
+            if not self.columns():
                 others = "SELECT table_name FROM information_schema.tables WHERE table_schema NOT IN ('pg_catalog', 'information_schema')"
                 rows = self._connection.execute(f"{others} ORDER BY 1".encode())
-                raise _table_not_found(table, [name for (name,) in rows.fetchall()], self.place)
+                raise self._not_found([name for (name,) in rows.fetchall()])
         except psycopg.Error as error:
             self._connection.close()
             raise self._error_of(error) from None
@@ -158,25 +157,18 @@ class PostgresqlTable:
             "table_schema = coalesce(%s, (SELECT n.nspname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace "
             "WHERE c.relname = %s AND pg_table_is_visible(c.oid) LIMIT 1)) ORDER BY ordinal_position"
         )
-        name, schema = self._wanted
-        return dict(self._connection.execute(query, (name, schema, name)).fetchall())
+        schema, _, name = self._table.rpartition(".")
+        return dict(self._connection.execute(query, (name, schema or None, name)).fetchall())
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
         """Yield the rows of these columns as texts."""
         select_list = ", ".join(f"{quoted(name)}::text" for name in names)
         try:
             with self._connection.cursor(name="inventory") as cursor:
-                cursor.itersize = BATCH_ROWS
                 cursor.execute(f"SELECT {select_list} FROM {self._name}".encode())  # noqa: S608 - quoted
-                while rows := cursor.fetchmany(BATCH_ROWS):
-                    tally.rows += len(rows)
-                    yield _make_text_batch(rows, names)
+                yield from _fetch_batches(cursor, names, tally)
         except self._error as error:
             raise self._error_of(error) from None
-
-    def close(self) -> None:
-        """Close the connection."""
-        self._connection.close()
 
     def _error_of(self, error: Any) -> InventoryError:
         """Wrap the server's message about the statement, which contains no secrets."""
@@ -205,13 +197,7 @@ def connected(url: str, table: str, what: str, failed: type[SupportableError]) -
         raise failed(f"cannot be reached{safe_reason(str(error), parameters)}", place, hint) from None
 
 
-def _make_text_batch(rows: Sequence[tuple[Any, ...]], names: Sequence[str]) -> Any:
-    import pyarrow
-
-    columns = [pyarrow.array(column, pyarrow.string()) for column in zip(*rows, strict=True)]
-    return pyarrow.RecordBatch.from_arrays(columns, names=list(names))
-
-
-def _table_not_found(table: str, tables: Sequence[str], place: Place) -> InventoryError:
-    near, available = nearest(table, tables), f"available tables: {', '.join(tables[:20]) or 'none'}"
-    return InventoryError(f"table `{table}` not found", place, f"did you mean `{near}`? {available}" if near else available)
+def _fetch_batches(cursor: Any, names: Sequence[str], tally: Tally) -> Iterator[Any]:
+    while rows := cursor.fetchmany(BATCH_ROWS):
+        tally.rows += len(rows)
+        yield make_text_batch(rows, names)

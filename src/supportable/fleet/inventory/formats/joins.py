@@ -8,13 +8,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
 from supportable.errors import InventoryError
-from supportable.fleet.inventory.cells import non_empty, text_column
+from supportable.fleet.inventory.cells import any_filled, text_column
 from supportable.fleet.inventory.formats.csv_files import CsvFile
-from supportable.fleet.inventory.formats.source import Source
+from supportable.fleet.inventory.formats.source import Source, read_rows
 from supportable.fleet.inventory.formats.workbooks import KINDS
 from supportable.fleet.inventory.formats.workspace import Workspace
 from supportable.fleet.inventory.mapping.column_names import column_called
@@ -41,20 +42,18 @@ def other_sheet(source: Source, sheet: str, workspace: Workspace) -> CsvFile:
 
 def count_unmatched(join: Join, table: Any, tally: Tally) -> None:
     """Record the rows that got no value from the other sheet."""
-    import numpy
-
-    filled = [non_empty(table.column(name)) for name in table.schema.names if name.startswith(f"{join.sheet}.")]
-    if filled:
-        unmatched = text_column(table.column(join.column)).filter(~numpy.logical_or.reduce(filled))
+    joined = [name for name in table.schema.names if name.startswith(f"{join.sheet}.")]
+    if joined:
+        unmatched = text_column(table.column(join.column)).filter(~any_filled(table, joined))
         for text, rows in Counter(unmatched.fill_null("").to_pylist()).items():
             tally.unmatched(join.sheet, join.column, text, rows)
 
 
-class Joined:
+class Joined(Source):
     """A source extended with the columns of another sheet."""
 
     def __init__(self, source: Source, join: Join, workspace: Workspace, mapped: Collection[str] = ()) -> None:
-        self.place, self.whole = source.place, source.whole
+        self.place, self.whole, self.unit = source.place, source.whole, source.unit
         self.source, self.other = source, other_sheet(source, join.sheet, workspace)
         if isinstance(source, CsvFile):
             source.joined_sheet = join.sheet
@@ -89,25 +88,31 @@ class Joined:
                 columns[name] = pyarrow.array(list(cell_by_key.values()), pyarrow.string()).take(places)
             yield pyarrow.RecordBatch.from_arrays([columns[name] for name in names], names=list(names))
 
+    def number_rows(self, tally: Tally) -> Iterator[int]:
+        """Yield the lines of the main table."""
+        return self.source.number_rows(tally)
+
+    def describe_missing_header(self) -> str | None:
+        """Return the words for a main table that has no header."""
+        return self.source.describe_missing_header()
+
     def list_joined_rows(self) -> dict[str, dict[str, str | None]]:
         """Return the rows of the other sheet, by the cell that is matched."""
-        names = list(self.other.columns())
-        rows = {}
-        for batch in self.other.batches(names, {}, Tally()):
-            for cells in zip(*(text_column(column).to_pylist() for column in batch.columns), strict=True):
-                row = dict(zip(names, cells, strict=True))
-                rows[row[self._join.matches]] = row
-        return {key: row for key, row in rows.items() if key}
+        return {key: row for row in self._other_rows if (key := row[self._join.matches])}
 
     def close(self) -> None:
         """Close the source."""
         self.source.close()
 
+    @cached_property
+    def _other_rows(self) -> list[dict[str, str | None]]:
+        return list(read_rows(self.other, list(self.other.columns())))
+
     def _read_cells_by_key(self, column: str) -> dict[str, str | None]:
         """Return one column of the other sheet, by the matched cell in lower case. Rows that disagree give `None`."""
         cell_by_key: dict[str, str | None] = {}
-        for batch in self.other.batches([self._join.matches, column], {}, Tally()):
-            for key, cell in zip(*(text_column(column).to_pylist() for column in batch.columns), strict=True):
-                if key is not None and cell_by_key.setdefault(key.lower(), cell) != cell:
-                    cell_by_key[key.lower()] = None
+        for row in self._other_rows:
+            key, cell = row[self._join.matches], row[column]
+            if key is not None and cell_by_key.setdefault(key.lower(), cell) != cell:
+                cell_by_key[key.lower()] = None
         return cell_by_key

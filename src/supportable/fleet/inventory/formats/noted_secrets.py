@@ -17,7 +17,7 @@ from typing import Any
 from supportable.evidence.names.applications import split_list
 from supportable.facts.field_names import SYSTEM
 from supportable.facts.fields import fold
-from supportable.fleet.inventory.cells import list_texts, text_column
+from supportable.fleet.inventory.cells import count_texts, list_texts, map_texts, text_column
 from supportable.fleet.inventory.columns.shown_cells import ACCOUNTS, hide_cell, list_releases, show_cell
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.secret_labels import (
@@ -165,9 +165,9 @@ def select_secrets(suspects: Counter[tuple[str, str]], tables: Iterable[Any]) ->
     columns = {name for name, _ in suspects}
     for table in tables:
         for name in columns.intersection(table.schema.names):
-            for entry in text_column(table.column(name)).drop_null().value_counts().to_pylist():
-                if fold(entry["values"]) in unexplained:
-                    unexplained[fold(entry["values"])] -= entry["counts"]
+            for text, rows in count_texts(text_column(table.column(name))).items():
+                if fold(text) in unexplained:
+                    unexplained[fold(text)] -= rows
     return {text for text, rows in unexplained.items() if rows >= 0}
 
 
@@ -278,8 +278,6 @@ def _select(texts: Any, test: Callable[[str], object], rows: Any) -> Any:
     """Return a mask of those `rows` whose text passes a test. Each distinct text is tested once."""
     import numpy
 
-    encoded = texts.filter(rows).dictionary_encode()
-    passes = numpy.array([bool(text and test(text)) for text in encoded.dictionary.to_pylist()], bool)
     selected = numpy.zeros(len(texts), bool)
-    selected[rows] = passes[encoded.indices.to_numpy()]
+    selected[rows] = map_texts(texts.filter(rows), lambda text: bool(text and test(text)), "bool").to_numpy(zero_copy_only=False)
     return selected

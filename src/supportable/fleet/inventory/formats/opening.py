@@ -16,7 +16,11 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from supportable.errors import InventoryError, Place, UsageError
+from supportable.files.yaml_checks import near
 from supportable.fleet.inventory.columns.secret_columns import SecretCells, is_secret_column
+from supportable.fleet.inventory.formats.csv_files import CsvFile
+from supportable.fleet.inventory.formats.joins import Joined
+from supportable.fleet.inventory.formats.parquet_and_json import AS_TEXT, JsonLines, ParquetFile
 from supportable.fleet.inventory.formats.source import Source
 from supportable.fleet.inventory.formats.workbooks import KINDS as WORKBOOKS
 from supportable.fleet.inventory.formats.workspace import Workspace
@@ -139,36 +143,20 @@ class Inventory:
 
     def expect_columns(self, mapped: Collection[str], deciding: Collection[str]) -> None:
         """Tell CSV files and sheets which columns a mapping reads, and which an uneven row must have."""
-        from supportable.fleet.inventory.formats.csv_files import CsvFile
-
         for source in self.sources:
-            if isinstance(source, CsvFile):
-                source.expect_columns(mapped, deciding)
+            source.expect_columns(mapped, deciding)
 
     @cached_property
     def missing_headers(self) -> dict[Place, str]:
         """The CSV files and sheets that have no header, each with the words for that."""
-        from supportable.fleet.inventory.formats.csv_files import CsvFile
-        from supportable.fleet.inventory.formats.joins import Joined
-
-        descriptions = {}
-        for source in self.sources:
-            table = source.source if isinstance(source, Joined) else source
-            description = table.describe_missing_header() if isinstance(table, CsvFile) else None
-            if description:
-                descriptions[table.place] = description
-        return descriptions
+        return {source.place: words for source in self.sources if (words := source.describe_missing_header())}
 
     def prefer_visible_sheets(self, mapped: Collection[str]) -> None:
         """Read a visible sheet with these columns instead of a hidden one that nobody named."""
-        from supportable.fleet.inventory.formats.csv_files import CsvFile
-
         self.sources = tuple(source.prefer_visible_sheet(mapped) if isinstance(source, CsvFile) else source for source in self.sources)
 
     def joined(self, join: Join, mapped: Collection[str] = ()) -> Inventory:
         """Return the inventory with the columns of a second sheet; closing either closes both."""
-        from supportable.fleet.inventory.formats.joins import Joined
-
         sources = [Joined(source, join, self.workspace, mapped) for source in self.sources]
         return Inventory(self.where, sources, self.ignored, self.workspace, names_sheet=self.names_sheet)
 
@@ -186,8 +174,6 @@ class Inventory:
 
 
 def _choose_columns(source: Source, choose: ChooseColumns, lists: Collection[str]) -> list[str]:
-    from supportable.fleet.inventory.formats.parquet_and_json import AS_TEXT, JsonLines
-
     if not isinstance(source, JsonLines):
         return choose(list(source.columns()))
     # Of a mapped list, only the mapped members are read, so it is needed once more.
@@ -237,9 +223,6 @@ def open_inventory(
 def _open_file(
     path: Path, workspace: Workspace, delimiter: str | None, encoding: str | None, sheet: str | None, key_columns: Collection[str]
 ) -> Source:
-    from supportable.fleet.inventory.formats.csv_files import CsvFile
-    from supportable.fleet.inventory.formats.parquet_and_json import JsonLines, ParquetFile
-
     kind = kind_of(path)
     if kind == "parquet":
         return ParquetFile(path)
@@ -251,8 +234,6 @@ def _open_file(
 
 def _record_pages(inventory: Inventory, named: str | None) -> None:
     """Record the JSON documents of an inventory. The last page of an export may be empty, and is then no source of rows."""
-    from supportable.fleet.inventory.formats.parquet_and_json import JsonLines
-
     json_files = [source for source in inventory.sources if isinstance(source, JsonLines)]
     pages = {source: source.page for source in json_files if source.page}
     inventory.pages = tuple(pages.values())
@@ -260,10 +241,7 @@ def _record_pages(inventory: Inventory, named: str | None) -> None:
         if named is not None and page.key != named:
             raise InventoryError(f"list `{named}` not found", source.place, f"available lists: {', '.join((page.key, *page.other_keys))}")
     lists_with_rows = {page.key for page in inventory.pages if page.rows}
-    empty: list[Source] = []
-    for source, page in pages.items():
-        if not page.rows and page.key in lists_with_rows:
-            empty.append(source)
+    empty = [source for source, page in pages.items() if not page.rows and page.key in lists_with_rows]
     inventory.sources = tuple(source for source in inventory.sources if source not in empty)
 
 
@@ -303,17 +281,13 @@ def open_mapped(where: str, mapping: InventoryMapping) -> Inventory:
 
 def missing_column(name: str, columns: dict[str, str], place: Place, missing_header: str | None = None) -> InventoryError:
     """Return the error for a column that the mapping names and a file does not have."""
-    from supportable.errors import nearest
-
     if missing_header:
         hint = "add a first line with the titles, or call the columns `column 1`, `column 2` and so on in the mapping"
         return InventoryError(f"the mapping refers to the column `{name}`, but {missing_header}", place, hint)
     if f"{name} (1)" in columns:
         return InventoryError(f"the column `{name}` appears twice in the header", place, f"write `{name} (1)` for the first of them")
     more = ", ..." if len(columns) > 20 else ""
-    hint = f"available columns: {', '.join(list(columns)[:20])}{more}"
-    if near := nearest(name, columns):
-        hint = f"did you mean `{near}`? {hint}"
+    hint = near(name, columns, f"available columns: {', '.join(list(columns)[:20])}{more}")
     return InventoryError(f"the mapping refers to the column `{name}`, which does not exist", place, hint)
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Iterator, Sequence
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
@@ -17,6 +18,7 @@ from supportable.errors import InventoryError, Place
 from supportable.files.decoding import UTF_8
 from supportable.files.text_lines import REPLACEMENT, describe_reading, encoding_of, opened_text
 from supportable.fleet.inventory.formats.json_documents import as_lines, is_oversized
+from supportable.fleet.inventory.formats.source import Source
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, first_line, literal, quoted
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.report import Tally
@@ -29,10 +31,8 @@ _SAMPLE_LINES = 10_000
 _NULL_PARTITION = "__HIVE_DEFAULT_PARTITION__"
 
 
-class ParquetFile:
+class ParquetFile(Source):
     """One Parquet file, with the columns that its partition folders state."""
-
-    whole = True
 
     def __init__(self, path: Path) -> None:
         self.path = path
@@ -42,7 +42,8 @@ class ParquetFile:
         """Return the columns with their Arrow types."""
         import pyarrow.parquet
 
-        self._refuse_empty_file()
+        if self.path.stat().st_size == 0:
+            raise InventoryError("the file is empty", self.place, "remove it, or export it again")
         with explain_errors(self.place, "the file cannot be read as Parquet"):
             schema = pyarrow.parquet.read_schema(self.path)
         types = {name: str(kind) for name, kind in zip(schema.names, schema.types, strict=True)}
@@ -65,9 +66,6 @@ class ParquetFile:
                         batch = batch.append_column(name, pyarrow.repeat(pyarrow.scalar(value, pyarrow.string()), batch.num_rows))
                     yield batch.select(list(names))
 
-    def close(self) -> None:
-        """Do nothing: no file stays open between reads."""
-
     def _read_partitions(self, stored: Sequence[str]) -> dict[str, str | None]:
         """Return the values in folder names such as `Site=Ulm`, except for the columns that the file stores."""
         values: dict[str, str | None] = {}
@@ -79,30 +77,26 @@ class ParquetFile:
                 values.setdefault(name, None if value == _NULL_PARTITION else value)
         return dict(reversed(values.items()))
 
-    def _refuse_empty_file(self) -> None:
-        if self.path.stat().st_size == 0:
-            raise InventoryError("the file is empty", self.place, "remove it, or export it again")
 
-
-class JsonLines:
+class JsonLines(Source):
     """A JSON Lines file. For a single JSON document, each row counts as a line."""
 
     def __init__(self, path: Path, workspace: Workspace, key: str | None = None, key_columns: Collection[str] = ()) -> None:
         self.path = path
         self.place = Place(str(path))
-        self.whole = True
         self._workspace = workspace
         with explain_errors(self.place, "the file cannot be read"):
             self._encoding = encoding_of(path)
         self._lines, self.page = as_lines(path, self._encoding, workspace.folder, key, key_columns)
         self._encoding_of_lines = self._encoding if self._lines == path else UTF_8
         self.unit = "line" if self._lines == path else "row"
-        self._columns: dict[str, str] | None = None
 
     def columns(self) -> dict[str, str]:
         """Return the keys found in the first lines. `whole` becomes false if the file has more lines than were sampled."""
-        if self._columns is not None:
-            return self._columns
+        return self._columns
+
+    @cached_property
+    def _columns(self) -> dict[str, str]:
         if self.page and not self.page.rows:
             raise InventoryError("the list of rows is empty", self.place, "export it again")
         column_types: dict[str, str] = {}
@@ -128,7 +122,6 @@ class JsonLines:
             raise InventoryError("the file is empty", self.place, "remove it, or export it again")
         if not column_types:
             raise InventoryError("no line is a JSON object", self.place, 'write one row per line: `{"column": "value", ...}`')
-        self._columns = column_types
         return column_types
 
     def _refuse_single_list(self) -> None:
@@ -163,30 +156,23 @@ class JsonLines:
         is_usable = f"CASE WHEN json_valid(line) THEN coalesce({has_right_shape}, false) ELSE false END"
         broken_query = f"SELECT number FROM block WHERE NOT {is_usable} ORDER BY number"  # noqa: S608
         replaced_lines = 0
-        with explain_errors(self.place, "the file cannot be read as JSON lines"):
-            connection = self._workspace.connect()
-            try:
-                for first, lines in self._blocks():
-                    texts, numbers = _number_lines(first, lines)
-                    replaced_lines += sum(REPLACEMENT in line for line in lines)
-                    connection.register("block", pyarrow.table({"line": texts, "number": numbers}))
-                    broken = [number for (number,) in connection.execute(broken_query).fetchall()]
-                    tally.rows += len(numbers)
-                    if broken:
-                        self._report_broken_lines(broken, first, lines, list(lists), tally)
-                        is_kept = ~numpy.isin(numbers.to_numpy(), broken)
-                        connection.unregister("block")
-                        connection.register("block", pyarrow.table({"line": texts.filter(is_kept)}))
-                    for batch in connection.sql(query).to_arrow_reader(BATCH_ROWS):
-                        yield pyarrow.RecordBatch.from_arrays(batch.columns, names=list(names))
+        with explain_errors(self.place, "the file cannot be read as JSON lines"), self._workspace.connect() as connection:
+            for first, lines in self._blocks():
+                texts, numbers = _number_lines(first, lines)
+                replaced_lines += sum(REPLACEMENT in line for line in lines)
+                connection.register("block", pyarrow.table({"line": texts, "number": numbers}))
+                broken = [number for (number,) in connection.execute(broken_query).fetchall()]
+                tally.rows += len(numbers)
+                if broken:
+                    self._report_broken_lines(broken, first, lines, list(lists), tally)
+                    is_kept = ~numpy.isin(numbers.to_numpy(), broken)
                     connection.unregister("block")
-            finally:
-                connection.close()
+                    connection.register("block", pyarrow.table({"line": texts.filter(is_kept)}))
+                for batch in connection.sql(query).to_arrow_reader(BATCH_ROWS):
+                    yield batch.rename_columns(list(names))
+                connection.unregister("block")
         if note := describe_reading(self._encoding, replaced_lines):
             tally.note(f"{self.path.name}: {note}")
-
-    def close(self) -> None:
-        """Do nothing: no file stays open between reads."""
 
     def number_rows(self, tally: Tally) -> Iterator[int]:
         """Yield the line of each row that `batches` gave when it filled this tally."""

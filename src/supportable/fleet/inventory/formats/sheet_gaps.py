@@ -78,12 +78,14 @@ def _copy_without_gaps(book: zipfile.ZipFile, sheets: list[zipfile.ZipInfo]) -> 
 
 
 def _move_cells(sheet: bytes) -> bytes:
+    from openpyxl.utils import get_column_letter
+
     filled = _FILLED_CELL.findall(sheet)
     columns = _Axis((_number_column(letters) for letters, _ in filled), _EMPTY_COLUMNS_AT_MOST)
     rows = _Axis((int(row) for _, row in filled), EMPTY_ROWS_AT_MOST)
 
     def move_address(address: re.Match[bytes]) -> bytes:
-        return b"%b%d" % (_name_column(columns.move(_number_column(address[1]))), rows.move(int(address[2])))
+        return b"%b%d" % (get_column_letter(columns.move(_number_column(address[1]))).encode(), rows.move(int(address[2])))
 
     return _REFERENCE.sub(lambda tag: _ADDRESS.sub(move_address, tag[0]), sheet)
 
@@ -93,13 +95,3 @@ def _number_column(letters: bytes) -> int:
     for letter in letters:
         number = number * 26 + letter - ord("A") + 1
     return number
-
-
-def _name_column(number: int) -> bytes:
-    """Return the letters of a column.
-
-    >>> _name_column(1), _name_column(26), _name_column(16384)
-    (b'A', b'Z', b'XFD')
-    """
-    before, last = divmod(number - 1, 26)
-    return (_name_column(before) if before else b"") + bytes([ord("A") + last])

@@ -2,31 +2,69 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from typing import Any, Protocol
+from abc import ABC, abstractmethod
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
+from itertools import count
+from typing import Any
 
 from supportable.errors import Place
+from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.report import Tally
 
 
-class Source(Protocol):
+class Source(ABC):
     """One file or table. For JSON Lines, only the columns in the first lines are known."""
 
     place: Place
-    whole: bool
+    whole = True
     """Whether `columns` is known to be complete, so that any other column is missing."""
+    unit = "row"
+    """What `number_rows` counts."""
 
+    @abstractmethod
     def columns(self) -> dict[str, str]:
         """Return the columns with their types."""
-        ...
 
+    @abstractmethod
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
         """Yield record batches of the columns `names`, and count the rows, also those that are skipped, in `tally`.
 
         For each column that holds lists of objects, `lists` names the keys to read in those objects.
         """
-        ...
 
-    def close(self) -> None:
+    def number_rows(self, tally: Tally) -> Iterator[int]:  # noqa: ARG002
+        """Yield the line or number of each row that `batches` gave when it filled this tally."""
+        return count(1)
+
+    def expect_columns(self, mapped: Collection[str], deciding: Collection[str]) -> None:  # noqa: B027
+        """Name the columns as the mapping (the user's description of the file) does. An uneven row must have all `deciding` ones."""
+
+    def describe_missing_header(self) -> str | None:
+        """Return the words for a file that has no header, or `None` if it has one."""
+        return None
+
+    def close(self) -> None:  # noqa: B027
         """Release any open resources."""
-        ...
+
+
+def read_rows(source: Source, names: Sequence[str]) -> Iterator[dict[str, str | None]]:
+    """Yield the rows of a source as texts. A cell is `None` if it is empty, holds no text, or the source lacks its column."""
+    import pyarrow
+
+    present = [name for name in names if name in source.columns()]
+    empty_row = dict.fromkeys(names)
+    for batch in source.batches(present, {}, Tally()) if present else ():
+        columns = [[None] * batch.num_rows for _ in present]
+        for place, column in enumerate(batch.columns):
+            with suppress(pyarrow.ArrowException):
+                columns[place] = text_column(column).to_pylist()
+        yield from (empty_row | dict(zip(present, row, strict=True)) for row in zip(*columns, strict=True))
+
+
+def make_text_batch(rows: Sequence[Sequence[str | None]], names: Sequence[str]) -> Any:
+    """Return rows of texts as a record batch."""
+    import pyarrow
+
+    columns = [pyarrow.array(column, pyarrow.string()) for column in zip(*rows, strict=True)]
+    return pyarrow.RecordBatch.from_arrays(columns, names=list(names))

@@ -15,9 +15,10 @@ from datetime import date, datetime, timedelta
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from supportable.errors import InventoryError, Place, nearest
+from supportable.errors import InventoryError, Place
 from supportable.files.installation import install_command
 from supportable.files.text_lines import LINE_BREAK
+from supportable.files.yaml_checks import near
 from supportable.fleet.inventory.formats.sheet_gaps import EMPTY_ROWS_AT_MOST, close_gaps
 
 KINDS = (".xlsx", ".xlsm", ".xls", ".xlsb", ".ods")
@@ -59,9 +60,7 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
     """Save one sheet as CSV in `folder`: the named sheet, or else the first of `sheets_to_choose_from`."""
     sheets, titles = _load(path, name)
     if name is not None and name not in sheets:
-        near = nearest(name, titles)
-        there = f"available sheets: {', '.join(titles)}"
-        raise InventoryError(f"sheet `{name}` not found", Place(str(path)), f"did you mean `{near}`? {there}" if near else there)
+        raise InventoryError(f"sheet `{name}` not found", Place(str(path)), near(name, titles, f"available sheets: {', '.join(titles)}"))
     filled = _widest_first(sheets)
     if name is None and not filled:
         raise InventoryError("no sheet of the workbook has a header and rows", Place(str(path)), "export it again with its header")

@@ -122,10 +122,10 @@ def registered_batches(connection: Any, name: str, schema: Any, batches: Iterato
         yield
     except GeneratorExit:
         raise
-    except BaseException as error:
+    except BaseException:
         if failed:
             raise failed[0] from None
-        raise error
+        raise
     finally:
         # An interrupted read finishes only after its inventory has been closed.
         with suppress(duckdb.ConnectionException):

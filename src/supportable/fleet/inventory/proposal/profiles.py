@@ -11,11 +11,12 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
+from itertools import chain, islice
 from pathlib import Path
 
 from supportable.errors import InventoryError, MappingError, Place
 from supportable.files.yaml_text import key_text
-from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.cells import count_texts, text_column
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.header_roles import tool_of
 from supportable.fleet.inventory.columns.key_columns import Row
@@ -31,6 +32,7 @@ from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell
 from supportable.fleet.inventory.columns.value_roles import TABLES, roles_from_profiles
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory
+from supportable.fleet.inventory.formats.source import read_rows
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.load import OR_ELSE, load_names, read_mapping
 from supportable.fleet.inventory.mapping.model import Join
@@ -68,8 +70,7 @@ def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> t
                     continue
                 filled[name] += len(texts) - texts.null_count
                 if len(value_counts[name]) < _DIFFERENT_AT_MOST:
-                    counts = texts.drop_null().value_counts()
-                    value_counts[name].update(dict(zip(counts.field(0).to_pylist(), counts.field(1).to_pylist(), strict=True)))
+                    value_counts[name].update(count_texts(texts))
             seen += batch.num_rows
             if seen >= rows_per_file:
                 break
@@ -84,25 +85,7 @@ def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> t
 
 def rows_of(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS_COMPARED) -> list[dict[str, str | None]]:
     """Return the first rows of these columns, which are needed to see how rows group together."""
-    import pyarrow
-
-    rows: list[dict[str, str | None]] = []
-    for source in inventory.sources:
-        present = [name for name in names if name in source.columns()]
-        if not present:
-            continue
-        for batch in source.batches(present, {}, Tally()):
-            texts = {}
-            for name, column in zip(present, batch.columns, strict=True):
-                try:
-                    texts[name] = text_column(column).to_pylist()
-                except pyarrow.ArrowException:
-                    texts[name] = [None] * batch.num_rows
-            empty_row = dict.fromkeys(names)
-            rows += [empty_row | dict(zip(texts, row, strict=True)) for row in zip(*texts.values(), strict=True)]
-            if len(rows) >= rows_at_most:
-                return rows[:rows_at_most]
-    return rows
+    return list(islice(chain.from_iterable(read_rows(source, names) for source in inventory.sources), rows_at_most))
 
 
 def propose_mapping(inventory: Inventory, *, shows_cells: bool = True) -> str:
@@ -170,10 +153,7 @@ def machines_with_releases(inventory: Inventory) -> tuple[int, int]:
     if roles.get("machine"):
         # A sheet of disks or network cards has several rows for a machine. Its instances and applications each count.
         columns = [column for role in ("machine", "instance", "product") for column in roles.get(role, ())]
-        by_machine = {}
-        for row in rows:
-            by_machine[tuple(row[column] for column in columns)] = row
-        distinct = list(by_machine.values())
+        distinct = list({tuple(row[column] for column in columns): row for row in rows}.values())
     readings = best_readings(roles, tables, distinct, [profile.name for profile in profiles])
     return max((reading.releases for reading in readings.values()), default=0), len(rows) - len(distinct)
 

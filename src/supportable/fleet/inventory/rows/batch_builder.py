@@ -14,10 +14,9 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import ON_NODE, SERVICE
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.cells import (
-    IS_ABSENT,
     Cells,
     FieldCoder,
-    stored_as_text,
+    unknown_cells,
 )
 from supportable.fleet.inventory.mapping.cell_values import may_be_absent
 from supportable.fleet.inventory.mapping.model import (
@@ -79,18 +78,13 @@ class BatchBuilder:
 
     def build_field(self, field: str, cells: Cells | None, rows: int) -> list[tuple[str, Any]]:
         """Return a field's column of values, and its `|absent` column if it has one. Without `cells`, all values are unknown."""
-        import numpy
         import pyarrow
 
-        if cells is None:
-            cells = Cells(None, pyarrow.nulls(rows, pyarrow.string())) if stored_as_text(field) else Cells(numpy.zeros(rows, numpy.int64))
-        if cells.codes is not None:
-            values, absent = self._codes[field].decoded(cells.codes), cells.codes == IS_ABSENT
-        else:
-            values, absent = cells.texts, cells.absent
+        cells = cells or unknown_cells(field, rows)
+        values = cells.texts if cells.codes is None else self._codes[field].decoded(cells.codes)
         columns = [(_name_column(field), values)]
         if field in self.may_be_absent:
-            columns.append((absent_column(field), pyarrow.array(numpy.zeros(rows, bool) if absent is None else absent)))
+            columns.append((absent_column(field), pyarrow.array(cells.is_absent)))
         return columns
 
     def _make_schema(self) -> Any:

@@ -7,12 +7,15 @@ assumed for it. `grouping.py` sets such rows aside in a file while it reads the 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import groupby, islice
+from operator import itemgetter
 from typing import Any
 
 from supportable.errors import Place
 from supportable.facts.field_names import NODES, RELEASE, SYSTEM
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, explain_errors, registered_batches
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM
+from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.rows.side_applications import clear_side_rows
 from supportable.fleet.merged_rows import merge_rows
@@ -23,19 +26,15 @@ def find_shared_keys(fleet: MappedRows) -> Any:
     """Return the keys that occur in more than one row, reading only the key columns."""
     import pyarrow
 
-    from supportable.fleet.inventory.formats.opening import RawBatch
-    from supportable.fleet.inventory.report import Tally
-
     def keys() -> Iterator[Any]:
         for raw in fleet.inventory.batches(list(fleet.mapping.key), {}, Tally()):
-            yield pyarrow.RecordBatch.from_arrays([fleet.keys(RawBatch(raw.columns, raw.place))], names=["k"])
+            yield pyarrow.RecordBatch.from_arrays([fleet.keys(raw)], names=["k"])
 
     connection = fleet.inventory.workspace.connection
     with explain_errors(Place(str(fleet.inventory.where)), "the keys cannot be compared"):
         query = "SELECT k FROM keys_read WHERE k IS NOT NULL GROUP BY k HAVING count(*) > 1"
         with registered_batches(connection, "keys_read", pyarrow.schema([("k", pyarrow.string())]), keys()):
-            repeated_keys = connection.sql(query).to_arrow_table().column(0).combine_chunks()
-    return repeated_keys
+            return connection.sql(query).to_arrow_table().column(0).combine_chunks()
 
 
 def merge_stored_rows(fleet: MappedRows, stored_rows: Any) -> Iterator[Any]:
@@ -45,22 +44,12 @@ def merge_stored_rows(fleet: MappedRows, stored_rows: Any) -> Iterator[Any]:
     connection = fleet.inventory.workspace.connection
     with pyarrow.memory_map(str(stored_rows)) as source:
         connection.register("shared_rows", pyarrow.ipc.open_stream(source))
-        query = f'SELECT * FROM shared_rows ORDER BY "{KEY}", "|number"'  # noqa: S608
-        rows: list[dict[str, Any]] = []
-        done: list[dict[str, Any]] = []
-        for batch in connection.sql(query).to_arrow_reader(BATCH_ROWS // 8):
-            for row in batch.to_pylist():
-                del row["|number"]
-                if rows and rows[0][KEY] != row[KEY]:
-                    done.append(_merge_deployment(fleet, rows))
-                    rows = []
-                rows.append(row)
-            if len(done) >= BATCH_ROWS // 8:
-                yield pyarrow.RecordBatch.from_pylist(done, fleet.schema)
-                done = []
-        if rows:
-            done.append(_merge_deployment(fleet, rows))
-        yield pyarrow.RecordBatch.from_pylist(done, fleet.schema)
+        query = f'SELECT * EXCLUDE ("|number") FROM shared_rows ORDER BY "{KEY}", "|number"'  # noqa: S608
+        batches = connection.sql(query).to_arrow_reader(BATCH_ROWS // 8)
+        rows = (row for batch in batches for row in batch.to_pylist())
+        merged = (_merge_deployment(fleet, list(of_key)) for _, of_key in groupby(rows, itemgetter(KEY)))
+        while done := list(islice(merged, BATCH_ROWS // 8)):
+            yield pyarrow.RecordBatch.from_pylist(done, fleet.schema)
         connection.unregister("shared_rows")
 
 

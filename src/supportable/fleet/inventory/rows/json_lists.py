@@ -4,47 +4,33 @@ from __future__ import annotations
 
 from typing import Any
 
-from supportable.fleet.inventory.cells import (
-    text_column,
-)
+from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.formats.opening import Inventory, RawBatch
-from supportable.fleet.inventory.mapping.model import (
-    ROW_INDEX,
-)
+from supportable.fleet.inventory.formats.parquet_and_json import json_is_list, json_list
+from supportable.fleet.inventory.mapping.model import ROW_INDEX
 from supportable.fleet.inventory.report import Tally
 
 
-def parse_json_lists(raw: RawBatch, name: str, members: tuple[str, ...], inventory: Inventory, tally: Tally) -> tuple[RawBatch, Any]:
-    """Return the batch with the column `name` as lists of structs that have these `members`. Only a column of text is changed.
+def parse_json_lists(raw: RawBatch, keys: Any, name: str, members: tuple[str, ...], inventory: Inventory, tally: Tally) -> tuple[Any, Any]:
+    """Return the rows and their keys, with the column `name` as lists of structs that have these `members`.
 
-    Rows whose text is no list of objects are dropped, and recorded in the tally. The second result is then a mask of the rows that
-    remain, and otherwise `None`.
+    Only a column of text is changed. Rows whose text is no list of objects are dropped, and recorded in the tally.
     """
     import pyarrow
 
-    from supportable.fleet.inventory.formats.parquet_and_json import json_is_list, json_list
-    from supportable.fleet.inventory.formats.workspace import quoted
-
-    position = raw.columns.schema.get_field_index(name)
-    kind = raw.columns.schema.field(position).type
+    table = raw.columns
+    kind = table.column(name).type
     cell_type = kind.value_type if pyarrow.types.is_dictionary(kind) else kind
     if not (pyarrow.types.is_string(cell_type) or pyarrow.types.is_large_string(cell_type)):
-        return raw, None
+        return table, keys
 
     connection = inventory.workspace.connection
-    connection.register("texts", pyarrow.table({"text": text_column(raw.columns.column(position))}))
-    text = quoted("text")
-    validity = f"text IS NULL OR CASE WHEN json_valid({text}) THEN {json_is_list(text)} ELSE false END"
-    query = f"SELECT {validity}, CASE WHEN {validity} THEN {json_list(text, members)} END FROM texts"  # noqa: S608 - no user text
-    parsed = connection.sql(query).to_arrow_table().combine_chunks()
+    connection.register("texts", pyarrow.table({"cell": text_column(table.column(name))}))
+    validity = f"cell IS NULL OR CASE WHEN json_valid(cell) THEN {json_is_list('cell')} ELSE false END"
+    query = f"SELECT {validity}, CASE WHEN {validity} THEN {json_list('cell', members)} END FROM texts"  # noqa: S608 - no user text
+    is_valid, lists = (column.combine_chunks() for column in connection.sql(query).to_arrow_table().columns)
     connection.unregister("texts")
-    is_valid, lists = (column.combine_chunks() for column in parsed.columns)
 
-    columns = list(raw.columns.columns)
-    columns[position] = lists
-    batch = pyarrow.RecordBatch.from_arrays(columns, names=raw.columns.schema.names)
-    if not is_valid.false_count:
-        return RawBatch(batch, raw.place), None
-    broken = batch.column(ROW_INDEX).filter(~is_valid.to_numpy(zero_copy_only=False))
+    broken = table.column(ROW_INDEX).filter(~is_valid.to_numpy(zero_copy_only=False))
     tally.lose_rows(raw.place, f"`{name}` is not a list of objects", broken.to_pylist())
-    return RawBatch(batch.filter(is_valid), raw.place), is_valid
+    return table.set_column(table.schema.get_field_index(name), name, lists).filter(is_valid), keys.filter(is_valid)

@@ -15,17 +15,16 @@ from typing import Any, NamedTuple
 
 from supportable.errors import InventoryError, Place
 from supportable.fleet.inventory.cells import (
-    UNKNOWN,
     VALUES_FROM,
     Cells,
-    non_empty,
+    any_filled,
     stored_as_text,
+    unknown_cells,
 )
-from supportable.fleet.inventory.formats.opening import RawBatch
+from supportable.fleet.inventory.formats.opening import RawBatch, missing_column
 from supportable.fleet.inventory.mapping.model import (
     EVERY_ITEM,
     ITEMS_AT_MOST,
-    Column,
     ListColumn,
 )
 from supportable.fleet.inventory.rows.mapped_rows import YES, MappedRows
@@ -78,7 +77,7 @@ def _read_nested(fleet: MappedRows, list_column: ListColumn, array: Any, place: 
         item_type = pyarrow.struct([(column.name, pyarrow.string()) for column in columns])
         array = pyarrow.nulls(len(array), pyarrow.list_(item_type))
     elif not is_list or not pyarrow.types.is_struct(kind.value_type):
-        name = next(other.name for other in fleet.mapping.lists if other.columns is columns)
+        name = list_column.name
         raise InventoryError(f"the column `{name}` has the type {kind}, but `each` needs lists of structs", place, "map another column")
     lengths = array.value_lengths().fill_null(0).to_numpy(zero_copy_only=False)
     offsets = numpy.concatenate([[0], numpy.cumsum(lengths)])
@@ -86,8 +85,6 @@ def _read_nested(fleet: MappedRows, list_column: ListColumn, array: Any, place: 
     table = pyarrow.RecordBatch.from_arrays(items.flatten(), names=[field.name for field in items.type])
     for column in columns:
         if table.schema.get_field_index(column.name) < 0:
-            from supportable.fleet.inventory.formats.opening import missing_column
-
             raise missing_column(column.name, dict.fromkeys(table.schema.names, ""), place)
     item_keys = keys.take(numpy.repeat(numpy.arange(len(keys)), lengths))
     return fleet.cells_of(columns, table, place, item_keys), offsets
@@ -107,7 +104,7 @@ def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: An
     filled, slots = [], []
     for number in numbers:
         item_columns = [column for column in columns if column.item == number]
-        filled.append(_find_filled_rows(item_columns, raw.columns))
+        filled.append(any_filled(raw.columns, [column.name for column in item_columns]))
         own = fleet.cells_of(item_columns, raw.columns, raw.place, keys)
         in_both = {field: fleet.merge_cells(field, [shared[field], own[field]], keys) for field in own if field in shared}
         slots.append(shared | own | in_both)
@@ -128,22 +125,12 @@ def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: An
     return _SpreadItems(cells, numpy.concatenate([[0], numpy.cumsum(counts)]), nameless)
 
 
-def _find_filled_rows(columns: Sequence[Column], table: Any) -> Any:
-    """Return a mask of the rows in which any of the columns is filled."""
-    import numpy
-
-    return numpy.logical_or.reduce([non_empty(table.column(table.schema.get_field_index(column.name))) for column in columns])
-
-
 def _chain_cells(field: str, slots: Sequence[dict[str, Cells]], rows: int) -> Cells:
     """Return a field's cells for the first item of all rows, then for the second, and so on. An item without the field is unknown."""
     import numpy
     import pyarrow
 
-    parts = [slot.get(field) for slot in slots]
+    parts = [slot.get(field) or unknown_cells(field, rows) for slot in slots]
     if not stored_as_text(field):
-        return Cells(numpy.concatenate([numpy.full(rows, UNKNOWN) if part is None else part.codes for part in parts]))
-    texts = [pyarrow.nulls(rows, pyarrow.string()) if part is None else part.texts for part in parts]
-    given_masks = [None if part is None else part.absent for part in parts]
-    masks = [numpy.zeros(rows, bool) if mask is None else mask for mask in given_masks]
-    return Cells(None, pyarrow.chunked_array(texts, pyarrow.string()).combine_chunks(), numpy.concatenate(masks))
+        return Cells(numpy.concatenate([part.codes for part in parts]))
+    return Cells(None, pyarrow.concat_arrays([part.texts for part in parts]), numpy.concatenate([part.is_absent for part in parts]))

@@ -8,13 +8,11 @@ from __future__ import annotations
 
 import os.path
 from collections.abc import Collection, Iterator, Sequence
+from itertools import islice
 from pathlib import Path
 
 from supportable.fleet.inventory.cells import list_texts, text_column
-from supportable.fleet.inventory.formats.csv_files import CsvFile
-from supportable.fleet.inventory.formats.joins import Joined
 from supportable.fleet.inventory.formats.noted_secrets import list_fact_columns, read_columns
-from supportable.fleet.inventory.formats.parquet_and_json import JsonLines
 from supportable.fleet.inventory.formats.source import Source
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.report import Tally
@@ -25,8 +23,9 @@ def name_lost_rows(sources: Sequence[Source], tally: Tally) -> Iterator[str]:
     # A file of Ansible facts is named after its host.
     yield from (Path(place.file).name.removesuffix(".json") for place in tally.malformed if not place.line)
     for source, suffix in _name_files(sources):
-        for position in _list_positions(source.source if isinstance(source, Joined) else source, tally):
-            yield position + suffix
+        lines = [place.line for place in tally.malformed if place.line and place.file == source.place.file]
+        lines += _number_rows(source, tally, set(tally.unusable.get(source.place, ()))).values()
+        yield from (f"{source.unit} {line}{suffix}" for line in sorted(lines))
 
 
 def locate_cells(sources: Sequence[Source], mapping: InventoryMapping, cells: Collection[tuple[str, str]]) -> dict[tuple[str, str], str]:
@@ -35,12 +34,9 @@ def locate_cells(sources: Sequence[Source], mapping: InventoryMapping, cells: Co
     for source, suffix in _name_files(sources) if cells else ():
         tally = Tally()
         indices = _find_first_rows(source, mapping, cells, tally)
-        positions = {index: f"row {index + 1}" for index in indices.values()}
-        file = source.source if isinstance(source, Joined) else source
-        if isinstance(file, CsvFile | JsonLines):
-            positions |= {index: f"{file.unit} {line}" for index, line in enumerate(file.number_rows(tally)) if index in positions}
+        lines = _number_rows(source, tally, set(indices.values()))
         for cell, index in indices.items():
-            places.setdefault(cell, positions[index] + suffix)
+            places.setdefault(cell, f"{source.unit} {lines[index]}{suffix}")
     return places
 
 
@@ -71,12 +67,7 @@ def _name_files(sources: Sequence[Source]) -> Iterator[tuple[Source, str]]:
         yield source, f" of {os.path.relpath(source.place.file, folder)}" if len(sources) > 1 else ""
 
 
-def _list_positions(source: Source, tally: Tally) -> list[str]:
-    indices = set(tally.unusable.get(source.place, ()))
-    if not isinstance(source, CsvFile | JsonLines):
-        return [f"row {index + 1}" for index in sorted(indices)]
-    malformed = [place for place in tally.malformed if place.file == source.place.file]
-    lines = [place.line for place in malformed if place.line]
-    if indices:
-        lines += [line for index, line in enumerate(source.number_rows(tally)) if index in indices]
-    return [f"{source.unit} {line}" for line in sorted(lines)]
+def _number_rows(source: Source, tally: Tally, indices: set[int]) -> dict[int, int]:
+    """Return the line or number of the rows with these indices."""
+    lines = islice(source.number_rows(tally), max(indices, default=-1) + 1)
+    return {index: line for index, line in enumerate(lines) if index in indices}

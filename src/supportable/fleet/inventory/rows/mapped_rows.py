@@ -48,7 +48,7 @@ from supportable.fleet.inventory.mapping.model import (
 )
 from supportable.fleet.inventory.proposal.summary import describe_proposal
 from supportable.fleet.inventory.report import ALONE, INSTANCES, InventoryReport, Tally
-from supportable.fleet.inventory.row_kinds import data_rows, without_headers, without_rows_left_out, without_totals
+from supportable.fleet.inventory.row_kinds import record_keyless_rows, without_headers, without_rows_left_out, without_totals
 from supportable.fleet.inventory.rows.batch_builder import BatchBuilder, list_all_columns
 from supportable.fleet.inventory.rows.everywhere import Everywhere
 from supportable.fleet.inventory.rows.extra_columns import select_extra_cells
@@ -165,15 +165,12 @@ class MappedRows:
 
         keys = self.keys(RawBatch(table, place))
         table = table.select([name for name in table.schema.names if name != OWN_KEY])
-        is_data = data_rows(table, keys, self.mapping, place, self.tally)
-        if is_data.false_count:
-            table, keys = table.filter(is_data), keys.filter(is_data)
-        raw = RawBatch(table, place)
-        for list_column in self.mapping.lists:
-            raw, remaining = parse_json_lists(raw, list_column.name, self.lists[list_column.name], self.inventory, self.tally)
-            if remaining is not None:
-                keys = keys.filter(remaining)
-        return raw, keys
+        if keys.null_count:
+            record_keyless_rows(table.filter(keys.is_null()), self.mapping, place, self.tally)
+            table, keys = table.filter(keys.is_valid()), keys.drop_null()
+        for name, members in self.lists.items():
+            table, keys = parse_json_lists(RawBatch(table, place), keys, name, members, self.inventory, self.tally)
+        return RawBatch(table, place), keys
 
     def _unwrap_cells(self, table: Any) -> Any:
         """Replace line breaks by spaces, except in lists of programs, where they separate the names."""

@@ -14,7 +14,7 @@ from typing import Any
 from supportable.errors import InventoryError
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import Namesakes
-from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.cells import map_texts, text_column
 from supportable.fleet.inventory.formats.opening import open_inventory
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER, Members
 from supportable.fleet.inventory.report import SOME_ALONE, Tally
@@ -50,17 +50,15 @@ class ClusterOf:
 
     def keys(self, machines: Any) -> Any:
         """Return the key of each machine, or NULL if it is listed in two clusters."""
-        import pyarrow
+        return map_texts(machines, self._find_key)
 
-        encoded = machines.dictionary_encode()
-        names = encoded.dictionary.to_pylist()
-        machine_keys = [self._clusters.get(self._identify(name), name) for name in names]
-        for name, key in zip(names, machine_keys, strict=True):
-            if key is None:
-                self._tally.note(f"{self._members.file}: `{name}` is listed in two clusters")
-            elif self._identify(name) not in self._clusters:
-                self._tally.note_grouping(SOME_ALONE)
-        return pyarrow.array(machine_keys, pyarrow.string()).take(encoded.indices)
+    def _find_key(self, name: str) -> str | None:
+        machine = self._identify(name)
+        if machine not in self._clusters:
+            self._tally.note_grouping(SOME_ALONE)
+        elif self._clusters[machine] is None:
+            self._tally.note(f"{self._members.file}: `{name}` is listed in two clusters")
+        return self._clusters.get(machine, name)
 
     def _identify(self, machine: str) -> str:
         return item_key("nodes", self._namesakes.mark(machine))

@@ -8,10 +8,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import Any
 
 from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
-from supportable.fleet.inventory.cells import VALUES_FROM, Cells, non_empty, text_column
+from supportable.fleet.inventory.cells import VALUES_FROM, Cells, map_texts, non_empty, text_column
 from supportable.fleet.inventory.columns.header_roles import header_ends_with, is_listed
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
@@ -72,22 +73,16 @@ def _is_about_workload(column: Column) -> bool:
 
 def read_exact_names(column: Column, table: Any) -> Any:
     """Return the name in each cell of a column's `exact`, or NULL where that is no known release; `None` without such a column."""
-    import pyarrow
-
     if column.exact_column is None:
         return None
-    encoded = text_column(table.column(column.exact_column)).dictionary_encode()
-    patterns = [export.exact_cells for export in exports() if export.exact_cells]
-    names = []
-    for text in encoded.dictionary.to_pylist():
-        name = text
-        for pattern in patterns:
-            if match := pattern.search(text):
-                name = match[1] or ""
-                break
-        facts = column.meaning(name) or {}
-        names.append(name if SYSTEM in facts or RELEASE in facts else None)
-    return pyarrow.array(names, pyarrow.string()).take(encoded.indices)
+    return map_texts(text_column(table.column(column.exact_column)), partial(_find_exact_name, column))
+
+
+def _find_exact_name(column: Column, text: str) -> str | None:
+    matches = (export.exact_cells.search(text) for export in exports() if export.exact_cells)
+    name = next((match[1] or "" for match in matches if match), text)
+    facts = column.meaning(name) or {}
+    return name if SYSTEM in facts or RELEASE in facts else None
 
 
 def configured_only(column: Column, table: Any, cells: Mapping[str, Cells], exact_names: Any) -> Any:

@@ -15,7 +15,16 @@ from typing import Any
 
 from supportable.facts.field_names import NODES, OF_CLUSTER, PRODUCT
 from supportable.facts.fields import FIELDS
-from supportable.fleet.inventory.cells import UNKNOWN, VALUES_FROM, Cells, merged_runs, non_empty, stated_rows, stored_as_text
+from supportable.fleet.inventory.cells import (
+    UNKNOWN,
+    VALUES_FROM,
+    Cells,
+    any_filled,
+    merged_runs,
+    stated_rows,
+    stored_as_text,
+    unknown_cells,
+)
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, NODE_NAME, is_name_of_item
 from supportable.fleet.inventory.rows.mapped_rows import YES, MappedRows
 from supportable.fleet.inventory.rows.node_versions import NodeVersions, mark_disputed_releases
@@ -57,34 +66,27 @@ class NodeRows:
         import pyarrow
 
         fleet, rows_before = self.fleet, 0
-        node_columns = [column for column in fleet.mapping.columns if column.listing == NODES]
+        node_columns = [column.name for column in fleet.mapping.columns if column.listing == NODES]
         for raw, keys in fleet.read_batches():
             rows = len(keys)
             cells = fleet.cells_of(list(fleet.mapping.columns), raw.columns, raw.place, keys) | fleet.labels_of(raw.columns)
-            is_node = numpy.zeros(rows, bool)
-            for column in node_columns:
-                is_node |= non_empty(raw.columns.column(raw.columns.schema.get_field_index(column.name)))
+            is_node = any_filled(raw.columns, node_columns)
             flag_codes, count_codes = fleet.completeness(NODES, raw.columns, raw.place)
             arrays = [keys, pyarrow.array(numpy.arange(rows_before, rows_before + rows)), pyarrow.array(is_node), pyarrow.array(flag_codes)]
             arrays.append(pyarrow.array(numpy.full(rows, UNKNOWN) if count_codes is None else count_codes))
             for field in self._fields:
-                arrays += self._encode_field(field, cells.get(field), rows)
+                arrays += self._encode_field(field, cells.get(field) or unknown_cells(field, rows))
             rows_before += rows
             yield pyarrow.RecordBatch.from_arrays(arrays, schema=self.schema)
 
-    def _encode_field(self, field: str, cells: Cells | None, rows: int) -> list[Any]:
-        """Return the one or two columns of a field. Without `cells`, it is unknown in all rows."""
+    def _encode_field(self, field: str, cells: Cells) -> list[Any]:
+        """Return the one or two columns of a field."""
         import numpy
         import pyarrow
 
         if not stored_as_text(field):
-            codes = numpy.zeros(rows, numpy.int64) if cells is None else cells.codes
-            return [pyarrow.array(codes.astype(numpy.int64 if FIELDS[field].kind == "integer" else numpy.int32))]
-        if cells is None:
-            cells = Cells(None, pyarrow.nulls(rows, pyarrow.string()))
-        if field not in self.fleet.may_be_absent:
-            return [cells.texts]
-        return [cells.texts, pyarrow.array(numpy.zeros(rows, bool) if cells.absent is None else cells.absent)]
+            return [pyarrow.array(cells.codes.astype(numpy.int64 if FIELDS[field].kind == "integer" else numpy.int32))]
+        return [cells.texts, pyarrow.array(cells.is_absent)] if field in self.fleet.may_be_absent else [cells.texts]
 
     def deployments(self, batches: list[Any]) -> Iterator[Any]:
         """Yield the deployments in sorted batches, which must contain all rows of each of their keys."""

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from supportable.fleet.advised import Advised
-from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.cells import count_texts, text_column
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.mapping.model import InventoryMapping
@@ -41,8 +41,7 @@ class RetiredRows:
                 statuses = text_column(cells.column(name))
             except pyarrow.ArrowException:
                 continue  # The column holds no text.
-            found = {entry["values"]: entry["counts"] for entry in statuses.drop_null().value_counts().to_pylist()}
-            words = {word: rows for word, rows in found.items() if means_retired(word)}
+            words = {word: rows for word, rows in count_texts(statuses).items() if means_retired(word)}
             self.counts[name].update(words)
             is_retired = pc.or_(is_retired, pc.is_in(statuses, pyarrow.array(list(words), statuses.type)))
         if self.counts:
