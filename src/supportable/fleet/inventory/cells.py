@@ -16,6 +16,7 @@ from typing import Any, NamedTuple
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.versions import version_key
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import WHOLE_WITH_POINT
 from supportable.fleet.inventory.mapping.model import Column, is_name_of_item
 from supportable.fleet.inventory.report import Tally
@@ -41,8 +42,6 @@ class Cells(NamedTuple):
     @property
     def is_absent(self) -> Any:
         """A mask of the rows that say that there is no such thing."""
-        import numpy
-
         if self.codes is not None:
             return self.codes == IS_ABSENT
         return numpy.zeros(len(self.texts), bool) if self.absent is None else self.absent
@@ -50,9 +49,6 @@ class Cells(NamedTuple):
 
 def unknown_cells(field: str, rows: int) -> Cells:
     """Return cells that say nothing about a field."""
-    import numpy
-    import pyarrow
-
     return Cells(None, pyarrow.nulls(rows, pyarrow.string())) if stored_as_text(field) else Cells(numpy.zeros(rows, numpy.int64))
 
 
@@ -83,8 +79,6 @@ class FieldCoder:
 
     def decoded(self, codes: Any) -> Any:
         """Return the values of codes as an Arrow array, NULL where unknown or absent."""
-        import pyarrow
-
         if self.kind == "integer":
             return _list_positions(codes)
         kind = pyarrow.bool_() if self.kind == "boolean" else pyarrow.string()
@@ -93,16 +87,11 @@ class FieldCoder:
 
 def _list_positions(codes: Any) -> Any:
     """Return the position of each code among the values, or NULL if it is unknown or absent."""
-    import pyarrow
-
     return pyarrow.array(codes - VALUES_FROM, pyarrow.int64(), mask=codes < VALUES_FROM)
 
 
 def text_column(array: Any) -> Any:
     """Return a column as trimmed strings, with NULL for empty cells."""
-    import pyarrow
-    import pyarrow.compute as pc
-
     if pyarrow.types.is_dictionary(array.type):
         array = array.dictionary_decode()
     if pyarrow.types.is_floating(array.type):
@@ -113,23 +102,17 @@ def text_column(array: Any) -> Any:
 
 def concatenated(array: Any, beside: Any, separator: str = " ") -> Any:
     """Concatenate two columns, because many exports keep `Linux Red Hat` and `8.10` apart. NULL where the first is empty."""
-    import pyarrow.compute as pc
-
     first, second = text_column(array), text_column(beside)
     return pc.coalesce(pc.binary_join_element_wise(first, second, separator), first)
 
 
 def whole_numbers(array: Any) -> Any:
     """Return a column as text in which `8.0` is `8`."""
-    import pyarrow.compute as pc
-
     return pc.replace_substring_regex(text_column(array), WHOLE_WITH_POINT.pattern, r"\1")
 
 
 def texts_or(array: Any, other: Any) -> Any:
     """Return the text of a column, falling back to another where it is empty."""
-    import pyarrow.compute as pc
-
     return pc.coalesce(text_column(array), text_column(other))
 
 
@@ -148,9 +131,6 @@ def list_texts(column: Column, table: Any) -> Any:
 
 def non_empty(array: Any) -> Any:
     """Return a numpy mask of the cells that contain more than white space."""
-    import pyarrow
-    import pyarrow.compute as pc
-
     if pyarrow.types.is_dictionary(array.type):
         distinct = non_empty(array.dictionary)
         positions = array.indices.fill_null(0).to_numpy(zero_copy_only=False)
@@ -163,8 +143,6 @@ def non_empty(array: Any) -> Any:
 
 def any_filled(table: Any, names: Iterable[str]) -> Any:
     """Return a numpy mask of the rows in which any of these columns is filled."""
-    import numpy
-
     return numpy.logical_or.reduce([numpy.zeros(table.num_rows, bool), *(non_empty(table.column(name)) for name in names)])
 
 
@@ -176,16 +154,12 @@ def count_texts(texts: Any) -> dict[str, int]:
 
 def map_texts(texts: Any, function: Callable[[str], object], kind: str = "string") -> Any:
     """Return a function's result for each cell, as an Arrow array of the type `kind`. Each distinct text is read once; NULL stays."""
-    import pyarrow
-
     encoded = encoded_column(texts)
     return pyarrow.array(map(function, distinct_texts(encoded.dictionary)), kind).take(encoded.indices)
 
 
 def merged(field: str, cells: Sequence[Cells], tally: Tally) -> tuple[Cells, Any]:
     """Merge several columns for one field. Also return the rows in which they disagree, where the field is unknown."""
-    import numpy
-
     numbers, texts = _comparable_codes(field, cells)
     lowest = numpy.minimum.reduce([numpy.where(codes == UNKNOWN, numpy.iinfo(numpy.int64).max, codes) for codes in numbers])
     highest = numpy.maximum.reduce(numbers)
@@ -194,9 +168,6 @@ def merged(field: str, cells: Sequence[Cells], tally: Tally) -> tuple[Cells, Any
 
 def filled_from(cells: Cells, other: Cells) -> Cells:
     """Return the cells of one field, with those of `other` where they are unknown."""
-    import numpy
-    import pyarrow.compute as pc
-
     if cells.codes is not None:
         return Cells(numpy.where(cells.codes == UNKNOWN, other.codes, cells.codes))
     unknown = ~stated_rows(cells) & ~cells.is_absent
@@ -205,8 +176,6 @@ def filled_from(cells: Cells, other: Cells) -> Cells:
 
 def without_absence(cells: Cells, rows: Any) -> Cells:
     """Return coded cells in which these rows are unknown instead of absent."""
-    import numpy
-
     return Cells(numpy.where(rows & (cells.codes == IS_ABSENT), UNKNOWN, cells.codes))
 
 
@@ -215,8 +184,6 @@ def merged_runs(field: str, cells: Cells, starts: Any, tally: Tally, keys: Any =
 
     `starts` holds the first index of each run, and `keys` its deployment.
     """
-    import numpy
-
     numbers, texts = _comparable_codes(field, [cells])
     lowest = numpy.minimum.reduceat(numpy.where(numbers[0] == UNKNOWN, numpy.iinfo(numpy.int64).max, numbers[0]), starts)
     highest = numpy.maximum.reduceat(numbers[0], starts)
@@ -227,8 +194,6 @@ def merged_runs(field: str, cells: Cells, starts: Any, tally: Tally, keys: Any =
 
 def differing_runs(field: str, cells: Cells, starts: Any) -> Any:
     """Return a mask of the runs whose rows state different values."""
-    import numpy
-
     (numbers,), _ = _comparable_codes(field, [cells])
     lowest = numpy.minimum.reduceat(numpy.where(numbers == UNKNOWN, numpy.iinfo(numpy.int64).max, numbers), starts)
     return lowest < numpy.maximum.reduceat(numbers, starts)
@@ -241,9 +206,6 @@ def stated_rows(cells: Cells) -> Any:
 
 def only_where(cells: Cells, mask: Any) -> Cells:
     """Return the cells, unknown outside a mask."""
-    import numpy
-    import pyarrow.compute as pc
-
     if cells.codes is not None:
         return Cells(numpy.where(mask, cells.codes, UNKNOWN))
     return Cells(None, pc.if_else(mask, cells.texts, None), None if cells.absent is None else cells.absent & mask)
@@ -254,8 +216,6 @@ def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tal
 
     If `texts` is given, the codes stand for its strings.
     """
-    import numpy
-
     stated = highest != UNKNOWN
     agree = stated & (lowest == highest)
     tally.disagree(field, int((stated & ~agree).sum()))
@@ -268,9 +228,6 @@ def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tal
 
 def _comparable_codes(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:
     """Return mutually comparable codes for these cells, and the texts that they represent (`None` for the field's own codes)."""
-    import numpy
-    import pyarrow
-
     if cells[0].texts is None:
         return [cell.codes for cell in cells], None
     texts = pyarrow.chunked_array([cell.texts for cell in cells], pyarrow.string()).combine_chunks().dictionary_encode()
@@ -289,8 +246,6 @@ def _comparable_codes(field: str, cells: Sequence[Cells]) -> tuple[list[Any], An
 
 def encoded_column(array: Any) -> Any:
     """Return a column in dictionary encoding."""
-    import pyarrow
-
     if pyarrow.types.is_dictionary(array.type):
         return array
     if pyarrow.types.is_boolean(array.type) or pyarrow.types.is_null(array.type):

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet
 from supportable.fleet.rows import DOUBTS, KEY
@@ -16,15 +17,11 @@ from supportable.fleet.rows import DOUBTS, KEY
 
 def schema_with_doubts(fleet: Fleet | NormalFleet) -> Any:
     """Return the columns of the batches that `with_doubts` yields."""
-    import pyarrow
-
     return fleet.schema if isinstance(fleet, NormalFleet) else fleet.schema.append(pyarrow.field(DOUBTS, pyarrow.string()))
 
 
 def with_doubts(fleet: Fleet | NormalFleet) -> Iterator[Any]:
     """Yield the batches with the `|doubts` column. A normalised file either has it already or has no doubts."""
-    import pyarrow
-
     if isinstance(fleet, NormalFleet):
         yield from fleet
         return

@@ -18,6 +18,7 @@ from supportable.evidence.names.release_names import read_release_name
 from supportable.facts.field_names import NODE_RELEASE, SYSTEM
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.proposal.profiles import likely_release_column
@@ -77,8 +78,6 @@ class Fleet(MappedRows):
 
     def _count_lost_rows(self) -> Iterator[Any]:
         """Yield a system without facts for each row that could not be used, so that no total looks better for it."""
-        import pyarrow
-
         keys = list(name_lost_rows(self.inventory.sources, self.tally))
         self.tally.deployments += len(keys)
         self.tally.without_release += len(keys)
@@ -95,16 +94,11 @@ class Fleet(MappedRows):
 
     def reader(self) -> Any:
         """Return the batches as a `pyarrow.RecordBatchReader`."""
-        import pyarrow
-
         return pyarrow.RecordBatchReader.from_batches(self.schema, iter(self))
 
 
 def _count_without_release(batch: Any, tally: Tally) -> int:
     """Count the deployments with no release of an application or operating system. A hypervisor's host needs neither."""
-    import numpy
-    import pyarrow.compute as pc
-
     has_release = numpy.zeros(batch.num_rows, bool)
     if "workload.release" in batch.schema.names:
         has_release |= batch.column("workload.release").is_valid().to_numpy(zero_copy_only=False)

@@ -18,6 +18,7 @@ from supportable.errors import Place
 from supportable.facts.field_names import PRODUCT
 from supportable.facts.fields import fold
 from supportable.fleet.inventory.cells import any_filled, count_texts, non_empty, text_column
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.model import ROW_INDEX, ROW_NUMBER, InventoryMapping
 from supportable.fleet.inventory.report import Tally
 
@@ -62,9 +63,6 @@ _ADDED_COLUMNS = frozenset({ROW_INDEX, ROW_NUMBER})
 
 def without_headers(table: Any, place: Place, tally: Tally) -> Any:
     """Remove repeated headers, which occur where pages or exports were concatenated."""
-    import pyarrow
-    import pyarrow.compute as pc
-
     has_several_columns = len(set(table.schema.names) - _ADDED_COLUMNS) > 1
     is_header = pyarrow.repeat(has_several_columns, table.num_rows)
     for name, column in zip(table.schema.names, table.columns, strict=True):
@@ -81,9 +79,6 @@ def without_headers(table: Any, place: Place, tally: Tally) -> Any:
 
 def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[str]]], place: Place, tally: Tally) -> Any:
     """Return the rows of a batch without those that have one of these words in these columns."""
-    import pyarrow
-    import pyarrow.compute as pc
-
     for name, words in leave_out:
         texts = text_column(table.column(name))
         excluded = {text: rows for text, rows in count_texts(texts).items() if fold(text) in words}
@@ -96,9 +91,6 @@ def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[s
 
 def without_totals(table: Any, naming: Sequence[str], place: Place, tally: Tally) -> Any:
     """Remove totals, footers and separator lines. `naming` lists the columns that identify a row, the most specific first."""
-    import numpy
-    import pyarrow
-
     naming = [name for name in naming if name not in _ADDED_COLUMNS]
     kept = numpy.ones(table.num_rows, bool)
     rows = rows_without_text(table, naming)
@@ -118,10 +110,6 @@ def without_totals(table: Any, naming: Sequence[str], place: Place, tally: Tally
 
 def rows_without_text(table: Any, naming: Sequence[str]) -> Any:
     """Return the indices of the rows that have only labels and numbers. Most rows are ruled out by the first column that is read."""
-    import numpy
-    import pyarrow
-    import pyarrow.compute as pc
-
     rows = numpy.arange(table.num_rows)
     for name in dict.fromkeys([*naming, *table.schema.names]):
         if name in _ADDED_COLUMNS or not len(rows):
@@ -140,10 +128,6 @@ def rows_without_text(table: Any, naming: Sequence[str]) -> Any:
 
 def _has_label(table: Any) -> Any:
     """Return a mask of the rows with a label or a separator in any cell, so that numbered systems are not examined one by one."""
-    import numpy
-    import pyarrow
-    import pyarrow.compute as pc
-
     labelled = numpy.zeros(table.num_rows, bool)
     for column in table.columns:
         with suppress(pyarrow.ArrowException):
@@ -175,8 +159,6 @@ def _label_of(cells: Mapping[str, object], naming: Sequence[str]) -> str | None:
 
 def record_keyless_rows(table: Any, mapping: InventoryMapping, place: Place, tally: Tally) -> None:
     """Record why each of these rows, which have no key, is skipped."""
-    import numpy
-
     is_empty = ~any_filled(table, [name for name in table.schema.names if name != ROW_INDEX])
     node_columns = _list_node_columns(mapping)
     is_node = any_filled(table, node_columns) if node_columns else ~is_empty

@@ -36,6 +36,7 @@ from supportable.fleet.inventory.formats.secret_labels import may_be_label
 from supportable.fleet.inventory.formats.uneven_rows import is_footer
 from supportable.fleet.inventory.formats.workbooks import KINDS, SheetCells, cell_text, read_all_sheets
 from supportable.fleet.inventory.formats.workspace import explain_errors
+from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.stored_notes import find_notes_in_file, find_notes_in_rows
@@ -349,10 +350,7 @@ def _find_end_of_value(text: str, start: int) -> int:
 
 
 def _clean_parquet(path: Path, needed: Collection[str], notes: Mapping[str, str]) -> None:
-    import pyarrow
-    import pyarrow.parquet
-
-    table = pyarrow.parquet.read_table(path)
+    table = parquet.read_table(path)
     columns = _RowCleaner(table.schema.names, unique_names(table.schema.names), needed)
     cleaned = table
     for place in columns.unneeded:
@@ -371,7 +369,7 @@ def _clean_parquet(path: Path, needed: Collection[str], notes: Mapping[str, str]
             if without_secrets != cells:
                 cleaned = cleaned.set_column(place, field, pyarrow.array(without_secrets, field.type))
     if cleaned is not table:
-        pyarrow.parquet.write_table(cleaned, path)
+        parquet.write_table(cleaned, path)
 
 
 def _clean_nested(value: Any, needed_keys: Collection[str], *, is_secret: bool = False) -> Any:
@@ -390,8 +388,6 @@ def _clean_nested(value: Any, needed_keys: Collection[str], *, is_secret: bool =
 
 def _list_distinct(column: Any) -> list[str]:
     """Return the different texts of a column, or none if it has another type."""
-    import pyarrow
-
     kind = column.type.value_type if pyarrow.types.is_dictionary(column.type) else column.type
     if kind not in (pyarrow.string(), pyarrow.large_string()):
         return []

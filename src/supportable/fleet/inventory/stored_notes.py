@@ -21,6 +21,7 @@ from supportable.fleet.inventory.cells import list_texts, text_column
 from supportable.fleet.inventory.columns.shown_cells import list_releases
 from supportable.fleet.inventory.formats import noted_secrets
 from supportable.fleet.inventory.formats.opening import open_inventory
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.cell_values import CellValue
 from supportable.fleet.inventory.mapping.load import read_first_choice
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
@@ -37,8 +38,6 @@ def find_notes_in_rows(
     path: Path, sheet: str | None, names: Sequence[str], rows: Sequence[Sequence[str]], mapping: InventoryMapping | None
 ) -> dict[str, str]:
     """Return the replacements for the rows of a CSV file or a sheet, whose columns have these names."""
-    import pyarrow
-
     columns = [pyarrow.array([row[place] if place < len(row) else "" for row in rows], pyarrow.string()) for place in range(len(names))]
     return _find_notes(path, sheet, [pyarrow.RecordBatch.from_arrays(columns, names=list(names))], mapping)
 
@@ -128,8 +127,6 @@ def _find_row(tables: Sequence[Any], name: str, text: str) -> Any:
 
 def _read(row: Any, mapping: InventoryMapping, name: str, text: str) -> list[CellValue]:
     """Return what the mapping would read from a text in the column `name` of a row, with the cells that complete it."""
-    import pyarrow
-
     if row is None:
         return []
     row = row.set_column(row.schema.get_field_index(name), name, pyarrow.array([text]))

@@ -17,6 +17,7 @@ from typing import Any
 from supportable.facts.fields import FIELDS, fold
 from supportable.files.cache import cached
 from supportable.fleet.inventory.cells import map_texts, text_column
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER, Column, InventoryMapping
 from supportable.pages.words import joined
 from supportable.redaction.text import names_secret, redact
@@ -111,8 +112,6 @@ class SecretCells:
 
     def hide(self, batch: Any) -> Any:
         """Return a record batch without secrets."""
-        import pyarrow
-
         for place, name in enumerate(batch.schema.names):
             has_secrets = name in self._hidden_names or is_hidden(name, self._mapping)
             if has_secrets and not pyarrow.types.is_nested(batch.column(place).type):

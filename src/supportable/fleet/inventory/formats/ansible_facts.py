@@ -23,6 +23,7 @@ from supportable.facts.field_names import SYSTEM
 from supportable.files.decoding import decode
 from supportable.fleet.inventory.formats.source import Source
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.report import Tally
 
 _HOST, _SYSTEM = "Host", "Operating system"
@@ -73,8 +74,6 @@ class AnsibleFacts(Source):
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
         """Yield the rows of these columns, skipping files without facts."""
-        import pyarrow
-
         tally.rows += len(self._files)
         for path in self._files:
             if not self._rows[path]:

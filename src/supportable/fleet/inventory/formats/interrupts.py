@@ -13,6 +13,8 @@ from contextlib import contextmanager, suppress
 from typing import Any
 from weakref import WeakSet
 
+from supportable.fleet.inventory.lazy_libraries import duckdb
+
 _CONNECTIONS: WeakSet[Any] = WeakSet()
 
 
@@ -43,8 +45,6 @@ def cancel_queries_on_interrupt() -> Iterator[None]:
 
 def _interrupt(_number: int, _frame: object) -> None:
     for connection in list(_CONNECTIONS):
-        import duckdb
-
         with suppress(duckdb.ConnectionException):
             connection.interrupt()
     raise KeyboardInterrupt

@@ -18,6 +18,7 @@ from supportable.fleet.inventory.formats.csv_files import CsvFile
 from supportable.fleet.inventory.formats.source import Source, read_rows
 from supportable.fleet.inventory.formats.workbooks import KINDS
 from supportable.fleet.inventory.formats.workspace import Workspace
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import Join
 from supportable.fleet.inventory.report import Tally
@@ -75,9 +76,6 @@ class Joined(Source):
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
         """Yield the rows of these columns."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         cells = {name: self._read_cells_by_key(self._original_names[name]) for name in names if name in self._original_names}
         source_names = list(dict.fromkeys([*(name for name in names if name not in cells), self._join.column]))
         for batch in self.source.batches(source_names, lists, tally):

@@ -30,6 +30,7 @@ from supportable.fleet.inventory.formats.secret_labels import (
 )
 from supportable.fleet.inventory.formats.source import Source
 from supportable.fleet.inventory.formats.unexplained_names import UnexplainedNames
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.column_names import column_called, is_untitled
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER, Column, InventoryMapping
@@ -100,8 +101,6 @@ class ShownCells:
 
 def find_understood_rows(table: Any, mapping: InventoryMapping) -> Any:
     """Return a mask of the rows of which anything is recognised."""
-    import numpy
-
     is_understood = numpy.zeros(table.num_rows, bool)
     # The operating system settles most rows.
     for column in sorted(list_fact_columns(table, mapping), key=lambda column: column.main_field != SYSTEM):
@@ -118,8 +117,6 @@ def has_label(table: Any) -> bool:
 
 def count_noted(table: Any, mapping: InventoryMapping, is_understood: Any) -> Counter[tuple[str, str]]:
     """Count, by column and text, the cells that follow a label, or are in a row that has a label for its name and is not understood."""
-    import numpy
-
     columns = {name: text_column(table.column(name)).fill_null("") for name in table.schema.names}
     filled = {name: ~_match(texts, "^$") for name, texts in columns.items()}
     labels = {name: _find_labels(texts) for name, texts in columns.items()}
@@ -203,8 +200,6 @@ def name_as_mapped(names: Sequence[str], mapping: InventoryMapping) -> list[str]
 
 def read_columns(source: Source, names: Sequence[str], tally: Tally) -> Iterator[Any]:
     """Yield batches with those of these columns that a file has, and that hold no lists."""
-    import pyarrow
-
     columns = source.columns()
     spellings = {column_called(name, columns): name for name in names}
     present = [spelled for spelled in spellings if spelled in columns]
@@ -269,15 +264,11 @@ def _find_labels(texts: Any) -> Any:
 
 
 def _match(texts: Any, pattern: str) -> Any:
-    import pyarrow.compute as pc
-
     return pc.match_substring_regex(texts, pattern, ignore_case=True).to_numpy(zero_copy_only=False)
 
 
 def _select(texts: Any, test: Callable[[str], object], rows: Any) -> Any:
     """Return a mask of those `rows` whose text passes a test. Each distinct text is tested once."""
-    import numpy
-
     selected = numpy.zeros(len(texts), bool)
     selected[rows] = map_texts(texts.filter(rows), lambda text: bool(text and test(text)), "bool").to_numpy(zero_copy_only=False)
     return selected

@@ -24,6 +24,7 @@ from supportable.fleet.inventory.formats.parquet_and_json import AS_TEXT, JsonLi
 from supportable.fleet.inventory.formats.source import Source
 from supportable.fleet.inventory.formats.workbooks import KINDS as WORKBOOKS
 from supportable.fleet.inventory.formats.workspace import Workspace
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import ROW_NUMBER, InventoryMapping, Join
 from supportable.fleet.inventory.report import Tally
@@ -98,8 +99,6 @@ class Inventory:
         if ROW_NUMBER not in names or ROW_NUMBER in self.columns():
             yield from self._source_batches(names, lists, tally, choose)
             return
-        import pyarrow
-
         others = [name for name in names if name != ROW_NUMBER]
         rows_before = 0
         for raw in self._source_batches(others or list(self.columns())[:1], lists, tally, choose):

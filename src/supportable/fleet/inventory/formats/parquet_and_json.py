@@ -20,6 +20,7 @@ from supportable.files.text_lines import REPLACEMENT, describe_reading, encoding
 from supportable.fleet.inventory.formats.json_documents import as_lines, is_oversized
 from supportable.fleet.inventory.formats.source import Source
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, first_line, literal, quoted
+from supportable.fleet.inventory.lazy_libraries import numpy, parquet, pyarrow
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.report import Tally
 
@@ -40,26 +41,21 @@ class ParquetFile(Source):
 
     def columns(self) -> dict[str, str]:
         """Return the columns with their Arrow types."""
-        import pyarrow.parquet
-
         if self.path.stat().st_size == 0:
             raise InventoryError("the file is empty", self.place, "remove it, or export it again")
         with explain_errors(self.place, "the file cannot be read as Parquet"):
-            schema = pyarrow.parquet.read_schema(self.path)
+            schema = parquet.read_schema(self.path)
         types = {name: str(kind) for name, kind in zip(schema.names, schema.types, strict=True)}
         return types | dict.fromkeys(self._read_partitions(schema.names), "string")
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
         """Yield the rows of these columns."""
-        import pyarrow.parquet
-        import pyarrow.types
-
         with explain_errors(self.place, "the file cannot be read as Parquet"):
-            schema = pyarrow.parquet.read_schema(self.path)
+            schema = parquet.read_schema(self.path)
             partitions = self._read_partitions(schema.names)
             stored = [name for name in names if name not in partitions]
             texts = [name for name in stored if pyarrow.types.is_string(schema.field(name).type)]
-            with pyarrow.parquet.ParquetFile(self.path, read_dictionary=texts, pre_buffer=False) as file:
+            with parquet.ParquetFile(self.path, read_dictionary=texts, pre_buffer=False) as file:
                 for batch in file.iter_batches(BATCH_ROWS, columns=stored, use_threads=False):
                     tally.rows += batch.num_rows
                     for name, value in partitions.items():
@@ -136,8 +132,6 @@ class JsonLines(Source):
 
     def list_all_keys(self) -> list[str]:
         """Return the `columns`, and the keys that only later lines have."""
-        import pyarrow
-
         keys = dict.fromkeys(self.columns())
         query = "SELECT DISTINCT unnest(CASE WHEN json_valid(line) THEN json_keys(line) END) FROM block ORDER BY 1"
         with explain_errors(self.place, "the file cannot be read as JSON lines"), self._workspace.connect() as connection:
@@ -148,9 +142,6 @@ class JsonLines(Source):
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
         """Yield the rows of these columns as text, skipping lines that are not JSON objects."""
-        import numpy
-        import pyarrow
-
         query, checks = json_query(names, lists)
         has_right_shape = " AND ".join(["json_type(line) = 'OBJECT'", *checks])
         is_usable = f"CASE WHEN json_valid(line) THEN coalesce({has_right_shape}, false) ELSE false END"
@@ -216,8 +207,6 @@ class JsonLines(Source):
 
 def _number_lines(first: int, lines: list[str]) -> tuple[Any, Any]:
     """Return the lines that are not empty, and their line numbers, as Arrow arrays."""
-    import pyarrow
-
     numbers = [number for number, line in enumerate(lines, first) if line and not line.isspace()]
     return pyarrow.array([lines[number - first] for number in numbers], pyarrow.string()), pyarrow.array(numbers, pyarrow.int64())
 

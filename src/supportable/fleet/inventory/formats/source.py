@@ -10,6 +10,7 @@ from typing import Any
 
 from supportable.errors import Place
 from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.report import Tally
 
 
@@ -50,8 +51,6 @@ class Source(ABC):
 
 def read_rows(source: Source, names: Sequence[str]) -> Iterator[dict[str, str | None]]:
     """Yield the rows of a source as texts. A cell is `None` if it is empty, holds no text, or the source lacks its column."""
-    import pyarrow
-
     present = [name for name in names if name in source.columns()]
     empty_row = dict.fromkeys(names)
     for batch in source.batches(present, {}, Tally()) if present else ():
@@ -64,7 +63,5 @@ def read_rows(source: Source, names: Sequence[str]) -> Iterator[dict[str, str | 
 
 def make_text_batch(rows: Sequence[Sequence[str | None]], names: Sequence[str]) -> Any:
     """Return rows of texts as a record batch."""
-    import pyarrow
-
     columns = [pyarrow.array(column, pyarrow.string()) for column in zip(*rows, strict=True)]
     return pyarrow.RecordBatch.from_arrays(columns, names=list(names))

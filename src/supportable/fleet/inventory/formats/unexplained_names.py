@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.report import NOT_SHOWN
 from supportable.fleet.inventory.row_kinds import rows_without_text
@@ -29,8 +30,6 @@ class UnexplainedNames:
 
     def take(self, table: Any, is_understood: Any) -> None:
         """Note the names in a batch."""
-        import pyarrow
-
         mapped = table.select([name for name in table.schema.names if name in self._mapping.columns_read()])
         is_unknown = ~is_understood
         # A total must keep its cells to be told from a machine.
@@ -47,8 +46,6 @@ class UnexplainedNames:
                     self._machines[column, text, shape].add(machine)
 
     def _read_names(self, table: Any, column: str) -> Any:
-        import pyarrow.compute as pc
-
         texts = text_column(table.column(column))
         is_filled_down = self._mapping.without_key == "above" and column in self._mapping.key
         return pc.fill_null_forward(texts) if is_filled_down else texts
@@ -79,6 +76,4 @@ class UnexplainedNames:
 
 def _list_shapes(texts: Any) -> Any:
     """Return the texts in lower case, with a 0 for each short number."""
-    import pyarrow.compute as pc
-
     return pc.replace_substring_regex(pc.utf8_lower(texts), r"\d{1,3}", "0")

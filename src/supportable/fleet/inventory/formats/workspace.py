@@ -17,6 +17,7 @@ from supportable.errors import InventoryError, Place, reason_of
 from supportable.files.installation import install_command
 from supportable.files.parse_errors import describe_parse_error
 from supportable.fleet.inventory.formats.interrupts import interruptible
+from supportable.fleet.inventory.lazy_libraries import duckdb, pyarrow
 
 MEMORY_MB = 256
 """DuckDB's memory limit before it spills to disk. This program's batches and tables need about as much again."""
@@ -42,8 +43,6 @@ class Workspace:
 
     def connect(self, database: str = ":memory:", read_only: bool = False) -> Any:
         """Return a DuckDB connection that keeps to the memory limit and never downloads an extension."""
-        import duckdb
-
         settings: dict[str, Any] = {
             "memory_limit": f"{self.memory_mb}MB",
             "temp_directory": str(self.folder / "spilled"),
@@ -82,9 +81,6 @@ def require_libraries() -> None:
 @contextmanager
 def explain_errors(place: Place, what: str) -> Iterator[None]:
     """Convert library errors into a one-sentence `InventoryError` with a location."""
-    import duckdb
-    import pyarrow
-
     try:
         yield
     except duckdb.OutOfMemoryException:
@@ -103,9 +99,6 @@ def explain_errors(place: Place, what: str) -> Iterator[None]:
 @contextmanager
 def registered_batches(connection: Any, name: str, schema: Any, batches: Iterator[Any]) -> Iterator[None]:
     """Register batches with DuckDB under a name. An error raised while producing them propagates unchanged, not wrapped by DuckDB."""
-    import duckdb
-    import pyarrow
-
     failed: list[BaseException] = []
 
     def guarded_batches() -> Iterator[Any]:

@@ -33,6 +33,7 @@ from supportable.fleet.inventory.columns.value_roles import TABLES, roles_from_p
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.source import read_rows
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.load import OR_ELSE, load_names, read_mapping
 from supportable.fleet.inventory.mapping.model import Join
@@ -48,8 +49,6 @@ _FREQUENT = 30
 
 def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> tuple[ColumnProfile, ...]:
     """Profile each column from the first rows of each file."""
-    import pyarrow
-
     types = inventory.columns()
     value_counts: dict[str, Counter[str]] = {name: Counter() for name in types}
     filled = dict.fromkeys(types, 0)

@@ -18,6 +18,7 @@ from supportable.fleet.inventory.cells import (
     FieldCoder,
     unknown_cells,
 )
+from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import may_be_absent
 from supportable.fleet.inventory.mapping.model import (
     NAME_OF_ITEM,
@@ -43,8 +44,6 @@ class BatchBuilder:
 
     def build_batch(self, keys: Any, cells: dict[str, Cells], listings: Sequence[tuple[str, Any]]) -> Any:
         """Return a batch from the deployments' keys, their own cells, and the columns that `build_listing` gave."""
-        import pyarrow
-
         columns = {KEY: keys}
         for label, _ in self._mapping.labels:
             columns[label_column(label)] = cells[label_column(label)].texts
@@ -62,9 +61,6 @@ class BatchBuilder:
 
     def build_listing(self, listing: str, cells: dict[str, Cells], offsets: Any, complete: Any) -> list[tuple[str, Any]]:
         """Return the two columns of a listing. `cells` has the items of all deployments, and `offsets` where those of each begin."""
-        import numpy
-        import pyarrow
-
         item_count = int(offsets[-1])
         members: dict[str, Any] = {}
         for field in self._list_item_fields(listing):
@@ -78,8 +74,6 @@ class BatchBuilder:
 
     def build_field(self, field: str, cells: Cells | None, rows: int) -> list[tuple[str, Any]]:
         """Return a field's column of values, and its `|absent` column if it has one. Without `cells`, all values are unknown."""
-        import pyarrow
-
         cells = cells or unknown_cells(field, rows)
         values = cells.texts if cells.codes is None else self._codes[field].decoded(cells.codes)
         columns = [(_name_column(field), values)]
@@ -88,8 +82,6 @@ class BatchBuilder:
         return columns
 
     def _make_schema(self) -> Any:
-        import pyarrow
-
         columns = [(name, pyarrow.string()) for name in (KEY, *self._mapping.label_columns)]
         columns += self._list_types(self._mapping.fields_of(None))
         for listing in self._mapping.listings:
@@ -100,8 +92,6 @@ class BatchBuilder:
 
     def _list_types(self, fields: Sequence[str]) -> list[tuple[str, Any]]:
         """Return the name and the Arrow type of each column that `build_field` gives for these fields."""
-        import pyarrow
-
         types = {"integer": pyarrow.int64(), "boolean": pyarrow.bool_()}
         columns = []
         for field in fields:

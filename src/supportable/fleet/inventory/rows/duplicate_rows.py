@@ -14,6 +14,7 @@ from typing import Any
 from supportable.errors import Place
 from supportable.facts.field_names import NODES, RELEASE, SYSTEM
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, explain_errors, registered_batches
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
@@ -24,7 +25,6 @@ from supportable.fleet.rows import KEY, disputed_mark, mark_versions
 
 def find_shared_keys(fleet: MappedRows) -> Any:
     """Return the keys that occur in more than one row, reading only the key columns."""
-    import pyarrow
 
     def keys() -> Iterator[Any]:
         for raw in fleet.inventory.batches(list(fleet.mapping.key), {}, Tally()):
@@ -39,8 +39,6 @@ def find_shared_keys(fleet: MappedRows) -> Any:
 
 def merge_stored_rows(fleet: MappedRows, stored_rows: Any) -> Iterator[Any]:
     """Sort and merge the rows that share a key. This is the only step that processes rows one by one."""
-    import pyarrow
-
     connection = fleet.inventory.workspace.connection
     with pyarrow.memory_map(str(stored_rows)) as source:
         connection.register("shared_rows", pyarrow.ipc.open_stream(source))
@@ -92,6 +90,4 @@ def _merge_only_node(fleet: MappedRows, rows: list[dict[str, Any]]) -> list[dict
 
 def add_row_number(schema: Any) -> Any:
     """Return the schema of the rows that are set aside. Their number keeps the rows of one key in order when they are sorted."""
-    import pyarrow
-
     return schema.append(pyarrow.field("|number", pyarrow.int64()))

@@ -14,6 +14,7 @@ from typing import Any
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import HYPERVISOR, SERVICE, SYSTEM, VIRTUAL
 from supportable.fleet.inventory.cells import Cells, distinct_texts, encoded_column
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import Meaning
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping, listing_of
 from supportable.fleet.rows import absent_column
@@ -36,8 +37,6 @@ class Everywhere:
 
     def markers_for(self, column: Column, array: Any) -> dict[str, Cells]:
         """Return the markers for one column of a batch."""
-        import pyarrow
-
         fields = [field for field in column.settable if field in self._marked]
         if not fields:
             return {}
@@ -52,9 +51,6 @@ class Everywhere:
 
     def fill(self, columns: dict[str, Any], cells: Mapping[str, Cells], listing: str | None) -> None:
         """Put the facts into `columns`, in place: those of deployments or, with a `listing` such as `nodes`, those of its items."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         # Order matters: first whether a machine is virtual, then its hypervisor, then the hypervisor's details.
         fields = [field for field in self._facts if listing_of(field) == listing]
         for field in sorted(fields, key=lambda field: (field != VIRTUAL, field)):
@@ -76,8 +72,6 @@ class Everywhere:
 
 def find_silent_rows(field: str, columns: Mapping[str, Any], cells: Mapping[str, Cells]) -> Any:
     """Return a mask of the rows in which neither the inventory nor `everywhere` says anything about a field that has a marker."""
-    import pyarrow.compute as pc
-
     silent = columns[field].is_null()
     if _name_marker(field) in cells:
         silent = pc.and_(silent, cells[_name_marker(field)].texts.is_null())
@@ -93,9 +87,6 @@ def _mentions(field: str, meaning: Meaning | None, column: Column) -> bool:
 
 def _on_another_system(service: object, nodes: Any) -> Any:
     """Return which deployments have a node whose system this cluster software does not run on."""
-    import numpy
-    import pyarrow.compute as pc
-
     is_mismatched = numpy.zeros(len(nodes), bool)
     if service in _ON_WINDOWS and nodes.type.value_type.get_field_index(SYSTEM) >= 0:
         other = pc.not_equal(pc.starts_with(nodes.flatten().field(SYSTEM), "windows"), _ON_WINDOWS[service])

@@ -14,6 +14,7 @@ from typing import Any
 
 from supportable.facts.field_names import SYSTEM
 from supportable.fleet.inventory.cells import UNKNOWN, Cells, FieldCoder, text_column
+from supportable.fleet.inventory.lazy_libraries import numpy, pc
 from supportable.fleet.inventory.mapping.cell_values import with_subject
 from supportable.fleet.inventory.mapping.model import Column
 from supportable.fleet.inventory.report import Tally
@@ -25,9 +26,6 @@ def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], cod
 
     `earlier` has the operating systems of the other columns, as the numbers that `coder` assigns.
     """
-    import numpy
-    import pyarrow.compute as pc
-
     texts = text_column(array)
     encoded = texts.fill_null("").dictionary_encode()
     positions = encoded.indices.to_numpy(zero_copy_only=False)

@@ -9,6 +9,7 @@ from collections import Counter
 from typing import Any
 
 from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import NO_VALUE, truth_of
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
@@ -27,9 +28,6 @@ def values_by_column(fleet: MappedRows) -> dict[str, int]:
 
 
 def _count_filled(column: Any) -> int:
-    import pyarrow
-    import pyarrow.compute as pc
-
     if pyarrow.types.is_nested(column.type):
         return len(column.drop_null())
     texts = pc.utf8_lower(text_column(column)).drop_null()

@@ -10,6 +10,7 @@ from typing import Any
 
 from supportable.facts.field_names import NODES, SYSTEM
 from supportable.facts.system_roles import is_foreign_role
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.rows import KEY, program_mark
 
@@ -18,9 +19,6 @@ def doubt_foreign_roles(batch: Any, tally: Tally) -> None:
     """Mark such roles in the tally. The batch has one row per cluster or machine, with its key and the list of its nodes."""
     if not tally.roles or NODES not in batch.schema.names:
         return
-    import pyarrow
-    import pyarrow.compute as pc
-
     nodes = batch.column(NODES)
     items = nodes.flatten()
     if items.type.get_field_index(SYSTEM) < 0:

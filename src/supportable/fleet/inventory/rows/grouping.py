@@ -13,6 +13,7 @@ from typing import Any
 
 from supportable.errors import Place
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, explain_errors, registered_batches
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.rows.duplicate_rows import add_row_number, find_shared_keys, merge_stored_rows
 from supportable.fleet.inventory.rows.listed_items import read_listings
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows, top_columns
@@ -21,9 +22,6 @@ from supportable.fleet.inventory.rows.node_rows import NodeRows, find_run_starts
 
 def batches_of_deployments(fleet: MappedRows) -> Iterator[Any]:
     """Yield one row per deployment in inventory order. Rows that share a key come last, merged and sorted by key."""
-    import pyarrow
-    import pyarrow.compute as pc
-
     shared = find_shared_keys(fleet)
     shared_file = fleet.inventory.workspace.folder / "shared.arrow"
     shared_rows = 0

@@ -18,6 +18,7 @@ from supportable.facts.fields import fold
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.formats.joins import Joined
 from supportable.fleet.inventory.formats.opening import Inventory, RawBatch
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST, read_host
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import InventoryMapping, Join, in_order
@@ -61,8 +62,6 @@ class IdleHosts:
 
     def list_rows(self, names: Sequence[str], tally: Tally) -> Iterator[RawBatch]:
         """Yield the rows of the other hosts with these columns, once all guests are known."""
-        import pyarrow
-
         schema = pyarrow.schema([(name, pyarrow.string()) for name in names])
         for place, hosts in self._hosts.items():
             rows = [self._make_row(host, cells, names) for host, cells in hosts.items() if host.lower() not in self._with_guests]

@@ -14,6 +14,7 @@ from supportable.evidence.readers.written.deployment_inference import infer_soft
 from supportable.facts.deployment import derive
 from supportable.facts.field_names import NODES, SERVICE, SYSTEM
 from supportable.facts.fields import FIELDS
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.rows import DOUBTS, INFERRED_MARK, KEY, doubted_deployment
 
@@ -35,9 +36,6 @@ class SoftwareInference:
 
     def fill(self, columns: dict[str, Any], silent: Any) -> None:
         """Put the software into the columns of a batch. `silent` marks the rows in which the inventory says nothing about it."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         signs = [columns[field].is_valid() for field in self._signs if field in columns]
         if not signs or NODES not in columns or columns[NODES].type.value_type.get_field_index(SYSTEM) < 0:
             return
@@ -49,8 +47,6 @@ class SoftwareInference:
         self._tally.dispute(INFERRED_MARK, columns[KEY].filter(lacking).filter(software.is_valid()).to_pylist())
 
     def _list_clusters(self, columns: Mapping[str, Any], chosen: Any) -> Iterator[_Cluster]:
-        import pyarrow
-
         names = [name for name in columns if _holds_choices(name)]
         nodes = columns[NODES].filter(chosen)
         releases = pyarrow.ListArray.from_arrays(nodes.offsets, nodes.values.field(SYSTEM)).to_pylist()

@@ -11,6 +11,7 @@ from supportable.evidence.names.applications import read_application, write_prog
 from supportable.facts.field_names import PRODUCT, RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import NOTHING
 from supportable.fleet.inventory.mapping.installed_software import has_dates, is_client_package, names_release
 from supportable.fleet.inventory.mapping.model import Column
@@ -21,9 +22,6 @@ from supportable.fleet.rows import INVENTORY
 
 def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: ProgramMarks, tally: Tally) -> Any:
     """Record the programs of a column, and return it with only the names of cluster software, which are facts like any other."""
-    import numpy
-    import pyarrow
-
     encoded = text_column(array).fill_null("").dictionary_encode()
     positions = encoded.indices.to_numpy(zero_copy_only=False)
     # One sort finds the rows of all texts.

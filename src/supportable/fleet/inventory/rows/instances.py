@@ -9,15 +9,13 @@ from collections.abc import Sequence
 from typing import Any
 
 from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import NO_VALUE
 from supportable.fleet.inventory.mapping.known_exports import known_exports
 
 
 def with_instances(keys: Any, columns: Sequence[Any]) -> Any:
     """Return the key of each row; `columns` together form the instance name."""
-    import pyarrow
-    import pyarrow.compute as pc
-
     texts = pc.utf8_trim_whitespace(pc.binary_join_element_wise(*(text_column(column).fill_null("") for column in columns), " "))
     names = pc.replace_substring_regex(texts, r"^.*\\", "")
     folded, folded_keys = pc.utf8_lower(names), pc.utf8_lower(keys)

@@ -7,6 +7,7 @@ from typing import Any
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.formats.opening import Inventory, RawBatch
 from supportable.fleet.inventory.formats.parquet_and_json import json_is_list, json_list
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.model import ROW_INDEX
 from supportable.fleet.inventory.report import Tally
 
@@ -16,8 +17,6 @@ def parse_json_lists(raw: RawBatch, keys: Any, name: str, members: tuple[str, ..
 
     Only a column of text is changed. Rows whose text is no list of objects are dropped, and recorded in the tally.
     """
-    import pyarrow
-
     table = raw.columns
     kind = table.column(name).type
     cell_type = kind.value_type if pyarrow.types.is_dictionary(kind) else kind

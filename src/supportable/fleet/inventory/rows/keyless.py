@@ -16,6 +16,7 @@ from typing import Any
 from supportable.errors import Place
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.formats.opening import RawBatch
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER, InventoryMapping
 from supportable.fleet.inventory.report import SOME_ALONE, Tally
 from supportable.fleet.inventory.row_kinds import rows_without_text
@@ -37,8 +38,6 @@ class Keyless:
 
         The key of a machine that is checked on its own goes in the extra column `OWN_KEY`, because it is not a cluster name.
         """
-        import pyarrow.compute as pc
-
         table, setting, cluster_column = raw.columns, self._mapping.without_key, self._mapping.key[-1]
         if setting is None or not table.num_rows:
             return table
@@ -84,8 +83,6 @@ class Keyless:
 
 def _names_a_machine(table: Any, column: str, machines: Any) -> Any:
     """Return a mask of the rows with a machine. A number in a row without any text is a count."""
-    import pyarrow
-
     has_machine = machines.is_valid().to_numpy(zero_copy_only=False).copy()
     has_machine[rows_without_text(table, [column])] = False
     return pyarrow.array(has_machine)

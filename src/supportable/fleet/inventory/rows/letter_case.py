@@ -11,6 +11,7 @@ from typing import Any
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.workspace import registered_batches
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER, InventoryMapping
 from supportable.fleet.inventory.report import Tally
 
@@ -38,9 +39,6 @@ class ClusterSpellings:
 
     def find(self, inventory: Inventory, tally: Tally) -> None:
         """Read the names of all clusters, and note it if any differ only in letter case."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         if not self._names_clusters:
             return
         schema = pyarrow.schema([("folded", pyarrow.string()), ("name", pyarrow.string())])
@@ -56,8 +54,6 @@ class ClusterSpellings:
 
     def unify(self, table: Any) -> Any:
         """Return a batch with the chosen spellings."""
-        import pyarrow.compute as pc
-
         if self._spellings is None:
             return table
         names = text_column(table.column(self._column))
@@ -66,8 +62,6 @@ class ClusterSpellings:
         return table.set_column(table.schema.get_field_index(self._column), self._column, pc.coalesce(chosen, names))
 
     def _read_names(self, inventory: Inventory, schema: Any) -> Iterator[Any]:
-        import pyarrow
-
         columns = list(dict.fromkeys([self._column, *self._owner_columns]))
         for raw in inventory.batches(columns, {}, Tally()):
             try:
@@ -79,7 +73,5 @@ class ClusterSpellings:
 
     def _fold_names(self, table: Any, names: Any) -> Any:
         """Return for each row what is equal for all spellings of its cluster: the owner, and the name in lower case."""
-        import pyarrow.compute as pc
-
         owners = [text_column(table.column(name)).fill_null("") for name in self._owner_columns]
         return pc.binary_join_element_wise(*owners, pc.utf8_lower(names), _SEPARATOR)

@@ -22,6 +22,7 @@ from supportable.fleet.inventory.cells import (
     unknown_cells,
 )
 from supportable.fleet.inventory.formats.opening import RawBatch, missing_column
+from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
 from supportable.fleet.inventory.mapping.model import (
     EVERY_ITEM,
     ITEMS_AT_MOST,
@@ -40,8 +41,6 @@ class _SpreadItems(NamedTuple):
 
 def read_listings(fleet: MappedRows, raw: RawBatch, keys: Any) -> list[tuple[str, Any]]:
     """Return two columns for each listing: the items of each row, and whether they are known to be all."""
-    import numpy
-
     listing_columns: list[tuple[str, Any]] = []
     for listing in fleet.mapping.listings:
         list_column = next((candidate for candidate in fleet.mapping.lists if candidate.listing == listing), None)
@@ -68,9 +67,6 @@ def read_listings(fleet: MappedRows, raw: RawBatch, keys: Any) -> list[tuple[str
 
 def _read_nested(fleet: MappedRows, list_column: ListColumn, array: Any, place: Place, keys: Any) -> tuple[dict[str, Cells], Any]:
     """Return the cells and the offsets of the items in a column of lists."""
-    import numpy
-    import pyarrow
-
     columns, kind = list_column.columns, array.type
     is_list = pyarrow.types.is_list(kind) or pyarrow.types.is_large_list(kind)
     if pyarrow.types.is_null(kind):
@@ -95,8 +91,6 @@ def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: An
 
     Without numbered columns, a row has as many items as `count_codes` states, or else one that represents all.
     """
-    import numpy
-
     columns = [column for column in fleet.mapping.columns if column.listing == listing]
     numbers = sorted({column.item for column in columns if column.item})
     shared = fleet.cells_of([column for column in columns if column.item == EVERY_ITEM], raw.columns, raw.place, keys)
@@ -127,9 +121,6 @@ def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: An
 
 def _chain_cells(field: str, slots: Sequence[dict[str, Cells]], rows: int) -> Cells:
     """Return a field's cells for the first item of all rows, then for the second, and so on. An item without the field is unknown."""
-    import numpy
-    import pyarrow
-
     parts = [slot.get(field) or unknown_cells(field, rows) for slot in slots]
     if not stored_as_text(field):
         return Cells(numpy.concatenate([part.codes for part in parts]))

@@ -14,6 +14,7 @@ from pathlib import Path
 from supportable.fleet.inventory.cells import list_texts, text_column
 from supportable.fleet.inventory.formats.noted_secrets import list_fact_columns, read_columns
 from supportable.fleet.inventory.formats.source import Source
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.report import Tally
 
@@ -43,9 +44,6 @@ def locate_cells(sources: Sequence[Source], mapping: InventoryMapping, cells: Co
 def _find_first_rows(
     source: Source, mapping: InventoryMapping, cells: Collection[tuple[str, str]], tally: Tally
 ) -> dict[tuple[str, str], int]:
-    import pyarrow
-    import pyarrow.compute as pc
-
     indices: dict[tuple[str, str], int] = {}
     rows_before = 0
     for table in read_columns(source, list(mapping.columns_read()), tally):

@@ -36,6 +36,7 @@ from supportable.fleet.inventory.formats.joins import count_unmatched
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory, RawBatch
 from supportable.fleet.inventory.formats.workbooks import ROUNDED
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import (
@@ -127,9 +128,6 @@ class MappedRows:
 
     def read_batches(self) -> Iterator[tuple[RawBatch, Any]]:
         """Yield the rows of the inventory with their keys. Unmapped columns are searched for releases and statuses on the way."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         keyless = Keyless(self.mapping, self.tally)
         search = ReleaseSearch(self.inventory, self.mapping, self.tally, self.programs)
         batches = self.inventory.batches(self.names, self.lists, self.tally, search.choose_columns)
@@ -174,9 +172,6 @@ class MappedRows:
 
     def _unwrap_cells(self, table: Any) -> Any:
         """Replace line breaks by spaces, except in lists of programs, where they separate the names."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         lists = {column.name for column in self.mapping.columns if column.lists_programs} - set(self.mapping.key)
         for number, field in enumerate(table.schema):
             if field.name not in lists and pyarrow.types.is_string(field.type):
@@ -185,9 +180,6 @@ class MappedRows:
 
     def keys(self, raw: RawBatch) -> Any:
         """Return each row's key, or NULL if a part is missing. Parts are escaped so that different keys never collide."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         parts = []
         for name in self.mapping.key:
             uses_own_key = name == self.mapping.key[-1] and OWN_KEY in raw.columns.schema.names
@@ -251,9 +243,6 @@ class MappedRows:
 
     def _take_side_cells(self, columns: Sequence[Column], arrays: dict[tuple[str, tuple[str, ...]], Any], table: Any, keys: Any) -> None:
         """Record the programs that run beside the application of another column, and empty their cells in `arrays`."""
-        import numpy
-        import pyarrow.compute as pc
-
         is_side = {column.identity: numpy.zeros(len(keys), bool) for column in columns}
         for cell in find_side_cells(columns, [arrays[column.identity] for column in columns]):
             self._record(cell.column, self._translators[cell.column.identity].translate_side_cell(cell), table, keys)
@@ -284,8 +273,6 @@ class MappedRows:
 
     def labels_of(self, table: Any) -> dict[str, Cells]:
         """Return the labels of a batch."""
-        import pyarrow.compute as pc
-
         labels = {}
         for label, name in self.mapping.labels:
             texts = text_column(table.column(table.schema.get_field_index(name)))
@@ -297,8 +284,6 @@ class MappedRows:
 
         Both are arrays of codes (see `cells.py`). The second is `None` if no column has the number.
         """
-        import numpy
-
         rule = self._complete.get(listing, Completeness(listing))
         flags = numpy.full(table.num_rows, YES if rule.always else NO, numpy.int64)
         # No field holds these values, so an integer field and a Boolean field are borrowed to parse the column.
@@ -327,9 +312,6 @@ class MappedRows:
 
 def _index_rows(batches: Iterator[RawBatch]) -> Iterator[RawBatch]:
     """Add the column `ROW_INDEX`."""
-    import numpy
-    import pyarrow
-
     rows_before: Counter[Place] = Counter()
     for table, place, chosen in batches:
         indices = numpy.arange(rows_before[place], rows_before[place] + table.num_rows)

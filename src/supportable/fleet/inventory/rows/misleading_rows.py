@@ -15,6 +15,7 @@ from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
 from supportable.fleet.inventory.cells import VALUES_FROM, Cells, map_texts, non_empty, text_column
 from supportable.fleet.inventory.columns.header_roles import header_ends_with, is_listed
 from supportable.fleet.inventory.formats.opening import Inventory
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
 from supportable.fleet.rows import unread_mark
 from supportable.policy.tables.exports import exports
@@ -42,25 +43,18 @@ class ManagedServices:
 
     def without_versions(self, column: Column, array: Any, table: Any) -> Any:
         """Return a column about the application with empty cells in the rows of managed services."""
-        import pyarrow.compute as pc
-
         for _, rows in self._find_rows(column, table):
             array = pc.if_else(rows, None, text_column(array))
         return array
 
     def doubts(self, column: Column, table: Any) -> Iterator[tuple[str, Any]]:
         """Yield the marks that make the application unknown and name the service instead, each with the numbers of its rows."""
-        import pyarrow.compute as pc
-
         for service, rows in self._find_rows(column, table):
             for mark in (PRODUCT, unread_mark(PRODUCT, service)):
                 yield mark, pc.indices_nonzero(rows)
 
     def _find_rows(self, column: Column, table: Any) -> Iterator[tuple[str, Any]]:
         """Yield each service in a batch with a mask of its rows, if the column is about the application."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         for service, name, cells in self._signs if _is_about_workload(column) else ():
             rows = pc.is_in(pc.utf8_lower(text_column(table.column(name))), pyarrow.array([cell.lower() for cell in cells]))
             if rows.true_count:

@@ -25,6 +25,7 @@ from supportable.fleet.inventory.cells import (
     stored_as_text,
     unknown_cells,
 )
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, NODE_NAME, is_name_of_item
 from supportable.fleet.inventory.rows.mapped_rows import YES, MappedRows
 from supportable.fleet.inventory.rows.node_versions import NodeVersions, mark_disputed_releases
@@ -41,8 +42,6 @@ class NodeRows:
     """
 
     def __init__(self, fleet: MappedRows) -> None:
-        import pyarrow
-
         self.fleet = fleet
         mapping = fleet.mapping
         self._labels = [f"{label}|label" for label, _ in mapping.labels]
@@ -62,9 +61,6 @@ class NodeRows:
 
     def batches(self) -> Iterator[Any]:
         """Yield the rows of the inventory in this layout."""
-        import numpy
-        import pyarrow
-
         fleet, rows_before = self.fleet, 0
         node_columns = [column.name for column in fleet.mapping.columns if column.listing == NODES]
         for raw, keys in fleet.read_batches():
@@ -81,18 +77,12 @@ class NodeRows:
 
     def _encode_field(self, field: str, cells: Cells) -> list[Any]:
         """Return the one or two columns of a field."""
-        import numpy
-        import pyarrow
-
         if not stored_as_text(field):
             return [pyarrow.array(cells.codes.astype(numpy.int64 if FIELDS[field].kind == "integer" else numpy.int32))]
         return [cells.texts, pyarrow.array(cells.is_absent)] if field in self.fleet.may_be_absent else [cells.texts]
 
     def deployments(self, batches: list[Any]) -> Iterator[Any]:
         """Yield the deployments in sorted batches, which must contain all rows of each of their keys."""
-        import numpy
-        import pyarrow
-
         table = pyarrow.Table.from_batches(batches, self.schema).combine_chunks() if batches else None
         if table is None or not table.num_rows:
             return
@@ -129,9 +119,6 @@ class NodeRows:
 
     def _add_waiting_programs(self, row_keys: Any, names: Cells | None, has_application: Any) -> None:
         """Record the programs of single nodes, now that all rows of their clusters are known."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         programs = self.fleet.programs
         if not programs.waiting or names is None:
             return
@@ -145,8 +132,6 @@ class NodeRows:
 
     def _find_complete(self, table: Any, starts: Any, node_counts: Any) -> Any:
         """Return a mask of the deployments whose nodes are known to be all listed."""
-        import numpy
-
         fleet, tally = self.fleet, self.fleet.tally
         complete = merged_runs("whether all nodes are listed", Cells(_get_column(table, "whole")), starts, tally).codes == YES
         if fleet.always_complete(NODES):
@@ -173,8 +158,6 @@ class NodeRows:
 
         The rows `a1`, `a2`, `A1` become the nodes `a1` and `a2`.
         """
-        import numpy
-
         name_field = f"{NODES}.{NAME_OF_ITEM}"
         if name_field not in row_cells or not len(runs):
             return row_cells, runs
@@ -208,9 +191,6 @@ def _number_machines(names: Cells | None, runs_of_nodes: Any) -> Any:
 
     As in `facts/namesakes.py`, `A1` and `a1.corp.example` are one node, unless the deployment also has an `a1` in another domain.
     """
-    import numpy
-    import pyarrow.compute as pc
-
     # A row without a name is a node of its own.
     unique_numbers = -1 - numpy.arange(len(runs_of_nodes))
     if names is None:
@@ -233,17 +213,12 @@ def _number_machines(names: Cells | None, runs_of_nodes: Any) -> Any:
 
 def _number_in_runs(texts: Any, runs_of_nodes: Any) -> Any:
     """Return a number for each text, which is equal for equal texts in one run."""
-    import numpy
-
     codes = texts.dictionary_encode().indices.fill_null(0).to_numpy(zero_copy_only=False)
     return runs_of_nodes.astype(numpy.int64) * (int(codes.max(initial=0)) + 1) + codes
 
 
 def find_run_starts(keys: Any) -> Any:
     """Return the positions at which the runs of equal keys begin in a sorted column."""
-    import numpy
-    import pyarrow.compute as pc
-
     if len(keys) < 2:
         return numpy.arange(len(keys))
     changes = pc.not_equal(keys.slice(1), keys.slice(0, len(keys) - 1)).to_numpy(zero_copy_only=False)

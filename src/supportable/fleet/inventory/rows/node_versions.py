@@ -19,6 +19,7 @@ from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, EDITION,
 from supportable.facts.instances import EXPRESS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.fleet.inventory.cells import Cells, differing_runs, filled_from, only_where, stated_rows
+from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.rows import INSTANCE_FIELDS, disputed_mark, mark_versions
 
@@ -46,8 +47,6 @@ class NodeVersions:
 
     def move(self, runs: Any, machines: Any) -> dict[str, Cells]:
         """Return the changed cells of the cluster and its nodes. Differing values that cannot move stay, and so become unknown."""
-        import numpy
-
         # All masks here are over rows. A cluster whose rows name different products moves nothing.
         has_one_product = ~self._find_differing(PRODUCT)[runs]
         should_move = {field: differing[runs] & has_one_product for field, differing in self._differing_runs.items()}
@@ -77,8 +76,6 @@ class NodeVersions:
 
     def _find_unmoved_versions(self, cannot_move: Any, machines: Any) -> Any:
         """Return a mask of the runs with several versions that no field can hold, given the rows whose release cannot move."""
-        import numpy
-
         unmoved_runs = numpy.logical_or.reduceat(cannot_move, self._starts) & self._differing_runs[RELEASE]
         if SERVICE_PACK in self._cells:
             # SAP HANA 2.0 SPS 06 and SPS 08 on one machine are two instances of one release.
@@ -88,24 +85,18 @@ class NodeVersions:
 
     def _find_differing(self, field: str) -> Any:
         """Return a mask of the runs whose rows have different values for a field."""
-        import numpy
-
         if field not in self._cells:
             return numpy.zeros(len(self._starts), bool)
         return differing_runs(field, self._cells[field], self._starts)
 
     def _find_gaps(self, field: str, beside: str) -> Any:
         """Return the runs in which one row states a field, and another states only the field `beside` it."""
-        import numpy
-
         has_field = stated_rows(self._cells[field])
         has_only_beside = ~has_field & stated_rows(self._cells[beside])
         return numpy.logical_or.reduceat(has_field, self._starts) & numpy.logical_or.reduceat(has_only_beside, self._starts)
 
     def _find_express(self, runs: Any) -> Any:
         """Return the rows with SQL Server Express in a cluster that also has rows without it."""
-        import numpy
-
         if EDITION not in self._cells:
             return numpy.zeros(len(runs), bool)
         is_express = self._cells[EDITION].codes == self._fleet.codes[EDITION].code(EXPRESS)
@@ -113,8 +104,6 @@ class NodeVersions:
 
     def _mark_versions(self, marked: Any, runs: Any, machines: Any) -> None:
         """Record the versions on each machine in the tally, for the runs in the mask `marked`."""
-        import numpy
-
         rows = numpy.flatnonzero(marked[runs])
         fields = [field for field in INSTANCE_FIELDS if field in self._cells]
         columns = [_list_values(self._fleet, field, self._cells[field], rows) for field in fields]
@@ -128,8 +117,6 @@ class NodeVersions:
 
 def mark_disputed_releases(fleet: MappedRows, cells: Mapping[str, Cells], machines: Any, keys: Any) -> None:
     """Keep the releases of systems and hypervisors on which the rows of one machine disagree, given each row's machine and key."""
-    import numpy
-
     for field in cells.keys() & RELEASES_OF_A_NODE:
         rows = numpy.flatnonzero(_find_conflicts(field, cells[field], machines))
         for key, value in zip(keys.take(rows).to_pylist(), _list_values(fleet, field, cells[field], rows), strict=True):
@@ -145,8 +132,6 @@ def _list_values(fleet: MappedRows, field: str, cells: Cells, rows: Any) -> list
 
 def _find_conflicts(field: str, cells: Cells, machines: Any) -> Any:
     """Return a mask of the rows whose machine has several values."""
-    import numpy
-
     order = numpy.argsort(machines, kind="stable")
     numbers, starts = numpy.unique(machines[order], return_index=True)
     return numpy.isin(machines, numbers[differing_runs(field, cells.take(order), starts)])

@@ -14,6 +14,7 @@ from typing import Any
 from supportable.errors import InventoryError, Place
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS
 from supportable.fleet.inventory.formats.workspace import require_libraries
+from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
 from supportable.fleet.inventory.report import InventoryReport, Tally
 from supportable.fleet.left_out import read_left_out
 from supportable.fleet.rows import KEY
@@ -32,11 +33,10 @@ class NormalFleet:
         self.files = _list_files(where)
         if not self.files:
             raise InventoryError("no Parquet file found", Place(where), _HINT)
-        import pyarrow
-        import pyarrow.dataset
+        from pyarrow import dataset
 
         try:
-            self.data = pyarrow.dataset.dataset(self.files, format="parquet")
+            self.data = dataset.dataset(self.files, format="parquet")
         except (pyarrow.ArrowException, OSError) as error:
             raise self._unreadable(error) from None
         self.schema = self.data.schema
@@ -44,8 +44,6 @@ class NormalFleet:
 
     def __iter__(self) -> Iterator[Any]:
         """Yield the record batches."""
-        import pyarrow
-
         try:
             for batch in self.data.to_batches(batch_size=ROWS_AT_ONCE, batch_readahead=2, fragment_readahead=1):
                 keyless_rows = batch.column(KEY).null_count
@@ -77,11 +75,8 @@ def is_normalised(where: str) -> bool:
     if not files:
         return where.endswith(".parquet")
     require_libraries()
-    import pyarrow
-    import pyarrow.parquet
-
     try:
-        names = set(pyarrow.parquet.read_schema(files[0]).names)
+        names = set(parquet.read_schema(files[0]).names)
     except (pyarrow.ArrowException, OSError):
         return files[0].endswith(".parquet")
     others = names - {KEY}

@@ -14,6 +14,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import PRODUCT
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.columns.header_roles import roles_of
+from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.mapping.cell_values import CellValue, Meaning
 from supportable.fleet.inventory.mapping.listed_programs import rank_program
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
@@ -39,8 +40,6 @@ def with_whole_lists(mapping: InventoryMapping) -> InventoryMapping:
 
 def find_side_cells(columns: Sequence[Column], arrays: Sequence[Any]) -> Iterator[SideCell]:
     """Yield the cells that give a row no facts, because another of these columns has its main application."""
-    import numpy
-
     if len(columns) < 2:
         return
     encoded = [text_column(array).fill_null("").dictionary_encode() for array in arrays]

@@ -34,6 +34,7 @@ from supportable.fleet.inventory.columns.header_roles import (
 )
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.parquet_and_json import AS_TEXT
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.column_names import column_called, is_untitled
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
 from supportable.fleet.inventory.report import Tally
@@ -91,9 +92,6 @@ class ReleaseSearch:
 
     def take(self, cells: Any, table: Any, keys: Any) -> None:
         """Search a batch. `cells` has the chosen columns, `table` those of the mapping, and `keys` the key of each row."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         texts_by_header = dict(self._list_columns(cells, table))
         if not texts_by_header:
             return
@@ -112,8 +110,6 @@ class ReleaseSearch:
 
     def _list_columns(self, cells: Any, table: Any) -> Iterator[tuple[str, Any]]:
         """Yield the texts of each column. A bare version gets the name in its header, or in the column before it."""
-        import pyarrow.compute as pc
-
         mapped = {column_called(column.name, cells.schema.names): column for column in self._software_columns}
         version_columns = {column_called(column.version_column or "", cells.schema.names) for column in self._software_columns}
         texts_on_the_left = None
@@ -147,20 +143,16 @@ class ReleaseSearch:
 
     def _convert_to_text(self, name: str, column: Any) -> Any:
         """Return a column as text, a nested one as JSON; `None` if it holds neither, such as dates."""
-        import pyarrow
-        import pyarrow.compute as pc
-        import pyarrow.types as types
-
-        kind = column.type.value_type if types.is_dictionary(column.type) else column.type
-        if types.is_nested(kind):
+        kind = column.type.value_type if pyarrow.types.is_dictionary(column.type) else column.type
+        if pyarrow.types.is_nested(kind):
             connection = self._inventory.workspace.connect()
             column = connection.from_arrow(pyarrow.table({"cell": column})).project("to_json(cell)::VARCHAR").to_arrow_table().column(0)
             column = column.combine_chunks()
             connection.close()
-        elif types.is_integer(kind) or types.is_floating(kind) or types.is_decimal(kind):
+        elif pyarrow.types.is_integer(kind) or pyarrow.types.is_floating(kind) or pyarrow.types.is_decimal(kind):
             # A number can be a release only below the name of a product, such as `DB2`.
             return text_column(column) if may_be_numbered(name_subject(name)) else None
-        elif not (types.is_string(kind) or types.is_large_string(kind)):
+        elif not (pyarrow.types.is_string(kind) or pyarrow.types.is_large_string(kind)):
             return None
         texts = column.cast(pyarrow.string())
         for listing in self._mapping.lists:
@@ -172,9 +164,6 @@ class ReleaseSearch:
 
     def _take_column(self, name: str, texts: Any, table: Any, keys: Any) -> None:
         """Mark the rows whose cell names a release that none of their mapped cells gives."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         with_release = [text for text in texts.unique().to_pylist() if self._search_cached(name, text)]
         rows = pc.is_in(texts, pyarrow.array(with_release, texts.type))
         if not rows.true_count:
@@ -249,8 +238,6 @@ class ReleaseSearch:
 
     def _take_lone_versions(self, column: Column, table: Any, keys: Any) -> None:
         """Mark the rows whose version stands beside no system: `2012 R2` where `Model` has hardware in place of `Windows`."""
-        import pyarrow.compute as pc
-
         name = str(column.version_column)
         versions = text_column(table.column(name))
         rows = pc.match_substring_regex(versions, _VERSION).fill_null(False)
@@ -272,8 +259,6 @@ class ReleaseSearch:
 
     def _doubt_versions(self, name: str, field: str, column: Any, table: Any, keys: Any) -> None:
         """Mark the rows in which no cell says what a version is of: `15.0` under `DB Version`, but no application."""
-        import pyarrow.compute as pc
-
         versions = pc.struct_field(pc.extract_regex(text_column(column), _VERSION), "version")
         rows = versions.is_valid()
         if field == PRODUCT:

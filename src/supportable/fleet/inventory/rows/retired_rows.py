@@ -13,6 +13,7 @@ from supportable.fleet.advised import Advised
 from supportable.fleet.inventory.cells import count_texts, text_column
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.formats.opening import Inventory
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.proposal.left_out_rows import means_retired, spell_leave_out
 from supportable.pages.numbers import many
@@ -32,9 +33,6 @@ class RetiredRows:
 
     def take(self, cells: Any, keys: Any) -> None:
         """Count the retired rows of a batch, given the key (the cluster or machine) of each row."""
-        import pyarrow
-        import pyarrow.compute as pc
-
         is_retired = pyarrow.repeat(False, len(keys))
         for name in self.counts.keys() & cells.schema.names:
             try:

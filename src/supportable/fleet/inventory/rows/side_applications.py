@@ -19,6 +19,7 @@ from supportable.facts.field_names import EDITION, PRODUCT, RELEASE
 from supportable.facts.instances import EXPRESS
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.cells import Cells, differing_runs, only_where, stated_rows
+from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.mapping.model import NODE_NAME
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks
@@ -32,8 +33,6 @@ def clear_side_cells(fleet: MappedRows, cells: Mapping[str, Cells], *, starts: A
 
     The rows of one cluster form a run. `starts` has the first row of each run, `keys` its key, and `runs` the run of each row.
     """
-    import numpy
-
     if PRODUCT not in cells or not differing_runs(PRODUCT, cells[PRODUCT], starts).any():
         return {}
     coder, codes = fleet.codes[PRODUCT], cells[PRODUCT].codes

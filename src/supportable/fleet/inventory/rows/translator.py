@@ -30,6 +30,7 @@ from supportable.fleet.inventory.cells import (
     stored_as_text,
     text_column,
 )
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import CellValue, is_numbered_name
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
@@ -64,8 +65,6 @@ class Translator:
 
     def translate(self, array: Any, place: Place) -> Translated:
         """Translate a column of one batch."""
-        import pyarrow
-
         _check_type(array.type, self.column, place)
         if self.column.plain and not pyarrow.types.is_decimal(array.type):
             return Translated({self.column.fields[0]: self._take_verbatim(array)})
@@ -116,9 +115,6 @@ class Translator:
         return entry
 
     def _translate_distinct(self, array: Any) -> Translated:
-        import numpy
-        import pyarrow
-
         encoded = encoded_column(array)
         texts = distinct_texts(encoded.dictionary)
         if len(self._readings) + len(texts) > _REMEMBERED_AT_MOST:
@@ -163,8 +159,6 @@ class Translator:
 
         A role reads as the product `other`. A name that the mapping itself translates is accepted on any system.
         """
-        import numpy
-
         for number, text in enumerate(texts):
             is_other = (self._readings[self._entry_of_text[text]].whole or {}).get(PRODUCT) == OTHER
             main = [self._main_program.get(text, text)] if is_other else []
@@ -189,8 +183,6 @@ class Translator:
 
     def _find_doubtful(self, texts: list[str], positions: Any) -> Iterator[tuple[str, CellValue, Any]]:
         """Yield each text that says more than its facts, with its reading and the numbers of its rows."""
-        import numpy
-
         cells = [self._readings[self._entry_of_text[text]] for text in texts]
         doubtful = []
         for number, cell in enumerate(cells):
@@ -259,8 +251,6 @@ class Translator:
         yield from _list_doubted_fields(column, cell)
 
     def _take_verbatim(self, array: Any) -> Cells:
-        import pyarrow.compute as pc
-
         texts = text_column(array)
         mask = None
         if self.column.absent or self.column.unknown:
@@ -292,9 +282,6 @@ def _redacted_if_text(field: str, text: str) -> str:
 
 def _without_secrets(texts: Any) -> Any:
     """Redact passwords, keys and email addresses, inspecting only texts that can contain one."""
-    import pyarrow
-    import pyarrow.compute as pc
-
     suspect = pc.match_substring_regex(texts, "|".join(map(re.escape, sorted(WORDS))), ignore_case=True).fill_null(False)
     if not pc.any(suspect).as_py():
         return texts
@@ -303,17 +290,12 @@ def _without_secrets(texts: Any) -> Any:
 
 
 def _is_among(texts: Any, words: frozenset[str]) -> Any:
-    import pyarrow
-    import pyarrow.compute as pc
-
     return pc.is_in(texts, pyarrow.array(sorted(words), pyarrow.string()))
 
 
 def _check_type(kind: Any, column: Column, place: Place) -> None:
     """Raise `InventoryError` if a column's type does not fit its field."""
-    import pyarrow.types as types
-
-    if types.is_dictionary(kind):
+    if pyarrow.types.is_dictionary(kind):
         kind = kind.value_type
     field = column.field
     wanted = field.kind if field is not None and not column.translations else "name"
@@ -328,17 +310,15 @@ def _check_type(kind: Any, column: Column, place: Place) -> None:
 
 def _can_hold(kind: Any, wanted: str) -> bool:
     """Whether a column of an Arrow type can hold the values of a kind of field."""
-    import pyarrow.types as types
-
-    if types.is_string(kind) or types.is_large_string(kind) or types.is_null(kind):
+    if pyarrow.types.is_string(kind) or pyarrow.types.is_large_string(kind) or pyarrow.types.is_null(kind):
         return True
-    is_number = bool(types.is_integer(kind) or types.is_floating(kind) or types.is_decimal(kind))
+    is_number = bool(pyarrow.types.is_integer(kind) or pyarrow.types.is_floating(kind) or pyarrow.types.is_decimal(kind))
     if wanted == "name":
-        return bool(is_number or types.is_boolean(kind))
+        return bool(is_number or pyarrow.types.is_boolean(kind))
     if wanted == "integer":
         return is_number
     if wanted in ("text", "version"):
-        return bool(types.is_integer(kind))
+        return bool(pyarrow.types.is_integer(kind))
     if wanted == "boolean":
-        return bool(types.is_boolean(kind))
-    return bool(types.is_date(kind) or types.is_timestamp(kind))
+        return bool(pyarrow.types.is_boolean(kind))
+    return bool(pyarrow.types.is_date(kind) or pyarrow.types.is_timestamp(kind))
