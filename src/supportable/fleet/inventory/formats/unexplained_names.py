@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.columns.shown_cells import show_cell
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.report import NOT_SHOWN
@@ -24,6 +25,7 @@ class UnexplainedNames:
         self._mapping = mapping
         self._row_name = mapping.machine or mapping.key[-1]
         self._columns = set(columns) - {self._row_name}
+        self._free_texts = {column.name for column in mapping.columns if column.field and column.field.name != "cluster.name"}
         self._understood_shapes: dict[str, set[str]] = defaultdict(set)
         self._machines: dict[tuple[str, str, str], set[str]] = defaultdict(set)
         """The machines of the other rows, by the column, text and shape of each name."""
@@ -55,7 +57,7 @@ class UnexplainedNames:
         spellings: dict[tuple[str, str], list[str]] = defaultdict(list)
         machines: dict[tuple[str, str], set[str]] = defaultdict(set)
         for (column, text, shape), of_name in self._machines.items():
-            if shape not in self._understood_shapes[column] and not is_harmless(text):
+            if shape not in self._understood_shapes[column] and not is_harmless(text) and not self._is_ordinary_fact(column, text):
                 # Letter case does not split a cluster.
                 name = column, text.lower() if column == self._mapping.key[-1] else text
                 spellings[name].append(text)
@@ -72,6 +74,10 @@ class UnexplainedNames:
                 dict.fromkeys(spellings[column, text], shown if number == 1 else f"{shown} ({number})")
             )
         return placeholders
+
+    def _is_ordinary_fact(self, column: str, text: str) -> bool:
+        """Whether a cell is no name, but a fact in ordinary words, such as the vendor of the hardware."""
+        return column in self._free_texts and show_cell(text) == text
 
 
 def _list_shapes(texts: Any) -> Any:

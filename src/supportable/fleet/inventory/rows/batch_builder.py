@@ -12,7 +12,6 @@ from typing import Any
 
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import ON_NODE, SERVICE
-from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.cells import (
     Cells,
     FieldCoder,
@@ -92,14 +91,7 @@ class BatchBuilder:
 
     def _list_types(self, fields: Sequence[str]) -> list[tuple[str, Any]]:
         """Return the name and the Arrow type of each column that `build_field` gives for these fields."""
-        types = {"integer": pyarrow.int64(), "boolean": pyarrow.bool_()}
-        columns = []
-        for field in fields:
-            kind = FIELDS[field].kind if field in FIELDS else "text"
-            columns.append((_name_column(field), types.get(kind, pyarrow.string())))
-            if field in self.may_be_absent:
-                columns.append((absent_column(field), pyarrow.bool_()))
-        return columns
+        return [(name, values.type) for field in fields for name, values in self.build_field(field, None, 0)]
 
     def _list_item_fields(self, listing: str) -> list[str]:
         """Return the fields of an item. Its name comes first, even if no column gives it."""
