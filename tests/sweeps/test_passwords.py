@@ -178,3 +178,20 @@ def test_a_hidden_cluster_is_named_by_a_machine_and_keeps_its_nodes_and_its_stor
     assert (nodes["cluster of web1"], nodes["cluster of web1 (2)"]) == (["web2", "web1"], ["web1"])
     assert (nodes["sql-0"], nodes["sql-77"], nodes["mail"]) == (["db0", "db1", "db20"], ["db21"], ["mail-a"])
     assert len(nodes) == 14 and path.read_text() == written
+
+
+@pytest.mark.parametrize(
+    ("software", "rest"),
+    [
+        ("Apache Tomcat 9", "Application: {names: products}}"),
+        ("", "Application: {names: products}}\neverywhere: {nodes.os.release: RHEL 9}"),
+        ("", "Application: ignored}"),
+    ],
+)
+def test_a_cluster_keeps_its_name_beside_a_dated_program_or_if_its_row_need_not_state_facts(tmp_path, software, rest):
+    path, mapping = tmp_path / "a.csv", tmp_path / "map.yaml"
+    path.write_text(f"Server,Cluster,Application\nweb1,shop,{software}\n")
+    mapping.write_text(f"mapping: a\nrows: node\nkey: Cluster\ncolumns: {{Server: nodes.name, {rest}")
+
+    with opened_fleet(FleetQuestion(str(path), mapping)) as (fleet, _):
+        assert [row["key"] for batch in fleet for row in batch.to_pylist()] == ["shop"]

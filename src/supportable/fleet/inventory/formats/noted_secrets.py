@@ -17,6 +17,7 @@ from typing import Any
 from supportable.evidence.names.applications import split_list
 from supportable.facts.field_names import SYSTEM
 from supportable.facts.fields import fold
+from supportable.facts.programs import Program
 from supportable.fleet.inventory.cells import count_texts, list_texts, map_texts, text_column
 from supportable.fleet.inventory.columns.shown_cells import ACCOUNTS, hide_cell, list_releases, show_cell
 from supportable.fleet.inventory.formats.opening import Inventory
@@ -32,9 +33,11 @@ from supportable.fleet.inventory.formats.source import Source
 from supportable.fleet.inventory.formats.unexplained_names import UnexplainedNames
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.column_names import column_called, is_untitled
+from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER, Column, InventoryMapping
 from supportable.fleet.inventory.report import Tally, is_shown
+from supportable.fleet.rows import INVENTORY
 from supportable.redaction.text import SECRET, redact_with_accounts
 
 _ACCOUNT_NAME = rf"(^|\s)({ACCOUNTS}):?$"
@@ -56,7 +59,9 @@ class ShownCells:
         for table in _read_tables(inventory, _list_columns_to_read(inventory, mapping)):
             is_understood = find_understood_rows(table, mapping)
             noted.update(count_noted(table, mapping, is_understood))
-            names.take(table, is_understood)
+            # Without a column of facts, or with facts from elsewhere, a row that is not understood is nothing unusual.
+            if list_fact_columns(table, mapping) and not mapping.lists and SYSTEM not in mapping.everywhere:
+                names.take(table, is_understood)
             for column in list_fact_columns(table, mapping):
                 texts = text_column(list_texts(column, table))
                 in_unknown_rows.update(texts.filter(~is_understood).unique().to_pylist())
@@ -231,7 +236,11 @@ def _takes_any_text(column: Column) -> bool:
 
 def _is_recognised(column: Column, text: str) -> bool:
     cell = column.read(text)
-    return bool(cell.facts or cell.choices or (column.main_field == SYSTEM and uncovered_system(text)))
+    if cell.facts or cell.choices:
+        return True
+    if column.lists_programs:
+        return any(has_dates(Program(name, INVENTORY)) for name in column.split(text))
+    return column.main_field == SYSTEM and uncovered_system(text) is not None
 
 
 def _is_secret_and_no_release(text: str) -> bool:

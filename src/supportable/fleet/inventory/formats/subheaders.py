@@ -74,7 +74,7 @@ def _name_column(group: str, name: str, *, is_unique: bool) -> str:
         return both
     # A role is what a well-known title stands for. `Name` and `Version` say too little without their group.
     roles = roles_of([name]).keys()
-    if roles - {"machine", "version"} and not is_about_other_thing(group):
+    if roles - {"machine", "program", "version"} and not is_about_other_thing(group):
         return name
     if "machine" not in roles:
         return both
