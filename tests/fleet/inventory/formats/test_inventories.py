@@ -434,7 +434,7 @@ def test_a_row_without_a_key_is_unknown(tmp_path):
 def test_secrets_in_free_text_are_not_output(tmp_path):
     """Passwords and email addresses in text columns or unrecognised values reach neither the rows nor the report."""
     mapping = "mapping: m\nrows: deployment\nkey: id\ncolumns: {name: cluster.name, sw: cluster.service, app: {names: products}}\n"
-    rows, report = read(file_of(tmp_path, "a.csv", b"id,name,sw,app\n1,EX password=hunter2,ask ann@contoso.example,Exchange 2019\n"), mapping)
+    rows, report = read(file_of(tmp_path, "a.csv", b"id,name,sw,app\n1,EX password=hunter2,ask ann@contoso.example,SQL 2019\n"), mapping)
 
     assert "hunter2" not in str(rows) and "contoso.example" not in str(report)
     assert rows[0]["cluster.name"] == "EX password=[secret]"

@@ -77,8 +77,8 @@ class ShownCells:
         unexplained = names.list_placeholders(
             lambda text: text.startswith(SECRET) or _is_harmless(text, own_words), partial(self.show_name, mapping.machine or "")
         )
-        for column, placeholders in unexplained.items():
-            self.hidden_names[column] = placeholders | self.hidden_names.get(column, {})
+        for name, placeholders in unexplained.items():
+            self.hidden_names[name] = placeholders | self.hidden_names.get(name, {})
 
     def show(self, text: str, cell: str = "") -> str:
         """Return what `show_cell` does, unless the place of the cell speaks against showing it."""
