@@ -88,3 +88,11 @@ def test_machines_that_differ_only_in_programs_share_the_main_plan():
 
     assert len(planning.main_plans) == 1
     assert plans[0] != plans[1] == plan_configuration(Planning(Request(), QUESTION), second)
+
+
+def test_an_appliance_shares_nothing_with_a_machine_that_has_no_operating_system():
+    bare = {"key": "a", "nodes": [{"name": None, "nodes.os.release|absent": True}], "nodes|complete": True}
+    rows = [bare | {DOUBTS: program_mark(name)} for name in ("FortiOS 7.6", "Tomcat 11")]
+    packs = compiled_packs(QUESTION)
+
+    assert RowAnswerer(packs, DAY).answers(rows) == [RowAnswerer(packs, DAY).answers([row])[0] for row in rows]

@@ -219,7 +219,7 @@ def assess(deployment: Deployment, context_for: ContextFor, sharing: Hashable = 
     from supportable.answer.evaluation.same_facts import identify_facts
 
     # In step 1, a program can become the main application, or take the rules on operating systems away.
-    key = (sharing, identify_facts(deployment), identify_facts(normalised.stated), normalised.context.packs)
+    key = (sharing, identify_facts(deployment), identify_facts(normalised.stated), normalised.context.os_elsewhere)
     if key not in memory.assessments:
         without_programs = normalised._replace(programs=())
         memory.assessments[key] = Assessment(without_programs, evaluate(without_programs))
