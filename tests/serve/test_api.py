@@ -287,3 +287,12 @@ def test_an_export_is_read_however_it_was_saved(console):
 
     assert (len(rows), sum("not-supported" in row for row in rows)) == (6, 2)
     assert console.pages.get(f"/fleets/{fleet}/answers.csv?save=html").text.splitlines() == rows, "it has no other format"
+
+
+def test_the_check_as_json_is_the_same_for_the_api_and_the_page(console):
+    fleet = console.api.post("/fleets", files={"export": ("a.csv", INVENTORY)}).json()["id"]
+
+    summary = console.ready(f"/fleets/{fleet}/check").json()
+
+    assert summary["deployments"] == 5 and summary["issuers"]
+    assert console.pages.get(f"/fleets/{fleet}?save=json").json() == summary
