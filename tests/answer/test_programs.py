@@ -101,6 +101,22 @@ def test_a_rule_on_having_a_program_on_the_nodes_still_applies(line):
     assert check(f"{CLUSTER}nodes: 2\ntopology: DAG\n{line}\n").group is Group.ACT_NOW
 
 
+@pytest.mark.parametrize(
+    "lines", ["software: [Exchange SE, {}]", "application: Exchange SE\nsoftware: [{}]", "application: Exchange SE, {}"]
+)
+def test_a_program_with_dates_is_still_a_fact_for_the_rules(lines):
+    answer = check(f"{CLUSTER}nodes: 2\ntopology: DAG\n{lines.format('.NET Framework 4.7.2')}\n")
+
+    assert answer.group is Group.ACT_NOW and "does not support .NET Framework 4.7.2" in answer.headline
+
+
+@pytest.mark.parametrize("name", ["Kubernetes 1.30", "Consul 1.10"])
+def test_the_ended_store_of_a_cluster_is_a_program(name):
+    answer = check(f"os: RHEL 9\nnodes: 3\nsoftware: [PostgreSQL 17, Patroni, {name}]\n")
+
+    assert answer.group is Group.ACT_NOW and [row.product.endswith(name) for row in answer.stack if row.ended] == [True]
+
+
 def test_the_source_of_log_shipping_runs():
     answer = ADVISOR.ask("SQL Server 2016 on Windows Server 2022, log shipping to SQL Server 2022", as_of=DAY).answer
 

@@ -42,7 +42,6 @@ EXTENDED_RELEASES = {APPLICATION_EXTENDED_SUPPORT: RELEASE, SYSTEM_EXTENDED_SUPP
 REPLICATION = "replication.mechanism"
 REPLICATION_PRODUCT = "replication.product_present"
 WITNESS = "cluster.witness.kind"
-WITNESS_SYSTEM = "cluster.witness.os.release"
 QUORUM_DEVICES = "cluster.quorum_devices"
 FENCED = "nodes.fencing_device"
 FENCING_OBSTACLE = "nodes.fencing_obstacle"

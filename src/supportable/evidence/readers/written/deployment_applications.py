@@ -11,12 +11,10 @@ The main application gets the facts of the file. The others become programs, whi
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.names import name_of
-from supportable.evidence.names.aliases import meanings_of
 from supportable.evidence.names.applications import (
     DESIGN,
     OF_A_RELEASE,
@@ -24,24 +22,25 @@ from supportable.evidence.names.applications import (
     choose_main,
     read_application,
     split_applications,
-    split_list,
 )
-from supportable.evidence.names.keys import feature_called
-from supportable.evidence.names.written import OTHER, Facts, is_system_role, read_value
+from supportable.evidence.names.written import Facts, read_value
 from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_keys import COUNTS_OF_APPLICATIONS
-from supportable.evidence.readers.written.deployment_values import USES
+from supportable.evidence.readers.written.deployment_software import (
+    are_programs,
+    list_stating_facts,
+    list_unknown_software,
+    rewrite_as_fact,
+    split_numbered,
+)
 from supportable.facts.builds import VERSION
-from supportable.facts.component_tables import products_in
 from supportable.facts.fact import ABSENT, Absence, Source, Value
 from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE
-from supportable.facts.fields import SOFTWARE, THIRD_PARTY
+from supportable.facts.fields import SOFTWARE
 from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import Items, Scalar
 
 _NAMING_A_RELEASE = (PRODUCT, NODE_RELEASE)
-_NAME_LENGTH_MAX = 100
-_NUMBERED_NAME = re.compile(r"\.?[A-Za-z].* v?\d.*")
 
 
 class Separated(NamedTuple):
@@ -55,18 +54,21 @@ class Separated(NamedTuple):
 def separate_applications(lines: Sequence[KeyLine], above: Sequence[KeyLine] = (), node: str = "") -> Separated:
     """Return the lines of a file without its other applications. For the lines of a `node`, `above` has those of the whole file."""
     single = _drop_denials([part for line in lines for part in _split_line(line)])
-    unknown = _list_unknown_software(single, above)
+    unknown = list_unknown_software(single, above)
     known = [line for line in single if line not in unknown]
     beside = [*_list_other_releases(known, above), *unknown]
     programs = [Program(line.text, _locate(line), node=node) for line in beside]
-    components = [line for line in unknown if line.field != PRODUCT and not node and products_in(line.text)]
-    names = [Scalar(line.text, line.value.place) for line in unknown if line not in components]
-    return Separated([line for line in single if line not in beside or line in components], programs, names)
+    with_facts = [] if node else list_stating_facts(unknown, single)
+    names = [Scalar(line.text, line.value.place) for line in unknown if line not in with_facts]
+    kept = [line for line in single if line not in beside]
+    kept += map(rewrite_as_fact, with_facts)
+    return Separated(kept, programs, names)
 
 
 def choose_among_nodes(lines: Sequence[KeyLine], of_nodes: Sequence[KeyLine]) -> list[KeyLine]:
     """Return the line of a node that names the main application, if the file has none and its nodes name different products."""
-    naming = [line for line in of_nodes if line.field in _NAMING_A_RELEASE and read_application(line.text)]
+    applications = [line for line in of_nodes if line.field in _NAMING_A_RELEASE]
+    naming = [line for line in applications if read_application(line.text)]
     products = {read_application(line.text)[PRODUCT] for line in naming}
     if len(products) < 2 or any(line.field in (PRODUCT, RELEASE) for line in lines):
         return []
@@ -78,7 +80,8 @@ def _list_other_releases(lines: Sequence[KeyLine], above: Sequence[KeyLine]) -> 
     """Return the lines with a release that a pack knows, and that runs beside the main application."""
     if sum(line.field in (*_NAMING_A_RELEASE, RELEASE) for line in (*above, *lines)) < 2:
         return []
-    applications = [line for line in lines if line.field == PRODUCT or (above and line.field == NODE_RELEASE)]
+    fields = _NAMING_A_RELEASE if above else (PRODUCT,)
+    applications = [line for line in lines if line.field in fields]
     with_release = [line for line in applications if read_application(line.text)]
     if not with_release:
         return []
@@ -88,36 +91,6 @@ def _list_other_releases(lines: Sequence[KeyLine], above: Sequence[KeyLine]) -> 
     share_a_key = len({line.key for line in with_release}) < len(with_release)
     is_listed = share_a_key or any(line.key.text == SOFTWARE for line in with_release)
     return [line for line in with_release if _runs_beside(read_application(line.text), main, is_listed=is_listed)]
-
-
-def _list_unknown_software(lines: Sequence[KeyLine], above: Sequence[KeyLine]) -> list[KeyLine]:
-    """Return the lines with software that no pack knows. If that is a file's only application, it stays the main one."""
-    of_software = [line for line in lines if line.field == PRODUCT or meanings_of(line.key.text, "lists")]
-    naming = [line for line in (*above, *lines) if line.field in (*_NAMING_A_RELEASE, RELEASE)]
-    if of_software == naming[:1] and len(naming) == 1:
-        return []
-    system = {field: value for line in naming for field, value in read_application(line.text).items()}
-    return [line for line in of_software if line.field in (PRODUCT, THIRD_PARTY, USES) and _is_other_software(line.text, system)]
-
-
-def _is_other_software(name: str, system: Facts) -> bool:
-    """Return whether a name means nothing else here: no product with rules, no component, no feature and no role of the system."""
-    if not any(map(str.isalpha, name)) or len(name) > _NAME_LENGTH_MAX or name.casefold() in (OTHER, "none"):
-        return False
-    value = read_value(name, PRODUCT)
-    if value.has_typo or dict(value.stated) not in ({}, {PRODUCT: OTHER}) or is_system_role(name):
-        return False
-    # Imported lazily for fast startup: most files name only known products.
-    from supportable.evidence.phrases.features import read_words
-    from supportable.facts.installed_names import installed_name, near_miss
-    from supportable.program_dates.own_dates import known_table
-
-    # A component with end dates, such as `Veeam Backup & Replication 11`, is a program too.
-    if (match := known_table().match(name)) and match.version:
-        return True
-    if products_in(name) or installed_name(name, "") or near_miss(name) or feature_called(name):
-        return False
-    return read_words(name, system).stated.keys() <= {PRODUCT}
 
 
 def _drop_denials(lines: list[KeyLine]) -> list[KeyLine]:
@@ -146,20 +119,8 @@ def _split_line(line: KeyLine) -> Iterator[KeyLine]:
 
 
 def _split_name(name: Scalar) -> list[Scalar]:
-    texts = split_applications(name.text) or _split_numbered(name.text) or [name.text.strip()]
+    texts = split_applications(name.text) or split_numbered(name.text) or [name.text.strip()]
     return [name._replace(text=text) for text in texts]
-
-
-def _split_numbered(text: str) -> list[str]:
-    """Return the pieces of a text such as `SQL Server 2022, Tomcat 9`, if each is a name with a version; nothing for any other."""
-    pieces = split_list(text) if any(mark in text for mark in ",;+") else []
-    return pieces if all(map(_NUMBERED_NAME.fullmatch, pieces)) and _are_programs(pieces) else []
-
-
-def _are_programs(names: Sequence[str]) -> bool:
-    """Return whether there are several names, and each is a release or software that no pack knows."""
-    system = {field: value for name in names for field, value in read_application(name).items()}
-    return len(names) > 1 and all(read_application(name) or _is_other_software(name, system) for name in names)
 
 
 def _lists_releases(line: KeyLine, pieces: Sequence[Scalar]) -> bool:
@@ -168,7 +129,7 @@ def _lists_releases(line: KeyLine, pieces: Sequence[Scalar]) -> bool:
         # `databases: [sql2014, hr]` has the names of databases.
         return any(" " in piece.text for piece in releases)
     # The reader of values knows a list with one release, such as `[SQL Server 2019, Enterprise]`.
-    return len(releases) > 1 or _are_programs([piece.text for piece in pieces])
+    return len(releases) > 1 or are_programs([piece.text for piece in pieces])
 
 
 def _find_stated_main(above: Sequence[KeyLine], lines: Sequence[KeyLine]) -> Facts:

@@ -1,0 +1,126 @@
+"""Finds the software in a deployment file that no pack knows, such as the last two in `software: [MySQL 8.4, Tomcat 9, Acme ERP]`.
+
+Each becomes a program. A name that means something else here does not: a product with rules, a component, a feature or a
+role of the system.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+
+from supportable.evidence.names.aliases import meanings_of
+from supportable.evidence.names.applications import read_application, split_list
+from supportable.evidence.names.keys import feature_called
+from supportable.evidence.names.written import OTHER, Facts, is_system_role, read_value
+from supportable.evidence.readers.written.deployment_details import KeyLine
+from supportable.evidence.readers.written.deployment_values import USES
+from supportable.facts.component_tables import products_in
+from supportable.facts.fact import Absence, Value
+from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE
+from supportable.facts.fields import FIELDS, THIRD_PARTY
+
+_NAME_LENGTH_MAX = 100
+_NUMBERED_NAME = re.compile(r"\.?[A-Za-z].* v?\d.*")
+_STORE = "cluster.configuration_store"
+_OF_UNKNOWN_NAMES = (PRODUCT, THIRD_PARTY, USES)
+"""The fields that a name of software gets if it is no value of another."""
+_SEPARATORS = ",;+"
+
+
+def list_unknown_software(lines: Sequence[KeyLine], above: Sequence[KeyLine]) -> list[KeyLine]:
+    """Return the lines with such software. For the lines of a node, `above` has those of the whole file."""
+    of_software = list(filter(_is_about_software, lines))
+    naming = [line for line in (*above, *lines) if line.field in (PRODUCT, RELEASE, NODE_RELEASE)]
+    if len(naming) == 1 and of_software == naming:
+        return []  # A file's only application stays the main one.
+    system = _read_applications(line.text for line in naming)
+    return [line for line in of_software if _is_program(line, system)]
+
+
+def _is_program(line: KeyLine, system: Facts) -> bool:
+    if line.field in _OF_UNKNOWN_NAMES:
+        return _is_other_software(line.text, system)
+    # `Consul 1.10` is the store of a cluster's configuration, and has end dates too.
+    return line.field == _STORE and _has_dates(line.text)
+
+
+def list_stating_facts(programs: Sequence[KeyLine], lines: Sequence[KeyLine]) -> list[KeyLine]:
+    """Return those lines of programs that rules read too: a component, a store, or a setting such as `.NET 4.7.2` for Exchange."""
+    if not programs:
+        return []
+    # Imported lazily for fast startup: most files name only known products.
+    from supportable.evidence.phrases.features import read_words
+
+    system = _read_applications(line.text for line in lines)
+    stating = []
+    for line in programs:
+        meaning = read_words(line.text, system)
+        is_setting = not meaning.unread and any(field in FIELDS and field != PRODUCT for field in meaning.stated)
+        is_component = line.field != PRODUCT and products_in(line.text)
+        if is_setting or is_component or line.field == _STORE:
+            stating.append(line)
+    return stating
+
+
+def rewrite_as_fact(line: KeyLine) -> KeyLine:
+    """Return one of those lines under the key that reads it."""
+    return line if line.field == _STORE or products_in(line.text) else line.rewrite(USES)
+
+
+def split_numbered(text: str) -> list[str]:
+    """Return the pieces of a text such as `SQL Server 2022, Tomcat 9`, if each is a name with a version; nothing for any other."""
+    if set(text).isdisjoint(_SEPARATORS):
+        return []
+    pieces = split_list(text)
+    return pieces if all(map(_NUMBERED_NAME.fullmatch, pieces)) and are_programs(pieces) else []
+
+
+def are_programs(names: Sequence[str]) -> bool:
+    """Return whether there are several names, and each is a release or software that no pack knows."""
+    if len(names) < 2:
+        return False
+    system = _read_applications(names)
+    return all(read_application(name) or _is_other_software(name, system) for name in names)
+
+
+def _is_about_software(line: KeyLine) -> bool:
+    return line.field == PRODUCT or bool(meanings_of(line.key.text, "lists"))
+
+
+def _read_applications(names: Iterable[str]) -> Facts:
+    facts: dict[str, Value | Absence] = {}
+    for name in names:
+        facts |= read_application(name)
+    return facts
+
+
+def _is_other_software(name: str, system: Facts) -> bool:
+    """Return whether a name means nothing else beside the applications of `system`."""
+    is_a_name = any(map(str.isalpha, name)) and len(name) <= _NAME_LENGTH_MAX
+    if not is_a_name or name.casefold() in (OTHER, "none"):
+        return False
+    value = read_value(name, PRODUCT)
+    states_a_fact = dict(value.stated) not in ({}, {PRODUCT: OTHER})
+    if value.has_typo or states_a_fact or is_system_role(name):
+        return False
+    # Imported lazily for fast startup: most files name only known products.
+    from supportable.evidence.phrases.features import read_words
+    from supportable.facts.installed_names import installed_name, near_miss
+
+    # A component with end dates, such as `Veeam Backup & Replication 11`, is a program too.
+    if _has_dates(name):
+        return True
+    is_component = products_in(name) or installed_name(name, "") or near_miss(name)
+    if is_component or feature_called(name):
+        return False
+    # The phrases may read it as a setting, such as `.NET 4.8` for Exchange.
+    return read_words(name, system).stated.keys() <= {PRODUCT}
+
+
+def _has_dates(name: str) -> bool:
+    # Imported lazily for fast startup: most files name only known products.
+    from supportable.program_dates.own_dates import known_table
+
+    match = known_table().match(name)
+    return match is not None and bool(match.version)
