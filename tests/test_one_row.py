@@ -149,7 +149,7 @@ def test_the_console_keeps_the_warnings_of_files_but_not_the_words_of_notes(cons
     files = [("files", ("a.yaml", plain + "description: ask Zebedee about SQL Server 2012\n")), ("files", ("plan.pdf", b"%PDF-1.4\0"))]
     console.send("POST", "/deployments", files=files)
 
-    assert re.match("A note names SQL Server 2012.*not read: plan.pdf", listed_in(console)["noted"][1])
+    assert re.search("`SQL Server 2012` .*has ended.*not read: plan.pdf", listed_in(console)["noted"][1])
     assert "Zebedee" not in console.page("/deployments/noted")
 
     console.send("POST", "/deployments/noted/readings", files={"files": ("a.yaml", plain)})

@@ -60,7 +60,7 @@ def facts_schema() -> Schema:
 
 def program_schema() -> Schema:
     """Return the schema of an item of `programs`."""
-    name = {"type": "string", "minLength": 1, "maxLength": NAME_MAX, "description": "its name and release, such as `PostgreSQL 12`"}
+    name = {"type": "string", "minLength": 1, "maxLength": NAME_MAX, "description": "its name, with its release"}
     parts = {
         "name": name,
         "version": {**WORD, "description": "its version, unless the name has it"},

@@ -72,4 +72,6 @@ def test_a_real_cluster_is_known_from_its_bundles(start, expected, query, comman
         answer = json_answer("check", *places, "--as-of", DAY)
         assert not [question for question in answer["questions"] if ASKED_OF_THE_NODE.intersection(question["fields"])]
         said = " ".join(command("check", plain.place, "--as-of", DAY).stdout.split())
-        assert name_of("workload.release", facts["workload.release"]) in said and "Check the evidence of all nodes together" in said
+        assert name_of("workload.release", facts["workload.release"]) in said
+        # The package list is that of this machine. If one of its programs has ended, the other nodes are asked for below that problem.
+        assert "Check the evidence of all nodes together" in said or ("(installed" in said and "to check the whole cluster" in said)

@@ -342,8 +342,9 @@ def test_the_calendar_has_an_event_for_each_deadline():
     text = make.render(with_days, "ics")
     events = [event for event in Calendar.from_ical(text).walk() if event.name == "VEVENT"]
 
-    assert [event["DTSTART"].dt.isoformat() for event in events] == [DAY, *(deadline.day for deadline in deadlines(path)), "2034-11-14"]
-    assert len({str(event["UID"]) for event in events}) == 4
+    days = [event["DTSTART"].dt.isoformat() for event in events]
+    assert days == [DAY, *(deadline.day for deadline in deadlines(path)), "2029-01-09", "2034-11-14"]
+    assert len({str(event["UID"]) for event in events}) == 5 and "witness" in events[3]["SUMMARY"] + events[3]["DESCRIPTION"]
     assert all(str(deadline.step) in event["SUMMARY"] for deadline, event in zip(deadlines(path), events[1:], strict=False))
     assert make.render(with_days, "ics") == text and "\r\n" in text
     for form in FORMS:

@@ -57,7 +57,8 @@ CASES = [
     case("not-covered", None, [sles(16, 0, virtual=True, hypervisor="hyper-v", hypervisor_version="2016")] * 2),
     case("not-covered", None, [sles(15, 0, virtual=True, hypervisor="vmware", hypervisor_version="6.0")] * 2, day="2019-06-01"),
     # An exception that the document does not make.
-    case("limited", "smb-2", [windows()] * 2, {"service": "mscs", "witness": OLD_WITNESS}, workload=FILES),
+    # The witness has ended too, which is worse.
+    case("not-supported", "smb-2", [windows()] * 2, {"service": "mscs", "witness": OLD_WITNESS}, workload=FILES),
     case("supported", None, [windows()] * 2, {"service": "mscs", "witness": {"in_domain": False}}, workload=FILES),
     # A sentence is younger than its document.
     case("not-supported", "no-diskless-pair", [sles(15, 4)] * 2, DISKLESS, "2023-03-01"),

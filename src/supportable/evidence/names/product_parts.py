@@ -37,8 +37,8 @@ def is_only_part(before: str, after: str) -> bool:
     (False, False, False)
     """
     words = _load_words()
-    if is_for_product(before):
-        return words.part_for.search(_simplify(_FOR_PRODUCT.sub("", before))) is not None
+    if is_for_product(before) and words.part_for.search(_simplify(_FOR_PRODUCT.sub("", before))):
+        return True
     if _REMARK.match(after):
         return False
     # What follows "for" is the purpose: `Data Tools for Visual Studio`.

@@ -30,7 +30,7 @@ _PROPERTIES = (
     "DrainStatus", "NodeHighestVersion", "AutoFailbackType", "IsCoreGroup", "ResourceType", "OwnerGroup", "CacheM", "IsPrimordial",
     "CanPool", "CannotPoolReason", "IsClustered", "PatchLevel", "AvailabilityMode", "Replica", "ExchangeInformation", "PSChildName",
     "DisplayName", "InstallState", "PathName", "StartMode", "StartType", "Started", "ProcessId", "DelayedAutoStart", "InitialSize",
-    "AddressMask", "AutoMetric",
+    "AddressMask", "AutoMetric", "IdentifyingNumber", "ProviderName",
 )  # fmt: skip
 
 # As `dpkg-query --list`, without the descriptions.

@@ -134,10 +134,11 @@ def test_the_answer_says_how_it_read_the_keys():
 
 @pytest.mark.parametrize("key", ["old_os", "backup_server", "from rhel", "target_os_version", "old_sql", "domain_controller"])
 def test_an_unknown_key_stays_unread(key):
-    """Its value is never taken for a fact."""
+    """Its value is never taken for a fact. It is mentioned, unless the key is that of another time or thing."""
     reading = read(f"{LINUX}|{key}: RHEL 7")
 
-    assert facts(reading.deployment) == facts(read(LINUX).deployment)
+    assert facts(reading.deployment.with_programs(())) == facts(read(LINUX).deployment)
+    assert bool(reading.deployment.programs) == (key in ("from rhel", "domain_controller"))
     assert ADVISOR.check(reading, as_of=DAY).answer.not_understood == (key,)
 
 

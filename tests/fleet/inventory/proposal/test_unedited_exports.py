@@ -39,7 +39,7 @@ STATED = {
     "glpi": (8, "nodes.os.release nodes.os.minor_release nodes.os.service_pack nodes.os.edition nodes.virtual nodes.hypervisor"),
     "insights": (10, "nodes.os.release nodes.os.minor_release"),
     "map-toolkit": (8, "workload.product workload.release workload.service_pack workload.edition cluster.name nodes.os.release "
-                       "nodes.os.edition nodes.os.service_pack nodes.virtual cluster.service"),
+                       "workload.version nodes.os.edition nodes.os.service_pack nodes.virtual cluster.service"),
     "netbox": (10, "nodes.os.release"),
 }  # fmt: skip
 """How many systems each export has, and the fields that it says something of. Named clusters get their software inferred."""

@@ -27,7 +27,7 @@ CLUSTERS = {
     "nothing said": ("Windows Server 2022,WSFC,,,,", "supported"),
     "a dash": ("Windows Server 2022,WSFC,-,,,", "supported"),
     "never validated": ("Windows Server 2022,WSFC,File Server,nie,,", "not-supported"),
-    "columns differ": ("Windows Server 2022,WSFC,File Server,,Hyper-V,", "open"),
+    "two roles": ("Windows Server 2022,WSFC,File Server,,Hyper-V,", "supported"),
     "no number": ("RHEL 9,Pacemaker,other,,,ask Jim", "open"),
     "app on Windows": ("Windows Server 2022,WSFC,Kasse Enterprise,,,", "not-covered"),
     "app on Linux": ("RHEL 9,Pacemaker,Kasse,,,", "not-covered"),

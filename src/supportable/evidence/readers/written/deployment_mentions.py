@@ -7,11 +7,14 @@ could be secrets.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from fnmatch import fnmatch
 
+from supportable.evidence.names.aliases import words_of
 from supportable.evidence.readers.written.deployment_facts import LeftKey
 from supportable.evidence.readers.written.deployment_keys import NOTES
 from supportable.facts.fact import Source
 from supportable.facts.programs import Presence, Program
+from supportable.facts.vocabulary import table
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 
@@ -19,7 +22,8 @@ def list_mentions(tree: Table, unknown_keys: Iterable[LeftKey]) -> Iterator[Prog
     """Yield each release that may still run. The answer ignores those that are current, and those that the file also states."""
     texts = list(_list_texts(tree, is_wanted=False))
     for line in unknown_keys:
-        texts += _list_texts(line.value, is_wanted=True)
+        if not _is_about_other_thing(line.key.text):
+            texts += _list_texts(line.value, is_wanted=True)
     numbered = [text for text in texts if any(map(str.isdigit, text.text))]
     if not numbered:
         return
@@ -29,6 +33,15 @@ def list_mentions(tree: Table, unknown_keys: Iterable[LeftKey]) -> Iterator[Prog
     for text in numbered:
         source = Source(text.place.file, text.place.line)
         yield from (Program(found.name, source, Presence.MENTIONED) for found in list_running(text.text))
+
+
+def _is_about_other_thing(key: str) -> bool:
+    """Return whether the packs list a key as they do the header of another time or thing: `old_os`, `backup_server`."""
+    words = words_of(key)
+    for export in table("exports"):
+        if any(fnmatch(" ".join(words), header) for header in export.other_things) or not set(words).isdisjoint(export.second_things):
+            return True
+    return False
 
 
 def _list_texts(node: Node, *, is_wanted: bool) -> Iterator[Scalar]:
