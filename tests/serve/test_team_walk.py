@@ -26,6 +26,8 @@ def pacemaker_node(request, folder):
     """Yield a function that sets fencing and collects on a node of the real cluster, disguised as RHEL so that Red Hat's rules apply."""
     script = cluster_script()
     (folder / "os-release").write_text(RHEL)
+    # A program that has ended on this machine would be a problem of the cluster.
+    (folder / "no-packages").touch()
 
     def collect(fencing):
         cluster.fence(fencing)
@@ -36,6 +38,7 @@ def pacemaker_node(request, folder):
         try:
             cluster.run("up")
             cluster.run("on", 1, "mount", "--bind", folder / "os-release", "/etc/os-release")
+            cluster.run("on", 1, "mount", "--bind", folder / "no-packages", "/var/lib/dpkg/status")
             device = '<primitive id="fence" class="stonith" type="fence_ipmilan"/>'
             cluster.run("on", 1, "cibadmin", "--create", "--scope", "resources", "--xml-text", device)
             yield collect

@@ -59,7 +59,10 @@ def forbidden_combinations(answer, planned):
         for problem in done.after.findings:
             # The way out of an ended release may lead through one that ended later, under the rule of another phase.
             has_ended_later = any(old.issuer == problem.issuer and "" < old.last_day < problem.last_day for old in answer.findings)
-            if problem.clause not in failing and not has_ended_later:
+            # A witness with the release of the nodes gets a problem of its own when they leave that release.
+            was_reported = any(f"{problem.application} ended" in old.text for old in answer.findings)
+            is_left_behind = bool(problem.application) and was_reported
+            if problem.clause not in failing and not has_ended_later and not is_left_behind:
                 yield f"{done.step.field}={done.step.values[0]}: {problem.text}"
 
 
@@ -71,7 +74,8 @@ def missing_precautions(answer, planned):
         so_far += step.instructions
         if not done.changes_release:
             continue
-        if (BACK_UP_MACHINE if planned.advice.machine else BACK_UP) not in (so_far if done.beside else step.how):
+        is_on_one_machine = done.program.is_alone if done.program else planned.advice.machine
+        if (BACK_UP_MACHINE if is_on_one_machine else BACK_UP) not in (so_far if done.beside else step.how):
             yield f"no backup: {step.title}"
         source = done.procedure and done.procedure.source
         if source and source.vendor and not (source.address and source.address in so_far):

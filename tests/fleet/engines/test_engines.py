@@ -163,7 +163,7 @@ def test_spark_and_duckdb_give_the_same_rows_and_fail_on_the_same_group(command,
     here, there = command("fleet", "check", *given, "duckdb"), run(*given, "spark", "--remote", connect_address)
 
     assert here.returncode == there.returncode == 10
-    assert here.stdout.split() == there.stdout.split() and "free text" in here.stdout
+    assert here.stdout.split() == there.stdout.split() and "`SQL 2012` in `Notes` has ended" in " ".join(here.stdout.split())
 
 
 def test_an_executor_can_send_nothing_but_answers():
