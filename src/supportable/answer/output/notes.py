@@ -258,8 +258,10 @@ def describe_machine(decision: Decision) -> str:
         limits.append(f"on {day_in_words(expiry.day)} {expiry.text}")
     if limits:
         text += f", but {', and '.join(limits)}"
-    unknown = [_PARTS_OF_A_MACHINE[field] for field in machine.unknown]
-    if undated := list_undated_programs(decision):
+    # An application that no pack knows was given, and so is no missing fact.
+    applications = decision.words.undated_software if PRODUCT in machine.unknown else ()
+    unknown = [_PARTS_OF_A_MACHINE[field] for field in machine.unknown if not (field == PRODUCT and applications)]
+    if undated := list(applications) or list_undated_programs(decision):
         text += f"; {describe_undated(shortened(undated, _LOSSES_MAX))}"
     if machine.may_be_clustered:
         unknown.append("whether it is in a cluster")
