@@ -119,6 +119,16 @@ class ConsoleInProcess:
         """Return the reply to a page's address, which may be a refusal. Somebody must have signed in."""
         return self._client.get(path, params=query)
 
+    def follow_refresh(self, reply):
+        """Return what a browser loads after a page that reloads itself."""
+        return self._client.get(reply.headers["refresh"].partition("url=")[2] or reply.url)
+
+    def upload(self, path: str, *, export: tuple[str, str], **form: str):
+        """Send a form with a file, and return the reply. Somebody must have signed in."""
+        reply = self._client.post(path, data=form, files={"export": export}, headers={"origin": ORIGIN})
+        self.work()
+        return reply
+
     def sign_out(self) -> None:
         """Forget the session, which ends when days pass."""
         self._client.cookies.clear()

@@ -182,14 +182,23 @@ class Answer(NamedTuple):
     """Those of the `notes` that say what to type next. The console has links for that."""
     apart_from_limits: "Answer | None" = None
     """Where a check found limited support, the answer without the findings that limit it."""
+    overdue: str = ""
+    """In the console: why it is Unknown although its last facts are fine."""
 
     def __repr__(self) -> str:
         return f"<Answer {self.status}: {self.headline}>"
 
+    def with_overdue(self, reason: str) -> "Answer":
+        """Return the answer for facts that may be out of date, which is never Fine. Without a `reason`, nothing changes."""
+        if not reason or self.group is not Group.FINE:
+            return self
+        notes = (f"{reason}, so this may be out of date.", *self.notes)
+        return self._replace(overdue=reason, decided_group=Group.UNKNOWN, has_doubt=True, notes=notes)
+
     @property
     def has_badge(self) -> bool:
         """Whether to show the group. "Unknown" would seem to contradict a yes, which gives its reason instead, or a date."""
-        if self.group is not Group.UNKNOWN:
+        if self.group is not Group.UNKNOWN or self.overdue:
             return True
         return not (self.status == SUPPORTED or self.in_headline.upgrade or self.in_headline.asked_date)
 

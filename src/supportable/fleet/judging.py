@@ -104,6 +104,9 @@ class FleetQuestion(NamedTuple):
     shows_levels: bool = True
     """Whether the summary shows the issuers' levels. If not, a small fleet has none where its answers decide its `standing`."""
 
+    overdue: str = ""
+    """For the console: why the inventory may be out of date, so that no system is Fine."""
+
     def load_mapping(self) -> InventoryMapping:
         """Load or propose the mapping, after the vocabularies of the packs, whose fields and values it may use."""
         load_vocabularies(self.packs)
@@ -428,7 +431,9 @@ def answering_for(
     make_collector = partial(
         AnswerCollector, compiled, question.as_of, distribute=distribute, names_releases=names_releases, needs_rows=needs_rows
     )
-    return make_collector(keys_max=NO_LIMIT) if list_each else make_collector(different_max=question.different_max)
+    collector = make_collector(keys_max=NO_LIMIT) if list_each else make_collector(different_max=question.different_max)
+    collector.overdue = question.overdue
+    return collector
 
 
 def answering_for_check(

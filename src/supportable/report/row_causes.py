@@ -68,7 +68,7 @@ def find_causes(answer: Answer) -> Causes:
         return causes._replace(problem=_describe_problem(problem), ended_on=problem.last_day, more_problems=more, warnings=alarms)
     doubt = ""
     if answer.has_doubt:
-        doubt = _describe_doubt(answer) or alarm or _describe_gap(answer)
+        doubt = answer.overdue or _describe_doubt(answer) or alarm or _describe_gap(answer)
     return causes._replace(
         doubt=doubt,
         warnings=(*_remark_on_software(answer, doubt), *alarms, *answer.row_warnings),

@@ -91,7 +91,14 @@ def cutoffs(settings: Settings) -> Cutoffs:
         soon=clock.add_days(clock.today(), SOON_DAYS),
         report=clock.now(-timedelta(hours=limits.silent_after_hours)),
         export=clock.now(-timedelta(days=limits.export_overdue_days)),
+        upload=clock.now(-timedelta(days=limits.upload_overdue_days)),
     )
+
+
+def describe_overdue(database: Database, settings: Settings, source: sources.Source) -> str:
+    """Return why a fleet or deployment is overdue, or "" if it is not."""
+    seen = database.row("SELECT seen_by, seen_at FROM sources WHERE tenant = 'local' AND id = ?", source.id)
+    return cutoffs(settings).describe_overdue(*seen) if seen else ""
 
 
 def groups_of(database: Database, chosen: Selection) -> Standing:

@@ -17,6 +17,7 @@ from supportable.serve.notify import imports, routing, scans
 from supportable.serve.notify.reminders import finish_pass
 from supportable.serve.notify.returned_risks import scan_acceptances
 from supportable.serve.notify.settings import MAIL, SETTLE_HOURS, Notifications, Recipient
+from supportable.serve.standing import cutoffs
 from supportable.serve.storage import acceptances, joined, selection
 from supportable.serve.storage.acceptances import Acceptance
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers, system_id
@@ -43,7 +44,7 @@ def time():
 def database(tmp_path, time):
     upgrade(address := database_for(tmp_path) or tmp_path / "console.sqlite")
     with open_database(address) as opened:
-        opened.write("INSERT INTO fleets VALUES ('local', 'f', 'CMDB', ?, '', '', '')", clock.now())
+        opened.write("INSERT INTO fleets VALUES ('local', 'f', 'CMDB', ?, '', '', '{}')", clock.now())
         yield opened
 
 
@@ -201,7 +202,7 @@ def test_an_overdue_export_and_a_failed_check_are_announced_once(database, time,
     export(database, {"a": ("Red", GOOD), "b": ("Blue", GOOD)})
     fleet, sent = StoredFleet("", "f", "", (), ""), {}
     for day in range(12):
-        imports.scan_exports(database, timedelta(days=8))
+        imports.scan_exports(database, cutoffs(Settings()))
         stale = {fleet: fleet.basis(clock.today(), "")} if day > 9 else {}
         imports.record_failures(database, stale, {FLEET: (ErrorDetail("no column `Blue`"),)})
         for item in items(database, recipient):

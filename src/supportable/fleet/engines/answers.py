@@ -74,6 +74,8 @@ class AnswerCollector:
         self._digester: RowDigester | None = None
         self._distribute, self._names_releases, self._needs_rows = distribute, names_releases, needs_rows
         self.too_many = False
+        self.overdue = ""
+        """The reason for `Answer.with_overdue`."""
         self._label_column = ""
         self._reset()
 
@@ -160,7 +162,8 @@ class AnswerCollector:
         answerer = RowAnswerer(self._packs, self._as_of, names_releases=self._names_releases, needs_rows=self._needs_rows)
         with closing(self._distribute(answerer, self._chunks(), total)) as chunks:
             for answers in chunks:
-                self._answers += [Answer._make(_intern(part, interned) for part in answer) for answer in answers]
+                for answer in answers:
+                    self._answers.append(Answer._make(_intern(part, interned) for part in answer.with_overdue(self.overdue)))
                 on_progress(_describe_progress(len(self._answers), total))
         return self._answers
 

@@ -9,17 +9,16 @@ fleet, without the details, which may be about other owners' rows.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import timedelta
 from urllib.parse import quote, urlencode
 
 from supportable.errors import ErrorDetail
 from supportable.pages.html import sentence
 from supportable.pages.numbers import many
-from supportable.serve import clock
 from supportable.serve.notify.events import IMPORT_FAILED, IMPORT_OVERDUE, Event
 from supportable.serve.notify.scans import announce_once, date_in_words
-from supportable.serve.storage import held
+from supportable.serve.storage import held, joined
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.groups import Cutoffs
 from supportable.serve.storage.sources import Basis, Source, StoredFleet
 
 _HELD, _UNCHECKED = "held exports", "failed checks"
@@ -28,17 +27,21 @@ _EventsByKey = dict[tuple[str, ...], Event]
 """Events by a key that stays the same for as long as their cause lasts."""
 
 
-def scan_exports(database: Database, overdue_after: timedelta) -> None:
+def scan_exports(database: Database, cutoffs: Cutoffs) -> None:
     """Record the exports that were held since the last scan, and the fleets that have now waited too long for one."""
     database.begin()
     held_exports = held.by_fleet(database)
     failed, overdue = _EventsByKey(), _EventsByKey()
     for export in held_exports.values():
+        if export.reason == held.Reason.OFFERED:
+            continue  # Whoever uploaded it is being asked what it is.
         advice = "Confirm it, discard it, or upload another export." if export.can_be_confirmed else "Upload another export."
         lines = (f"{export.name}, from {export.person}: {export.message}.", advice)
         event = Event(IMPORT_FAILED, "", "", "the latest export was not imported", lines, "/files", {"reason": export.reason.value})
         failed |= _for_all_recipients(database, export.fleet, export.id, event)
-    for fleet, at in database.rows("SELECT id, at FROM fleets WHERE tenant = 'local' AND at < ? ORDER BY id", clock.now(-overdue_after)):
+    for fleet, at, looks in database.rows("SELECT id, at, looks FROM fleets WHERE tenant = 'local' AND at < ? ORDER BY id", cutoffs.export):
+        if not cutoffs.describe_overdue(joined.kind_of_export(looks), at):
+            continue
         summary = f"no export was imported since {date_in_words(at)}"
         advice = "A newer one is held." if fleet in held_exports else "Check the job that sends it, or upload a newer one."
         event = Event(IMPORT_OVERDUE, "", "", summary, (advice,), "/files", {"last_export": at})

@@ -25,6 +25,7 @@ from supportable.serve.notify.returned_risks import scan_acceptances
 from supportable.serve.notify.settings import MAIL, Notifications, Recipient
 from supportable.serve.notify.webhook import post_webhook
 from supportable.serve.refusals import refusal_of
+from supportable.serve.standing import cutoffs
 from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.folder import Folder
 from supportable.serve.storage.serving import open_cases
@@ -93,7 +94,7 @@ class Notifier:
             with self._logging_errors(task), open_database(self._folder.database) as database:
                 scans.scan_nodes(database, timedelta(hours=notifications.silent_after_hours))
                 scans.scan_tokens(database)
-                scan_exports(database, timedelta(days=notifications.export_overdue_days))
+                scan_exports(database, cutoffs(self._settings))
                 scan_acceptances(database)
                 outbox.remove_old(database)
                 database.commit()

@@ -27,6 +27,8 @@ SILENT_AFTER_HOURS = 72
 SETTLE_HOURS = 5
 """The nodes of a cluster send their daily reports within four hours of each other."""
 EXPORT_OVERDUE_DAYS = 8
+UPLOAD_OVERDUE_DAYS = 40
+"""People upload an export in the form once a month; a job sends one at least once a week."""
 MICROSOFT_365_SCOPE = "https://outlook.office365.com/.default"
 _KEY_BYTES = range(24, 65)
 """The lengths of a signing key, from Standard Webhooks 1.0.0, "Signature scheme"."""
@@ -101,6 +103,7 @@ class Notifications:
     ca_file: str | None = None
     settle_hours: int = SETTLE_HOURS
     export_overdue_days: int = EXPORT_OVERDUE_DAYS
+    upload_overdue_days: int = UPLOAD_OVERDUE_DAYS
 
     def allows_personal(self, address: str) -> bool:
         """Whether an address that came from a sign-in may get mail."""
@@ -138,6 +141,7 @@ def read_notifications(node: Node, problems: Problems) -> Notifications:
     if not all(re.fullmatch(_DOMAIN, domain) for domain in domains):
         problems.add("`personal_domains` has an item that is not a domain", place_of(section, "personal_domains"), "write `[example.com]`")
     day = _choice(section, "digest_day", WEEKDAYS, problems)
+    export_days = _number(section, "export_overdue_days", problems, default=EXPORT_OVERDUE_DAYS, maximum=3660)
     return Notifications(
         recipients=recipients,
         mail=None if mail is None else _mail_server(mail, problems),
@@ -146,7 +150,8 @@ def read_notifications(node: Node, problems: Problems) -> Notifications:
         silent_after_hours=_number(section, "silent_after_hours", problems, default=SILENT_AFTER_HOURS, maximum=366 * 24),
         ca_file=_ca_file(section, problems),
         settle_hours=_number(section, "settle_hours", problems, default=SETTLE_HOURS, minimum=0, maximum=7 * 24),
-        export_overdue_days=_number(section, "export_overdue_days", problems, default=EXPORT_OVERDUE_DAYS, maximum=3660),
+        export_overdue_days=export_days,
+        upload_overdue_days=UPLOAD_OVERDUE_DAYS if section.get("export_overdue_days") is None else export_days,
     )
 
 

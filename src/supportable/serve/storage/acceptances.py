@@ -18,7 +18,7 @@ from typing import NamedTuple
 from supportable.answer.status import NOT_SUPPORTED
 from supportable.serve import clock
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.summaries import RISK
+from supportable.serve.storage.summaries import RISK, Finding
 
 _IDS_AT_ONCE = 500
 
@@ -165,6 +165,18 @@ def of_system(database: Database, system: str) -> list[Acceptance]:
         AND {_PROBLEMS} AND {_COVERS.format(system="s.id")}
         AND k.until >= ? ORDER BY k.until, k.id"""
     return [Acceptance(*row) for row in database.rows(query, system, clock.today())]
+
+
+def match(of_system: Sequence[Acceptance], findings: Iterable[Finding]) -> dict[str, Acceptance]:
+    """Return the acceptance that lasts longest for each accepted problem of a system, by the problem's text."""
+    accepted = {}
+    for finding in findings:
+        of_problem = [entry for entry in of_system if entry.problem == finding.listed_risk]
+        # An acceptance no longer counts once the problem's status has changed, unless it was already "not supported".
+        fitting = [entry for entry in of_problem if entry.status in (finding.status, NOT_SUPPORTED)]
+        if fitting:
+            accepted[finding.text] = max(fitting, key=lambda entry: (entry.until, entry.id))
+    return accepted
 
 
 def add(database: Database, acceptance: Acceptance, *, deployment: str) -> None:

@@ -87,7 +87,7 @@ def listed_owner(owner: str) -> str:
 
 
 def system_id(source: Source, key: str) -> str:
-    """Return the id of a system, which is stable for as long as its key is. The key of a deployment's only system is empty."""
+    """Return the id that a new system gets. The key of a deployment's only system is empty."""
     return sha256(ascii((source.id, key)).encode()).hexdigest()[:20]
 
 
@@ -128,6 +128,7 @@ def store_answers(
     old_basis = basis_of(database, source)
     _store_source(database, source, basis, notes, due)
     old_answers, old_systems = _load_answers(database, source), _load_systems(database, source)
+    new_systems = _with_earlier_ids(new_systems, old_systems)
     if source.deployment:
         acceptances.take_over(database, system_id(source, ""), deployment=source.deployment)
     # With the same systems and answers, nothing else is to be written, unless the new date has moved an answer to "Ends soon".
@@ -165,6 +166,16 @@ def store_answers(
         settling.announce(database, source, list(list_transitions(database, source, recorded_run, differences, basis.day)), stage)
         events.record(database, list(list_removals(database, source, differences)), stage)
         record_reminders(database, basis.day, stage, source.id)
+
+
+def _with_earlier_ids(new: SystemsById, old: SystemsById) -> dict[str, StoredSystem]:
+    """Let a row whose name changed only in letter case, from `a07` to `A07`, keep its id, and with it its links, risks and history."""
+    missing = {row.name.casefold(): system for system, row in old.items() if system not in new}
+    systems = {}
+    for system, row in new.items():
+        kept_id = system if system in old else missing.pop(row.name.casefold(), system)
+        systems[kept_id] = row
+    return systems
 
 
 def _store_source(database: Database, source: Source, basis: Basis, notes: Notes, due: str) -> None:

@@ -1,4 +1,4 @@
-"""Reads the record of changes: which system's answer became worse, open or better, or is new or gone. `differences.py` writes it.
+"""Reads the record of changes: which system is worse, open, better, new or gone, or has another release. `differences.py` writes it.
 
 A *run* is one judging of a fleet or deployment, or one pass over many deployments, that changed answers. The id of a change begins with
 the id of its run, which is digits that count down. So sorting by id lists the newest run first.
@@ -13,13 +13,13 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from supportable.fleet.answers_compared import KINDS
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.selection import Selection, Where
+from supportable.serve.storage.summaries import CHANGE_KINDS
 
 
 class Change(NamedTuple):
-    """One system's change. `kind` is one of `KINDS`, and `cause` is the input that changed: facts, mapping, policy or day.
+    """One system's change. `kind` is one of `CHANGE_KINDS`, and `cause` is the input that changed: facts, mapping, policy or day.
 
     A status is empty if the system did not exist at that time.
     """
@@ -81,6 +81,6 @@ def runs(database: Database, chosen: Selection, *, limit: int) -> list[Run]:
         where = _where(chosen._replace(run=worst.run))
         rows = database.rows(f"SELECT c.kind, count(*) FROM changes c WHERE {where} GROUP BY 1", *where.values)
         counts = {row[0]: row[1] for row in rows}
-        newest.append(Run(worst, {kind: counts[kind] for kind in KINDS if kind in counts}))
+        newest.append(Run(worst, {kind: counts[kind] for kind in CHANGE_KINDS if kind in counts}))
         after = _end_of_run(worst.run)
     return newest

@@ -12,7 +12,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from typing import NamedTuple
 
-from supportable.fleet.answers_compared import KINDS
 from supportable.serve import clock
 from supportable.serve.identifying.identity import identity_from_json
 from supportable.serve.notify import causes, events, removals
@@ -20,7 +19,7 @@ from supportable.serve.notify.answer_changes import Transition, count_further_pr
 from supportable.serve.storage import joined
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.sources import Basis, Source
-from supportable.serve.storage.summaries import Summary, change_of, under_later_policy
+from supportable.serve.storage.summaries import CHANGE_KINDS, CHANGED, Summary, change_of, describe_other_releases, under_later_policy
 
 
 class StoredSystem(NamedTuple):
@@ -85,6 +84,9 @@ def list_differences(
         if change is not None:
             kind, why = change
             change = kind, count_further_problems(why, was, now)
+        if cause == causes.FACTS and (releases := describe_other_releases(was, now)):
+            kind, why = change or (CHANGED, "")
+            change = kind, f"{releases} {why}".rstrip()
         return was, now, cause, change
 
     differences = []
@@ -103,7 +105,7 @@ def record_changes(database: Database, source: Source, run: str, differences: It
         if change is not None:
             kind, why = change
             # `changes.py` lists by this id: by run, then the worst kind first, then by name.
-            change_id = f"{run}{KINDS.index(kind)}{row.name.casefold()[:40]} {system}"
+            change_id = f"{run}{CHANGE_KINDS.index(kind)}{row.name.casefold()[:40]} {system}"
             statuses = (was.status if was else "", now.status if now else "")
             rows.append((change_id, run, at, source.id, source.fleet, system, row.name, row.owner, kind, cause, why, *statuses))
     if rows:

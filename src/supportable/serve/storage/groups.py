@@ -18,7 +18,9 @@ from supportable.answer.groups import Group
 from supportable.answer.status import SUPPORTED
 from supportable.fleet.answered import IN_SUPPORT
 from supportable.pages.status import CONDITIONAL
-from supportable.serve.storage.joined import LOST
+from supportable.pages.words import day_in_words
+from supportable.serve import clock
+from supportable.serve.storage.joined import BY_EXPORT, BY_REPORT, BY_UPLOAD, LOST
 from supportable.serve.storage.summaries import ACTION_STATUSES, ALL_RELEASES, STATUSES, WARNING
 
 NEXT_END = "substr(a.id, 2, 8)"
@@ -29,18 +31,26 @@ Sql = tuple[str, tuple[object, ...]]
 
 
 class Cutoffs(NamedTuple):
-    """The last date that is soon, and the times before which a last report and a last export are overdue."""
+    """The last date that is soon, and the times before which a last report, export or upload in a form is overdue."""
 
     soon: str = ""
     report: str = ""
     export: str = ""
+    upload: str = ""
 
-    def is_overdue(self, seen_by: str, seen_at: str) -> bool:
-        """Whether a source is overdue. `seen_by` is `report`, `export`, `LOST` if neither is left, or empty if none is expected."""
+    @property
+    def by_kind(self) -> dict[str, str]:
+        """The time for each value of `seen_by` that can become overdue."""
+        return {BY_REPORT: self.report, BY_EXPORT: self.export, BY_UPLOAD: self.upload}
+
+    def describe_overdue(self, seen_by: str, seen_at: str) -> str:
+        """Return why a source is overdue, or "" if it is not. `seen_by` is empty if nothing is expected."""
         if seen_by == LOST:
-            return True
-        cutoff = self.report if seen_by == "report" else self.export
-        return bool(seen_by) and seen_at < cutoff
+            return "It has lost its last source"
+        if seen_at >= self.by_kind.get(seen_by, ""):
+            return ""
+        expected = "report" if seen_by == BY_REPORT else "export"
+        return f"No {expected} has arrived since {day_in_words(clock.day_of(seen_at))}"
 
 
 def needs_action(answer_id: str) -> bool:
@@ -50,8 +60,9 @@ def needs_action(answer_id: str) -> bool:
 
 def overdue(cutoffs: Cutoffs) -> Sql:
     """Return the condition that the source of an answer is overdue."""
-    late = f"o.seen_by = '{LOST}' OR (o.seen_by = 'report' AND o.seen_at < ?) OR (o.seen_by = 'export' AND o.seen_at < ?)"
-    return f"a.source IN (SELECT o.id FROM sources o WHERE o.tenant = 'local' AND ({late}))", (cutoffs.report, cutoffs.export)
+    late = " OR ".join(f"(o.seen_by = '{kind}' AND o.seen_at < ?)" for kind in cutoffs.by_kind)
+    sources = f"SELECT o.id FROM sources o WHERE o.tenant = 'local' AND (o.seen_by = '{LOST}' OR {late})"
+    return f"a.source IN ({sources})", tuple(cutoffs.by_kind.values())
 
 
 def not_seen_since(moment: str) -> Sql:

@@ -16,7 +16,8 @@ from supportable.serve.storage.database import Database
 class Reason(StrEnum):
     """Why an export is held. `EMPTY` has rows but no systems, and the mapping does not fit one that is `UNREADABLE`.
 
-    `NO_ROWS` is a file from which no row could be read at all. It cannot be confirmed.
+    `NO_ROWS` is a file from which no row could be read at all. An `OFFERED` file was uploaded as a new fleet, and may be the update of
+    this one (`use_cases/update_offers.py`). Neither can be confirmed.
     """
 
     EMPTY = "empty"
@@ -24,10 +25,14 @@ class Reason(StrEnum):
     EMPTIED_COLUMN = "emptied-column"
     UNREADABLE = "unreadable"
     NO_ROWS = "no-rows"
+    OFFERED = "offered"
 
 
 class HeldExport(NamedTuple):
-    """`name` is that of the file, `mapping` the one that was sent with it, and `looks` what its inspection found, as JSON."""
+    """`name` is that of the file, `mapping` the one that was sent with it, and `looks` what its inspection found, as JSON.
+
+    Of an offered file, `looks` has the other fields of the form.
+    """
 
     fleet: str
     id: str
@@ -41,7 +46,7 @@ class HeldExport(NamedTuple):
 
     @property
     def can_be_confirmed(self) -> bool:
-        return self.reason != Reason.NO_ROWS
+        return self.reason not in (Reason.NO_ROWS, Reason.OFFERED)
 
 
 def by_fleet(database: Database) -> dict[str, HeldExport]:
@@ -57,6 +62,11 @@ def store(database: Database, export: HeldExport, files: Iterable[tuple[str, Pat
     for role, path, digest in files:
         values = (export.fleet, role, path.name, digest)
         database.write_file("INSERT INTO held_files VALUES ('local', ?, ?, ?, ?, ?)", *values, file=path, into=("held_files", "data"))
+
+
+def read_export(database: Database, fleet: str) -> bytes:
+    """Return the content of the held export of a fleet."""
+    return bytes(database.rows("SELECT data FROM held_files WHERE tenant = 'local' AND fleet = ? AND role = 'export'", fleet)[0][0])
 
 
 def release(database: Database, fleet: str) -> list[str]:

@@ -12,6 +12,7 @@ So that counts can leave joined systems out, the column `kept` of `answers` and 
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
@@ -19,8 +20,13 @@ from supportable.serve.storage import names
 from supportable.serve.storage.database import Database, Row
 from supportable.serve.storage.names import Named
 
-BY_REPORT, BY_EXPORT, LOST = "report", "export", "lost"
-"""The values of `sources.seen_by`. `LOST` is also the step in which a deployment lost its last row or report."""
+BY_REPORT, BY_EXPORT, BY_UPLOAD, LOST = "report", "export", "upload", "lost"
+"""The values of `sources.seen_by`. An upload is an export that came through a form, and not the API.
+
+`LOST` is also the step in which a deployment lost its last row or report.
+"""
+FROM_FORM = "from_form"
+"""The key in `fleets.looks` that marks an upload. Earlier versions did not store it."""
 NOT_TAKEN_OVER = "{}"
 """The `facts` of a row that was saved as a deployment before schema 4, until the deployment first follows it."""
 _COLUMNS = "j.system, j.deployment, j.fleet, j.name, j.owner, j.facts, j.export, j.seen_at, j.step, j.missing"
@@ -176,30 +182,33 @@ def lost_at(database: Database, deployment: str) -> str:
 
 def record_seen(database: Database, deployment: str) -> None:
     """Write when a deployment was last seen: by its nodes if they report, and otherwise by an export."""
-    newest = {
-        BY_REPORT: "SELECT max(heard_at) FROM node_reports WHERE tenant = 'local' AND deployment = ?",
-        BY_EXPORT: "SELECT max(seen_at) FROM joined_systems WHERE tenant = 'local' AND deployment = ? AND fleet != ''",
-    }
-    seen_at, seen_by = "", ""
-    for kind, query in newest.items():
-        if at := database.rows(query, deployment)[0][0]:
-            seen_at, seen_by = at, kind
-            break
+    reports = f"SELECT heard_at, '{BY_REPORT}' FROM node_reports WHERE tenant = 'local' AND deployment = ?"
+    exports = f"""
+        SELECT j.seen_at, coalesce(nullif(r.seen_by, ''), '{BY_EXPORT}') FROM joined_systems j
+        LEFT JOIN sources r ON r.tenant = j.tenant AND r.fleet = j.fleet
+        WHERE j.tenant = 'local' AND j.deployment = ? AND j.fleet != '' AND j.seen_at != ''"""
+    sightings = database.rows(reports, deployment) or database.rows(exports, deployment)
+    seen_at, seen_by = max(map(tuple, sightings), default=("", ""))
     if lost := lost_at(database, deployment):
         seen_at, seen_by = seen_at or lost, LOST
     database.write("UPDATE sources SET seen_at = ?, seen_by = ? WHERE tenant = 'local' AND deployment = ?", seen_at, seen_by, deployment)
 
 
+def kind_of_export(looks: str) -> str:
+    """Return `BY_UPLOAD` or `BY_EXPORT` for a fleet's `looks`."""
+    return BY_UPLOAD if json.loads(looks).get(FROM_FORM) else BY_EXPORT
+
+
 def record_export(database: Database, fleet: str) -> None:
     """Write that the systems of a fleet were seen when its export arrived. Call it only while its answers are those of that export."""
     query = """
-        SELECT f.at FROM fleets f JOIN sources r ON r.tenant = f.tenant AND r.fleet = f.id
+        SELECT f.at, f.looks FROM fleets f JOIN sources r ON r.tenant = f.tenant AND r.fleet = f.id
         WHERE f.tenant = 'local' AND f.id = ? AND r.seen_at != f.at"""
     fleet_row = database.row(query, fleet)
     if fleet_row is None:
         return
-    arrived_at = fleet_row[0]
-    database.write("UPDATE sources SET seen_at = ?, seen_by = ? WHERE tenant = 'local' AND fleet = ?", arrived_at, BY_EXPORT, fleet)
+    arrived_at, seen_by = fleet_row[0], kind_of_export(fleet_row[1])
+    database.write("UPDATE sources SET seen_at = ?, seen_by = ? WHERE tenant = 'local' AND fleet = ?", arrived_at, seen_by, fleet)
     in_export = "tenant = 'local' AND fleet = ? AND EXISTS (SELECT 1 FROM systems s WHERE s.tenant = j.tenant AND s.id = j.system)"
     database.write(f"UPDATE joined_systems AS j SET seen_at = ? WHERE {in_export}", arrived_at, fleet)
     for (deployment,) in database.rows(f"SELECT DISTINCT deployment FROM joined_systems j WHERE {in_export}", fleet):

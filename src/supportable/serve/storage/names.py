@@ -101,6 +101,18 @@ def sharing_a_name(database: Database) -> list[Named]:
     return list(_load_systems(database.rows(query)))
 
 
+def by_fleet(database: Database) -> dict[str, set[str]]:
+    """Return the names in each fleet: of its machines, and of the systems that list none."""
+    query = """
+        SELECT a.fleet, coalesce(n.name, s.folded) FROM answers a JOIN systems s ON s.tenant = a.tenant AND s.answer = a.id
+        LEFT JOIN system_names n ON n.tenant = s.tenant AND n.system = s.id AND n.kind = ?
+        WHERE a.tenant = 'local' AND a.fleet != ''"""
+    names: dict[str, set[str]] = {}
+    for fleet, name in database.each(query, NODE):
+        names.setdefault(fleet, set()).add(name)
+    return names
+
+
 def certain_pairs(systems: Iterable[Named], others: Iterable[Named]) -> Iterator[tuple[Named, Named]]:
     """Yield each system with each of the others that has its owner and is certainly the same cluster."""
     by_node: dict[tuple[str, str], list[Named]] = {}

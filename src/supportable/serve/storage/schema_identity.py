@@ -20,7 +20,7 @@ row's facts too, and lists show only the deployment. Two deployments can be join
       overdue        1 if the node has been silent for too long. Its report then no longer outranks a row.
     sources
       seen_at        When a report or an inventory last arrived for this fleet or deployment.
-      seen_by        "report", "export" (an inventory), or "lost" if the last of them is gone. Both are empty if nothing is expected.
+      seen_by        "report", "export" or "upload" (`joined.py`), or "lost" if the last is gone. Both are empty if nothing is expected.
 
 The INSERT and the UPDATEs convert existing data. The INSERT joins each row into a deployment that was saved from it, with `'{}'` as
 `facts` for "not copied yet" (`joined.NOT_TAKEN_OVER`).

@@ -32,9 +32,10 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence
 from supportable.fleet.answered import ENDED, IN_SUPPORT, refined_status
-from supportable.fleet.answers_compared import change_between, has_only_older_doubts, weigh_groups
+from supportable.fleet.answers_compared import KINDS, change_between, has_only_older_doubts, weigh_groups
 from supportable.fleet.known_fields import KnownFields, describe_loss, known_fields, lost_fields
 from supportable.pages.status import CONDITIONAL, LABELS, TONES, label_of, plain_status, shown_status
+from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Basis
 from supportable.policy.tables.products import release_fields
 from supportable.program_dates.table import shipped_table
@@ -64,7 +65,10 @@ ALL_RELEASES = "all releases"
 WARNING = "warning"
 """The kind of the term that keeps a supported system from being fine: see `Summary.has_doubt`."""
 RISK = "risk"
-"""The kind of term by which somebody accepts a problem as a known risk: see `Finding.risk`."""
+"""The kind of term by which somebody accepts a problem as a known risk: see `Finding.listed_risk`."""
+CHANGED = "changed"
+CHANGE_KINDS = (*KINDS, CHANGED)
+"""The kinds in the record of changes. A system has `changed` if it has another release, and is neither better nor worse."""
 TERM_MAX = 500
 _UNNAMED = ("other", "none")
 
@@ -86,6 +90,8 @@ class Finding(NamedTuple):
     fields: tuple[str, ...] = ()
     cause: tuple[tuple[str, str], ...] = ()
     node_count: int = 0
+    final_phase: str = ""
+    """If this is an end of support, and all support for the release has ended since: the `risk` of that problem."""
 
     @property
     def words(self) -> str:
@@ -96,6 +102,11 @@ class Finding(NamedTuple):
     def risk(self) -> str:
         """The words without the names of nodes, as a term. They are the same for a row of a fleet and for a deployment."""
         return term(self._replace(text=self.without_nodes or self.text).words)
+
+    @property
+    def listed_risk(self) -> str:
+        """The `risk` under which it is counted and accepted, which is one for all phases of a release."""
+        return self.final_phase or self.risk
 
     def as_problem(self) -> Problem:
         """Return a problem with the parts that the summary has."""
@@ -148,9 +159,15 @@ class Summary(NamedTuple):
         past_ends = [problem for problem in self.problems if problem.last_day]
         return min(past_ends, key=lambda problem: problem.last_day, default=None)
 
-    def row(self, soon: str, *, is_overdue: bool = False) -> SystemRow:
-        """Return the group and the reason for it, as lists show them. `soon` is the last date that counts as soon."""
-        return choose_cause(self.causes, self.group(soon, is_overdue=is_overdue), as_of=add_days(soon, -SOON_DAYS))
+    def row(self, soon: str, *, overdue: str = "") -> SystemRow:
+        """Return the group and the reason for it, as lists show them.
+
+        `soon` is the last date that counts as soon, and `overdue` is from `Cutoffs.describe_overdue`.
+        """
+        group, causes = self.group(soon, is_overdue=bool(overdue)), self.causes
+        if group is not self.group(soon):
+            causes = causes._replace(doubt=overdue)
+        return choose_cause(causes, group, as_of=add_days(soon, -SOON_DAYS))
 
     def row_on(self, day: str) -> SystemRow:
         """Return the row on a day, whether or not its source is overdue."""
@@ -185,7 +202,7 @@ class Summary(NamedTuple):
         first_question = self.questions[:1] if self.plain_status == OPEN else ()
         texts_by_kind = {
             PROBLEM: [problem.words for problem in self.problems],
-            RISK: [problem.risk for problem in self.problems],
+            RISK: [problem.listed_risk for problem in self.problems],
             QUESTION: (*first_question, *self.not_covered),
             PRODUCT: (*self.products, *self.program_names),
         }
@@ -208,10 +225,11 @@ def listed_status(answer: Answer) -> str:
     return refined_status(answer) if answer.status == OPEN else shown_status(answer)
 
 
-def finding_of(problem: Problem) -> Finding:
-    """Return the parts of a problem that a summary has."""
+def finding_of(problem: Problem, among: Iterable[Problem] = ()) -> Finding:
+    """Return the parts of a problem that a summary has. `among` are all problems of its answer."""
     more = (problem.clause, problem.last_day, problem.basis.value, problem.without_nodes, problem.fields, problem.cause, problem.node_count)
-    return Finding(problem.status, problem.text, problem.fix, problem.unless, *more)
+    final = max(filter(problem.is_earlier_phase_of, among), key=lambda later: later.last_day, default=None)
+    return Finding(problem.status, problem.text, problem.fix, problem.unless, *more, finding_of(final).risk if final else "")
 
 
 def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]) -> Summary:
@@ -226,7 +244,7 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
     # Several vendors' rules may give the same text. The first of them stands for all.
     problems_by_text: dict[str, Finding] = {}
     for problem in answer.findings:
-        problems_by_text.setdefault(problem.text, finding_of(problem))
+        problems_by_text.setdefault(problem.text, finding_of(problem, answer.findings))
     asked_fields = [field for question in answer.questions for field in question.fields]
     main_products = releases or other_releases or products
     program_rows = _list_program_rows(answer)
@@ -401,6 +419,24 @@ def _with_groups(change: tuple[str, str] | None, before: Group, row: SystemRow, 
     if kind is None or kind == by_problems:
         return change
     return kind, f"{before.label} to {row.group.label}: {row.text}"
+
+
+def describe_other_releases(before: Summary, after: Summary) -> str:
+    """Return a sentence such as "From SQL Server 2017 to SQL Server 2022.", or "" if both have the same products."""
+    earlier, later = _list_releases(before), _list_releases(after)
+    removed = joined([name for name in earlier if name not in later])
+    added = joined([name for name in later if name not in earlier])
+    if removed and added:
+        return f"From {removed} to {added}."
+    if removed:
+        return f"No longer listed: {removed}."
+    return f"Now listed: {added}." if added else ""
+
+
+def _list_releases(summary: Summary) -> list[str]:
+    """Return what a system runs, without "SQL Server" beside "SQL Server 2022"."""
+    names = dict.fromkeys((*summary.products, *summary.program_names))
+    return [name for name in names if not any(other.startswith(f"{name} ") for other in names)]
 
 
 def list_new_problems(before: Summary, after: Summary) -> list[Finding]:

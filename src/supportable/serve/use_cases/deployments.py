@@ -36,6 +36,7 @@ from supportable.serve.sources.entry_times import date_entries
 from supportable.serve.sources.program_edits import set_programs
 from supportable.serve.sources.readings import NAME_MAX, Readings
 from supportable.serve.sources.readings import SavedDeployment as SavedDeployment
+from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import joined, reports, sources
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Row
@@ -114,6 +115,12 @@ def history(call: Call, deployment: str) -> Sequence[Row]:
 def advice_for(call: Call, known: Knowledge, *, as_of: str = "") -> Advice:
     """Return the answer for a set of facts."""
     return readings_of(call).advice_for(known, as_of=as_of)
+
+
+def todays_advice(call: Call, known: Knowledge, source: sources.Source) -> Advice:
+    """Return the answer for the page of a system. As in lists, it is not Fine while its fleet or deployment is overdue."""
+    advice = advice_for(call, known)
+    return advice._replace(answer=advice.answer.with_overdue(describe_overdue(call.database, call.console.settings, source)))
 
 
 def reading_without_words(call: Call, known: Knowledge) -> Reading:

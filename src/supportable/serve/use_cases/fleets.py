@@ -23,7 +23,8 @@ from supportable.serve import clock
 from supportable.serve.access import audit
 from supportable.serve.notify import removals
 from supportable.serve.refusals import Refusal, not_found
-from supportable.serve.storage import held
+from supportable.serve.standing import describe_overdue
+from supportable.serve.storage import held, joined
 from supportable.serve.storage.database import Row
 from supportable.serve.storage.fleet_secrets import hide_in_mapping, hide_in_profile
 from supportable.serve.storage.held import HeldExport, Reason
@@ -96,7 +97,7 @@ def load(call: Call, fleet: str = "") -> Fleet:
     return Fleet(id=row["id"], name=row["name"], at=row["at"], mapping=mapping, profile=profile, files=files)
 
 
-def _prepare_uploads(call: Call, sheet: str | None, mapping: str) -> dict[str, Any]:
+def prepare_uploads(call: Call, sheet: str | None, mapping: str) -> dict[str, Any]:
     """Remove the secrets from the uploaded files, and return their columns and the proposed mapping.
 
     That changes the files, so their digests in `call.given` are replaced too.
@@ -107,7 +108,10 @@ def _prepare_uploads(call: Call, sheet: str | None, mapping: str) -> dict[str, A
         task = partial(fleet_tasks.prepare_upload, upload.path, sheet if is_export else None, mapping, is_export=is_export)
         digest, inspection = call.console.readers.start(task).result()
         call.given = {**call.given, role: upload._replace(digest=digest)}
-        profile |= inspection if is_export else {"clusters": list(inspection["columns"])}
+        if is_export:
+            profile |= {**inspection, joined.FROM_FORM: not call.is_from_program}
+        else:
+            profile["clusters"] = list(inspection["columns"])
     return profile
 
 
@@ -120,7 +124,7 @@ def _find_sheet_name(mapping: str) -> str | None:
 def create(call: Call) -> Fleet:
     """Save a readable export with the mapping that was sent, or with a proposed one."""
     mapping = call.given.get("mapping", "")
-    inspection = _prepare_uploads(call, call["sheet"] or _find_sheet_name(mapping), mapping)
+    inspection = prepare_uploads(call, call["sheet"] or _find_sheet_name(mapping), mapping)
     name = call["name"] or PurePath(call["export"].path.name).stem
     new = call.database.free_id("fleets", name=name)
     values = (new, name, clock.now(), call.who.person, inspection["proposed"], json.dumps(inspection))
@@ -173,7 +177,7 @@ def _inspect_or_hold(call: Call, fleet: Fleet, mapping: str) -> dict[str, Any]:
     candidate = fleet._replace(mapping=mapping or fleet.mapping)
     try:
         with suspect_if_refused(Reason.NO_ROWS):
-            inspection = _prepare_uploads(call, _find_sheet_name(candidate.mapping), candidate.mapping)
+            inspection = prepare_uploads(call, _find_sheet_name(candidate.mapping), candidate.mapping)
         if call.given.get("held") != CONFIRM:
             candidate = candidate._replace(files=_files_after(call, fleet))
             paths = {upload.digest: upload.path for upload in _uploads(call).values()}
@@ -277,15 +281,23 @@ def begin_report(call: Call, fleet: Fleet, *, kind: str) -> Progress:
     return call.console.begin_report(*_build_report_task(call, fleet, kind))[1]
 
 
+def read_until(call: Call) -> str:
+    """Return the requested last day of a forecast, or ""."""
+    until: str = call.given.get("until") or ""
+    if until and until <= clock.today():
+        raise Refusal(422, f"{until} is not after today", "specify a future date for the forecast")
+    return until
+
+
 def _build_report_task(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], Report]]:
     """Return the key under which a report is cached, and the function that computes it."""
-    until = call.given.get("until") or clock.add_days(clock.today(), FORECAST_DAYS)
-    if until <= clock.today():
-        raise Refusal(422, f"{until} is not after today", "specify a future date for the forecast")
+    until = read_until(call) or clock.add_days(clock.today(), FORECAST_DAYS)
+    overdue = describe_overdue(call.database, call.console.settings, Source(fleet=fleet.id))
     if kind == "check" and call.given.get("save") == "json":
         kind = "summary"
     stored = _describe_for_worker(call, fleet)
-    return (kind, stored, until), partial(fleet_tasks.report, stored, call.console.question(), kind=kind, until=until)
+    task = partial(fleet_tasks.report, stored, call.console.question(), kind=kind, until=until, overdue=overdue)
+    return (kind, stored, until, overdue), task
 
 
 def _describe_for_worker(call: Call, fleet: Fleet) -> StoredFleet:

@@ -10,7 +10,6 @@ from secrets import token_hex
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.answer.status import NOT_SUPPORTED
 from supportable.errors import ErrorDetail, Place
 from supportable.serve import clock
 from supportable.serve.access import audit, visibility
@@ -110,9 +109,10 @@ def find_problem(call: Call, text: str, *, system: System | None, owner: str = "
         having = systems.selected(call, {key: text, "owner": owner})
         candidates = [system] if system else list(selection.systems(call.database, having, limit=1))
         for candidate in candidates:
+            by_risk = {problem.risk: problem for problem in candidate.summary.problems}
             for problem in candidate.summary.problems:
                 if text in (problem.risk, term(problem.words), term(problem.text)):
-                    return problem
+                    return by_risk.get(problem.final_phase, problem)
     return None
 
 
@@ -142,16 +142,9 @@ def withdraw(call: Call) -> None:
 
 def of_answer(call: Call, system: str, answer: Answer) -> SystemRisks:
     """Return which problems of a system's answer are accepted today."""
-    current = acceptances.of_system(call.database, system)
-    accepted = {}
-    risks = {finding.text: finding_of(finding).risk for finding in answer.findings}
-    for finding in answer.findings:
-        of_problem = [entry for entry in current if entry.problem == risks[finding.text]]
-        # An acceptance no longer counts once the problem's status has changed, unless it was already "not supported".
-        fitting = [entry for entry in of_problem if entry.status in (finding.status, NOT_SUPPORTED)]
-        if fitting:
-            accepted[finding.text] = fitting[-1]
-    return SystemRisks(system, risks, accepted)
+    findings = [finding_of(problem, answer.findings) for problem in answer.findings]
+    risks = {finding.text: finding.listed_risk for finding in findings}
+    return SystemRisks(system, risks, acceptances.match(acceptances.of_system(call.database, system), findings))
 
 
 def _systems_of(call: Call, acceptance: Acceptance) -> Selection:

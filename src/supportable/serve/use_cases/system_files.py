@@ -48,7 +48,7 @@ def csv_file(call: Call, chosen: Selection, name: str) -> Response:
 def _cells(system: System, cutoffs: Cutoffs) -> tuple[str, ...]:
     """Return a system's cells, in the order of `COLUMNS`."""
     summary = system.summary
-    row = summary.row(cutoffs.soon, is_overdue=cutoffs.is_overdue(system.seen_by, system.seen_at))
+    row = summary.row(cutoffs.soon, overdue=cutoffs.describe_overdue(system.seen_by, system.seen_at))
     day, what = summary.endings[0] if summary.endings else ("", "")
     owner = "" if system.owner == NO_OWNER else system.owner
     fixes = dict.fromkeys(problem.fix for problem in summary.problems if problem.fix)

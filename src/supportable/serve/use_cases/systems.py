@@ -15,7 +15,6 @@ from typing import Any
 from supportable.answer.groups import Group
 from supportable.answer.status import OPEN
 from supportable.errors import ErrorDetail
-from supportable.fleet.answers_compared import KINDS
 from supportable.serve import clock
 from supportable.serve.access import audit
 from supportable.serve.access.visibility import narrowed_owners, sees_deployment
@@ -31,7 +30,7 @@ from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.knowledge import Knowledge
 from supportable.serve.storage.orders import count_columns
 from supportable.serve.storage.selection import CURRENT, OVERDUE, Selection, System
-from supportable.serve.storage.summaries import OPEN_STATUSES, STATUSES
+from supportable.serve.storage.summaries import CHANGE_KINDS, OPEN_STATUSES, STATUSES
 from supportable.serve.use_cases import deployments, fleets
 from supportable.serve.use_cases.plan_options import read_targets
 from supportable.serve.web.calls import Call, address
@@ -48,7 +47,7 @@ STATUS = Input(
 )
 OWNER = Input("owner", "Owner", help=f"The full name; `{NO_OWNER}` for systems without one.")
 FLEET = Input("fleet", "Fleet", help="The id of a fleet.")
-CHANGE = Input("change", "Change", choices={kind: kind for kind in KINDS}, help="Systems with a recorded change of this kind.")
+CHANGE = Input("change", "Change", choices={kind: kind for kind in CHANGE_KINDS}, help="Systems with a recorded change of this kind.")
 RUN = Input("run", "Run", help="Systems whose answer changed in this run of the change log.")
 SEEN = Input(
     "seen",
@@ -148,6 +147,8 @@ def pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
     """Return the running and failed checks, for everything or one fleet. Waits a few seconds for work that has just started."""
     checks = call.console.renewal.pending(wait_s=WAIT_S if wait else 0, database=call.database)
     for export in held.by_fleet(call.database).values():
+        if export.reason == held.Reason.OFFERED and call.who.owners is not None:
+            continue  # Nothing has failed, and they cannot decide on it.
         problem = ErrorDetail(f"{export.name} was not imported: {export.message}", None, "confirm or discard it, or send another export")
         checks.append(Pending(export.fleet, "", (problem,), is_held=True))
     if call.who.owners is None:

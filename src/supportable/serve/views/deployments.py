@@ -24,9 +24,11 @@ from supportable.serve import clock
 from supportable.serve.refusals import not_found
 from supportable.serve.sources.disputes import list_disputes
 from supportable.serve.sources.readings import system_of
+from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import joined
 from supportable.serve.storage.database import Row
 from supportable.serve.storage.knowledge import with_programs
+from supportable.serve.storage.sources import Source
 from supportable.serve.use_cases import (
     cases,
     deployments,
@@ -116,6 +118,8 @@ def in_frame(call: Call, stored: SavedDeployment) -> dict[str, Any]:
         group = Group.UNKNOWN if current.group is Group.FINE else current.group
         bad_news = "" if group is Group.UNKNOWN else f". By its last facts: {current.headline}"
         current = current._replace(headline=f"Current state unknown{bad_news}", group=group)
+    elif current.group is Group.FINE and (overdue := describe_overdue(call.database, call.console.settings, Source(deployment=stored.id))):
+        current = current._replace(headline=f"{overdue}. By its last facts: {current.headline}", group=Group.UNKNOWN)
     # The template tells three cases apart: `None` after no form, `False` if a form changed nothing, and else the new step.
     saved: object = False if call.sent.get("saved") == _NOTHING else None
     if call.sent.get("saved") == str(stored.number) and not call.refused:
@@ -138,7 +142,7 @@ def _deployment_page(call: Call, deployment: str = "") -> Response:
     stored = deployments.load(call, deployment)
     history = deployments.history(call, stored.id)
     related_cases = _cases_about(call, stored, history)
-    advice = deployments.advice_for(call, stored.known)
+    advice = deployments.todays_advice(call, stored.known, Source(deployment=stored.id))
     values = answer_values(call.console.advisor, advice, _form_target(stored))
     answers = list(steps.active_answers(call, stored, history))
     # Two kinds of probable duplicates: deployments to merge with (`matches`), and other systems to join (`offers`).
@@ -340,8 +344,9 @@ def _timeline_tab(call: Call) -> Response:
 def _report_tab(call: Call) -> Response:
     stored = deployments.load(call)
     reading, full = stored.known.reading, bool(call.given.get("full"))
-    key = ("verdicts", stored.digest, reading.deployment.collected, full)
-    report = call.console.report(key, partial(tasks.verdicts, reading, call.console.question(), full=full))
+    overdue = describe_overdue(call.database, call.console.settings, Source(deployment=stored.id))
+    key = ("verdicts", stored.digest, reading.deployment.collected, full, overdue)
+    report = call.console.report(key, partial(tasks.verdicts, reading, call.console.question(), full=full, overdue=overdue))
     return show_report(call, report, template="deployment_frame", name=stored.id, options=(_FULL,), **in_frame(call, stored))
 
 

@@ -15,30 +15,30 @@ from hashlib import sha256
 
 from starlette.responses import Response
 
-from supportable.fleet.inventory.mapping.load import list_choices
+from supportable.errors import MappingError
+from supportable.fleet.inventory.mapping.load import list_choices, read_mapping
 from supportable.serve import clock, standing
-from supportable.serve.refusals import Refusal, changed_meanwhile
+from supportable.serve.refusals import Refusal, changed_meanwhile, with_problems
 from supportable.serve.renewing.renewal import Pending
 from supportable.serve.storage import group_counts, selection, sources
-from supportable.serve.storage.held import Reason
+from supportable.serve.storage.held import HeldExport, Reason
 from supportable.serve.storage.summaries import QUESTION
-from supportable.serve.use_cases import fleets, plans, systems
+from supportable.serve.use_cases import fleets, plans, systems, update_offers
 from supportable.serve.use_cases.export_checks import Suspect
 from supportable.serve.use_cases.fleets import CLUSTERS, CONFIRM, EXPORT, EXPORT_MAX, HELD, MAPPING, NAME, SHEET, UNTIL, Fleet
+from supportable.serve.use_cases.update_offers import NEW_FLEET, UPDATE
 from supportable.serve.views import overview
-from supportable.serve.views.frame import SAVE, SURE, go_to, show, show_report
+from supportable.serve.views.frame import SAVE, SURE, go_to, show, show_download
 from supportable.serve.views.mapping_form import preview_of, settings_of, updated_mapping
 from supportable.serve.views.plans import plan_page
-from supportable.serve.web.calls import Call, Handler, Route
+from supportable.serve.web.calls import Call, Handler, Route, address
 from supportable.serve.web.inputs import Input, check_inputs
 
 _UPLOAD_INPUTS = (EXPORT._replace(required=True), NAME._replace(help="Leave it empty to use the file name."), SHEET)
-_WAITING_TITLES = {
-    "check": "Writing the full report",
-    "forecast": "Writing the forecast",
-    "plan": "Computing the plan",
-    "answers": "Writing the table of answers",
-}
+_STATE = Input("state", "State")
+_USE = Input("use", "Use", choices={UPDATE: UPDATE, NEW_FLEET: NEW_FLEET}, required=True)
+_FORMATS = {"check": ("html", "json"), "forecast": ("html", "json", "ics"), "plan": ("html", "json"), "answers": ("csv",)}
+"""The formats of each report, the default first."""
 
 
 def _list_page(call: Call) -> Response:
@@ -48,6 +48,8 @@ def _list_page(call: Call) -> Response:
 
 
 def _create(call: Call) -> Response:
+    if similar := update_offers.make_offer(call):
+        return go_to("fleets", similar, "files")
     return go_to("fleets", fleets.create(call).id, "mapping")
 
 
@@ -80,7 +82,16 @@ def _save_mapping(call: Call) -> Response:
     else:
         entered = check_inputs(call.sent, inputs, strict=False)
         mapping = updated_mapping(fleet, entered)
+        _check_form(mapping)
     return go_to("fleets", fleets.update(call, mapping).id)
+
+
+def _check_form(mapping: str) -> None:
+    """Refuse a mapping that was made from the form, without pointing to lines of a text that the user has not seen."""
+    try:
+        read_mapping(mapping, "")
+    except MappingError as error:
+        raise with_problems(422, [problem._replace(place=None) for problem in error.problems]) from None
 
 
 def _files_page(call: Call) -> Response:
@@ -99,11 +110,28 @@ def _replace_files(call: Call) -> Response:
     return go_to("fleets", fleet.id)
 
 
-def _decide_on_held_export(call: Call) -> Response:
+def _load_held_export(call: Call) -> HeldExport:
+    """Return the held export that the form was about, and keep other writers out."""
     call.database.begin()
     export = fleets.held_export(call, fleets.load(call).id)
     if export is None or export.id != call["state"]:
         raise changed_meanwhile("held export")
+    return export
+
+
+def _take_offer(call: Call) -> Response:
+    export, as_new_fleet = _load_held_export(call), call["use"] == NEW_FLEET
+    if export.reason != Reason.OFFERED:
+        raise changed_meanwhile("held export")
+    try:
+        fleet = update_offers.take_offer(call, export, as_new_fleet=as_new_fleet)
+    except Suspect:  # It is held again, for another reason.
+        return go_to("fleets", export.fleet, "files")
+    return go_to("fleets", fleet.id, "mapping") if as_new_fleet else go_to("fleets", fleet.id)
+
+
+def _decide_on_held_export(call: Call) -> Response:
+    export = _load_held_export(call)
     needs_mapping = call["held"] == CONFIRM and export.reason == Reason.UNREADABLE
     fleet = fleets.update(call, "")
     return go_to("fleets", fleet.id, "mapping") if needs_mapping else go_to("fleets", fleet.id)
@@ -144,12 +172,12 @@ def _answer_tab(call: Call) -> Response:
 
 
 def _forecast_tab(call: Call) -> Response:
-    if call.sent.get("save"):
+    if call.sent.get("save") and not call.refused:
         return _full_report(call, kind="forecast")
     fleet = fleets.load(call)
     values = overview.progress(call, fleet.id)
     filters = {"fleet": fleet.id}
-    until = call.given.get("until")
+    until = fleets.read_until(call)
     days = ("", until) if until else None
     chart = overview.chart(call, systems.selected(call, filters)._replace(days=days))
     values["standing"] = standing.groups_of(call.database, systems.selected(call, filters))
@@ -168,15 +196,13 @@ def _plan_tab(call: Call) -> Response:
 
 def _full_report(call: Call, *, kind: str) -> Response:
     fleet = fleets.load(call)
-    report = None
-    progress = ""
-    if not call.refused:
-        report = fleets.report(call, fleet, kind=kind)
-        if not report:
-            progress = fleets.begin_report(call, fleet, kind=kind).text
-    options = (UNTIL,) if kind == "forecast" else ()
-    values = {"working": _WAITING_TITLES[kind], "progress": progress}
-    return show_report(call, report, template="fleet_frame", name=f"{fleet.id}-{kind}", fleet=fleet, options=options, **values)
+    if call.refused:
+        return show(call, "fleet_frame", fleet=fleet)
+    file_format = call["save"] if call["save"] in _FORMATS[kind] else _FORMATS[kind][0]
+    report = fleets.report(call, fleet, kind=kind)
+    progress = "" if report else fleets.begin_report(call, fleet, kind=kind).text
+    back = address("fleets", fleet.id) if kind == "answers" else ""
+    return show_download(call, report[file_format] if report else None, f"{fleet.id}-{kind}.{file_format}", progress=progress, back=back)
 
 
 _FLEET_PATH = "/fleets/{fleet}"
@@ -190,10 +216,11 @@ ROUTES = (
     Route("GET /fleets", _list_page, all_owners=True),
     Route("POST /fleets", _create, _UPLOAD_INPUTS, body_max=EXPORT_MAX, back=_list_page, all_owners=True),
     Route(f"GET {_FLEET_PATH}/mapping", _mapping_page),
-    Route(f"POST {_FLEET_PATH}/mapping", _save_mapping, (MAPPING, Input("state", "State")), back=_mapping_page),
+    Route(f"POST {_FLEET_PATH}/mapping", _save_mapping, (MAPPING, _STATE), back=_mapping_page),
     Route(f"GET {_FLEET_PATH}/files", _files_page),
     Route(f"POST {_FLEET_PATH}/files", _replace_files, (EXPORT, CLUSTERS), body_max=EXPORT_MAX, back=_files_page),
-    Route(f"POST {_FLEET_PATH}/held", _decide_on_held_export, (HELD._replace(required=True), Input("state", "State")), back=_files_page),
+    Route(f"POST {_FLEET_PATH}/held", _decide_on_held_export, (HELD._replace(required=True), _STATE), back=_files_page),
+    Route(f"POST {_FLEET_PATH}/offer", _take_offer, (_USE, _STATE), back=_files_page),
     Route(f"POST {_FLEET_PATH}/delete", _delete, (SURE,), back=_files_page),
     *(Route(f"GET {_FLEET_PATH}{path}", page, (SAVE, UNTIL), back=page) for path, page in _REPORTS.items()),
 )

@@ -13,6 +13,7 @@ from pathlib import Path
 from secrets import token_hex
 from tempfile import TemporaryFile
 from typing import Any
+from urllib.parse import urlencode
 
 from jinja2 import Environment
 from starlette.responses import HTMLResponse, RedirectResponse, Response
@@ -28,7 +29,7 @@ from supportable.serve import clock
 from supportable.serve.clock import day_of, days_left
 from supportable.serve.refusals import not_found
 from supportable.serve.storage.answers import NO_OWNER
-from supportable.serve.storage.summaries import STATUS_TONES, STATUSES
+from supportable.serve.storage.summaries import CHANGE_KINDS, STATUS_TONES, STATUSES
 from supportable.serve.use_cases.systems import path_of
 from supportable.serve.views.templates import environment, report_parts
 from supportable.serve.web.calls import MEDIA, Call, Route, address, download
@@ -52,7 +53,7 @@ def _templates() -> Environment:
     jinja.filters |= {"csp_hash": csp_hash, "days_left": days_left, "system_path": path_of}
     jinja.globals |= {"system_statuses": STATUSES, "system_tones": STATUS_TONES, "no_owner": NO_OWNER, "soon_days": SOON_DAYS}
     jinja.globals |= {"system_groups": tuple(Group), "age_warnings": age_warnings}
-    jinja.globals |= {"change_tones": {"worse": "unsupported", "open": "open", "better": "full", "new": "silent", "gone": "silent"}}
+    jinja.globals["change_tones"] = dict.fromkeys(CHANGE_KINDS, "silent") | {"worse": "unsupported", "open": "open", "better": "full"}
     return jinja
 
 
@@ -86,23 +87,45 @@ def show_report(call: Call, report: Report | None, *, template: str, name: str, 
 
     `report` is `None` after an error, or while it is being computed; in the second case the page reloads itself.
     """
+    file_format = call.given.get("save")
+    if file_format and (report is None or file_format in report):
+        return show_download(call, report[file_format] if report else None, f"{name}.{file_format}")
     if report is None:
         reply = show(call, template, **values, formats=[], parts=None)
         if call.refused is None:
             reply.status_code = 202
             reply.headers["refresh"] = "1"
         return reply
-    file_format = call.given.get("save")
-    if file_format not in report and "html" not in report:
-        file_format = next(iter(report))  # A report without HTML can only be downloaded.
-    if file_format and file_format in report:
-        return download(report[file_format], f"{name}.{file_format}")
     formats = [offered for offered in report if offered in MEDIA]
     style, parts = report_parts(report["html"])
     reply = show(call, template, **values, formats=formats, style=style, parts=parts)
     # The policy forbids inline styles, except those whose hash it lists.
     reply.headers["content-security-policy"] = f"{POLICY} '{csp_hash(style)}'"
     return reply
+
+
+def show_download(call: Call, content: str | bytes | None, name: str, *, progress: str = "", back: str = "") -> Response:
+    """Return a file, or a page that reloads while `content` is `None`. `back` is where it leads, by default to the address without `save`.
+
+    A browser that saves a file keeps its last page on the screen. So after waiting, it first gets a page which says that the file is ready.
+    """
+    if content is not None and "waited" not in call.sent:
+        return download(content, name)
+    back = back or _own_address(call, save="", waited="")
+    if content is None:
+        reply = show(call, "download", name=name, back=back, file="", progress=progress)
+        reply.status_code, reply.headers["refresh"] = 202, f"1; url={_own_address(call, waited='true')}"
+    else:
+        file = _own_address(call, waited="")
+        reply = show(call, "download", name=name, back=back, file=file)
+        reply.headers["refresh"] = f"0; url={file}"
+    return reply
+
+
+def _own_address(call: Call, **changes: str) -> str:
+    """Return the requested address with other values in its query; an empty one is left out."""
+    query = {name: value for name, value in {**call.request.query_params, **changes}.items() if value}
+    return f"{call.request.scope['raw_path'].decode('latin-1')}?{urlencode(query)}".removesuffix("?")
 
 
 def go_to(*parts: object, **query: object) -> Response:

@@ -170,7 +170,7 @@ def _owner_settings(mapping: Mapping[str, Any], columns: Iterable[str]) -> Itera
     current = mapping.get("labels")
     options = {"-": _NONE}
     if isinstance(current, list) and len(current) > 1:
-        options["now"] = _Option(" and ".join(current), current)
+        options["now"] = _Option(f"{current[0]} (also kept: {', '.join(current[1:])})", current)
     for name, column in _column_options(columns).items():
         options[name] = _Option(column.label, [column.value])
     yield _drop_down("The column that names the owner", current, options, part="owner", keys=("labels",))

@@ -18,6 +18,7 @@ from supportable.serve import clock
 from supportable.serve.storage import acceptances, changes, group_counts, selection
 from supportable.serve.storage.orders import BY_GROUP, ORDERS, WITHIN_GROUPS
 from supportable.serve.storage.selection import Selection
+from supportable.serve.storage.sources import Source
 from supportable.serve.storage.summaries import END, STATUSES
 from supportable.serve.use_cases import deployments, risks, support_calendar, system_files, system_sources, systems
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS, list_plan_options
@@ -110,7 +111,7 @@ def _system_page(call: Call) -> Response:
     if system.deployment:
         return go_to("deployments", system.deployment)
     known = systems.knowledge_of(call, system)
-    values = answer_values(call.console.advisor, deployments.advice_for(call, known))
+    values = answer_values(call.console.advisor, deployments.todays_advice(call, known, Source(fleet=system.fleet)))
     values["risks"] = risks.of_answer(call, system.id, values["advice"].answer)
     chosen = systems.selected(call, {"fleet": system.fleet})._replace(ids=(system.id,))
     history = changes.changes(call.database, chosen, limit=overview.SHOWN)

@@ -16,16 +16,18 @@ from pathlib import Path
 from secrets import token_hex
 from typing import Any, NamedTuple
 
-from supportable.errors import MappingError, UsageError
+from supportable.errors import MappingError, SupportableError, UsageError
+from supportable.facts.item_names import item_key
 from supportable.fleet import judging
 from supportable.fleet.answered import PLANS_MAX
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells, list_naming_columns
-from supportable.fleet.inventory.formats.opening import Inventory
+from supportable.fleet.inventory.formats.opening import Inventory, open_mapped
 from supportable.fleet.inventory.mapping.load import read_first_choice, read_mapping
 from supportable.fleet.inventory.mapping.model import InventoryMapping
+from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.proposal.preview import cluster_previews
 from supportable.fleet.inventory.proposal.profiles import profile_columns, propose_mapping
 from supportable.fleet.inventory.proposal.untitled_columns import refuse_untitled_columns
@@ -33,9 +35,12 @@ from supportable.fleet.inventory.proposing import open_unmapped
 from supportable.fleet.inventory.rows.filled_cells import values_by_column
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.secret_removal import remove_secrets
+from supportable.fleet.rows import KEY
+from supportable.fleet.sheet_columns import list_machines
 from supportable.pages.numbers import many
 from supportable.policy.question import PolicyQuery
 from supportable.serve.refusals import changed_meanwhile
+from supportable.serve.storage import names
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.fleet_secrets import load_pseudonym_key
 from supportable.serve.storage.sources import StoredFleet
@@ -51,6 +56,44 @@ class ExportSize(NamedTuple):
     systems: int
     rows: int
     values: Mapping[str, int]
+
+
+class SimilarFleet(NamedTuple):
+    """A fleet that has `shared` of the `names` in a file."""
+
+    fleet: str
+    shared: int
+    names: int
+
+
+def find_similar_fleet(address: Path | str, upload: Path, sheet: str | None) -> SimilarFleet | None:
+    """Return the fleet with which a file shares the most names, if these are more than half of those of either."""
+    try:
+        in_file = _read_names(upload, sheet)
+    except SupportableError:
+        return None  # Creating the fleet reports what is wrong.
+    with open_database(address) as database:
+        names_by_fleet = names.by_fleet(database)
+    similar = []
+    # Of fleets that share equally many, the smallest fits best.
+    for fleet, in_fleet in sorted(names_by_fleet.items(), key=lambda entry: (len(entry[1]), entry[0])):
+        shared = len(in_file & in_fleet)
+        if shared > min(len(in_file), len(in_fleet)) / 2:
+            similar.append(SimilarFleet(fleet, shared, len(in_file)))
+    return max(similar, key=lambda candidate: candidate.shared, default=None)
+
+
+def _read_names(upload: Path, sheet: str | None) -> set[str]:
+    """Return the names in a file under its proposed mapping, spelled as in `names.by_fleet`."""
+    shutil.copyfile(upload, upload.name)
+    with open_unmapped(upload.name, sheet) as inventory:
+        mapping = read_first_choice(propose_mapping(inventory))
+    in_file: set[str] = set()
+    with open_mapped(upload.name, mapping) as inventory:
+        for batch in Fleet(inventory, mapping):
+            for key, machines in zip(batch.column(KEY).to_pylist(), list_machines(batch), strict=True):
+                in_file.update([item_key("nodes", machine) for machine in machines] or [key.casefold()])
+    return in_file
 
 
 def check_mapping(mapping: str, files: Collection[str]) -> None:
@@ -116,9 +159,9 @@ def measure_export(fleet: StoredFleet, question: PolicyQuery, uploads: Mapping[s
         return ExportSize(systems, opened.report().rows, values_by_column(opened) if isinstance(opened, MappedRows) else {})
 
 
-def report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str) -> Mapping[str, str]:
+def report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str, overdue: str) -> Mapping[str, str]:
     """Return a report's text by format. `kind` is `forecast` (up to `until`), `plan`, `answers`, `summary` or `check`."""
-    fleet_question, cache = write_fleet_files(fleet, question), question.cache
+    fleet_question, cache = write_fleet_files(fleet, question)._replace(overdue=overdue), question.cache
     if kind == "forecast":
         from supportable.fleet import over_time
 

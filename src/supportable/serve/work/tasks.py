@@ -133,11 +133,12 @@ def import_case(store: str, upload: Path) -> str:
         return casework.import_case(opened, upload.replace(upload.name)).case
 
 
-def verdicts(reading: Reading, question: PolicyQuery, *, full: bool) -> Report:
+def verdicts(reading: Reading, question: PolicyQuery, *, full: bool, overdue: str) -> Report:
     """Return the report of `check`; with `full`, its page has the outcome of every rule."""
     judgement = check_reading(reading, question)
     # If nothing at all is known, the answer asks which system is meant.
-    judgement = judgement._replace(answer=judgement.answer or answer_of(judgement))
+    answer = judgement.answer or answer_of(judgement)
+    judgement = judgement._replace(answer=answer.with_overdue(overdue))
     return {form: render(judgement, form, full=full) for form in ("html", "json")}
 
 
