@@ -8,6 +8,7 @@ import json
 import openpyxl
 import pytest
 
+from supportable import Advisor
 from supportable.errors import InventoryError, MappingError
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
@@ -63,6 +64,11 @@ def systems(path, mapping=judging.NO_MAPPING):
         return {row["key"]: doubted_deployment(row) for batch in with_doubts(fleet) for row in batch.to_pylist()}
 
 
+def list_ended(found):
+    answers = {name: Advisor().check(system, as_of="2027-01-05").answer for name, system in found.items()}
+    return {name: [row.product for row in answer.stack if row.ended] for name, answer in answers.items()}
+
+
 def read_text(tmp_path, text):
     (tmp_path / "a.csv").write_text(text, encoding="utf-8")
     return systems(tmp_path / "a.csv")
@@ -72,7 +78,7 @@ def read_text(tmp_path, text):
 def test_the_machines_are_the_systems_and_keep_their_programs(tmp_path, scanner, suffix):
     found = systems(write(tmp_path / f"a.{suffix}", SCANNERS[scanner], INSTALLED))
 
-    assert {name: system.values.get(RELEASE) for name, system in found.items()} == {"db1": "mysql-5.7", "db2": "sql-server-2014"}
+    assert list_ended(found) == {"db1": ["MySQL 5.7"], "db2": ["SQL Server 2014"]}
     for system in found.values():
         (node,) = system.nodes
         assert node.values[SYSTEM] == "windows-server-2022"
@@ -83,7 +89,7 @@ def test_the_machines_are_the_systems_and_keep_their_programs(tmp_path, scanner,
 def test_a_part_of_such_a_list_gives_machines_too(tmp_path, rows):
     found = systems(write(tmp_path / "a.csv", SCANNERS["registry"], rows))
 
-    assert {name: system.values.get(RELEASE) for name, system in found.items()} == {row[0]: "mysql-5.7" for row in rows}
+    assert list_ended(found) == {row[0]: ["MySQL 5.7"] for row in rows}
 
 
 @pytest.mark.parametrize(
