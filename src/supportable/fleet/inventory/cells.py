@@ -10,7 +10,7 @@ the codes 3, 0, 3 merge to 3, and 3, 4 to unknown. A run is a stretch of adjacen
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from supportable.facts.fact import Absence, Value
@@ -34,7 +34,6 @@ class Cells(NamedTuple):
     absent: Any = None
 
     def take(self, positions: Any) -> Cells:
-        """Return the cells at these positions."""
         if self.codes is not None:
             return Cells(self.codes[positions])
         return Cells(None, self.texts.take(positions), None if self.absent is None else self.absent[positions])
@@ -66,7 +65,6 @@ class FieldCoder:
         self._codes = {value: number for number, value in enumerate(self.values, VALUES_FROM)}
 
     def code(self, value: Value | Absence) -> int:
-        """Return the code of a value."""
         if isinstance(value, Absence):
             return IS_ABSENT
         if self.kind == "integer":
@@ -98,6 +96,16 @@ def text_column(array: Any) -> Any:
         array = pyarrow.array(distinct_texts(array), pyarrow.string())
     texts = pc.utf8_trim_whitespace(array.cast(pyarrow.string()))
     return pc.if_else(pc.equal(texts, ""), None, texts)
+
+
+def cell_type(array: Any) -> Any:
+    """Return the Arrow type of a column's cells, whether or not it is in dictionary encoding."""
+    return array.type.value_type if pyarrow.types.is_dictionary(array.type) else array.type
+
+
+def is_text(kind: Any) -> bool:
+    """Whether an Arrow type is one of strings."""
+    return kind in (pyarrow.string(), pyarrow.large_string())
 
 
 def concatenated(array: Any, beside: Any, separator: str = " ") -> Any:
@@ -132,18 +140,22 @@ def list_texts(column: Column, table: Any) -> Any:
 def non_empty(array: Any) -> Any:
     """Return a numpy mask of the cells that contain more than white space."""
     if pyarrow.types.is_dictionary(array.type):
-        distinct = non_empty(array.dictionary)
-        positions = array.indices.fill_null(0).to_numpy(zero_copy_only=False)
-        is_valid = array.is_valid().to_numpy(zero_copy_only=False)
-        return distinct[positions] & is_valid if len(distinct) else is_valid
-    if pyarrow.types.is_string(array.type) or pyarrow.types.is_large_string(array.type):
-        return pc.not_equal(pc.utf8_trim_whitespace(array), "").fill_null(False).to_numpy(zero_copy_only=False)
-    return array.is_valid().to_numpy(zero_copy_only=False)
+        is_filled = pyarrow.array(non_empty(array.dictionary)).take(array.indices)
+    elif is_text(array.type):
+        is_filled = pc.not_equal(pc.utf8_trim_whitespace(array), "")
+    else:
+        is_filled = array.is_valid()
+    return is_filled.fill_null(False).to_numpy(zero_copy_only=False)
 
 
 def any_filled(table: Any, names: Iterable[str]) -> Any:
     """Return a numpy mask of the rows in which any of these columns is filled."""
     return numpy.logical_or.reduce([numpy.zeros(table.num_rows, bool), *(non_empty(table.column(name)) for name in names)])
+
+
+def is_among(texts: Any, words: Iterable[str]) -> Any:
+    """Return an Arrow mask of the cells that are one of these words."""
+    return pc.is_in(texts, pyarrow.array(list(words), texts.type))
 
 
 def count_texts(texts: Any) -> dict[str, int]:
@@ -158,12 +170,31 @@ def map_texts(texts: Any, function: Callable[[str], object], kind: str = "string
     return pyarrow.array(map(function, distinct_texts(encoded.dictionary)), kind).take(encoded.indices)
 
 
-def merged(field: str, cells: Sequence[Cells], tally: Tally) -> tuple[Cells, Any]:
-    """Merge several columns for one field. Also return the rows in which they disagree, where the field is unknown."""
+def rows_by_text(array: Any, is_wanted: Callable[[str], object] = bool) -> Iterator[tuple[str, Any]]:
+    """Yield each wanted text of a column with the numbers of its rows."""
+    encoded = encoded_column(array)
+    texts = distinct_texts(encoded.dictionary)
+    wanted = [number for number, text in enumerate(texts) if is_wanted(text)]
+    if not wanted:
+        return
+    # One sort finds the rows of all texts: those of text `n` lie between `starts[n]` and `starts[n + 1]`.
+    positions = encoded.indices.fill_null(len(texts)).to_numpy(zero_copy_only=False)
+    by_text = numpy.argsort(positions, kind="stable")
+    starts = numpy.searchsorted(positions[by_text], numpy.arange(len(texts) + 1))
+    for number in wanted:
+        rows = by_text[starts[number] : starts[number + 1]]
+        # A value in the column's dictionary need not occur in this batch.
+        if len(rows):
+            yield texts[number], rows
+
+
+def merged(field: str, cells: Sequence[Cells], tally: Tally, keys: Any) -> Cells:
+    """Merge what several columns say about one field. Where they disagree, it is unknown, and the row's key gets a doubt."""
+    if len(cells) == 1:
+        return cells[0]
     numbers, texts = _comparable_codes(field, cells)
     lowest = numpy.minimum.reduce([numpy.where(codes == UNKNOWN, numpy.iinfo(numpy.int64).max, codes) for codes in numbers])
-    highest = numpy.maximum.reduce(numbers)
-    return _keep_agreeing(field, lowest, highest, texts, tally), (highest != UNKNOWN) & (lowest != highest)
+    return _keep_agreeing(field, lowest, numpy.maximum.reduce(numbers), texts, tally, keys)
 
 
 def filled_from(cells: Cells, other: Cells) -> Cells:
@@ -174,22 +205,14 @@ def filled_from(cells: Cells, other: Cells) -> Cells:
     return Cells(None, pc.if_else(unknown, other.texts, cells.texts), cells.is_absent | (unknown & other.is_absent))
 
 
-def without_absence(cells: Cells, rows: Any) -> Cells:
-    """Return coded cells in which these rows are unknown instead of absent."""
-    return Cells(numpy.where(rows & (cells.codes == IS_ABSENT), UNKNOWN, cells.codes))
-
-
 def merged_runs(field: str, cells: Cells, starts: Any, tally: Tally, keys: Any = None) -> Cells:
     """Merge each run of rows for one field, which is unknown if the rows disagree.
 
     `starts` holds the first index of each run, and `keys` its deployment.
     """
-    numbers, texts = _comparable_codes(field, [cells])
-    lowest = numpy.minimum.reduceat(numpy.where(numbers[0] == UNKNOWN, numpy.iinfo(numpy.int64).max, numbers[0]), starts)
-    highest = numpy.maximum.reduceat(numbers[0], starts)
-    if keys is not None and field in FIELDS and FIELDS[field].kind != "text":
-        tally.dispute(field, keys.filter((highest != UNKNOWN) & (lowest != highest)).to_pylist())
-    return _keep_agreeing(field, lowest, highest, texts, tally)
+    (numbers,), texts = _comparable_codes(field, [cells])
+    lowest = numpy.minimum.reduceat(numpy.where(numbers == UNKNOWN, numpy.iinfo(numpy.int64).max, numbers), starts)
+    return _keep_agreeing(field, lowest, numpy.maximum.reduceat(numbers, starts), texts, tally, keys)
 
 
 def differing_runs(field: str, cells: Cells, starts: Any) -> Any:
@@ -211,19 +234,17 @@ def only_where(cells: Cells, mask: Any) -> Cells:
     return Cells(None, pc.if_else(mask, cells.texts, None), None if cells.absent is None else cells.absent & mask)
 
 
-def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tally) -> Cells:
+def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tally, keys: Any) -> Cells:
     """Return the cells whose lowest and highest codes agree; the others are unknown, and are counted in the tally.
 
     If `texts` is given, the codes stand for its strings.
     """
-    stated = highest != UNKNOWN
-    agree = stated & (lowest == highest)
-    tally.disagree(field, int((stated & ~agree).sum()))
-    codes = numpy.where(agree, highest, UNKNOWN)
-    if texts is None:
-        return Cells(codes)
-    absent = codes == IS_ABSENT
-    return Cells(None, texts.take(_list_positions(codes)), absent if absent.any() else None)
+    differ = (highest != UNKNOWN) & (lowest != highest)
+    tally.disagree(field, int(differ.sum()))
+    if keys is not None and field in FIELDS and FIELDS[field].kind != "text":
+        tally.dispute(field, keys.filter(differ).to_pylist())
+    codes = numpy.where(differ, UNKNOWN, highest)
+    return Cells(codes) if texts is None else Cells(None, texts.take(_list_positions(codes)), codes == IS_ABSENT)
 
 
 def _comparable_codes(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:

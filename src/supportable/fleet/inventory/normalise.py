@@ -85,16 +85,12 @@ class Fleet(MappedRows):
         self.tally.unread_parts.insert(
             0, f"Counted as Unknown: {shown}, which could not be used. Check the names, delimiters and quotes there."
         )
-        blank: dict[str, object] = {absent_column(field): False for field in self.may_be_absent}
+        blank: dict[str, object] = {absent_column(field): False for field in self.builder.may_be_absent}
         blank |= {complete_column(listing): False for listing in self.mapping.listings}
         if self.mapping.owner:
             blank[self.mapping.label_columns[0]] = self.mapping.owner
         for start in range(0, len(keys), BATCH_ROWS):
             yield pyarrow.RecordBatch.from_pylist([blank | {KEY: key} for key in keys[start : start + BATCH_ROWS]], self.schema)
-
-    def reader(self) -> Any:
-        """Return the batches as a `pyarrow.RecordBatchReader`."""
-        return pyarrow.RecordBatchReader.from_batches(self.schema, iter(self))
 
 
 def _count_without_release(batch: Any, tally: Tally) -> int:

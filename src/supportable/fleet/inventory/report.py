@@ -153,12 +153,14 @@ class Tally:
         self._not_listed = 0
         self.partly_read: Counter[str] = Counter()
         """For each column, the number of unrecognised cells that still gave a fact."""
-        self._unchecked: Counter[tuple[str, str]] = Counter()
+        self.unchecked: Counter[tuple[str, str]] = Counter()
+        """By column and text, the rows that name a release which is not used."""
         self._called_other: Counter[str] = Counter()
         self._installed: dict[str, dict[str, bool]] = {}
-        self._unmatched: Counter[tuple[str, str, str]] = Counter()
+        self.unmatched: Counter[tuple[str, str, str]] = Counter()
+        """By sheet, column and text, the rows for which a joined sheet has no value."""
         self._duplicates = 0
-        self._incomplete_lists = 0
+        self.lists_in_doubt = 0
         self._duplicate_keys: list[DuplicateKey] = []
         self._disagreements: Counter[str] = Counter()
         self.disputed: dict[str, frozenset[str]] = {}
@@ -195,10 +197,6 @@ class Tally:
             self.set_aside(place, reason, rows=len(indices))
             self.unusable.setdefault(place, []).extend(indices)
 
-    def mark_incomplete(self, deployments: int) -> None:
-        """Record deployments whose node list may be missing a skipped row."""
-        self._incomplete_lists += deployments
-
     def unknown(self, column: str, text: str, rows: int, cell: str = "") -> None:
         """Record an unrecognised text. If it is only a piece of a cell, `cell` is all of it."""
         key = (column, text[:SHOWN_AT_MOST])
@@ -232,12 +230,7 @@ class Tally:
         hidden.sort(key=lambda name: (name.column, len(name.text), name.text))
         return sorted([*shown, *hidden], key=lambda name: -name.rows)
 
-    def unchecked(self, column: str, text: str, rows: int) -> None:
-        """Record a text that names a release which is not used."""
-        self._unchecked[column, text] += rows
-
     def count_installed(self, column: str, name: str, *, is_dated: bool) -> None:
-        """Count an installed program."""
         names = self._installed.setdefault(column, {})
         if len(names) < DIFFERENT_AT_MOST:
             names[name] = is_dated
@@ -246,10 +239,6 @@ class Tally:
         """Record a name with a version that the mapping calls `other`."""
         if text in self._called_other or len(self._called_other) < DIFFERENT_AT_MOST:
             self._called_other[text] += rows
-
-    def unmatched(self, sheet: str, column: str, text: str, rows: int) -> None:
-        """Record a text for which a joined sheet has no value."""
-        self._unmatched[sheet, column, text[:SHOWN_AT_MOST]] += rows
 
     def _describe_omissions(self) -> Iterator[str]:
         """Yield a sentence for each kind of thing that the inventory states but no answer uses, mostly with its commonest example."""
@@ -265,9 +254,9 @@ class Tally:
             )
         if self.ignored_columns:
             yield f"Not checked, because the mapping says `ignored`: {joined([f'`{name}`' for name in self.ignored_columns])}."
-        for (column, text), _ in self._unchecked.most_common(1):
+        for (column, text), _ in self.unchecked.most_common(1):
             yield (
-                f"Not checked: the further product or release in {many(self._unchecked.total(), 'cell')}, such as `{text}` in `{column}`. "
+                f"Not checked: the further product or release in {many(self.unchecked.total(), 'cell')}, such as `{text}` in `{column}`. "
                 "To check it, map only that column."
             )
         for column, installed in self._installed.items():
@@ -278,10 +267,10 @@ class Tally:
             names = [self.show(text, text) for text, _ in _most_frequent_first(self._called_other)[:_OTHERS_SHOWN]]
             more = f" and {number(len(self._called_other) - len(names))} more" if len(self._called_other) > len(names) else ""
             yield f"Not checked, because the mapping says `other`: {', '.join(names)}{more}."
-        for (sheet, column, text), _ in self._unmatched.most_common(1):
+        for (sheet, column, text), _ in self.unmatched.most_common(1):
             example = f"such as `{redact_with_accounts(text)}` in `{column}`" if text else f"such as those with an empty `{column}`"
             yield (
-                f"The sheet `{sheet}` has no value for {many(self._unmatched.total(), 'row')}, {example}. "
+                f"The sheet `{sheet}` has no value for {many(self.unmatched.total(), 'row')}, {example}. "
                 "They were checked without it; export the whole sheet."
             )
 
@@ -298,12 +287,13 @@ class Tally:
 
     def dispute(self, field: str, keys: Iterable[str]) -> None:
         """Record the deployments that have conflicting or unrecognised values for a field."""
-        self.add_marks(frozenset([field]), keys)
+        self.add_marks([field], keys)
 
-    def add_marks(self, marks: frozenset[str], keys: Iterable[str]) -> None:
+    def add_marks(self, marks: Iterable[str], keys: Iterable[str]) -> None:
         """Add entries of `|doubts` to the deployments with these keys."""
-        for key in keys if marks else ():
-            merged = marks.union(self.disputed.get(key, ()))
+        added = frozenset(marks)
+        for key in keys if added else ():
+            merged = added.union(self.disputed.get(key, ()))
             self.disputed[key] = self._shared_mark_sets.setdefault(merged, merged)
 
     def _count_instance_fields(self) -> Counter[str]:
@@ -331,7 +321,7 @@ class Tally:
             duplicates=self._duplicates,
             duplicate_keys=tuple(duplicate_keys),
             disagreements=_most_frequent_first(self._disagreements - self._count_instance_fields()),
-            lists_in_doubt=self._incomplete_lists,
+            lists_in_doubt=self.lists_in_doubt,
             columns_not_mapped=self.not_mapped,
             files_ignored=self._files_ignored,
             notes=tuple(self._notes),

@@ -17,7 +17,7 @@ from typing import Any
 from supportable.errors import Place
 from supportable.facts.field_names import PRODUCT
 from supportable.facts.fields import fold
-from supportable.fleet.inventory.cells import any_filled, count_texts, non_empty, text_column
+from supportable.fleet.inventory.cells import any_filled, count_texts, is_among, non_empty, text_column
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.model import ROW_INDEX, ROW_NUMBER, InventoryMapping
 from supportable.fleet.inventory.report import Tally
@@ -85,7 +85,7 @@ def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[s
         for text, rows in excluded.items():
             tally.set_aside(place, f"excluded by the mapping: `{name}` is `{text}`", rows=rows, lost=False)
         if excluded:
-            table = table.filter(pc.invert(pc.is_in(texts, pyarrow.array(list(excluded)))))
+            table = table.filter(pc.invert(is_among(texts, excluded)))
     return table
 
 

@@ -27,6 +27,7 @@ from typing import Any
 from supportable.errors import Place
 from supportable.files.decoding import Encoding, decoded
 from supportable.files.text_lines import CUT, Record, cells_of, encoding_of, join_cells, opened, records
+from supportable.fleet.inventory.cells import cell_type, is_text
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.header import RECORDS_SAMPLED, Header, header_of, unique_names
 from supportable.fleet.inventory.formats.json_documents import leads_to_next_page
@@ -388,10 +389,8 @@ def _clean_nested(value: Any, needed_keys: Collection[str], *, is_secret: bool =
 
 def _list_distinct(column: Any) -> list[str]:
     """Return the different texts of a column, or none if it has another type."""
-    kind = column.type.value_type if pyarrow.types.is_dictionary(column.type) else column.type
-    if kind not in (pyarrow.string(), pyarrow.large_string()):
-        return []
-    return list(column.cast(kind).drop_null().unique().to_pylist())
+    kind = cell_type(column)
+    return column.cast(kind).drop_null().unique().to_pylist() if is_text(kind) else []
 
 
 def _write(path: Path, data: bytes) -> None:

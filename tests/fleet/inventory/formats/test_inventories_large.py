@@ -35,7 +35,7 @@ ROWS = {"nodes": inventory.rows_of_nodes, "deployments": inventory.rows_of_deplo
 def table_of(where: str, kind: str):
     with open_inventory(where) as opened:
         fleet = Fleet(opened, read_mapping(MAPPINGS[kind], "m.yaml"))
-        return fleet.reader().read_all(), fleet.report()
+        return pyarrow.Table.from_batches(fleet, fleet.schema), fleet.report()
 
 
 @pytest.fixture(scope="module", params=["nodes", "deployments"])

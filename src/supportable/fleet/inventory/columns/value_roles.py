@@ -28,7 +28,7 @@ TABLES = {"system": "operating-systems", "service": "cluster-services", "product
 """The table of names by which a column of each role is read."""
 WITH_RELEASES = ("system", "product")
 
-_NAMING_ROLES = ("machine", "cluster", "customer", "owner", "environment", "instance")
+NAMING_ROLES = ("machine", "cluster", "customer", "owner", "environment", "instance")
 """Roles whose values are often named after the software that runs there, which is not evidence of that software."""
 _OF_MACHINES = ("machine", "system", "system version", "platform", "hardware", "maker", "service", "status", "virtual")
 _LETTERS_AT_MOST = 120
@@ -75,7 +75,7 @@ def _drop_misleading_headers(roles: dict[str, list[str]], filled: Mapping[str, C
 
 def _add_software_columns(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile], tables: Mapping[str, NamesTable]) -> None:
     """Add the columns whose values name operating systems or applications, although their headers do not say so."""
-    taken = {name for role in (*_NAMING_ROLES, *TABLES) for name in roles.get(role, ())}
+    taken = {name for role in (*NAMING_ROLES, *TABLES) for name in roles.get(role, ())}
     # If another column names the machine, a display name may be the name of software.
     taken -= {name for name in roles["machine"][1:] if not is_listed(name, "machine")}
     taken |= set(filter(is_about_other_thing, filled))  # Such as `Old database`.

@@ -21,7 +21,7 @@ from supportable.fleet.inventory.formats.workspace import Workspace
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import Join
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import SHOWN_AT_MOST, Tally
 
 _SHEET_MARK = "_tab"
 """A workbook saved as one CSV file per sheet has files named `NAME_tabSHEET.csv`."""
@@ -47,7 +47,7 @@ def count_unmatched(join: Join, table: Any, tally: Tally) -> None:
     if joined:
         unmatched = text_column(table.column(join.column)).filter(~any_filled(table, joined))
         for text, rows in Counter(unmatched.fill_null("").to_pylist()).items():
-            tally.unmatched(join.sheet, join.column, text, rows)
+            tally.unmatched[join.sheet, join.column, text[:SHOWN_AT_MOST]] += rows
 
 
 class Joined(Source):

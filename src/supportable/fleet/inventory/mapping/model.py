@@ -389,12 +389,19 @@ class InventoryMapping(NamedTuple):
                 return column.name
         return None
 
+    @property
+    def all_columns(self) -> list[Column]:
+        """The columns, with those inside the lists."""
+        return [*self.columns, *(column for list_column in self.lists for column in list_column.columns)]
+
+    def completeness_of(self, listing: str) -> Completeness:
+        """Return how a row shows that a listing is complete."""
+        return next((rule for rule in self.complete if rule.listing == listing), Completeness(listing))
+
     def columns_read(self) -> dict[str, Place]:
         """Return the inventory columns that the mapping reads, in order, with the location of the first reference to each."""
         read: dict[str, Place] = {}
-        for name in (*self.key, *self.instance):
-            read.setdefault(name, self.place)
-        for _, name in self.labels:
+        for name in (*self.key, *self.instance, *dict(self.labels).values()):
             read.setdefault(name, self.place)
         for column in self.columns:
             read.setdefault(column.name, column.place)
@@ -406,15 +413,13 @@ class InventoryMapping(NamedTuple):
         for name, _ in self.leave_out:
             read.setdefault(name, self.place)
         for complete in self.complete:
-            for column_name in (complete.column, complete.number_column):
-                if column_name is not None:
-                    read.setdefault(column_name, complete.place)
+            for name in filter(None, (complete.column, complete.number_column)):
+                read.setdefault(name, complete.place)
         return read
 
     def fields_of(self, listing: str | None) -> tuple[str, ...]:
         """Return the deployment's or a listing's fields that the mapping can set, in catalogue order."""
-        columns = [*self.columns, *(column for list_column in self.lists for column in list_column.columns)]
-        settable = (field for column in columns for field in column.settable)
+        settable = (field for column in self.all_columns for field in column.settable)
         given = {field for field in settable if listing_of(field) == listing}
         if listing is None and self.infer_cluster_software:
             given.add(SERVICE)
@@ -426,11 +431,6 @@ class InventoryMapping(NamedTuple):
         if listing == "nodes" and self.rows == "node":
             fields |= {ON_NODE[field] for field in self.fields_of(None) if field in ON_NODE}
         return in_order(fields)
-
-    @property
-    def topics(self) -> list[str]:
-        """The topics that the mapping may give."""
-        return topics_in(self.fields_of(None))
 
     @property
     def possible_topics(self) -> list[str]:

@@ -12,20 +12,10 @@ from typing import Any
 
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import ON_NODE, SERVICE
-from supportable.fleet.inventory.cells import (
-    Cells,
-    FieldCoder,
-    unknown_cells,
-)
+from supportable.fleet.inventory.cells import Cells, FieldCoder, unknown_cells
 from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import may_be_absent
-from supportable.fleet.inventory.mapping.model import (
-    NAME_OF_ITEM,
-    Column,
-    InventoryMapping,
-    is_name_of_item,
-    label_column,
-)
+from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, Column, InventoryMapping, is_name_of_item, label_column
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.everywhere import Everywhere, find_silent_rows
 from supportable.fleet.inventory.rows.inferred_software import SoftwareInference
@@ -75,7 +65,7 @@ class BatchBuilder:
         """Return a field's column of values, and its `|absent` column if it has one. Without `cells`, all values are unknown."""
         cells = cells or unknown_cells(field, rows)
         values = cells.texts if cells.codes is None else self._codes[field].decoded(cells.codes)
-        columns = [(_name_column(field), values)]
+        columns = [(NAME_OF_ITEM if is_name_of_item(field) else field, values)]
         if field in self.may_be_absent:
             columns.append((absent_column(field), pyarrow.array(cells.is_absent)))
         return columns
@@ -99,13 +89,9 @@ class BatchBuilder:
         return [f"{listing}.{NAME_OF_ITEM}", *others]
 
 
-def _name_column(field: str) -> str:
-    return NAME_OF_ITEM if is_name_of_item(field) else field
-
-
 def _list_absent_fields(mapping: InventoryMapping) -> set[str]:
     """Return the fields that a column or `everywhere` can mark as absent."""
-    by_columns = {field for column in list_all_columns(mapping) for field in _absent_fields(column)}
+    by_columns = {field for column in mapping.all_columns for field in _absent_fields(column)}
     if mapping.rows == "node":
         by_columns |= {own for field, own in ON_NODE.items() if field in by_columns}
     return by_columns | {field for field, value in mapping.everywhere.items() if value is ABSENT}
@@ -122,8 +108,3 @@ def _absent_fields(column: Column) -> Iterator[str]:
         understands_none = own_field.kind not in ("text", "boolean")
         if column.absent or understands_none:
             yield own_field.name
-
-
-def list_all_columns(mapping: InventoryMapping) -> list[Column]:
-    """Return the mapping's columns, with those inside its lists."""
-    return [*mapping.columns, *(column for list_column in mapping.lists for column in list_column.columns)]

@@ -42,7 +42,8 @@ def merge_stored_rows(fleet: MappedRows, stored_rows: Any) -> Iterator[Any]:
     connection = fleet.inventory.workspace.connection
     with pyarrow.memory_map(str(stored_rows)) as source:
         connection.register("shared_rows", pyarrow.ipc.open_stream(source))
-        query = f'SELECT * EXCLUDE ("|number") FROM shared_rows ORDER BY "{KEY}", "|number"'  # noqa: S608
+        # The number keeps the rows of one key in order.
+        query = f'SELECT * FROM shared_rows ORDER BY "{KEY}", row_number() OVER ()'  # noqa: S608
         batches = connection.sql(query).to_arrow_reader(BATCH_ROWS // 8)
         rows = (row for batch in batches for row in batch.to_pylist())
         merged = (_merge_deployment(fleet, list(of_key)) for _, of_key in groupby(rows, itemgetter(KEY)))
@@ -62,8 +63,8 @@ def _merge_deployment(fleet: MappedRows, rows: list[dict[str, Any]]) -> dict[str
         fleet.tally.dispute(field, [merged[KEY]])
     if RELEASE in disagreements:
         is_one_machine = len(merged.get(NODES) or ()) == 1
-        for mark in mark_versions([rows] if is_one_machine else [[row] for row in rows], fleet.programs.column):
-            fleet.tally.dispute(mark, [merged[KEY]])
+        by_machine = [rows] if is_one_machine else [[row] for row in rows]
+        fleet.tally.add_marks(mark_versions(by_machine, fleet.programs.column), [merged[KEY]])
     return merged
 
 
@@ -86,8 +87,3 @@ def _merge_only_node(fleet: MappedRows, rows: list[dict[str, Any]]) -> list[dict
     for system in systems:
         fleet.tally.dispute(disputed_mark(SYSTEM, system), [key])
     return [{**row, NODES: [node]} for row in rows]
-
-
-def add_row_number(schema: Any) -> Any:
-    """Return the schema of the rows that are set aside. Their number keeps the rows of one key in order when they are sorted."""
-    return schema.append(pyarrow.field("|number", pyarrow.int64()))

@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from supportable.facts.field_names import SYSTEM
-from supportable.fleet.inventory.cells import UNKNOWN, Cells, FieldCoder, text_column
+from supportable.fleet.inventory.cells import UNKNOWN, Cells, FieldCoder, rows_by_text, text_column
 from supportable.fleet.inventory.lazy_libraries import numpy, pc
 from supportable.fleet.inventory.mapping.cell_values import with_subject
 from supportable.fleet.inventory.mapping.model import Column
@@ -27,18 +27,14 @@ def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], cod
     `earlier` has the operating systems of the other columns, as the numbers that `coder` assigns.
     """
     texts = text_column(array)
-    encoded = texts.fill_null("").dictionary_encode()
-    positions = encoded.indices.to_numpy(zero_copy_only=False)
     is_used = numpy.zeros(len(texts), bool)
-    # Each distinct text is read once. Its rows are those in which `positions` has its number.
-    for number, text in enumerate(encoded.dictionary.to_pylist()):
+    for text, rows in rows_by_text(texts):
         cell = column.read(text)
         system = (cell.facts or {}).get(SYSTEM)
         # With `of: RHEL`, even `99` is meant as a release.
         is_bare_version = column.of is not None and text.startswith(tuple("123456789"))
         if system is None and not is_bare_version:
             continue
-        rows = numpy.flatnonzero(positions == number)
         differs, repeats = numpy.zeros(len(rows), bool), numpy.zeros(len(rows), bool)
         if system is not None:
             for cells in earlier:
@@ -52,5 +48,5 @@ def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], cod
         if is_only_recorded.any():
             shown = tally.show(with_subject(column.of, text), text)
             tally.dispute(unread_mark(SYSTEM, shown), keys.take(rows[is_only_recorded]).to_pylist())
-            tally.unchecked(column.name, shown, int(is_only_recorded.sum()))
+            tally.unchecked[column.name, shown] += int(is_only_recorded.sum())
     return pc.if_else(is_used, texts, None)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
-from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.cells import is_among, text_column
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import NO_VALUE, truth_of
 from supportable.fleet.inventory.report import Tally
@@ -32,4 +32,4 @@ def _count_filled(column: Any) -> int:
         return len(column.drop_null())
     texts = pc.utf8_lower(text_column(column)).drop_null()
     placeholders = [word for word in NO_VALUE if truth_of(word) is None]
-    return int(pc.is_in(texts, pyarrow.array(placeholders)).false_count)
+    return int(is_among(texts, placeholders).false_count)

@@ -10,7 +10,8 @@ from typing import Any
 
 from supportable.facts.field_names import NODES, SYSTEM
 from supportable.facts.system_roles import is_foreign_role
-from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
+from supportable.fleet.inventory.cells import is_among
+from supportable.fleet.inventory.lazy_libraries import pc
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.rows import KEY, program_mark
 
@@ -28,5 +29,5 @@ def doubt_foreign_roles(batch: Any, tally: Tally) -> None:
     stated = systems.drop_null().unique().to_pylist()
     for role, keys_with_role in tally.roles.items():
         without_role = [system for system in stated if is_foreign_role(role, [system])]
-        on_such_system = keys.filter(pc.is_in(systems, pyarrow.array(without_role, systems.type)))
+        on_such_system = keys.filter(is_among(systems, without_role))
         tally.dispute(program_mark(role), keys_with_role.intersection(on_such_system.to_pylist()))

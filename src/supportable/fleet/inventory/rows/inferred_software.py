@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache, reduce
-from typing import Any, NamedTuple
+from typing import Any
 
 from supportable.evidence.readers.written.deployment_inference import infer_software
 from supportable.facts.deployment import derive
@@ -17,14 +17,6 @@ from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.rows import DOUBTS, INFERRED_MARK, KEY, doubted_deployment
-
-
-class _Cluster(NamedTuple):
-    """All that the inference reads: the cluster's own cells, its nodes' operating systems, and its marks for unclear values."""
-
-    cells: tuple[tuple[str, object], ...]
-    releases: frozenset[str | None]
-    doubts: frozenset[str]
 
 
 class SoftwareInference:
@@ -42,17 +34,17 @@ class SoftwareInference:
         lacking = pc.and_(reduce(pc.or_, signs), silent)
         if not lacking.true_count:
             return
-        software = pyarrow.array(map(self._infer, self._list_clusters(columns, lacking)), pyarrow.string())
+        software = pyarrow.array(self._infer_each(columns, lacking), pyarrow.string())
         columns[SERVICE] = pc.replace_with_mask(columns[SERVICE], lacking, software)
         self._tally.dispute(INFERRED_MARK, columns[KEY].filter(lacking).filter(software.is_valid()).to_pylist())
 
-    def _list_clusters(self, columns: Mapping[str, Any], chosen: Any) -> Iterator[_Cluster]:
+    def _infer_each(self, columns: Mapping[str, Any], chosen: Any) -> Iterator[str | None]:
         names = [name for name in columns if _holds_choices(name)]
         nodes = columns[NODES].filter(chosen)
         releases = pyarrow.ListArray.from_arrays(nodes.offsets, nodes.values.field(SYSTEM)).to_pylist()
         own_cells = [columns[name].filter(chosen).to_pylist() for name in (KEY, *names)]
         for of_nodes, key, *cells in zip(releases, *own_cells, strict=True):
-            yield _Cluster(tuple(zip(names, cells, strict=True)), frozenset(of_nodes), self._tally.disputed.get(key, frozenset()))
+            yield self._infer(tuple(zip(names, cells, strict=True)), frozenset(of_nodes), self._tally.disputed.get(key, frozenset()))
 
 
 def _holds_choices(column: str) -> bool:
@@ -61,8 +53,9 @@ def _holds_choices(column: str) -> bool:
     return field is not None and field.kind in ("name", "boolean")
 
 
-def _infer(cluster: _Cluster) -> str | None:
-    nodes = [{SYSTEM: release} for release in cluster.releases]
-    row = {**dict(cluster.cells), KEY: "", NODES: nodes, DOUBTS: " ".join(sorted(cluster.doubts))}
+def _infer(cells: tuple[tuple[str, object], ...], releases: frozenset[str | None], doubts: frozenset[str]) -> str | None:
+    """Return the software of a cluster, from its own cells, its nodes' operating systems, and its marks for unclear values."""
+    nodes = [{SYSTEM: release} for release in releases]
+    row = {**dict(cells), KEY: "", NODES: nodes, DOUBTS: " ".join(sorted(doubts))}
     software = infer_software(derive(doubted_deployment(row)))
     return software if isinstance(software, str) else None

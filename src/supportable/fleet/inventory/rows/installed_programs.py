@@ -10,8 +10,7 @@ from typing import Any
 from supportable.evidence.names.applications import read_application, write_program
 from supportable.facts.field_names import PRODUCT, RELEASE
 from supportable.facts.programs import Presence, Program
-from supportable.fleet.inventory.cells import text_column
-from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
+from supportable.fleet.inventory.cells import map_texts, rows_by_text, text_column
 from supportable.fleet.inventory.mapping.cell_values import NOTHING
 from supportable.fleet.inventory.mapping.installed_software import has_dates, is_client_package, names_release
 from supportable.fleet.inventory.mapping.model import Column
@@ -22,15 +21,10 @@ from supportable.fleet.rows import INVENTORY
 
 def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: ProgramMarks, tally: Tally) -> Any:
     """Record the programs of a column, and return it with only the names of cluster software, which are facts like any other."""
-    encoded = text_column(array).fill_null("").dictionary_encode()
-    positions = encoded.indices.to_numpy(zero_copy_only=False)
-    # One sort finds the rows of all texts.
-    by_text = numpy.argsort(positions, kind="stable")
-    starts = numpy.searchsorted(positions[by_text], numpy.arange(len(encoded.dictionary) + 1))
+    texts = text_column(array)
     versions = text_column(table.column(column.version_column)) if column.version_column else None
-    remaining = []
-    for number, text in enumerate(encoded.dictionary.to_pylist()):
-        rows = by_text[starts[number] : starts[number + 1]]
+    remaining = {}
+    for text, rows in rows_by_text(texts):
         version = versions[rows[0]].as_py() if versions is not None else None
         programs, cluster_software = [], []
         # Beside a column of versions, a cell is one name, whatever commas it has.
@@ -45,8 +39,8 @@ def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: 
                 programs.append(program._replace(presence=Presence.INSTALLED, column=column.name))
         if programs:
             marks.add_rows(programs, table, keys, rows)
-        remaining.append("; ".join(cluster_software) or None)
-    return pyarrow.array(remaining, pyarrow.string()).take(encoded.indices)
+        remaining[text] = "; ".join(cluster_software) or None
+    return map_texts(texts, remaining.get)
 
 
 def _find_dated(column: Column, text: str, version: str | None) -> Program | None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.cells import cell_type, is_text, text_column
 from supportable.fleet.inventory.formats.opening import Inventory, RawBatch
 from supportable.fleet.inventory.formats.parquet_and_json import json_is_list, json_list
 from supportable.fleet.inventory.lazy_libraries import pyarrow
@@ -18,9 +18,7 @@ def parse_json_lists(raw: RawBatch, keys: Any, name: str, members: tuple[str, ..
     Only a column of text is changed. Rows whose text is no list of objects are dropped, and recorded in the tally.
     """
     table = raw.columns
-    kind = table.column(name).type
-    cell_type = kind.value_type if pyarrow.types.is_dictionary(kind) else kind
-    if not (pyarrow.types.is_string(cell_type) or pyarrow.types.is_large_string(cell_type)):
+    if not is_text(cell_type(table.column(name))):
         return table, keys
 
     connection = inventory.workspace.connection

@@ -16,7 +16,7 @@ from typing import Any
 from supportable.errors import Place
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.formats.opening import RawBatch
-from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
+from supportable.fleet.inventory.lazy_libraries import numpy, pc
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER, InventoryMapping
 from supportable.fleet.inventory.report import SOME_ALONE, Tally
 from supportable.fleet.inventory.row_kinds import rows_without_text
@@ -42,7 +42,9 @@ class Keyless:
         if setting is None or not table.num_rows:
             return table
         machines = text_column(table.column(self._mapping.machine))
-        has_machine = _names_a_machine(table, self._mapping.machine or "", machines)
+        is_count = numpy.zeros(table.num_rows, bool)
+        is_count[rows_without_text(table, [self._mapping.machine or ""])] = True  # A number in a row without any text is no machine.
+        has_machine = pc.and_not(machines.is_valid(), is_count)
         written = text_column(table.column(cluster_column))
         self._note_empty_cells(pc.and_(has_machine, written.is_null()).true_count)
         for name in self._mapping.key if setting == "above" else ():
@@ -71,21 +73,11 @@ class Keyless:
         if not self._empty_cells:
             return
         opening = f"An empty `{self._mapping.key[-1]}` ({many(self._empty_cells, 'row')}) was read as"
+        tally = self._tally
         if self._mapping.without_key == "above":
-            self._tally.empty_cluster_note = (
-                f"{opening} the cluster above. If it means no cluster, set `without_key: alone` in the mapping."
-            )
+            tally.empty_cluster_note = f"{opening} the cluster above. If it means no cluster, set `without_key: alone` in the mapping."
         elif self._mapping.is_proposed:
-            self._tally.empty_cluster_note = (
-                f"{opening} no cluster. If it means the cluster above, set `without_key: above` in the mapping."
-            )
-
-
-def _names_a_machine(table: Any, column: str, machines: Any) -> Any:
-    """Return a mask of the rows with a machine. A number in a row without any text is a count."""
-    has_machine = machines.is_valid().to_numpy(zero_copy_only=False).copy()
-    has_machine[rows_without_text(table, [column])] = False
-    return pyarrow.array(has_machine)
+            tally.empty_cluster_note = f"{opening} no cluster. If it means the cluster above, set `without_key: above` in the mapping."
 
 
 def _replace_column(table: Any, name: str, column: Any) -> Any:

@@ -11,32 +11,14 @@ The items of all rows are kept in one sequence. `offsets` says where each row's 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from supportable.errors import InventoryError, Place
-from supportable.fleet.inventory.cells import (
-    VALUES_FROM,
-    Cells,
-    any_filled,
-    stored_as_text,
-    unknown_cells,
-)
+from supportable.fleet.inventory.cells import VALUES_FROM, Cells, any_filled, merged, stored_as_text, unknown_cells
 from supportable.fleet.inventory.formats.opening import RawBatch, missing_column
 from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
-from supportable.fleet.inventory.mapping.model import (
-    EVERY_ITEM,
-    ITEMS_AT_MOST,
-    ListColumn,
-)
+from supportable.fleet.inventory.mapping.model import EVERY_ITEM, ITEMS_AT_MOST, ListColumn
 from supportable.fleet.inventory.rows.mapped_rows import YES, MappedRows
-
-
-class _SpreadItems(NamedTuple):
-    """The items of a batch. `nameless` marks the rows in which no numbered column, such as `Node 1`, is filled."""
-
-    cells: dict[str, Cells]
-    offsets: Any
-    nameless: Any
 
 
 def read_listings(fleet: MappedRows, raw: RawBatch, keys: Any) -> list[tuple[str, Any]]:
@@ -56,7 +38,7 @@ def read_listings(fleet: MappedRows, raw: RawBatch, keys: Any) -> list[tuple[str
         elif list_column is not None:
             # A NULL list is not an empty list.
             complete &= array.is_valid().to_numpy(zero_copy_only=False)
-        elif fleet.always_complete(listing):
+        elif fleet.mapping.completeness_of(listing).always:
             complete &= ~nameless
         else:
             # The row's own flag can confirm an empty list, but not one item that stands for an unknown number.
@@ -86,10 +68,11 @@ def _read_nested(fleet: MappedRows, list_column: ListColumn, array: Any, place: 
     return fleet.cells_of(columns, table, place, item_keys), offsets
 
 
-def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: Any, keys: Any) -> _SpreadItems:
-    """Collect items that are spread over columns. A numbered item exists if any of its columns is filled.
+def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: Any, keys: Any) -> tuple[dict[str, Cells], Any, Any]:
+    """Return the cells and the offsets of items that are spread over columns, and a mask of the rows without numbered items.
 
-    Without numbered columns, a row has as many items as `count_codes` states, or else one that represents all.
+    A numbered item exists if any of its columns, such as `Node 1`, is filled. Without numbered columns, a row has as many items as
+    `count_codes` states, or else one that represents all.
     """
     columns = [column for column in fleet.mapping.columns if column.listing == listing]
     numbers = sorted({column.item for column in columns if column.item})
@@ -100,7 +83,7 @@ def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: An
         item_columns = [column for column in columns if column.item == number]
         filled.append(any_filled(raw.columns, [column.name for column in item_columns]))
         own = fleet.cells_of(item_columns, raw.columns, raw.place, keys)
-        in_both = {field: fleet.merge_cells(field, [shared[field], own[field]], keys) for field in own if field in shared}
+        in_both = {field: merged(field, [shared[field], own[field]], fleet.tally, keys) for field in own if field in shared}
         slots.append(shared | own | in_both)
     rows = raw.columns.num_rows
     if numbers:
@@ -116,7 +99,7 @@ def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: An
         slots, nameless = [shared], numpy.ones(rows, bool)
     fields = (*fleet.mapping.fields_of(listing), *fleet.everywhere.marks(listing))
     cells = {field: _chain_cells(field, slots, rows).take(positions) for field in fields}
-    return _SpreadItems(cells, numpy.concatenate([[0], numpy.cumsum(counts)]), nameless)
+    return cells, numpy.concatenate([[0], numpy.cumsum(counts)]), nameless
 
 
 def _chain_cells(field: str, slots: Sequence[dict[str, Cells]], rows: int) -> Cells:

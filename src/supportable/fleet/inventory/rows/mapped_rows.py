@@ -18,18 +18,16 @@ from typing import Any
 
 from supportable.errors import InventoryError, Place
 from supportable.facts.field_names import HYPERVISOR, SYSTEM
-from supportable.facts.fields import FIELDS, fold
+from supportable.facts.fields import FIELDS, fold, topics_in
 from supportable.fleet.inventory.cells import (
     VALUES_FROM,
     Cells,
     FieldCoder,
     filled_from,
-    list_texts,
     merged,
+    only_where,
     stored_as_text,
     text_column,
-    texts_or,
-    without_absence,
 )
 from supportable.fleet.inventory.columns.secret_columns import SecretCells, describe_secrets
 from supportable.fleet.inventory.formats.joins import count_unmatched
@@ -42,15 +40,13 @@ from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import (
     ROW_INDEX,
     Column,
-    Completeness,
     InventoryMapping,
     label_column,
-    listing_of,
 )
 from supportable.fleet.inventory.proposal.summary import describe_proposal
 from supportable.fleet.inventory.report import ALONE, INSTANCES, InventoryReport, Tally
 from supportable.fleet.inventory.row_kinds import record_keyless_rows, without_headers, without_rows_left_out, without_totals
-from supportable.fleet.inventory.rows.batch_builder import BatchBuilder, list_all_columns
+from supportable.fleet.inventory.rows.batch_builder import BatchBuilder
 from supportable.fleet.inventory.rows.everywhere import Everywhere
 from supportable.fleet.inventory.rows.extra_columns import select_extra_cells
 from supportable.fleet.inventory.rows.idle_hosts import IdleHosts
@@ -60,7 +56,7 @@ from supportable.fleet.inventory.rows.json_lists import parse_json_lists
 from supportable.fleet.inventory.rows.keyless import OWN_KEY, Keyless
 from supportable.fleet.inventory.rows.letter_case import ClusterSpellings
 from supportable.fleet.inventory.rows.members import ClusterOf
-from supportable.fleet.inventory.rows.misleading_rows import ManagedServices, configured_only, read_exact_names
+from supportable.fleet.inventory.rows.misleading_rows import ManagedServices, configured_only, list_exact_texts
 from supportable.fleet.inventory.rows.program_columns import find_side_cells, with_whole_lists
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks, split_version
 from supportable.fleet.inventory.rows.release_search import ReleaseSearch
@@ -82,24 +78,21 @@ class MappedRows:
         self.mapping = mapping = with_whole_lists(self._idle_hosts.extend_mapping())
         inventory.expect_mapping(mapping)
         columns = inventory.all_columns()
-        read = mapping.columns_read()
         shown = ShownCells(inventory, mapping)
         inventory.secret_cells = SecretCells(mapping, shown.hidden_names)
         self.tally = _start_tally(inventory, mapping, columns)
         self.tally.show = shown.show
         self.programs = ProgramMarks(mapping, self.tally)
-        self.codes = {field: FieldCoder(field) for field in (*FIELDS, *mapping.topics) if not stored_as_text(field)}
+        self.codes = {field: FieldCoder(field) for field in (*FIELDS, *topics_in(mapping.fields_of(None))) if not stored_as_text(field)}
         self._translators = {
-            column.identity: Translator(self._mark_if_rounded(column, columns), self.codes, self.tally)
-            for column in list_all_columns(mapping)
+            column.identity: Translator(self._mark_if_rounded(column, columns), self.codes, self.tally) for column in mapping.all_columns
         }
         if mapping.is_proposed:
             self.tally.proposal = describe_proposal(mapping, inventory)
-        self._complete = {rule.listing: rule for rule in mapping.complete}
-        self.despite_lost_rows = any(rule.despite_lost_rows for rule in mapping.complete)
         self._managed = ManagedServices(mapping, inventory)
+        sign_columns = [name for _, name, _ in self._managed.signs]
         join_columns = [mapping.join.column] if mapping.join else []
-        self.names = list(dict.fromkeys([*read, *self._managed.columns, *join_columns]))
+        self.names = list(dict.fromkeys([*mapping.columns_read(), *sign_columns, *join_columns]))
         """The columns that are read from the inventory."""
         self._cluster_of = ClusterOf(mapping.members, self.tally) if mapping.members is not None else None
         self.spellings = ClusterSpellings(mapping)
@@ -112,7 +105,6 @@ class MappedRows:
         self.lists = {list_column.name: tuple(column.name for column in list_column.columns) for list_column in mapping.lists}
         self.builder = BatchBuilder(mapping, self.codes, self.everywhere, self.tally)
         self.schema = self.builder.schema
-        self.may_be_absent = self.builder.may_be_absent
 
     def _mark_if_rounded(self, column: Column, types: dict[str, str]) -> Column:
         """Mark a column if the inventory stores its operating system versions as numbers."""
@@ -210,7 +202,7 @@ class MappedRows:
         self._take_side_cells([column for column in columns if column.lists_programs], arrays, table, keys)
         # Extra columns come last, because they are used only where the others give no release.
         for column in sorted(columns, key=lambda column: column.is_extra):
-            array, exact_names = arrays[column.identity], read_exact_names(column, table)
+            array = arrays[column.identity]
             if column.is_extra and not column.lists_programs:
                 array = select_extra_cells(column, array, by_field.get(SYSTEM, ()), self.codes[SYSTEM], self.tally, keys)
             translated = self._translators[column.identity].translate(array, place)
@@ -218,25 +210,20 @@ class MappedRows:
                 target = implied if field in column.also else by_field
                 target.setdefault(field, []).append(cells)
             self._record(column, translated, table, keys)
-            for mark, rows in self._managed.doubts(column, table):
-                self.tally.dispute(mark, keys.take(rows).to_pylist())
-            if (configured := configured_only(column, table, translated.cells, exact_names)) is not None:
+            if (configured := configured_only(column, table, translated.cells)) is not None:
                 self.tally.dispute(CONFIGURED_MARK, keys.filter(configured).to_pylist())
         if IS_HOST in by_field and HYPERVISOR in by_field:
             # "Physical" says that a host runs on no hypervisor, and does not deny its own.
             hosts = by_field[IS_HOST][0].codes == self.codes[IS_HOST].code(True)
-            by_field[HYPERVISOR] = [without_absence(cells, hosts) for cells in by_field[HYPERVISOR]]
-        result = {field: self.merge_cells(field, many, keys) for field, many in by_field.items()}
+            by_field[HYPERVISOR] = [only_where(cells, ~(hosts & cells.is_absent)) for cells in by_field[HYPERVISOR]]
+        result = {field: merged(field, many, self.tally, keys) for field, many in by_field.items()}
         for field, many in implied.items():
             result[field] = reduce(filled_from, [result[field], *many] if field in result else many)
         return result
 
     def _complete_cells(self, column: Column, table: Any, keys: Any) -> Any:
         """Return the texts to translate for a column, with what its other columns add, and without the programs of a scanner's list."""
-        array, exact_names = list_texts(column, table), read_exact_names(column, table)
-        if exact_names is not None:
-            array = texts_or(exact_names, array)
-        array = self._managed.without_versions(column, array, table)
+        array = self._managed.take_out(column, list_exact_texts(column, table), table, keys, self.tally)
         if column.is_installed:
             return take_installed(column, array, table, keys, marks=self.programs, tally=self.tally)
         return array
@@ -262,15 +249,6 @@ class MappedRows:
         for role, rows in translated.roles:
             self.tally.roles.setdefault(role, set()).update(keys.take(rows).to_pylist())
 
-    def merge_cells(self, field: str, many: Sequence[Cells], keys: Any) -> Cells:
-        """Merge what several columns say about one field. Where they disagree, it is unknown, and the key gets a doubt."""
-        if len(many) == 1:
-            return many[0]
-        cells, differ = merged(field, many, self.tally)
-        if field in FIELDS and FIELDS[field].kind != "text":
-            self.tally.dispute(field, keys.filter(differ).to_pylist())
-        return cells
-
     def labels_of(self, table: Any) -> dict[str, Cells]:
         """Return the labels of a batch."""
         labels = {}
@@ -284,7 +262,7 @@ class MappedRows:
 
         Both are arrays of codes (see `cells.py`). The second is `None` if no column has the number.
         """
-        rule = self._complete.get(listing, Completeness(listing))
+        rule = self.mapping.completeness_of(listing)
         flags = numpy.full(table.num_rows, YES if rule.always else NO, numpy.int64)
         # No field holds these values, so an integer field and a Boolean field are borrowed to parse the column.
         if rule.number_column is not None:
@@ -305,10 +283,6 @@ class MappedRows:
             what = f"the column `{column.name}` has the type {array.type}, so it cannot indicate whether a list is complete"
             raise InventoryError(what, place, "map another column in `complete`, or export it as text") from None
 
-    def always_complete(self, listing: str) -> bool:
-        """Whether the mapping declares a list always complete. This excludes empty lists, which may just be unknown."""
-        return listing in self._complete and self._complete[listing].always
-
 
 def _index_rows(batches: Iterator[RawBatch]) -> Iterator[RawBatch]:
     """Add the column `ROW_INDEX`."""
@@ -327,8 +301,3 @@ def _start_tally(inventory: Inventory, mapping: InventoryMapping, columns: dict[
     tally.ignored_columns = [name for name in mapping.ignored if column_called(name, columns) in columns]
     tally.secrets = tuple(describe_secrets(unread_secrets, mapping))
     return tally
-
-
-def top_columns(mapping: InventoryMapping) -> list[Column]:
-    """Return the columns about the whole deployment."""
-    return [column for column in mapping.columns if listing_of(column.fields[0]) is None]

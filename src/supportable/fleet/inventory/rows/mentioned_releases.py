@@ -14,9 +14,9 @@ from supportable.evidence.names.running_releases import Found, list_running
 from supportable.facts.field_names import RELEASE, SYSTEM
 from supportable.fleet.inventory.columns.header_roles import is_about_other_thing, is_listed, is_other_thing, name_subject, subject_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
+from supportable.fleet.inventory.columns.value_roles import NAMING_ROLES
 from supportable.redaction.text import redact_with_accounts
 
-_OF_NAMES = ("machine", "cluster", "customer", "owner", "environment", "instance")
 _DEPTH_AT_MOST = 50
 
 
@@ -27,7 +27,7 @@ def may_hold_software(header: str) -> bool:
 
 def holds_names(header: str) -> bool:
     """Whether a column, or a key of JSON, has the names of machines, teams and the like. There, `sql2014` is a name and no release."""
-    return any(is_listed(header, role) for role in _OF_NAMES)
+    return any(is_listed(header, role) for role in NAMING_ROLES)
 
 
 def search_cell(text: str) -> list[Found]:

@@ -26,7 +26,7 @@ from supportable.fleet.inventory.cells import (
     unknown_cells,
 )
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, NODE_NAME, is_name_of_item
+from supportable.fleet.inventory.mapping.model import NODE_NAME, is_name_of_item, label_column
 from supportable.fleet.inventory.rows.mapped_rows import YES, MappedRows
 from supportable.fleet.inventory.rows.node_versions import NodeVersions, mark_disputed_releases
 from supportable.fleet.inventory.rows.side_applications import clear_side_cells
@@ -44,19 +44,12 @@ class NodeRows:
     def __init__(self, fleet: MappedRows) -> None:
         self.fleet = fleet
         mapping = fleet.mapping
-        self._labels = [f"{label}|label" for label, _ in mapping.labels]
+        self._labels = [label_column(label) for label, _ in mapping.labels]
         self._cluster_fields = [*mapping.fields_of(None), *fleet.everywhere.marks(None)]
         self._node_fields = [*mapping.fields_of(NODES), *fleet.everywhere.marks(NODES)]
         self._fields = [*self._labels, *self._cluster_fields, *self._node_fields]
-        parts: list[tuple[str, Any]] = [("k", pyarrow.string()), ("n", pyarrow.int64()), ("x", pyarrow.bool_())]
-        parts += [("whole", pyarrow.int64()), ("number", pyarrow.int64())]
-        for number, field in enumerate(self._fields):
-            if stored_as_text(field):
-                parts.append((f"t{number}", pyarrow.string()))
-                parts += [(f"a{number}", pyarrow.bool_())] if field in fleet.may_be_absent else []
-            else:
-                # Narrow rows sort faster, and only integer fields need wide codes.
-                parts.append((f"c{number}", pyarrow.int64() if FIELDS[field].kind == "integer" else pyarrow.int32()))
+        parts = [("k", "string"), ("n", "int64"), ("x", "bool"), ("whole", "int64"), ("number", "int64")]
+        parts += [(name, array.type) for name, array in self._encode_fields({}, 0)]
         self.schema = pyarrow.schema(parts)
 
     def batches(self) -> Iterator[Any]:
@@ -70,21 +63,26 @@ class NodeRows:
             flag_codes, count_codes = fleet.completeness(NODES, raw.columns, raw.place)
             arrays = [keys, pyarrow.array(numpy.arange(rows_before, rows_before + rows)), pyarrow.array(is_node), pyarrow.array(flag_codes)]
             arrays.append(pyarrow.array(numpy.full(rows, UNKNOWN) if count_codes is None else count_codes))
-            for field in self._fields:
-                arrays += self._encode_field(field, cells.get(field) or unknown_cells(field, rows))
+            arrays += [array for _, array in self._encode_fields(cells, rows)]
             rows_before += rows
             yield pyarrow.RecordBatch.from_arrays(arrays, schema=self.schema)
 
-    def _encode_field(self, field: str, cells: Cells) -> list[Any]:
-        """Return the one or two columns of a field."""
-        if not stored_as_text(field):
-            return [pyarrow.array(cells.codes.astype(numpy.int64 if FIELDS[field].kind == "integer" else numpy.int32))]
-        return [cells.texts, pyarrow.array(cells.is_absent)] if field in self.fleet.may_be_absent else [cells.texts]
+    def _encode_fields(self, by_field: dict[str, Cells], rows: int) -> Iterator[tuple[str, Any]]:
+        """Yield the one or two columns of each field, with their names."""
+        for number, field in enumerate(self._fields):
+            cells = by_field.get(field) or unknown_cells(field, rows)
+            if stored_as_text(field):
+                yield f"t{number}", cells.texts
+                if field in self.fleet.builder.may_be_absent:
+                    yield f"a{number}", pyarrow.array(cells.is_absent)
+            else:
+                # Narrow rows sort faster, and only integer fields need wide codes.
+                yield f"c{number}", pyarrow.array(cells.codes.astype(numpy.int64 if FIELDS[field].kind == "integer" else numpy.int32))
 
     def deployments(self, batches: list[Any]) -> Iterator[Any]:
         """Yield the deployments in sorted batches, which must contain all rows of each of their keys."""
-        table = pyarrow.Table.from_batches(batches, self.schema).combine_chunks() if batches else None
-        if table is None or not table.num_rows:
+        table = pyarrow.Table.from_batches(batches, self.schema).combine_chunks()
+        if not table.num_rows:
             return
         fleet, tally = self.fleet, self.fleet.tally
         row_keys = table.column("k").combine_chunks()
@@ -132,13 +130,13 @@ class NodeRows:
 
     def _find_complete(self, table: Any, starts: Any, node_counts: Any) -> Any:
         """Return a mask of the deployments whose nodes are known to be all listed."""
-        fleet, tally = self.fleet, self.fleet.tally
+        rule, tally = self.fleet.mapping.completeness_of(NODES), self.fleet.tally
         complete = merged_runs("whether all nodes are listed", Cells(_get_column(table, "whole")), starts, tally).codes == YES
-        if fleet.always_complete(NODES):
-            complete &= node_counts > 0
-        if tally.lost and not fleet.despite_lost_rows:
+        if rule.always:
+            complete &= node_counts > 0  # An empty list may just be unknown.
+        if tally.lost and not rule.despite_lost_rows:
             # A row that could not be read may be a node of any deployment.
-            tally.mark_incomplete(int(complete.sum()))
+            tally.lists_in_doubt += int(complete.sum())
             complete = numpy.zeros(len(starts), bool)
         count_codes = merged_runs("the number of nodes", Cells(_get_column(table, "number")), starts, tally).codes
         if (count_codes != UNKNOWN).any():
@@ -149,8 +147,8 @@ class NodeRows:
     def _decode_field(self, table: Any, field: str) -> Cells:
         number = self._fields.index(field)
         if stored_as_text(field):
-            absent = _get_column(table, f"a{number}").astype(bool) if field in self.fleet.may_be_absent else None
-            return Cells(None, table.column(f"t{number}").combine_chunks(), absent if absent is not None and absent.any() else None)
+            absent = _get_column(table, f"a{number}").astype(bool) if field in self.fleet.builder.may_be_absent else None
+            return Cells(None, table.column(f"t{number}").combine_chunks(), absent)
         return Cells(_get_column(table, f"c{number}").astype("int64"))
 
     def _merge_repeated_nodes(self, row_cells: dict[str, Cells], runs: Any, run_keys: Any) -> tuple[dict[str, Cells], Any]:
@@ -158,10 +156,9 @@ class NodeRows:
 
         The rows `a1`, `a2`, `A1` become the nodes `a1` and `a2`.
         """
-        name_field = f"{NODES}.{NAME_OF_ITEM}"
-        if name_field not in row_cells or not len(runs):
+        if NODE_NAME not in row_cells or not len(runs):
             return row_cells, runs
-        names, tally = row_cells[name_field], self.fleet.tally
+        names, tally = row_cells[NODE_NAME], self.fleet.tally
         machines = _number_machines(names, runs)
         # Both have one entry for each machine, sorted by its number.
         _, first_rows, row_counts = numpy.unique(machines, return_index=True, return_counts=True)

@@ -111,8 +111,7 @@ class NodeVersions:
         for run, machine, *values in zip(runs[rows].tolist(), machines[rows].tolist(), *columns, strict=True):
             by_run.setdefault(run, {}).setdefault(machine, []).append(dict(zip(fields, values, strict=True)))
         for run, by_machine in by_run.items():
-            for mark in mark_versions(by_machine.values(), self._fleet.programs.column):
-                self._fleet.tally.dispute(mark, [self._keys[run].as_py()])
+            self._fleet.tally.add_marks(mark_versions(by_machine.values(), self._fleet.programs.column), [self._keys[run].as_py()])
 
 
 def mark_disputed_releases(fleet: MappedRows, cells: Mapping[str, Cells], machines: Any, keys: Any) -> None:

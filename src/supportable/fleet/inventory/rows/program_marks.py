@@ -39,7 +39,7 @@ class ProgramMarks:
     def add(self, programs: Sequence[Program], keys: Sequence[str], nodes: Sequence[str | None] | None = None) -> None:
         """Record programs for each key, with the node of its row."""
         if nodes is None or self._machine is None:
-            self._tally.add_marks(frozenset(map(_write_mark, programs)), keys)
+            self._tally.add_marks(map(_write_mark, programs), keys)
             return
         of_nodes = [program for program in programs if program.presence is not Presence.MENTIONED and has_dates(program)]
         self.add([program for program in programs if program not in of_nodes], keys)
@@ -58,7 +58,7 @@ class ProgramMarks:
         for program, nodes in programs.items():
             names = [""] if _identify(nodes) == described else nodes
             marks.update(_write_mark(program._replace(node=name)) for name in names)
-        self._tally.add_marks(frozenset(marks), [key])
+        self._tally.add_marks(marks, [key])
 
 
 def split_version(text: str, version: str | None, column: Column) -> Program:

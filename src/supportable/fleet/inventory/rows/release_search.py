@@ -23,7 +23,7 @@ from supportable.evidence.names.release_names import may_be_numbered, write_rele
 from supportable.evidence.names.running_releases import Found
 from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SYSTEM
 from supportable.facts.programs import Presence, Program
-from supportable.fleet.inventory.cells import concatenated, list_texts, text_column, texts_or
+from supportable.fleet.inventory.cells import cell_type, concatenated, is_among, is_text, list_texts, text_column
 from supportable.fleet.inventory.columns.header_roles import (
     is_about_other_thing,
     is_listed,
@@ -39,7 +39,7 @@ from supportable.fleet.inventory.mapping.column_names import column_called, is_u
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.mentioned_releases import find_role, holds_names, may_hold_software, search_cell
-from supportable.fleet.inventory.rows.misleading_rows import read_exact_names
+from supportable.fleet.inventory.rows.misleading_rows import list_exact_texts
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks
 from supportable.fleet.rows import INVENTORY, program_mark
 
@@ -105,8 +105,11 @@ class ReleaseSearch:
         for mapped in self._software_columns:
             if mapped.main_field == SYSTEM and mapped.ignore_others and mapped.version_column:
                 self._take_lone_versions(mapped, table, keys)
-        for name, field in self._list_nameless_versions(cells.schema.names):
-            self._doubt_versions(name, field, cells.column(name), table, keys)
+        for name in cells.schema.names:
+            if is_listed(name, "product version"):
+                self._doubt_versions(name, PRODUCT, cells.column(name), table, keys)
+            elif subject_of(name, "version") is not None and is_listed(name_subject(name), "platform"):
+                self._doubt_versions(name, HYPERVISOR, cells.column(name), table, keys)
 
     def _list_columns(self, cells: Any, table: Any) -> Iterator[tuple[str, Any]]:
         """Yield the texts of each column. A bare version gets the name in its header, or in the column before it."""
@@ -143,7 +146,7 @@ class ReleaseSearch:
 
     def _convert_to_text(self, name: str, column: Any) -> Any:
         """Return a column as text, a nested one as JSON; `None` if it holds neither, such as dates."""
-        kind = column.type.value_type if pyarrow.types.is_dictionary(column.type) else column.type
+        kind = cell_type(column)
         if pyarrow.types.is_nested(kind):
             connection = self._inventory.workspace.connect()
             column = connection.from_arrow(pyarrow.table({"cell": column})).project("to_json(cell)::VARCHAR").to_arrow_table().column(0)
@@ -152,7 +155,7 @@ class ReleaseSearch:
         elif pyarrow.types.is_integer(kind) or pyarrow.types.is_floating(kind) or pyarrow.types.is_decimal(kind):
             # A number can be a release only below the name of a product, such as `DB2`.
             return text_column(column) if may_be_numbered(name_subject(name)) else None
-        elif not (pyarrow.types.is_string(kind) or pyarrow.types.is_large_string(kind)):
+        elif not is_text(kind):
             return None
         texts = column.cast(pyarrow.string())
         for listing in self._mapping.lists:
@@ -165,7 +168,7 @@ class ReleaseSearch:
     def _take_column(self, name: str, texts: Any, table: Any, keys: Any) -> None:
         """Mark the rows whose cell names a release that none of their mapped cells gives."""
         with_release = [text for text in texts.unique().to_pylist() if self._search_cached(name, text)]
-        rows = pc.is_in(texts, pyarrow.array(with_release, texts.type))
+        rows = is_among(texts, with_release)
         if not rows.true_count:
             return
         rows_by_find: dict[Found, list[int]] = {}
@@ -227,14 +230,10 @@ class ReleaseSearch:
 
     def _list_mapped_facts(self, table: Any) -> Iterator[set[tuple[str, object]]]:
         """Yield for each row the fields and values that its mapped cells of software give, and those that hold for the whole fleet."""
-        columns = []
-        for column in self._software_columns:
-            texts, exact_names = text_column(list_texts(column, table)), read_exact_names(column, table)
-            columns.append((texts if exact_names is None else texts_or(exact_names, texts)).to_pylist())
+        columns = [text_column(list_exact_texts(column, table)).to_pylist() for column in self._software_columns]
         for row in range(table.num_rows):
-            yield set(self._mapping.everywhere.items()).union(
-                *(self._read_cached(number, texts[row]) for number, texts in enumerate(columns))
-            )
+            of_cells = (self._read_cached(number, texts[row]) for number, texts in enumerate(columns))
+            yield set(self._mapping.everywhere.items()).union(*of_cells)
 
     def _take_lone_versions(self, column: Column, table: Any, keys: Any) -> None:
         """Mark the rows whose version stands beside no system: `2012 R2` where `Model` has hardware in place of `Windows`."""
@@ -249,16 +248,8 @@ class ReleaseSearch:
                     is_certain = found.is_alone and not version.isdigit()
                     self._programs.add([self._note_find(found._replace(is_alone=is_certain), name)], [key])
 
-    def _list_nameless_versions(self, headers: Sequence[str]) -> Iterator[tuple[str, str]]:
-        """Yield the columns such as `DB Version`, each with the field that says what they are the version of."""
-        for name in headers:
-            if is_listed(name, "product version"):
-                yield name, PRODUCT
-            elif subject_of(name, "version") is not None and is_listed(name_subject(name), "platform"):
-                yield name, HYPERVISOR
-
     def _doubt_versions(self, name: str, field: str, column: Any, table: Any, keys: Any) -> None:
-        """Mark the rows in which no cell says what a version is of: `15.0` under `DB Version`, but no application."""
+        """Mark the rows in which no cell gives the `field` that a version belongs to: `15.0` under `DB Version`, but no application."""
         versions = pc.struct_field(pc.extract_regex(text_column(column), _VERSION), "version")
         rows = versions.is_valid()
         if field == PRODUCT:

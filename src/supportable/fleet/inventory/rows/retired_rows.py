@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from supportable.fleet.advised import Advised
-from supportable.fleet.inventory.cells import count_texts, text_column
+from supportable.fleet.inventory.cells import count_texts, is_among, text_column
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
@@ -41,7 +41,7 @@ class RetiredRows:
                 continue  # The column holds no text.
             words = {word: rows for word, rows in count_texts(statuses).items() if means_retired(word)}
             self.counts[name].update(words)
-            is_retired = pc.or_(is_retired, pc.is_in(statuses, pyarrow.array(list(words), statuses.type)))
+            is_retired = pc.or_(is_retired, is_among(statuses, words))
         if self.counts:
             self.keys.update(keys.filter(is_retired).to_pylist())
             self._keys_in_use.append(keys.filter(pc.invert(is_retired)))

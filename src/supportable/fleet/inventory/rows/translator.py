@@ -1,7 +1,7 @@
 """Translate one column of a batch of inventory rows into the values of its fields, as `RHEL 8.6` gives a release and a minor release.
 
-Python reads each distinct text once, and Arrow and numpy spread the result over the rows. Throughout, `texts` are the distinct texts of
-the batch, and `positions` has each row's index into them. Texts that are used verbatim, such as names, never leave Arrow.
+Python reads each distinct text once, and Arrow and numpy spread the result over the rows. Texts that are used verbatim, such as names,
+never leave Arrow.
 
 What is not understood is counted in the tally for the report, and gives *doubts*: marks that go with the row's system, so that its answer
 assumes no default in their place (`fleet/rows.py` lists their forms).
@@ -11,12 +11,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 from supportable.answer.programs.main_program import is_appliance
 from supportable.errors import InventoryError, Place
 from supportable.evidence.names.written import OTHER, is_system_role
-from supportable.facts.fact import ABSENT, Absence
+from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import PRODUCT, SYSTEM
 from supportable.facts.fields import FIELDS, fold
 from supportable.facts.programs import Program
@@ -25,16 +26,21 @@ from supportable.fleet.inventory.cells import (
     UNKNOWN,
     Cells,
     FieldCoder,
+    cell_type,
     distinct_texts,
     encoded_column,
+    is_among,
+    is_text,
+    map_texts,
+    rows_by_text,
     stored_as_text,
     text_column,
 )
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.inventory.mapping.cell_values import CellValue, is_numbered_name
+from supportable.fleet.inventory.mapping.cell_values import NOTHING, CellValue, is_numbered_name
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
-from supportable.fleet.inventory.mapping.model import Column
+from supportable.fleet.inventory.mapping.model import Column, ListedCell
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.program_columns import SideCell
 from supportable.fleet.rows import INVENTORY, assumed_mark, uncovered_mark, unread_mark
@@ -47,10 +53,10 @@ class Translated(NamedTuple):
     """The cells of a column by field, and its doubts, each with the numbers of its rows."""
 
     cells: dict[str, Cells]
-    doubts: tuple[tuple[str, Any], ...] = ()
-    roles: tuple[tuple[str, Any], ...] = ()
+    doubts: list[tuple[str, Any]]
+    roles: list[tuple[str, Any]]
     """Likewise the roles of an operating system, such as `IIS 10`."""
-    programs: tuple[tuple[list[str], Any], ...] = ()
+    programs: list[tuple[list[str], Any]]
     """Likewise the names of the programs in a cell, apart from the one that gave the facts."""
 
 
@@ -61,143 +67,84 @@ class Translator:
         self.column = column
         self._codes = codes
         self._tally = tally
-        self._reset_cache()
+        self._read = lru_cache(_REMEMBERED_AT_MOST)(column.read_list)
 
     def translate(self, array: Any, place: Place) -> Translated:
         """Translate a column of one batch."""
-        _check_type(array.type, self.column, place)
+        _check_type(cell_type(array), self.column, place)
+        translated = Translated(cells={}, doubts=[], roles=[], programs=[])
         if self.column.plain and not pyarrow.types.is_decimal(array.type):
-            return Translated({self.column.fields[0]: self._take_verbatim(array)})
-        return self._translate_distinct(array)
+            translated.cells[self.column.fields[0]] = self._take_verbatim(array)
+            return translated
+
+        encoded = encoded_column(array)
+        texts = distinct_texts(encoded.dictionary)
+        readings = {text: self._read(text) for text in texts}
+        # Empty cells point to one more meaning at the end.
+        meanings = [*(readings[text].cell.facts or NOTHING for text in texts), NOTHING]
+        positions = encoded.indices.fill_null(len(texts)).to_numpy(zero_copy_only=False)
+        for field in self.column.settable:
+            translated.cells[field] = self._encode(field, [meaning.get(field) for meaning in meanings]).take(positions)
+        for text, rows in rows_by_text(encoded, lambda text: _says_more_than_facts(readings[text])):
+            self._add_what_gave_no_fact(translated, text, readings[text], rows)
+        return translated
 
     def translate_side_cell(self, cell: SideCell) -> Translated:
         """Return the programs and roles of a cell, which all run beside the application of another column."""
         names = self.column.list_all(cell.text, cell.main)
         programs = self._show_programs(names, cell.text, len(cell.rows))
-        self._count_other_software(cell.text, len(cell.rows))
-        return Translated({}, roles=tuple((role, cell.rows) for role in self._list_roles(names)), programs=((programs, cell.rows),))
+        self._count_other_software(self._read(cell.text), len(cell.rows))
+        return Translated({}, doubts=[], roles=[(role, cell.rows) for role in self._list_roles(names)], programs=[(programs, cell.rows)])
 
-    def _reset_cache(self) -> None:
-        """Empty the cache. It is a table with one entry for each text, of which `_readings` and the lists by field are the columns.
+    def _encode(self, field: str, values: list[Value | Absence | None]) -> Cells:
+        if not stored_as_text(field):
+            return Cells(numpy.array([UNKNOWN if value is None else self._codes[field].code(value) for value in values], numpy.int64))
+        texts = pyarrow.array([None if value is None or value is ABSENT else str(value) for value in values], pyarrow.string())
+        if field in FIELDS and FIELDS[field].kind == "text":
+            texts = map_texts(texts, redact_with_accounts)
+        return Cells(None, texts, numpy.array([value is ABSENT for value in values]))
 
-        Entry 0 is the empty cell.
-        """
-        fields = self.column.settable
-        self._entry_of_text: dict[str, int] = {"": 0}
-        self._readings = [CellValue({})]
-        self._main_program: dict[str, str] = {}
-        self._further_programs: dict[str, list[str]] = {}
-        """Only cells that list programs are in these two. `IIS 10; SharePoint Server 2019` has SharePoint as its main one."""
-        self._values_by_field: dict[str, list[Any]] = {field: [None if stored_as_text(field) else UNKNOWN] for field in fields}
-        """By field, each entry's text or code."""
-        self._absent_by_field: dict[str, list[bool]] = {field: [False] for field in fields if stored_as_text(field)}
-        """Only for the fields that are stored as text: whether each entry says that there is none."""
-
-    def _look_up(self, text: str) -> int:
-        """Return the index of a text in the cache, reading it first if it is new."""
-        entry = self._entry_of_text.get(text)
-        if entry is not None:
-            return entry
-        cell, main, further = self.column.read_list(text)
-        entry = self._entry_of_text[text] = len(self._readings)
-        self._readings.append(cell)
-        if main != text:
-            self._main_program[text] = main
-        if further:
-            self._further_programs[text] = further
-        for field, entries in self._values_by_field.items():
-            value = (cell.facts or {}).get(field)
-            if field in self._absent_by_field:
-                self._absent_by_field[field].append(value is ABSENT)
-                entries.append(None if value is None or isinstance(value, Absence) else _redacted_if_text(field, str(value)))
-            else:
-                entries.append(UNKNOWN if value is None else self._codes[field].code(value))
-        return entry
-
-    def _translate_distinct(self, array: Any) -> Translated:
-        encoded = encoded_column(array)
-        texts = distinct_texts(encoded.dictionary)
-        if len(self._readings) + len(texts) > _REMEMBERED_AT_MOST:
-            self._reset_cache()
-        # Empty cells point to one more text at the end.
-        batch_entries = numpy.fromiter((self._look_up(text) for text in [*texts, ""]), numpy.int64, len(texts) + 1)
-        positions = encoded.indices.fill_null(len(texts)).to_numpy(zero_copy_only=False)
-        entry_of_row = batch_entries[positions]
-        cells = {}
-        for field, entries in self._values_by_field.items():
-            if field in self._absent_by_field:
-                absent = numpy.asarray(self._absent_by_field[field])[entry_of_row]
-                row_texts = pyarrow.array(entries, pyarrow.string()).take(entry_of_row)
-                cells[field] = Cells(None, row_texts, absent if absent.any() else None)
-            else:
-                cells[field] = Cells(numpy.asarray(entries, numpy.int64)[entry_of_row])
-        roles: tuple[tuple[str, Any], ...] = ()
-        if PRODUCT in self._values_by_field:
-            for text, rows in zip(texts, numpy.bincount(positions, minlength=len(texts)).tolist(), strict=False):
-                self._count_other_software(text, rows)
-            roles = tuple(self._find_roles(texts, positions))
-        doubts, programs = [], []
-        for text, cell, rows in self._find_doubtful(texts, positions):
-            names = self._show_programs(self._further_programs.get(text, []), text, len(rows))
-            if self._is_unknown_program(cell):
-                # Its name is kept like that of any other program.
-                names += self._show_programs([" ".join(self._main_program.get(text, text).split())], text, len(rows))
-                if cell.facts is None:
-                    doubts.append((PRODUCT, rows))
-            else:
-                doubts += [(mark, rows) for mark in self._mark_main(text, cell, len(rows))]
-            programs.append((names, rows))
-        return Translated(cells, tuple(doubts), roles, tuple(programs))
+    def _add_what_gave_no_fact(self, translated: Translated, text: str, reading: ListedCell, rows: Any) -> None:
+        """Add the roles, programs and doubts of a text that stands in these rows."""
+        cell, main = reading.cell, " ".join(reading.main.split())
+        if PRODUCT in self.column.settable:
+            self._count_other_software(reading, len(rows))
+            # A role reads as the product `other`.
+            names = [reading.main, *reading.further] if _reads_as_other(cell) else reading.further
+            translated.roles.extend((role, rows) for role in self._list_roles(names))
+        programs = self._show_programs(reading.further, text, len(rows))
+        if self._is_unknown_program(cell):
+            # Its name is kept like that of any other program.
+            programs += self._show_programs([main], text, len(rows))
+            if cell.facts is None:
+                translated.doubts.append((PRODUCT, rows))
+        else:
+            translated.doubts.extend((mark, rows) for mark in self._mark_main(main, text, cell, len(rows)))
+        if programs:
+            translated.programs.append((programs, rows))
 
     def _is_unknown_program(self, cell: CellValue) -> bool:
         """Whether a cell of applications names none that has rules: `Acme 7`, or `Tomcat 9`, which reads as the product `other`."""
         has_no_product = cell.facts is None or cell.facts.get(PRODUCT) == OTHER
         return self.column.main_field == PRODUCT and has_no_product and cell.has_unread and not cell.choices
 
-    def _find_roles(self, texts: list[str], positions: Any) -> Iterator[tuple[str, Any]]:
-        """Yield each role of an operating system, such as `IIS 10`, with its rows, so that `foreign_roles.py` can doubt it on Linux.
-
-        A role reads as the product `other`. A name that the mapping itself translates is accepted on any system.
-        """
-        for number, text in enumerate(texts):
-            is_other = (self._readings[self._entry_of_text[text]].whole or {}).get(PRODUCT) == OTHER
-            main = [self._main_program.get(text, text)] if is_other else []
-            for role in self._list_roles([*main, *self._further_programs.get(text, ())]):
-                yield role, numpy.flatnonzero(positions == number)
-
     def _list_roles(self, names: list[str]) -> list[str]:
+        """Return the roles of an operating system, such as `IIS 10`, so that `foreign_roles.py` can doubt them on Linux.
+
+        A name that the mapping itself translates is accepted on any system.
+        """
         if self.column.ignore_others:
             return []
         return [" ".join(name.split()) for name in names if is_system_role(name) and fold(name) not in self.column.translations]
 
-    def _count_other_software(self, text: str, rows: int) -> None:
+    def _count_other_software(self, reading: ListedCell, rows: int) -> None:
         """Count for the report the names with a version that read as the product `other`: `Acme 3`, if the mapping says so.
 
         They are not stored as facts, because that would multiply the distinct configurations to judge.
         """
-        entry = self._look_up(text)
-        name = " ".join(self._main_program.get(text, text).split())
-        is_other = (self._readings[entry].whole or {}).get(PRODUCT) == OTHER
-        if rows and is_other and is_numbered_name(name) and not is_system_role(name):
+        name = " ".join(reading.main.split())
+        if _reads_as_other(reading.cell) and is_numbered_name(name) and not is_system_role(name):
             self._tally.called_other(name, rows)
-
-    def _find_doubtful(self, texts: list[str], positions: Any) -> Iterator[tuple[str, CellValue, Any]]:
-        """Yield each text that says more than its facts, with its reading and the numbers of its rows."""
-        cells = [self._readings[self._entry_of_text[text]] for text in texts]
-        doubtful = []
-        for number, cell in enumerate(cells):
-            if cell.whole is None or cell.assumption or texts[number] in self._further_programs:
-                doubtful.append(number)
-        if not doubtful:
-            return
-        # One sort finds the rows of all texts: those of text `n` lie between `starts[n]` and `starts[n + 1]`.
-        by_text = numpy.argsort(positions, kind="stable")
-        starts = numpy.searchsorted(positions[by_text], numpy.arange(len(texts) + 1))
-        for number in doubtful:
-            rows = by_text[starts[number] : starts[number + 1]]
-            # A value in the column's dictionary need not occur in this batch.
-            if len(rows):
-                yield texts[number], cells[number], rows
 
     def _show_programs(self, names: list[str], text: str, row_count: int) -> list[str]:
         """Return what may be shown of these programs in the cell `text`, and count those that are not recognised."""
@@ -213,9 +160,9 @@ class Translator:
             shown.append(self._tally.show(name, text))
         return shown
 
-    def _mark_main(self, written: str, cell: CellValue, row_count: int) -> Iterator[str]:
-        """Yield the doubts for a cell's main name, and count its rows in the tally if it was not fully understood."""
-        column, text = self.column, " ".join(self._main_program.get(written, written).split())
+    def _mark_main(self, text: str, written: str, cell: CellValue, row_count: int) -> Iterator[str]:
+        """Yield the doubts for the main name in the cell `written`, and count its rows in the tally if it was not fully understood."""
+        column = self.column
         if cell.assumption:
             yield assumed_mark(cell.assumption)
         if cell.whole is not None:
@@ -255,12 +202,11 @@ class Translator:
         mask = None
         if self.column.absent or self.column.unknown:
             folded = pc.utf8_lower(pc.replace_substring_regex(texts, r"\s+", " "))
-            absent = _is_among(folded, self.column.absent)
-            texts = pc.if_else(pc.or_(absent, _is_among(folded, self.column.unknown)), None, texts)
-            mask = absent.to_numpy(zero_copy_only=False)
+            texts = pc.if_else(is_among(folded, self.column.absent | self.column.unknown), None, texts)
+            mask = is_among(folded, self.column.absent).to_numpy(zero_copy_only=False)
         if self.column.field is not None:
             texts = _without_secrets(texts)
-        return Cells(None, texts, mask if mask is not None and mask.any() else None)
+        return Cells(None, texts, mask)
 
 
 def _list_doubted_fields(column: Column, cell: CellValue) -> set[str]:
@@ -276,8 +222,13 @@ def _list_doubted_fields(column: Column, cell: CellValue) -> set[str]:
     return set(column.fields)
 
 
-def _redacted_if_text(field: str, text: str) -> str:
-    return redact_with_accounts(text) if field in FIELDS and FIELDS[field].kind == "text" else text
+def _says_more_than_facts(reading: ListedCell) -> bool:
+    cell = reading.cell
+    return bool(cell.whole is None or cell.assumption or reading.further) or _reads_as_other(cell)
+
+
+def _reads_as_other(cell: CellValue) -> bool:
+    return (cell.whole or NOTHING).get(PRODUCT) == OTHER
 
 
 def _without_secrets(texts: Any) -> Any:
@@ -289,14 +240,8 @@ def _without_secrets(texts: Any) -> Any:
     return pc.replace_with_mask(texts, suspect, clean)
 
 
-def _is_among(texts: Any, words: frozenset[str]) -> Any:
-    return pc.is_in(texts, pyarrow.array(sorted(words), pyarrow.string()))
-
-
 def _check_type(kind: Any, column: Column, place: Place) -> None:
     """Raise `InventoryError` if a column's type does not fit its field."""
-    if pyarrow.types.is_dictionary(kind):
-        kind = kind.value_type
     field = column.field
     wanted = field.kind if field is not None and not column.translations else "name"
     if _can_hold(kind, wanted):
@@ -310,15 +255,14 @@ def _check_type(kind: Any, column: Column, place: Place) -> None:
 
 def _can_hold(kind: Any, wanted: str) -> bool:
     """Whether a column of an Arrow type can hold the values of a kind of field."""
-    if pyarrow.types.is_string(kind) or pyarrow.types.is_large_string(kind) or pyarrow.types.is_null(kind):
-        return True
-    is_number = bool(pyarrow.types.is_integer(kind) or pyarrow.types.is_floating(kind) or pyarrow.types.is_decimal(kind))
-    if wanted == "name":
-        return bool(is_number or pyarrow.types.is_boolean(kind))
-    if wanted == "integer":
-        return is_number
-    if wanted in ("text", "version"):
-        return bool(pyarrow.types.is_integer(kind))
-    if wanted == "boolean":
-        return bool(pyarrow.types.is_boolean(kind))
-    return bool(pyarrow.types.is_date(kind) or pyarrow.types.is_timestamp(kind))
+    types = pyarrow.types
+    is_number = types.is_integer(kind) or types.is_floating(kind) or types.is_decimal(kind)
+    fits = {
+        "name": is_number or types.is_boolean(kind),
+        "integer": is_number,
+        "text": types.is_integer(kind),
+        "version": types.is_integer(kind),
+        "boolean": types.is_boolean(kind),
+        "date": types.is_date(kind) or types.is_timestamp(kind),
+    }
+    return bool(is_text(kind) or types.is_null(kind) or fits[wanted])
