@@ -20,7 +20,7 @@ from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.cells import IS_ABSENT, Cells, FieldCoder, stored_as_text
 from supportable.fleet.inventory.formats.opening import open_inventory
 from supportable.fleet.inventory.formats.workspace import Workspace
-from supportable.fleet.inventory.mapping.load import load_names, read_mapping
+from supportable.fleet.inventory.mapping.load import read_mapping
 from supportable.fleet.inventory.mapping.model import Column
 from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.proposal.profiles import propose_mapping
@@ -201,6 +201,6 @@ def test_any_columns_give_a_parsable_mapping(columns):
 
     looks = [ColumnProfile(name, "text", tuple((value, 1) for value in values), len(values), len(values), 9) for name, values in columns]
     try:
-        read_mapping(proposed_mapping("any", looks, load_names()), "proposed.yaml")
+        read_mapping(proposed_mapping("any", looks), "proposed.yaml")
     except MappingError as error:
         assert all("missing" in problem.message for problem in error.problems), str(error)

@@ -12,7 +12,8 @@ each of which sets one or more fields. `proposal_of` tries in this order:
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from typing import NamedTuple
 
 from supportable.evidence.names.cluster_software import name_beside_third_party
@@ -22,7 +23,8 @@ from supportable.facts.fields import FIELDS, Field, fold
 from supportable.fleet.inventory.columns.header_roles import is_about_other_thing, roles_of
 from supportable.fleet.inventory.mapping.cell_values import fields_stated_with, is_placeholder, own_value, read_cell
 from supportable.fleet.inventory.mapping.column_names import is_untitled
-from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, Column, NamesTable, listing_of
+from supportable.fleet.inventory.mapping.load import load_names
+from supportable.fleet.inventory.mapping.model import NODE_NAME, Column, NamesTable, listing_of
 
 # What a header says.
 
@@ -64,7 +66,7 @@ _TRANSLATED_FIELDS = (
 
 # What the values say.
 
-_ENOUGH = 0.2
+ENOUGH = 0.2
 """The share of filled rows that must have known values. Free text reaches it only by accident."""
 _MOST = 0.5
 _WORD = re.compile(r"[^\W\d]{2}|(?i:w2k)")
@@ -106,78 +108,58 @@ class ColumnProfile(NamedTuple):
 
 
 class Proposal(NamedTuple):
-    """The name table or field proposed for a column, and the values that it does not recognise."""
+    """The field or name table proposed for a column, and how well it fits."""
 
-    profile: ColumnProfile
-    table: str | None
-    field: str | None
-    item: int | None
+    field: str
+    table: str | None = None
+    item: int | None = None
     """Which item of a listing, such as the nodes, the column describes: 2 for "Node 2"."""
-    unrecognised: tuple[tuple[str, int], ...]
+    share: float = 1.0
+    """The share of rows whose value it recognises."""
+    unrecognised: tuple[tuple[str, int], ...] = ()
+    header_matches: bool = False
     is_certain: bool = True
     """Whether to map the column; otherwise the proposal appears only in a comment."""
 
     @property
     def listing(self) -> str | None:
-        return listing_of(self.field) if self.field is not None else None
+        return listing_of(self.field)
 
 
-class _Recognition(NamedTuple):
-    """The share of rows whose value passes a test, and the values that fail it."""
-
-    share: float
-    unrecognised: tuple[tuple[str, int], ...]
-
-
-class _Candidate(NamedTuple):
-    """A proposal with what speaks for it."""
-
-    proposal: Proposal
-    share: float
-    header_matches: bool
-
-
-def proposal_of(profile: ColumnProfile, tables: Mapping[str, NamesTable]) -> Proposal | None:
+def proposal_of(profile: ColumnProfile) -> Proposal | None:
     """Return the proposal for a column, or `None` if neither header nor values suggest one."""
     is_nested = "list" in profile.type or "struct" in profile.type or profile.type.endswith("[]")
     if is_nested:
         return None
-    item = _find_item_number(profile.name)
-    if _is_host_header(profile.name, is_numbered=item is not None):
-        return Proposal(profile, None, f"nodes.{NAME_OF_ITEM}", item, ())
+    item, words = _find_item_number(profile.name), _split_words(profile.name)
+    # "Node 1 Hostname": here `node` belongs to the number.
+    is_numbered_host = item is not None and any(words == host | {"node"} for host in _HOST_HEADERS)
+    if words in _HOST_HEADERS or is_numbered_host:
+        return Proposal(NODE_NAME, item=item)
+    proposal = _propose_fact(profile, is_numbered=item is not None)
+    return proposal._replace(item=item) if proposal and proposal.listing else proposal
 
+
+def _propose_fact(profile: ColumnProfile, *, is_numbered: bool) -> Proposal | None:
     header_field = find_header_field(profile.name)
     if header_field is not None and _is_proposed_directly(header_field):
-        share, unrecognised = _recognise(profile, _make_field_test(header_field))
-        if share >= _ENOUGH or not profile.filled:
-            field_item = item if listing_of(header_field) else None
-            return Proposal(profile, None, header_field, field_item, unrecognised)
-    if header_field is None and (is_about_other_thing(profile.name) or not _has_words(profile)):
+        proposal = try_field(profile, header_field)
+        if proposal.share >= ENOUGH or not profile.filled:
+            return proposal
+
+    has_words = any(_WORD.search(text) and not _IDENTIFIER.fullmatch(text) for text, _ in profile.values)
+    if header_field is None and (is_about_other_thing(profile.name) or not has_words):
         return None
 
-    if indicates_virtual(profile, tables["hypervisors"]):
-        is_only_platforms = _recognise(profile, _is_only_platform).share > _MOST
-        if is_only_platforms:
-            unrecognised = _recognise(profile, _make_field_test(VIRTUAL)).unrecognised
-            return Proposal(profile, None, VIRTUAL, item, unrecognised)
+    if indicates_virtual(profile) and try_field(profile, VIRTUAL, _is_only_platform).share > _MOST:
+        return try_field(profile, VIRTUAL)
 
-    candidates = [*_list_table_candidates(profile, tables, item), *_list_field_candidates(profile, header_field, item)]
-    if not candidates:
-        return None
+    candidates = [*_list_table_candidates(profile, is_numbered=is_numbered), *_list_field_candidates(profile, header_field)]
     # In a tie the first wins, so a table comes before a single field.
-    best = max(candidates, key=lambda candidate: (candidate.share, candidate.header_matches))
-    return best.proposal
+    return max(candidates, key=lambda candidate: (candidate.share, candidate.header_matches), default=None)
 
 
-def field_proposal(profile: ColumnProfile, field: str) -> Proposal | None:
-    """Propose the field that the header names, if enough values are valid for it."""
-    share, unrecognised = _recognise(profile, _make_field_test(field))
-    if share < _ENOUGH:
-        return None
-    return Proposal(profile, None, field, None, unrecognised)
-
-
-def indicates_virtual(profile: ColumnProfile, hypervisors: NamesTable) -> bool:
+def indicates_virtual(profile: ColumnProfile) -> bool:
     """Whether most values mean virtual or physical, as opposed to yes, no or a hypervisor."""
     is_value_of_virtual = _make_field_test(VIRTUAL)
     is_yes_or_no = _make_field_test("cluster.failback")  # It stands for any yes-or-no field.
@@ -185,11 +167,11 @@ def indicates_virtual(profile: ColumnProfile, hypervisors: NamesTable) -> bool:
     def says_virtual_or_physical(text: str) -> bool:
         if not is_value_of_virtual(text) or is_yes_or_no(text):
             return False
-        meaning = hypervisors.meaning(text) or {}
+        meaning = load_names()["hypervisors"].meaning(text) or {}
         names_a_hypervisor = isinstance(meaning.get("nodes.hypervisor"), str)
         return not names_a_hypervisor
 
-    return _recognise(profile, says_virtual_or_physical).share > _MOST
+    return try_field(profile, VIRTUAL, says_virtual_or_physical).share > _MOST
 
 
 # Reading the header.
@@ -201,14 +183,6 @@ def _find_item_number(header: str) -> int | None:
         # "column 3" is only the position of a column that has no header.
         return None
     return int(number[1])
-
-
-def _is_host_header(header: str, *, is_numbered: bool) -> bool:
-    words = _split_words(header)
-    if words in _HOST_HEADERS:
-        return True
-    # "Node 1 Hostname": here `node` belongs to the number.
-    return is_numbered and any(words == host | {"node"} for host in _HOST_HEADERS)
 
 
 def _split_words(name: str) -> set[str]:
@@ -261,8 +235,9 @@ def _is_proposed_directly(field: str) -> bool:
 # Reading the values.
 
 
-def _recognise(profile: ColumnProfile, is_known: _ValueTest) -> _Recognition:
-    """Test the frequent values of a column, each weighted by its number of rows."""
+def try_field(profile: ColumnProfile, field: str, is_known: _ValueTest | None = None) -> Proposal:
+    """Test the frequent values of a column, each weighted by its number of rows. By default, any spelling of a field's value passes."""
+    is_known = is_known or _make_field_test(field)
     stated_rows = 0
     unrecognised = []
     for text, rows in profile.values:
@@ -273,7 +248,7 @@ def _recognise(profile: ColumnProfile, is_known: _ValueTest) -> _Recognition:
             unrecognised.append((text, rows))
     unrecognised_rows = sum(rows for _, rows in unrecognised)
     share = 1 - unrecognised_rows / stated_rows if stated_rows else 0.0
-    return _Recognition(share, tuple(unrecognised))
+    return Proposal(field, share=share, unrecognised=tuple(unrecognised))
 
 
 def _make_field_test(field: str) -> _ValueTest:
@@ -287,10 +262,6 @@ def _make_field_test(field: str) -> _ValueTest:
     return is_value
 
 
-def _has_words(profile: ColumnProfile) -> bool:
-    return any(_WORD.search(text) and not _IDENTIFIER.fullmatch(text) for text, _ in profile.values)
-
-
 def _is_only_platform(text: str) -> bool:
     """Whether all of a text says where a machine runs.
 
@@ -299,38 +270,30 @@ def _is_only_platform(text: str) -> bool:
     return bool(read_cell(text, VIRTUAL, (VIRTUAL, *fields_stated_with(VIRTUAL))).whole)
 
 
-def _list_table_candidates(profile: ColumnProfile, tables: Mapping[str, NamesTable], item: int | None) -> Iterator[_Candidate]:
+def _list_table_candidates(profile: ColumnProfile, *, is_numbered: bool) -> Iterator[Proposal]:
     """Yield each name table that knows enough of the values."""
-    for table in tables.values():
+    for table in load_names().values():
         if table.name in _TABLES_NOT_PROPOSED:
             continue
-        is_known = _make_table_test(table)
-        share, unrecognised = _recognise(profile, is_known)
-        if share < _ENOUGH:
+        is_known = partial(_is_in_table, table)
+        proposal = try_field(profile, table.fields[0], is_known)
+        if proposal.share < ENOUGH:
             continue
         header_matches = _is_header_of_table(profile.name, table)
         if not header_matches and table.name in _TABLES_THAT_NEED_A_HEADER:
             continue
         if not header_matches and not _has_distinctive_value(profile, table.fields, is_known):
             continue
-        field = table.fields[0]
-        field_item = item if listing_of(field) else None
         # The rows decide which column holds the system or the application, unless each node has
         # its own column.
-        is_certain = item is not None or _RELEASE_FIELDS.isdisjoint(table.fields)
-        proposal = Proposal(profile, table.name, field, field_item, unrecognised, is_certain)
-        yield _Candidate(proposal, share, header_matches)
+        is_certain = is_numbered or _RELEASE_FIELDS.isdisjoint(table.fields)
+        yield proposal._replace(table=table.name, header_matches=header_matches, is_certain=is_certain)
 
 
-def _make_table_test(table: NamesTable) -> _ValueTest:
-    """Return a test for a text that, as a whole, gives one of the table's main fields."""
-    main_fields = set(table.targets[:2]) or set(table.fields)
-
-    def is_in_table(text: str) -> bool:
-        meaning = table.meaning(text, whole=True) or {}
-        return not main_fields.isdisjoint(meaning)
-
-    return is_in_table
+def _is_in_table(table: NamesTable, text: str) -> bool:
+    """Whether a text, as a whole, gives one of the table's main fields."""
+    meaning = table.meaning(text, whole=True)
+    return meaning is not None and any(field in meaning for field in table.targets[:2] or table.fields)
 
 
 def _is_header_of_table(header: str, table: NamesTable) -> bool:
@@ -360,15 +323,15 @@ def _has_distinctive_value(profile: ColumnProfile, fields: Sequence[str], is_kno
     return False
 
 
-def _list_field_candidates(profile: ColumnProfile, header_field: str | None, item: int | None) -> Iterator[_Candidate]:
+def _list_field_candidates(profile: ColumnProfile, header_field: str | None) -> Iterator[Proposal]:
     """Yield each field with a fixed list of names that has enough of the values."""
     header_words = _split_words(profile.name)
     for field in FIELDS.values():
         if field.kind != "name":
             continue
         is_known = _make_canonical_test(field)
-        share, unrecognised = _recognise(profile, is_known)
-        if share < _ENOUGH:
+        proposal = try_field(profile, field.name, is_known)
+        if proposal.share < ENOUGH:
             continue
         header_matches = field.name == header_field
         if not header_matches and not _has_distinctive_value(profile, (field.name,), is_known):
@@ -376,9 +339,7 @@ def _list_field_candidates(profile: ColumnProfile, header_field: str | None, ite
         _, _, own_name = field.name.partition(".")
         header_hints = bool(header_words & (_split_words(own_name) - _VAGUE_WORDS))
         is_certain = header_matches or header_hints or field.name in _FIELDS_CERTAIN_BY_VALUES
-        field_item = item if field.listing else None
-        proposal = Proposal(profile, None, field.name, field_item, unrecognised, is_certain)
-        yield _Candidate(proposal, share, header_matches)
+        yield proposal._replace(header_matches=header_matches, is_certain=is_certain)
 
 
 def _make_canonical_test(field: Field) -> _ValueTest:

@@ -14,7 +14,7 @@ Bare versions never identify a product by themselves, because `7.9` is a release
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.names import name_of
@@ -33,7 +33,7 @@ from supportable.fleet.inventory.columns.header_roles import (
     tool_of,
 )
 from supportable.fleet.inventory.columns.key_columns import Row
-from supportable.fleet.inventory.columns.value_roles import TABLES, WITH_RELEASES, is_flag, owner_of
+from supportable.fleet.inventory.columns.value_roles import TABLES, WITH_RELEASES, facts_in, is_flag, owner_of, table_of, without_columns
 from supportable.fleet.inventory.mapping.cell_values import (
     NOTHING,
     Meaning,
@@ -44,8 +44,6 @@ from supportable.fleet.inventory.mapping.cell_values import (
     with_subject,
     without_point,
 )
-from supportable.fleet.inventory.mapping.load import load_names
-from supportable.fleet.inventory.mapping.model import NamesTable
 
 RELEASES = {"system": "nodes.os.release", "product": "workload.release"}
 _TEXTS_TRIED = 500
@@ -103,13 +101,11 @@ class Reading(NamedTuple):
         return texts
 
 
-def best_readings(
-    roles: Mapping[str, Sequence[str]], tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str]
-) -> dict[str, Reading]:
+def best_readings(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> dict[str, Reading]:
     """Return the best reading for each role that has one. No column is used for two roles."""
     readings: dict[str, Reading] = {}
-    for role, table in TABLES.items():
-        reading = _best_reading(role, roles, tables[table], rows, headers)
+    for role in TABLES:
+        reading = _best_reading(role, roles, rows, headers)
         if reading is None:
             continue
         if role == "system":
@@ -126,7 +122,8 @@ def best_readings(
 def _add_further_fields(reading: Reading, rows: Sequence[Row]) -> Reading:
     """Extend the reading of operating systems to the kernels and applications among them."""
     texts = reading.count_texts(rows).most_common(_TEXTS_TRIED)
-    if any(_names_kernel(text) for text, _ in texts):
+    with_dash = (read_cell(text, SYSTEM, (SYSTEM, KERNEL)) for text, _ in texts if "-" in text)
+    if any(KERNEL in (cell.facts or {}) for cell in with_dash):
         reading = reading._replace(also=(KERNEL,))
     unrecognised = tuple((text, count) for text, count in reading.unrecognised if not names_only_application(text))
     if unrecognised != reading.unrecognised:
@@ -134,23 +131,8 @@ def _add_further_fields(reading: Reading, rows: Sequence[Row]) -> Reading:
     return reading
 
 
-def _names_kernel(text: str) -> bool:
-    if "-" not in text:
-        return False
-    facts = read_cell(text, SYSTEM, (SYSTEM, KERNEL)).facts or {}
-    return KERNEL in facts
-
-
-def without_columns(roles: Mapping[str, Sequence[str]], columns: Collection[str]) -> dict[str, list[str]]:
-    """Return the columns of each role, except these."""
-    remaining = {}
-    for role, names in roles.items():
-        remaining[role] = [name for name in names if name not in columns]
-    return remaining
-
-
 def extra_readings(
-    profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], tables: Mapping[str, NamesTable], rows: Sequence[Row]
+    profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], rows: Sequence[Row]
 ) -> Iterator[tuple[str, Reading]]:
     """Yield a role and a reading for each of these unused columns in which a cell names a release."""
     unused = [profile.name for profile in profiles]
@@ -167,15 +149,14 @@ def extra_readings(
         for role in [role for role in RELEASES if profile.name in roles.get(role, ())] or RELEASES:
             if is_second_column(profile.name, role, headers):
                 continue  # Such as `Client OS` beside `OS`.
-            table = tables[TABLES[role]]
             # The header names the product: `2019` under `Exchange`.
-            reading = _read_by_header(role, profile, table)
+            reading = _read_by_header(role, profile)
             if reading is None and profile.name not in with_other_role:
                 if profile.name in roles.get(role, ()):
                     # The column has this role, but another was chosen for it: `Database` beside `Application`.
                     versions = [name for name in roles.get(f"{role} version", ()) if name in unused]
-                    reading = _read_with_versions(role, profile, versions, table, rows)
-                elif any(is_numbered_name(text) and names_release(role, text, table) for text, _ in profile.values):
+                    reading = _read_with_versions(role, profile, versions, rows)
+                elif any(is_numbered_name(text) and names_release(role, text) for text, _ in profile.values):
                     # Only the cells show it: one `MySQL 5.7` among other texts.
                     reading = Reading(profile.name)
             if reading is not None:
@@ -183,19 +164,19 @@ def extra_readings(
                 break
 
 
-def names_release(role: str, text: str, table: NamesTable) -> bool:
-    """Whether a text is nothing but the name of a release."""
-    return RELEASES[role] in (table.meaning(text, whole=True) or {})
+def names_release(role: str, text: str, *, whole: bool = True) -> bool:
+    """Whether a text names a release. With `whole`, it says nothing else."""
+    return RELEASES[role] in facts_in(role, text, whole=whole)
 
 
-def _read_by_header(role: str, profile: ColumnProfile, table: NamesTable) -> Reading | None:
+def _read_by_header(role: str, profile: ColumnProfile) -> Reading | None:
     """Return the reading of bare versions below the name of their product, such as `2019` under `Exchange`."""
     subject = name_subject(profile.name)
     versions = [text for text, _ in profile.values if text[:1].isdigit()][:_VERSIONS_TRIED]
     if not subject or not versions or is_flag(profile):
         return None
     if role == "product":
-        product = (table.meaning(subject, whole=True) or {}).get(PRODUCT)
+        product = facts_in(role, subject, whole=True).get(PRODUCT)
         if not has_releases(product):
             return None
         subject = name_of(PRODUCT, str(product))
@@ -205,18 +186,16 @@ def _read_by_header(role: str, profile: ColumnProfile, table: NamesTable) -> Rea
             return Reading(profile.name, {"of": subject})
     elif subject.lower() in ("server", "servers"):
         return None  # `Server 2019` is a release, but this header is above names or counts.
-    if any(names_release(role, with_subject(subject, text), table) for text in versions):
+    if any(names_release(role, with_subject(subject, text)) for text in versions):
         return Reading(profile.name, {"of": subject})
     return None
 
 
-def _read_with_versions(
-    role: str, profile: ColumnProfile, versions: Sequence[str], table: NamesTable, rows: Sequence[Row]
-) -> Reading | None:
+def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[str], rows: Sequence[Row]) -> Reading | None:
     """Return the reading that gives the most releases: of the column alone, or with a column of versions."""
 
     def count_releases(reading: Reading) -> int:
-        return sum(count for _, count, meaning in _read_texts(reading, table, rows) if RELEASES[role] in meaning)
+        return sum(count for _, count, meaning in _read_texts(role, reading, rows) if RELEASES[role] in meaning)
 
     alone = Reading(profile.name)
     with_versions = [Reading(profile.name, {"with": name}) for name in versions]
@@ -225,19 +204,18 @@ def _read_with_versions(
         return best if count_releases(best) else None
     if is_flag(profile):
         return None
-    return best._replace(unrecognised=_count_unrecognised(_read_texts(best, table, rows), table, {PRODUCT}))
+    return best._replace(unrecognised=_count_unrecognised(role, _read_texts(role, best, rows), {PRODUCT}))
 
 
-def _best_reading(
-    role: str, roles: Mapping[str, Sequence[str]], table: NamesTable, rows: Sequence[Row], headers: Sequence[str]
-) -> Reading | None:
+def _best_reading(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> Reading | None:
     """Return the reading that yields the most releases, then names, then facts. A matching header doubles the first two."""
     matching_headers = roles_of(headers).get(role, ())
     # A text counts as recognised if it gives one of these fields.
-    main_fields = set(table.targets if role == "platform" else table.targets[:1])
+    targets = table_of(role).targets
+    main_fields = set(targets if role == "platform" else targets[:1])
     best, best_score = None, (-1, 0, 0)
     for candidate in _list_candidates(role, roles, headers, rows):
-        texts = _read_texts(candidate, table, rows)
+        texts = _read_texts(role, candidate, rows)
         recognised = [(count, meaning) for _, count, meaning in texts if not main_fields.isdisjoint(meaning)]
         has_matching_header = candidate.column in matching_headers
         if not texts or not (recognised or has_matching_header):
@@ -249,17 +227,18 @@ def _best_reading(
         weight = 2 if has_matching_header else 1
         score = (weight * rows_with_release, weight * rows_recognised, fact_count)
         if score > best_score:
-            best = candidate._replace(unrecognised=_count_unrecognised(texts, table, main_fields), releases=rows_with_release)
+            best = candidate._replace(unrecognised=_count_unrecognised(role, texts, main_fields), releases=rows_with_release)
             best_score = score
     has_release_rows = best is not None and best.releases > 0
     if role in WITH_RELEASES and not has_release_rows:
         # No column has names with releases, but one may have bare versions: `15.0` under `SQL Server Version`.
-        return max(_version_only_readings(role, roles, table, rows, headers), key=lambda reading: reading.releases, default=best)
+        return max(_version_only_readings(role, roles, rows, headers), key=lambda reading: reading.releases, default=best)
     return best
 
 
-def _count_unrecognised(texts: Sequence[tuple[str, int, Meaning]], table: NamesTable, main_fields: set[str]) -> tuple[tuple[str, int], ...]:
+def _count_unrecognised(role: str, texts: Sequence[tuple[str, int, Meaning]], main_fields: set[str]) -> tuple[tuple[str, int], ...]:
     """Return the names that give none of these fields, with their numbers of rows. One text may list several applications."""
+    table = table_of(role)
     unrecognised: Counter[str] = Counter()
     for text, count, _ in texts:
         # A driver is understood, although it gives no fact.
@@ -312,10 +291,10 @@ def _list_major_and_minor_candidates(
                 yield Reading(column, {"with": major}, minor=minor)
 
 
-def _read_texts(reading: Reading, table: NamesTable, rows: Sequence[Row]) -> list[tuple[str, int, Meaning]]:
+def _read_texts(role: str, reading: Reading, rows: Sequence[Row]) -> list[tuple[str, int, Meaning]]:
     """Return the most frequent texts of a reading, each with its number of rows and its meaning."""
     texts = reading.count_texts(rows).most_common(_TEXTS_TRIED)
-    return [(text, count, table.meaning(text) or {}) for text, count in texts]
+    return [(text, count, facts_in(role, text)) for text, count in texts]
 
 
 def version_columns(headers: Sequence[str]) -> list[str]:
@@ -330,68 +309,58 @@ def major_and_minor_columns(headers: Sequence[str]) -> list[tuple[str, str]]:
     >>> major_and_minor_columns(["os.major", "os.minor", "Agent Minor Version"])
     [('os.major', 'os.minor')]
     """
-    minors: dict[str | None, str] = {}
-    for name in headers:
-        subject = subject_of(name, "minor")
-        if subject is not None:
-            minors[subject] = name
+    minors = {subject_of(name, "minor"): name for name in headers}
     majors = {name: subject_of(name, "major") for name in headers if not is_about_other_thing(name)}
-    return [(name, minors[subject]) for name, subject in majors.items() if subject in minors]
+    return [(name, minors[subject]) for name, subject in majors.items() if subject is not None and subject in minors]
 
 
-def _version_only_readings(
-    role: str, roles: Mapping[str, Sequence[str]], table: NamesTable, rows: Sequence[Row], headers: Sequence[str]
-) -> Iterator[Reading]:
+def _version_only_readings(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> Iterator[Reading]:
     """Yield readings of version columns whose product is identified by their header, another header or the exporting tool."""
     if not rows:
         return
     tool = tool_of(headers)
     # The products to try for a header that names none, such as a plain `Version`.
-    general_subjects = [tool.system] if role == "system" else [tool.product, *_products_of_instances(roles, table, rows)]
+    general_subjects = [tool.system] if role == "system" else [tool.product, *_products_of_instances(roles, rows)]
     for column in version_columns(headers):
         if column not in rows[0]:
             continue  # The column was not sampled.
         header_subject = " ".join(header_words(column)[:-1])  # `SQL Server` for `SQLServerVersion`
-        subjects = [_find_product_name(header_subject, table) if role == "product" else header_subject]
+        subjects = [_find_product_name(header_subject) if role == "product" else header_subject]
         is_plain_version = not subject_of(column, "version")
         if is_plain_version or column in roles.get(f"{role} version", ()):
             subjects += general_subjects
         for subject in filter(None, dict.fromkeys(subjects)):
-            reading = _keep_if_most_are_releases(role, Reading(column, {"of": subject}), table, rows)
-            if reading is not None:
+            if reading := _keep_if_most_are_releases(role, Reading(column, {"of": subject}), rows):
                 yield reading
 
 
-def _products_of_instances(roles: Mapping[str, Sequence[str]], table: NamesTable, rows: Sequence[Row]) -> list[str | None]:
+def _products_of_instances(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> list[str | None]:
     # Instances, and the header of their column, are often named after the product.
     texts: list[str | None] = []
     for column in roles.get("instance", ()):
         texts.append(column)
         texts += [row[column] for row in rows[:_INSTANCES_TRIED]]
-    return [_find_product_name(text, table) for text in dict.fromkeys(texts) if text]
+    return [_find_product_name(text) for text in dict.fromkeys(texts) if text]
 
 
-def _keep_if_most_are_releases(role: str, reading: Reading, table: NamesTable, rows: Sequence[Row]) -> Reading | None:
+def _keep_if_most_are_releases(role: str, reading: Reading, rows: Sequence[Row]) -> Reading | None:
     """Return a reading of bare versions with its release count, if most are fully recognised as releases of its product."""
     total = releases = 0
-    for text, count, meaning in _read_texts(reading, table, rows):
+    for text, count, meaning in _read_texts(role, reading, rows):
         total += count
-        if RELEASES[role] in meaning and table.meaning(text, whole=True):
+        if RELEASES[role] in meaning and facts_in(role, text, whole=True):
             releases += count
     if not total or releases < _MAJORITY_SHARE * total:
         return None
     return reading._replace(releases=releases)
 
 
-def _find_product_name(header: str, table: NamesTable) -> str | None:
-    if not header:
-        return None
-    meaning = table.meaning(" ".join(header_words(header))) or {}
-    product = meaning.get(PRODUCT)
+def _find_product_name(header: str) -> str | None:
+    product = facts_in("product", " ".join(header_words(header))).get(PRODUCT) if header else None
     return name_of(PRODUCT, product) if isinstance(product, str) else None
 
 
-def possible_subjects(role: str, profile: ColumnProfile, table: NamesTable) -> list[str]:
+def possible_subjects(role: str, profile: ColumnProfile) -> list[str]:
     """Return the systems or products to which a column's bare versions could belong."""
     field = FIELDS[RELEASES[role]]
     if role == "system":
@@ -400,12 +369,9 @@ def possible_subjects(role: str, profile: ColumnProfile, table: NamesTable) -> l
     else:
         names = [name_of(PRODUCT, product) for product in field.family_names]
     rows = [{profile.name: text} for text, _ in profile.values if text[:1].isdigit()]
-    return [name for name in dict.fromkeys(names) if _keep_if_most_are_releases(role, Reading(profile.name, {"of": name}), table, rows)]
+    return [name for name in dict.fromkeys(names) if _keep_if_most_are_releases(role, Reading(profile.name, {"of": name}), rows)]
 
 
 def has_release(text: str, *, whole: bool = False) -> bool:
     """Whether a text names a release of a system or an application. With `whole`, it says nothing else."""
-    if not is_numbered_name(text):
-        return False
-    tables = load_names()
-    return any(field in (tables[TABLES[role]].meaning(text, whole=whole) or {}) for role, field in RELEASES.items())
+    return is_numbered_name(text) and any(names_release(role, text, whole=whole) for role in RELEASES)

@@ -13,7 +13,6 @@ from typing import NamedTuple
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.columns.name_columns import Reading, names_release, version_columns
-from supportable.fleet.inventory.mapping.load import load_names
 
 _REPEATED = 1.1
 """With fewer rows for each name, a repeated one is an accident, such as a guest that has a replica."""
@@ -123,4 +122,4 @@ def _names_release(name: str, versions: Sequence[str], rows: Sequence[Row]) -> b
     if versions:
         texts += [Reading(name, {"with": versions[0]}).text(row) or "" for row in rows]
     several_words = [text for text in dict.fromkeys(texts) if " " in text]
-    return any(names_release("product", text, load_names()["products"]) for text in several_words[:_NAMES_TRIED])
+    return any(names_release("product", text) for text in several_words[:_NAMES_TRIED])

@@ -18,7 +18,7 @@ from supportable.facts.fields import FIELDS, fold
 from supportable.files.cache import cached
 from supportable.fleet.inventory.cells import map_texts, text_column
 from supportable.fleet.inventory.lazy_libraries import pyarrow
-from supportable.fleet.inventory.mapping.model import NO_CLUSTER, Column, InventoryMapping
+from supportable.fleet.inventory.mapping.model import NO_CLUSTER, InventoryMapping
 from supportable.pages.words import joined
 from supportable.redaction.text import names_secret, redact
 
@@ -133,11 +133,8 @@ class SecretCells:
             return True
         if any(header in (rule.column, rule.number_column) for rule in self._mapping.complete):
             return True
-        return any(_understands(column, text) for column in self._mapping.columns if column.name == header)
-
-
-def _understands(column: Column, text: str) -> bool:
-    return not column.plain and column.meaning(text) is not None
+        translated = [column for column in self._mapping.columns if column.name == header and not column.plain]
+        return any(column.meaning(text) is not None for column in translated)
 
 
 def describe_secrets(headers: Sequence[str], mapping: InventoryMapping) -> Iterator[str]:

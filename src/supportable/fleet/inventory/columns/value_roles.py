@@ -8,7 +8,7 @@ A role says what a column holds: `machine`, `cluster` (its name), `system` (the 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 
 from supportable.evidence.names import understand
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile, indicates_virtual
@@ -20,8 +20,9 @@ from supportable.fleet.inventory.columns.header_roles import (
     roles_of,
     subject_of,
 )
-from supportable.fleet.inventory.mapping.cell_values import is_placeholder, truth_of
+from supportable.fleet.inventory.mapping.cell_values import Meaning, is_placeholder, truth_of
 from supportable.fleet.inventory.mapping.known_exports import expression
+from supportable.fleet.inventory.mapping.load import load_names
 from supportable.fleet.inventory.mapping.model import NamesTable
 
 TABLES = {"system": "operating-systems", "service": "cluster-services", "product": "products", "platform": "hypervisors"}
@@ -37,43 +38,60 @@ _SHARES_WITHOUT_HEADER = {"system": 0.3, "product": 0.2}
 """A column gets one of these roles by its values alone if more than this share of them are known names."""
 
 
-def roles_from_profiles(profiles: Sequence[ColumnProfile], tables: Mapping[str, NamesTable]) -> dict[str, list[str]]:
+def roles_from_profiles(profiles: Sequence[ColumnProfile]) -> dict[str, list[str]]:
     """Return the columns for each role, most likely first. Each step changes `roles` in place, and builds on those before it."""
     filled = {profile.name: profile for profile in profiles if profile.values}
-    roles: dict[str, list[str]] = {}
-    for role, names in roles_of([profile.name for profile in profiles]).items():
-        roles[role] = [name for name in names if name in filled]
+    by_header = roles_of([profile.name for profile in profiles])
+    roles = without_columns(by_header, [profile.name for profile in profiles if not profile.values])
     hosts = [name for name, profile in filled.items() if profile.has_programs]
     roles["machine"] = list(dict.fromkeys((*roles.get("machine", ()), *hosts)))
-    _split_cluster_columns(roles, filled, tables[TABLES["service"]])
-    _drop_misleading_headers(roles, filled, tables[TABLES["platform"]])
+    _split_cluster_columns(roles, filled)
+    _drop_misleading_headers(roles, filled)
     if not roles["machine"] and not roles["cluster"]:
         roles["machine"] = roles.get("instance", [])[-1:]
-    _add_software_columns(roles, filled, tables)
+    _add_software_columns(roles, filled)
     _give_columns_to_programs(roles, filled)
     _add_versions(roles, filled)
     return {role: names for role, names in roles.items() if names}
 
 
-def _split_cluster_columns(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile], services: NamesTable) -> None:
+def table_of(role: str) -> NamesTable:
+    """Return the built-in table of names that reads the columns of a role."""
+    return load_names()[TABLES[role]]
+
+
+def facts_in(role: str, text: str, *, whole: bool = False) -> Meaning:
+    """Return the facts of a text in a column of this role; none if it is not recognised. With `whole`, every word must be."""
+    return table_of(role).meaning(text, whole=whole) or {}
+
+
+def without_columns(roles: Mapping[str, Sequence[str]], columns: Collection[str]) -> dict[str, list[str]]:
+    """Return the columns of each role, except these."""
+    remaining = {}
+    for role, names in roles.items():
+        remaining[role] = [name for name in names if name not in columns]
+    return remaining
+
+
+def _split_cluster_columns(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile]) -> None:
     """Tell apart the columns headed "cluster" that hold its software, yes or no, and its name."""
     columns = roles.get("cluster", [])
-    software = [name for name in columns if _share_of_names(filled[name], services) > 0.8]
+    software = [name for name in columns if _share_of_names(filled[name], "service") > 0.8]
     flags = [name for name in columns if is_flag(filled[name])]
     roles.setdefault("service", []).extend(software)
     roles.setdefault("clustered", []).extend(flags)
     roles["cluster"] = [name for name in columns if name not in (*software, *flags)]
 
 
-def _drop_misleading_headers(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile], hypervisors: NamesTable) -> None:
+def _drop_misleading_headers(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile]) -> None:
     """Take a role from each column whose values do not fit it: `Client` above yes and no names no customer."""
     for role in ("customer", "owner", "machine"):
         roles[role] = [name for name in roles.get(role, ()) if not is_flag(filled[name])]
-    roles["hardware"] = [name for name in roles.get("hardware", ()) if not indicates_virtual(filled[name], hypervisors)]
-    roles["system"] = [name for name in roles.get("system", ()) if not _lists_platforms(filled[name], hypervisors)]
+    roles["hardware"] = [name for name in roles.get("hardware", ()) if not indicates_virtual(filled[name])]
+    roles["system"] = [name for name in roles.get("system", ()) if not _lists_platforms(filled[name])]
 
 
-def _add_software_columns(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile], tables: Mapping[str, NamesTable]) -> None:
+def _add_software_columns(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile]) -> None:
     """Add the columns whose values name operating systems or applications, although their headers do not say so."""
     taken = {name for role in (*NAMING_ROLES, *TABLES) for name in roles.get(role, ())}
     # If another column names the machine, a display name may be the name of software.
@@ -81,13 +99,13 @@ def _add_software_columns(roles: dict[str, list[str]], filled: Mapping[str, Colu
     taken |= set(filter(is_about_other_thing, filled))  # Such as `Old database`.
     free = [name for name in filled if name not in taken]
     # A hypervisor can also be a clustered application, but a column of hypervisors describes the platform.
-    free = [name for name in free if _share_of_names(filled[name], tables[TABLES["platform"]]) <= 0.5]
+    free = [name for name in free if _share_of_names(filled[name], "platform") <= 0.5]
     for role, share in _SHARES_WITHOUT_HEADER.items():
         columns = roles.setdefault(role, [])
         for name in free:
             # Free text counts only if all of it is recognised: "moved from X" does not mean that X is running.
             least = 0.99 if name in roles.get("notes", ()) else share
-            if _share_of_names(filled[name], tables[TABLES[role]]) > least and not is_second_column(name, role, list(filled)):
+            if _share_of_names(filled[name], role) > least and not is_second_column(name, role, list(filled)):
                 columns.append(name)
 
 
@@ -101,16 +119,16 @@ def _give_columns_to_programs(roles: dict[str, list[str]], filled: Mapping[str, 
             roles["product"].insert(0, name)
 
 
-def _share_of_names(profile: ColumnProfile, table: NamesTable) -> float:
-    """Return the share of a column's distinct texts that are names in the table."""
-    return _share(profile, lambda text: _is_name_in_table(text, table))
+def _share_of_names(profile: ColumnProfile, role: str) -> float:
+    """Return the share of a column's distinct texts that are names in the table of a role."""
+    return _share(profile, lambda text: _is_name_in_table(text, role))
 
 
-def _lists_platforms(profile: ColumnProfile, hypervisors: NamesTable) -> bool:
+def _lists_platforms(profile: ColumnProfile) -> bool:
     """Whether a column such as `Platform` says where machines run, and not which operating system they have."""
     if is_listed(profile.name, "system"):
         return False
-    return _share(profile, lambda text: bool(hypervisors.meaning(text, whole=True))) > 0.5
+    return _share(profile, lambda text: bool(facts_in("platform", text, whole=True))) > 0.5
 
 
 def _add_versions(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile]) -> None:
@@ -163,17 +181,16 @@ def _repeats_header_words(subject: str, role: str, columns: Sequence[str]) -> bo
     return re.fullmatch(f"({any_word})+", subject) is not None
 
 
-def _is_name_in_table(text: str, table: NamesTable) -> bool:
-    """Whether a text consists only of a name in the table, or the name of a family of releases."""
+def _is_name_in_table(text: str, role: str) -> bool:
+    """Whether a text consists only of a name in the table of a role, or the name of a family of releases."""
     if text[0].isdigit() or len(text) > _LETTERS_AT_MOST or not any(map(str.isalpha, text)):
         return False
-    main_field = table.targets[0]
-    meaning = table.meaning(text, whole=True) or {}
-    value = meaning.get(main_field)
+    main_field = table_of(role).targets[0]
+    value = facts_in(role, text, whole=True).get(main_field)
     if value is not None:
         # Words such as `Application` stand for `other`, and occur in columns of every kind.
         return value != "other"
-    if table.name != TABLES["system"]:
+    if role != "system":
         return False
     # Given a family such as "Windows Server", the parser of names asks which release is meant.
     parsed = understand(text, field=main_field)

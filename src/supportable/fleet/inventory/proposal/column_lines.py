@@ -20,14 +20,14 @@ from typing import NamedTuple
 from supportable.facts.field_names import HYPERVISOR_VERSION, PRODUCT, SERVICE
 from supportable.facts.fields import FIELDS, fold
 from supportable.files.yaml_text import key_text, quoted
-from supportable.fleet.inventory.columns.field_columns import ColumnProfile, Proposal, field_proposal
+from supportable.fleet.inventory.columns.field_columns import ENOUGH, ColumnProfile, Proposal, try_field
 from supportable.fleet.inventory.columns.header_roles import header_words, is_about_other_thing, name_subject, roles_of, subject_of
 from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.columns.name_columns import Reading
-from supportable.fleet.inventory.columns.value_roles import TABLES, WITH_RELEASES, owner_of
+from supportable.fleet.inventory.columns.value_roles import TABLES, WITH_RELEASES, facts_in, owner_of, table_of
 from supportable.fleet.inventory.mapping.cell_values import has_releases, is_placeholder, truth_of
 from supportable.fleet.inventory.mapping.known_exports import expression
-from supportable.fleet.inventory.mapping.model import Column, NamesTable, is_name_of_item, listing_of
+from supportable.fleet.inventory.mapping.model import Column, is_name_of_item, listing_of
 
 UnrecognisedTexts = tuple[tuple[str, int], ...]
 EMPTY = re.compile(r"(?i)((null|n/a|-) ?)+")
@@ -46,9 +46,7 @@ class Line(NamedTuple):
     comment: str = ""
 
 
-def lines_of_readings(
-    readings: Mapping[str, Reading], roles: Mapping[str, Sequence[str]], tables: Mapping[str, NamesTable], row_kind: str
-) -> dict[str, Line]:
+def lines_of_readings(readings: Mapping[str, Reading], roles: Mapping[str, Sequence[str]], row_kind: str) -> dict[str, Line]:
     """Return the lines of the system, the cluster software, the application and the hypervisor."""
     lines = {}
     for role, reading in readings.items():
@@ -67,7 +65,7 @@ def lines_of_readings(
         # A dash for the cluster software may mean that there is none. As `unknown`, a default for the fleet would fill it in.
         if role != "service":
             options += _write_unknown_option(unrecognised)
-        if row_kind == "deployment" and listing_of(tables[table].fields[0]):
+        if row_kind == "deployment" and listing_of(table_of(role).fields[0]):
             options += ", item: all"
         comment = f"read as releases of {reading.more['of']}" if "of" in reading.more else ""
         if reading.is_installed:
@@ -83,7 +81,7 @@ def line_of_extra(role: str, reading: Reading, row_kind: str) -> Line:
     return Line(f"{{names: {TABLES[role]}{options}, extra: true}}", comment="only cells that name a release are read")
 
 
-def lines_of_host_versions(profiles: Sequence[ColumnProfile], hypervisors: NamesTable, row_kind: str) -> dict[str, Line]:
+def lines_of_host_versions(profiles: Sequence[ColumnProfile], row_kind: str) -> dict[str, Line]:
     """Return the line for a column of bare versions whose header names the hypervisor, such as `ESXi Version`."""
     for profile in profiles:
         subject = name_subject(profile.name)
@@ -91,9 +89,9 @@ def lines_of_host_versions(profiles: Sequence[ColumnProfile], hypervisors: Names
             continue
         numbers = [text for text, _ in profile.values if text[:1].isdigit()]
         names = [f"{subject} {number}" for number in numbers if "." in number]
-        if any(HYPERVISOR_VERSION in (hypervisors.meaning(name, whole=True) or {}) for name in names):
+        if any(HYPERVISOR_VERSION in facts_in("platform", name, whole=True) for name in names):
             item = ", item: all" if row_kind == "deployment" else ""
-            return {profile.name: Line(f"{{names: {hypervisors.name}, of: {key_text(subject)}{item}}}")}
+            return {profile.name: Line(f"{{names: hypervisors, of: {key_text(subject)}{item}}}")}
     return {}
 
 
@@ -132,7 +130,7 @@ def lines_of_flags(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], row_
     return lines
 
 
-def lines_of_presence(profiles: Sequence[ColumnProfile], products: NamesTable) -> dict[str, Line]:
+def lines_of_presence(profiles: Sequence[ColumnProfile]) -> dict[str, Line]:
     """Return the line for the column, such as `SQL installed` or `SQL instances`, that shows an application on the most machines."""
     best: dict[str, Line] = {}
     most_rows = 0
@@ -140,21 +138,17 @@ def lines_of_presence(profiles: Sequence[ColumnProfile], products: NamesTable) -
         words = [word for word in header_words(profile.name) if not re.fullmatch(expression("parts", "presence"), word.lower())]
         if not words or profile.different > len(profile.values):
             continue
-        product = (products.meaning(" ".join(words), whole=True) or {}).get(PRODUCT)
+        product = facts_in("product", " ".join(words), whole=True).get(PRODUCT)
         if not has_releases(product):
             continue
         rows = sum(count for text, count in profile.values if _shows_presence(text))
         if rows > most_rows:
             texts = {fold(text): text for text, _ in profile.values}.values()
             present = ", ".join(f"{quoted(text)}: {product}" for text in texts if _shows_presence(text))
-            unknown = ", ".join(quoted(text) for text in texts if _is_no_or_blank(text))
+            unknown = ", ".join(quoted(text) for text in texts if truth_of(text) is False or is_placeholder(text) or text == _NOT_COUNTED)
             best = {profile.name: Line(f"{{field: {PRODUCT}, values: {{{present}}}, unknown: [{unknown}]}}")}
             most_rows = rows
     return best
-
-
-def _is_no_or_blank(text: str) -> bool:
-    return truth_of(text) is False or is_placeholder(text) or text == _NOT_COUNTED
 
 
 def _shows_presence(text: str) -> bool:
@@ -174,11 +168,8 @@ def _read_truths(column: str, rows: Sequence[Row]) -> dict[str, bool]:
 
 
 def with_attributes(
-    others: Mapping[str, Proposal | None],
-    profiles: Sequence[ColumnProfile],
-    readings: Mapping[str, Reading],
-    roles: Mapping[str, Sequence[str]],
-) -> dict[str, Proposal | None]:
+    others: Mapping[str, Proposal], profiles: Sequence[ColumnProfile], readings: Mapping[str, Reading], roles: Mapping[str, Sequence[str]]
+) -> dict[str, Proposal]:
     """Return `others`, the field proposed for each column, with those for service packs, updates and editions added.
 
     The header or the position of such a column decides whether it belongs to the operating system or to the application.
@@ -187,29 +178,29 @@ def with_attributes(
     headers = [profile.name for profile in profiles]
     chosen = {role: [readings[role].column] for role in WITH_RELEASES if role in readings}
     for profile in profiles:
-        earlier = others[profile.name]
-        is_about_one_item = earlier is not None and earlier.item is not None
+        is_about_one_item = profile.name in others and others[profile.name].item is not None
         if is_about_one_item or profile.name in roles.get("system pack", ()):
             continue
         for attribute in ("service_pack", "cumulative_update", "edition"):
             subject = subject_of(profile.name.rpartition(" - ")[2], attribute)
             role = owner_of(profile.name, subject, chosen, headers) if subject is not None else None
-            if role in chosen:
-                field = f"{_PREFIXES[role]}.{attribute}"
-                if field in FIELDS:
-                    proposals[profile.name] = field_proposal(profile, field)
+            field = f"{_PREFIXES[role]}.{attribute}" if role in chosen else ""
+            if field in FIELDS:
+                proposals[profile.name] = try_field(profile, field)
+                if proposals[profile.name].share < ENOUGH:
+                    del proposals[profile.name]
     return proposals
 
 
 def lines_of_others(
-    profiles: Sequence[ColumnProfile], others: Mapping[str, Proposal | None], lines: Mapping[str, Line], row_kind: str
+    profiles: Sequence[ColumnProfile], others: Mapping[str, Proposal], lines: Mapping[str, Line], row_kind: str
 ) -> dict[str, Line]:
     """Return the lines for the remaining columns, based on their names and values. No field is mapped twice."""
     new_lines: dict[str, Line] = {}
     used: set[tuple[str | None, int | None]] = {(line.table or line.target, None) for line in lines.values()}
     used |= {(field, None) for line in lines.values() for field in re.findall(r"field: ([\w.]+)", line.target)}
     for profile in profiles:
-        proposal = others[profile.name]
+        proposal = others.get(profile.name)
         if proposal is None or not proposal.is_certain:
             continue
         target = (proposal.table or proposal.field, proposal.item)
@@ -244,7 +235,7 @@ def _line_of_proposal(profile: ColumnProfile, proposal: Proposal, row_kind: str)
             options += _write_unknown_option(profile.values)
         return Line(f"{{names: {proposal.table}{options}}}", proposal.table, proposal.unrecognised)
 
-    field = str(proposal.field)
+    field = proposal.field
     if not is_name_of_item(field):
         column = Column(profile.name, (field,))
         placeholders = [text for text, _ in profile.values if is_placeholder(text)]

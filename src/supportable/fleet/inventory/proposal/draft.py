@@ -18,11 +18,11 @@ from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile, Proposal, proposal_of
 from supportable.fleet.inventory.columns.header_roles import spellings, tool_of
 from supportable.fleet.inventory.columns.key_columns import KeyProposal, Row, names_cluster, proposed_key
-from supportable.fleet.inventory.columns.name_columns import RELEASES, Reading, best_readings, extra_readings, without_columns
-from supportable.fleet.inventory.columns.value_roles import TABLES, is_flag, roles_from_profiles
+from supportable.fleet.inventory.columns.name_columns import RELEASES, Reading, best_readings, extra_readings
+from supportable.fleet.inventory.columns.value_roles import TABLES, facts_in, is_flag, roles_from_profiles, without_columns
 from supportable.fleet.inventory.mapping.cell_values import WHOLE_WITH_POINT
 from supportable.fleet.inventory.mapping.known_exports import expression
-from supportable.fleet.inventory.mapping.model import ROW_NUMBER, NamesTable
+from supportable.fleet.inventory.mapping.model import NODE_NAME, ROW_NUMBER
 from supportable.fleet.inventory.proposal.cluster_columns import rejected_cluster_columns
 from supportable.fleet.inventory.proposal.column_lines import (
     Line,
@@ -57,8 +57,8 @@ class MappingDraft(NamedTuple):
     """The columns that may have each role."""
     readings: dict[str, Reading]
     """The column that was chosen for `system`, `product`, `service` and `platform`, and how to read it."""
-    others: Mapping[str, Proposal | None]
-    """The field that each column may hold, judged by that column alone."""
+    others: Mapping[str, Proposal]
+    """The field that a column may hold, judged by that column alone."""
     spread: bool
     """Whether the nodes of a cluster stand in numbered columns of one row."""
     key: KeyProposal
@@ -79,25 +79,27 @@ class MappingDraft(NamedTuple):
         return [profile for profile in self.profiles if profile.name not in used]
 
     @property
+    def headers(self) -> list[str]:
+        return [profile.name for profile in self.profiles]
+
+    @property
     def has_nodes(self) -> bool:
         """Whether anything is read about nodes."""
         return self.key.rows == "node" or any("item: " in line.target for line in self.lines.values())
 
 
-def draft_mapping(
-    profiles: Sequence[ColumnProfile], tables: Mapping[str, NamesTable], rows: Sequence[Row], *, host_version: str | None
-) -> MappingDraft:
+def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[Row], *, host_version: str | None) -> MappingDraft:
     """Give each column its use. `host_version` is the column of a joined sheet with the hypervisor's version.
 
     The steps fill `draft.lines` and `draft.taken` in place, so `draft.free` shrinks: an earlier step has the first choice of columns.
     """
     named_after_fields = [profile for profile in profiles if is_field_name(profile.name)]
-    draft = _choose_layout([profile for profile in profiles if profile not in named_after_fields], tables, rows)
+    draft = _choose_layout([profile for profile in profiles if profile not in named_after_fields], rows)
     key, roles, readings, lines = draft.key, draft.roles, draft.readings, draft.lines
     # The columns that the layout has chosen, and those whose header is the name of a field.
     if key.machine:
         lines[key.machine] = Line("nodes.name")
-    lines.update(lines_of_readings(readings, roles, tables, key.rows))
+    lines.update(lines_of_readings(readings, roles, key.rows))
     lines.update(lines_of_fields(named_after_fields, key.rows))
     # Columns that are recognised one by one: yes or no, extended support, and then any other field.
     lines.update(lines_of_flags(roles, rows, key.rows, ask_software=not key.groups_machines and "service" not in readings))
@@ -111,7 +113,7 @@ def draft_mapping(
     if host_version is not None:
         lines[host_version] = Line("{names: hypervisors}")
     else:
-        lines.update(lines_of_host_versions(draft.free, tables[TABLES["platform"]], key.rows))
+        lines.update(lines_of_host_versions(draft.free, key.rows))
 
     # Further columns that name releases, such as a second database.
     unused = draft.free
@@ -119,37 +121,38 @@ def draft_mapping(
         # Its other columns describe the hosts.
         of_guests = {name for role in (*RELEASES, "notes") for name in roles.get(role, ())}
         unused = [profile for profile in unused if profile.name in of_guests]
-    for role, reading in extra_readings(unused, roles, tables, rows):
+    for role, reading in extra_readings(unused, roles, rows):
         if role == "product" and reading.column in roles.get(role, ()) and "of" not in reading.more:
             # All columns of applications are one list.
-            lines.update(lines_of_readings({role: reading}, roles, tables, key.rows))
+            lines.update(lines_of_readings({role: reading}, roles, key.rows))
         else:
             lines[reading.column] = line_of_extra(role, reading, key.rows)
         draft.taken.update(reading.columns)
     # As a last resort, a column such as `SQL installed` shows the application without its release.
     has_application = any(TABLES["product"] in line.target or "workload." in line.target for line in lines.values())
     if not has_application:
-        lines.update(lines_of_presence(draft.free, tables[TABLES["product"]]))
+        lines.update(lines_of_presence(draft.free))
     return draft._replace(others=others)
 
 
-def _choose_layout(profiles: list[ColumnProfile], tables: Mapping[str, NamesTable], rows: Sequence[Row]) -> MappingDraft:
+def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[Row]) -> MappingDraft:
     """Return a draft without lines: the columns that name the products, and those that group the rows."""
     headers = [profile.name for profile in profiles]
     # Most columns of a hypervisor's export describe the hosts, such as their cluster and management version.
-    proposals: dict[str, Proposal | None] = dict.fromkeys(headers)
-    if not _is_export_of_hypervisor(profiles):
+    proposals = {}
+    for profile in () if _is_export_of_hypervisor(profiles) else profiles:
         # The publisher `VMware, Inc.` of a program is not the hypervisor.
-        proposals |= {profile.name: proposal_of(profile, tables) for profile in profiles if not profile.describes_programs}
-    roles, others, spread = _detect_numbered_nodes(roles_from_profiles(profiles, tables), proposals)
-    readings = best_readings(roles, tables, rows, headers)
+        if not profile.describes_programs and (proposal := proposal_of(profile)):
+            proposals[profile.name] = proposal
+    roles, others, spread = _detect_numbered_nodes(roles_from_profiles(profiles), proposals)
+    readings = best_readings(roles, rows, headers)
     if installed := _find_installed_column(profiles, roles):
         versions = roles.get("product version", ())[:1]
         readings["product"] = Reading(installed, {"with": versions[0]} if versions else {}, is_installed=True)
     software_columns = {column for reading in readings.values() for column in reading.columns}
 
     # The software was chosen first, because a `Cluster` with unrelated operating systems is no failover cluster, and so no key.
-    doubted = rejected_cluster_columns(roles, rows, _list_releases("system", readings, tables, rows), headers)
+    doubted = rejected_cluster_columns(roles, rows, _list_releases("system", readings, rows), headers)
     roles["cluster"] = [column for column in roles.get("cluster", ()) if column not in doubted]
     key = proposed_key(roles, rows)
     if key is None:
@@ -161,11 +164,11 @@ def _choose_layout(profiles: list[ColumnProfile], tables: Mapping[str, NamesTabl
 
     instance = []
     if not installed:
-        instance = _choose_instance_columns(key, roles, readings, rows, _list_releases("product", readings, tables, rows))
+        instance = _choose_instance_columns(key, roles, readings, rows, _list_releases("product", readings, rows))
     labels = _choose_labels(roles, key, rows)
     node_count = next((column for column in roles.get("count", ()) if _holds_integers(column, profiles)), None)
     # In `Node 1, Node 2, OS`, the first column is the key. It stays free, because it also names a node.
-    node_names = {name for name, proposal in others.items() if spread and _names_a_node(proposal)}
+    node_names = {name for name, proposal in others.items() if spread and proposal.field == NODE_NAME}
     taken = {*key.key, *labels, *instance, *software_columns, *doubted} - node_names
     if node_count is not None:
         taken.add(node_count)
@@ -206,13 +209,10 @@ def _choose_labels(roles: Mapping[str, Sequence[str]], key: KeyProposal, rows: S
 
 
 def _detect_numbered_nodes(
-    roles: dict[str, list[str]], others: dict[str, Proposal | None]
-) -> tuple[dict[str, list[str]], dict[str, Proposal | None], bool]:
+    roles: dict[str, list[str]], others: dict[str, Proposal]
+) -> tuple[dict[str, list[str]], dict[str, Proposal], bool]:
     """Return the adjusted roles and proposals, and whether a row has several nodes, under headers such as `Node 1` and `Node 2`."""
-    numbered = {}
-    for name, proposal in others.items():
-        if proposal is not None and proposal.item is not None and proposal.listing == "nodes":
-            numbered[name] = proposal
+    numbered = {name: proposal for name, proposal in others.items() if proposal.item is not None and proposal.listing == "nodes"}
     numbers = {proposal.item for proposal in numbered.values()}
     if len(numbers) > 1:
         roles = without_columns(roles, numbered)
@@ -223,13 +223,13 @@ def _detect_numbered_nodes(
     return roles, others | unnumbered, False
 
 
-def _list_releases(role: str, readings: Mapping[str, Reading], tables: Mapping[str, NamesTable], rows: Sequence[Row]) -> list[object]:
+def _list_releases(role: str, readings: Mapping[str, Reading], rows: Sequence[Row]) -> list[object]:
     """Return the release of the system, or of the product, that each row gives."""
     if role not in readings:
         return [None] * len(rows)
     texts = [readings[role].text(row) for row in rows]
     frequent = Counter(filter(None, texts)).most_common(NAMES_LISTED)
-    releases = {text: (tables[TABLES[role]].meaning(text) or {}).get(RELEASES[role]) for text, _ in frequent}
+    releases = {text: facts_in(role, text).get(RELEASES[role]) for text, _ in frequent}
     return [releases.get(text or "") for text in texts]
 
 
@@ -263,7 +263,7 @@ def _write_cluster_name_line(column: str, rows: Sequence[Row]) -> Line:
 
 
 def _key_from_profiles(
-    profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], others: Mapping[str, Proposal | None], spread: bool, fullest: int
+    profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], others: Mapping[str, Proposal], spread: bool, fullest: int
 ) -> KeyProposal:
     """Choose a key where the headers gave none: a cluster column, else one with unique values, else one of machine names.
 
@@ -271,7 +271,8 @@ def _key_from_profiles(
     """
     with_values = [profile for profile in profiles if profile.values and not _DATE.fullmatch(profile.values[0][0])]
     usable = {profile.name: profile for profile in with_values if not is_flag(profile)}
-    machine_columns = [name for name, proposal in others.items() if _names_the_machine(proposal) and name in usable]
+    # These have the name of the row's only machine, and not that of one of several numbered nodes.
+    machine_columns = [name for name, proposal in others.items() if name in usable and proposal.field == NODE_NAME and not proposal.item]
     candidates = [name for name in usable if name not in machine_columns]
     cluster_columns = [name for name in roles.get("cluster", ()) if name in candidates]
     unique_columns = [name for name in candidates if _identifies_rows(usable[name], fullest)]
@@ -282,8 +283,7 @@ def _key_from_profiles(
         return KeyProposal("node", (ROW_NUMBER,), ROW_NUMBER, "no column identifies a system: the rows are numbered")
 
     # What remains is whether a row is one machine or a whole deployment.
-    other_proposals = [proposal for name, proposal in others.items() if name != key]
-    has_facts = any(proposal is not None and proposal.is_certain for proposal in other_proposals)
+    has_facts = any(proposal.is_certain for name, proposal in others.items() if name != key)
     shows_grouping = cluster_columns or machine_columns or spread
     rows_may_be_machines = roles.get("system") or roles.get("product") or not has_facts
     if rows_may_be_machines and not shows_grouping:
@@ -297,15 +297,6 @@ def _key_from_profiles(
     return KeyProposal("deployment", (key,), machine=None, why=why)
 
 
-def _names_a_node(proposal: Proposal | None) -> bool:
-    return proposal is not None and proposal.field == "nodes.name"
-
-
-def _names_the_machine(proposal: Proposal | None) -> bool:
-    """Whether a column has the name of the row's only machine, and not that of one of several numbered nodes."""
-    return proposal is not None and proposal.field == "nodes.name" and proposal.item is None
-
-
 def _identifies_rows(profile: ColumnProfile, fullest: int) -> bool:
     """Whether most rows have a value in a column, and no value is repeated. In a large inventory, not all values were counted."""
     _, highest_count = profile.values[0]
@@ -315,8 +306,5 @@ def _identifies_rows(profile: ColumnProfile, fullest: int) -> bool:
 def _holds_integers(name: str, profiles: Sequence[ColumnProfile]) -> bool:
     """Whether most cells of a column are integers. An odd cell is reported later and does not disqualify the column."""
     values = next(profile.values for profile in profiles if profile.name == name)
-    integers = 0
-    for text, rows in values:
-        if text.isdigit() or WHOLE_WITH_POINT.match(text):
-            integers += rows
+    integers = sum(rows for text, rows in values if text.isdigit() or WHOLE_WITH_POINT.match(text))
     return 2 * integers > sum(rows for _, rows in values)

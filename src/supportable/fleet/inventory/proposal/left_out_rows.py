@@ -37,14 +37,11 @@ def left_out_lines(
         desktops[system] = {text: count for text, count in systems.most_common() if desktop_named(text) and show_cell(text) == text}
 
     lines = []
-    offers = [
-        f"{_describe_row_count(words)} of {what}"
-        for words, what in ((retired, "retired machines"), (desktops, "desktops"))
-        if _excludes_rows(words)
-    ]
+    offered = {"retired machines": retired, "desktops": desktops}
+    offers = [f"{_describe_row_count(words)} of {what}" for what, words in offered.items() if any(words.values())]
     if offers:
         lines.append(f"# leave_out: {spell_leave_out({**templates, **retired, **desktops})}   # {'; '.join(offers)}")
-    if _excludes_rows(templates):
+    if any(templates.values()):
         also = "; delete this line if you enable the one above" if offers else ""
         lines.append(f"leave_out: {spell_leave_out(templates)}   # {_describe_row_count(templates)} of templates or placeholders{also}")
     return lines
@@ -53,10 +50,6 @@ def left_out_lines(
 def means_retired(status: str) -> bool:
     """Return whether a cell in a column of statuses says that the machine is no longer in use."""
     return joined(status) in map(joined, known_exports()["retired"])
-
-
-def _excludes_rows(words: _Words) -> bool:
-    return any(words.values())
 
 
 def _describe_row_count(words: _Words) -> str:

@@ -10,18 +10,16 @@ An entry is filled in where there is a good guess: for a bare version of Windows
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 
 from supportable.facts.fields import fold
 from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.header_roles import lists_guests
 from supportable.fleet.inventory.columns.key_columns import Row
-from supportable.fleet.inventory.columns.name_columns import Reading
 from supportable.fleet.inventory.columns.shown_cells import Show
 from supportable.fleet.inventory.columns.value_roles import TABLES
-from supportable.fleet.inventory.mapping.cell_values import Meaning, is_placeholder, read_host
+from supportable.fleet.inventory.mapping.cell_values import is_placeholder, read_host
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
-from supportable.fleet.inventory.mapping.model import NamesTable
 from supportable.fleet.inventory.proposal.column_lines import EMPTY, Line
 from supportable.fleet.inventory.proposal.draft import NAMES_LISTED, MappingDraft
 from supportable.fleet.inventory.proposal.windows_builds import server_releases
@@ -40,18 +38,12 @@ _OTHER_APPLICATIONS = (
 )
 
 
-def write_names_block(
-    draft: MappingDraft, tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str], show: Show
-) -> list[str]:
-    """Return the block `names`, with the entries that can be filled in."""
-    return _write_entries(draft.lines.values(), {TABLES["system"]: _suggest_systems(draft.readings, tables, rows, headers)}, show)
-
-
-def _write_entries(lines: Iterable[Line], suggested: Mapping[str, Mapping[str, tuple[str, str]]], show: Show) -> list[str]:
-    """List the unrecognised texts for the user to fill in, with the `suggested` entries by table; an empty entry stays unknown."""
+def write_names_block(draft: MappingDraft, rows: Sequence[Row], show: Show) -> list[str]:
+    """Return the block `names`, with the unrecognised texts for the user to fill in; an empty entry stays unknown."""
+    suggested = {TABLES["system"]: _suggest_systems(draft, rows)}
     block: list[str] = []
     hidden = 0
-    for table, texts in _unrecognised_by_table(lines).items():
+    for table, texts in _unrecognised_by_table(draft.lines.values()).items():
         listed_texts = [(text, rows) for text, rows in texts.values() if text in suggested.get(table, ()) or is_shown(show(text))]
         hidden += len(texts) - len(listed_texts)
         if not listed_texts:
@@ -90,23 +82,17 @@ def _unrecognised_by_table(lines: Iterable[Line]) -> dict[str, dict[str, tuple[s
     return by_table
 
 
-def _suggest_systems(
-    readings: Mapping[str, Reading], tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str]
-) -> dict[str, tuple[str, str]]:
+def _suggest_systems(draft: MappingDraft, rows: Sequence[Row]) -> dict[str, tuple[str, str]]:
     """Return an entry for `names`, with its reason, for each bare version of Windows and each hypervisor among the systems."""
-    if "system" not in readings:
+    if "system" not in draft.readings:
         return {}
-    texts = readings["system"].count_texts(rows)
-    servers = server_releases((text for text, _ in texts.most_common(NAMES_LISTED)), tables[TABLES["system"]])
+    texts = draft.readings["system"].count_texts(rows)
+    servers = server_releases(text for text, _ in texts.most_common(NAMES_LISTED))
     suggested = {text: (release, "no row names a desktop, so is this a server?") for text, release in servers.items()}
-    if lists_guests(headers):
+    if lists_guests(draft.headers):
         return suggested
-    for text, _ in readings["system"].unrecognised:
+    for text, _ in draft.readings["system"].unrecognised:
         if host := read_host(text):
-            suggested[text] = (_facts_text(host), "a host")
+            pairs = ", ".join(f"{field}: {json.dumps(value)}" for field, value in host.items())
+            suggested[text] = (f"{{{pairs}}}", "a host")
     return suggested
-
-
-def _facts_text(facts: Meaning) -> str:
-    pairs = ", ".join(f"{field}: {json.dumps(value)}" for field, value in facts.items())
-    return f"{{{pairs}}}"

@@ -24,18 +24,19 @@ from supportable.fleet.inventory.columns.name_columns import (
     RELEASES,
     best_readings,
     major_and_minor_columns,
+    names_release,
     version_columns,
 )
 from supportable.fleet.inventory.columns.scanner_lists import find_program_column, mark_programs
 from supportable.fleet.inventory.columns.secret_columns import describe_left_out
 from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell
-from supportable.fleet.inventory.columns.value_roles import TABLES, roles_from_profiles
+from supportable.fleet.inventory.columns.value_roles import roles_from_profiles
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.source import read_rows
 from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.column_names import column_called
-from supportable.fleet.inventory.mapping.load import OR_ELSE, load_names, read_mapping
+from supportable.fleet.inventory.mapping.load import OR_ELSE, read_mapping
 from supportable.fleet.inventory.mapping.model import Join
 from supportable.fleet.inventory.proposal.cluster_columns import possible_host_clusters
 from supportable.fleet.inventory.proposal.writing import proposed_mapping
@@ -96,7 +97,7 @@ def propose_mapping(inventory: Inventory, *, shows_cells: bool = True) -> str:
     if not any(profile.filled for profile in profiles):
         raise _explain_missing_rows(inventory)
     rows = _sample_rows(inventory, profiles)
-    programs = find_program_column(roles_from_profiles(profiles, load_names()), rows)
+    programs = find_program_column(roles_from_profiles(profiles), rows)
     choose = partial(_choose_shown, inventory) if shows_cells else lambda _: hide_cell
     if programs is None:
         return _write_proposal(inventory, profiles, rows, choose)
@@ -114,7 +115,7 @@ def _write_proposal(
 ) -> str:
     table_or_file = inventory.where.rpartition("#")[2] or inventory.where
     name = Path(table_or_file).name.split(".")[0] or "inventory"
-    proposal = proposed_mapping(name, profiles, load_names(), rows, _find_hosts_sheet(inventory), inventory.sheet, choose_shown)
+    proposal = proposed_mapping(name, profiles, rows, _find_hosts_sheet(inventory), inventory.sheet, choose_shown)
     if inventory.missing_headers:
         proposal += "# The inventory has no header, so columns are named by position. Map each one that describes the systems.\n"
     if secrets := inventory.secret_columns():
@@ -145,21 +146,21 @@ def _explain_missing_rows(inventory: Inventory) -> InventoryError:
 
 def machines_with_releases(inventory: Inventory) -> tuple[int, int]:
     """Count the sampled machines for which a proposed mapping would find a release, and the rows that only repeat one of them."""
-    profiles, tables = profile_columns(inventory), load_names()
-    roles = roles_from_profiles(profiles, tables)
+    profiles = profile_columns(inventory)
+    roles = roles_from_profiles(profiles)
     rows = _sample_rows(inventory, profiles)
     distinct = rows
     if roles.get("machine"):
         # A sheet of disks or network cards has several rows for a machine. Its instances and applications each count.
         columns = [column for role in ("machine", "instance", "product") for column in roles.get(role, ())]
         distinct = list({tuple(row[column] for column in columns): row for row in rows}.values())
-    readings = best_readings(roles, tables, distinct, [profile.name for profile in profiles])
+    readings = best_readings(roles, distinct, [profile.name for profile in profiles])
     return max((reading.releases for reading in readings.values()), default=0), len(rows) - len(distinct)
 
 
 def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile]) -> list[dict[str, str | None]]:
     """Return the first rows of the columns that may have a role or hold versions."""
-    roles = roles_from_profiles(profiles, load_names())
+    roles = roles_from_profiles(profiles)
     wanted = [column for columns in roles.values() for column in columns]
     filled = [profile.name for profile in profiles if profile.values]
     wanted += version_columns(filled)
@@ -185,16 +186,14 @@ def _find_hosts_sheet(inventory: Inventory) -> tuple[Join, str] | None:
 
 def likely_release_column(inventory: Inventory) -> str | None:
     """Return the column that appears to contain releases, judging by its values or else by its header."""
-    profiles, tables = profile_columns(inventory, 0), load_names()
-    roles = roles_from_profiles(profiles, tables)
+    profiles = profile_columns(inventory, 0)
+    roles = roles_from_profiles(profiles)
     values = {profile.name: profile.values for profile in profiles if profile.values}
     releases: dict[str, int] = {}
     versions: list[str] = []
-    for role, field in RELEASES.items():
-        table = tables[TABLES[role]]
+    for role in RELEASES:
         for name in roles.get(role, ()):
-            meanings = [(table.meaning(text) or {}, count) for text, count in values[name]]
-            releases[name] = sum(count for meaning, count in meanings if field in meaning)
+            releases[name] = sum(count for text, count in values[name] if names_release(role, text, whole=False))
         versions += roles.get(f"{role} version", ())
     if any(releases.values()):
         return max(releases, key=lambda name: releases[name])

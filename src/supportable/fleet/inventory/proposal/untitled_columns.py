@@ -10,7 +10,7 @@ from collections.abc import Collection
 from supportable.errors import InventoryError
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.mapping.cell_values import is_placeholder
-from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
+from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.proposal.profiles import ROWS_SAMPLED, rows_of
 from supportable.pages.words import joined, shortened
 
@@ -41,11 +41,8 @@ def _is_read(name: str, texts: Collection[str], mapping: InventoryMapping) -> bo
         return not texts
     # These columns pass over what they do not understand. Any other reports it.
     columns = [column for column in mapping.columns if column.name == name]
-    lenient = [column for column in columns if column.ignore_others or column.is_extra]
+    lenient = [column._replace(ignore_others=False) for column in columns if column.ignore_others or column.is_extra]
     if not lenient:
         return True
-    return all(is_placeholder(text) or _understands(lenient, text) for text in texts)
-
-
-def _understands(columns: Collection[Column], text: str) -> bool:
-    return any(column._replace(ignore_others=False).read(text).whole for column in columns)
+    stated = [text for text in texts if not is_placeholder(text)]
+    return all(any(column.read(text).whole for column in lenient) for text in stated)

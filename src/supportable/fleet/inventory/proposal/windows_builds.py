@@ -11,12 +11,12 @@ from supportable.evidence.names import name_of
 from supportable.evidence.readers.naming.windows_releases import server_builds
 from supportable.facts.field_names import SYSTEM
 from supportable.facts.fields import family_of
+from supportable.fleet.inventory.columns.value_roles import facts_in
 from supportable.fleet.inventory.mapping.known_exports import desktop_named
-from supportable.fleet.inventory.mapping.model import NamesTable
 from supportable.policy.tables.exports import exports
 
 
-def server_releases(texts: Iterable[str], table: NamesTable) -> dict[str, str]:
+def server_releases(texts: Iterable[str]) -> dict[str, str]:
     """Return the release for each text that is only a version, provided that other texts name Windows Server and none a desktop."""
     release_by_text, names_a_server = {}, False
     server_families = {family_of(release) for _, release in server_builds().values()}
@@ -34,7 +34,7 @@ def server_releases(texts: Iterable[str], table: NamesTable) -> dict[str, str]:
             release = builds.get(build) or next(iter(builds.values()), None)
             release_by_text[text] = name_of(SYSTEM, release) if release else names_by_version.get(f"{version}.{build}")
         else:
-            names_a_server |= family_of((table.meaning(text) or {}).get(SYSTEM)) in server_families
+            names_a_server |= family_of(facts_in("system", text).get(SYSTEM)) in server_families
     if not names_a_server:
         return {}
     return {text: name for text, name in release_by_text.items() if name}

@@ -24,8 +24,8 @@ from supportable.fleet.inventory.columns.header_roles import lists_guests, tool_
 from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.columns.name_columns import RELEASES, possible_subjects, version_columns
 from supportable.fleet.inventory.columns.shown_cells import Show, hide_cell
-from supportable.fleet.inventory.columns.value_roles import TABLES
-from supportable.fleet.inventory.mapping.model import Join, NamesTable
+from supportable.fleet.inventory.columns.value_roles import TABLES, facts_in
+from supportable.fleet.inventory.mapping.model import Join
 from supportable.fleet.inventory.proposal.cluster_columns import may_name_host_clusters
 from supportable.fleet.inventory.proposal.column_lines import Line
 from supportable.fleet.inventory.proposal.draft import NO_NAME, MappingDraft, draft_mapping
@@ -53,7 +53,6 @@ _DAY = re.compile(r"(\d\d?)([-./])(\d\d?)\2\d\d")  # `31.01.2026` or `1/2/26`
 def proposed_mapping(
     name: str,
     profiles: Sequence[ColumnProfile],
-    tables: Mapping[str, NamesTable],
     rows: Sequence[Row] = (),
     hosts: tuple[Join, str] | None = None,
     sheet: str | None = None,
@@ -63,26 +62,29 @@ def proposed_mapping(
 
     What may be shown of a cell depends on what its row gives. So `choose_shown` is first given the mapping without any such cells.
     """
-    draft = draft_mapping(profiles, tables, rows, host_version=hosts[1] if hosts else None)
-    headers = [profile.name for profile in draft.profiles]
-    text = _first_lines(name, sheet, profiles)
+    draft = draft_mapping(profiles, rows, host_version=hosts[1] if hosts else None)
+    looked_at = max((profile.rows for profile in profiles), default=0)
+    text = [f"# Generated from {many(looked_at, 'row')}. Commented-out lines are suggestions: remove the `#` to enable one."]
+    text.append(f"mapping: {key_text(name)}")
+    if sheet is not None:
+        text.append(f"sheet: {key_text(sheet)}")
     text += _layout_lines(draft, hosts[0] if hosts else None)
     system = draft.readings.get("system")
     text += left_out_lines(draft.roles, draft.profiles, rows, system.column if system else None)
     text += _date_lines(draft.profiles, draft.lines)
-    lacks_software = draft.key.groups_machines and _lacks_cluster_software(draft.profiles, draft.lines, tables[TABLES["service"]])
-    hypervisor = tool_of(headers).hypervisor if draft.has_nodes else None
+    lacks_software = draft.key.groups_machines and _lacks_cluster_software(draft.profiles, draft.lines)
+    hypervisor = tool_of(draft.headers).hypervisor if draft.has_nodes else None
     text += _inference_lines(draft, rows)
     text += _everywhere_lines(draft.lines.values(), hypervisor, lacks_software=lacks_software)
-    without_cells = [*text, *_column_lines(draft.lines, headers, hide_cell), *write_names_block(draft, tables, rows, headers, hide_cell)]
+    without_cells = [*text, *_column_lines(draft.lines, draft.headers, hide_cell), *write_names_block(draft, rows, hide_cell)]
     show = choose_shown("\n".join(without_cells))
-    text += _column_lines(draft.lines, headers, show)
+    text += _column_lines(draft.lines, draft.headers, show)
     if not draft.spread and not any(reading.releases for reading in draft.readings.values()):
-        text += _release_offers(draft.free, tables, draft.key.rows)
-    text += write_names_block(draft, tables, rows, headers, show)
+        text += _release_offers(draft.free, draft.key.rows)
+    text += write_names_block(draft, rows, show)
     if draft.free:
         text.append("# Not mapped:")
-        text += [_describe_unmapped(profile, draft.others[profile.name]) for profile in draft.free]
+        text += [_describe_unmapped(profile, draft.others.get(profile.name)) for profile in draft.free]
     return "\n".join(text) + "\n"
 
 
@@ -97,7 +99,8 @@ def _layout_lines(draft: MappingDraft, join: Join | None) -> Iterator[str]:
     if draft.instance:
         yield f"instance: {keys_text(draft.instance)}   # each instance is checked separately"
     if join is not None:
-        yield _join_line(join)
+        written = f"sheet: {key_text(join.sheet)}, column: {key_text(join.column)}, matches: {key_text(join.matches)}"
+        yield f"join: {{{written}}}   # each machine is checked with the release of its host"
     if draft.node_count is not None and draft.has_nodes:
         yield f"complete: {{nodes: {{count: {key_text(draft.node_count)}}}}}"
     elif draft.spread or (key.rows == "node" and key.groups_machines):
@@ -108,38 +111,19 @@ def _layout_lines(draft: MappingDraft, join: Join | None) -> Iterator[str]:
 
 def _column_lines(lines: Mapping[str, Line], headers: Sequence[str], show: Show) -> list[str]:
     """Return the columns in the order of the inventory; those of a second sheet come last."""
-    entries = [
-        f"  {key_text(name)}: {lines[name].target}{_format_remark(lines[name], show)}"
-        for name in dict.fromkeys([*headers, *lines])
-        if name in lines
-    ]
+    names = [name for name in dict.fromkeys([*headers, *lines]) if name in lines]
+    entries = [f"  {key_text(name)}: {lines[name].target}{_format_remark(lines[name], show)}" for name in names]
     return ["columns:", *entries] if entries else ["columns: {}   # no column was recognised"]
 
 
-def _first_lines(name: str, sheet: str | None, profiles: Sequence[ColumnProfile]) -> list[str]:
-    looked_at = max((profile.rows for profile in profiles), default=0)
-    lines = [
-        f"# Generated from {many(looked_at, 'row')}. Commented-out lines are suggestions: remove the `#` to enable one.",
-        f"mapping: {key_text(name)}",
-    ]
-    if sheet is not None:
-        lines.append(f"sheet: {key_text(sheet)}")
-    return lines
-
-
-def _join_line(join: Join) -> str:
-    written = f"sheet: {key_text(join.sheet)}, column: {key_text(join.column)}, matches: {key_text(join.matches)}"
-    return f"join: {{{written}}}   # each machine is checked with the release of its host"
-
-
-def _release_offers(free: Sequence[ColumnProfile], tables: Mapping[str, NamesTable], kind: str) -> list[str]:
+def _release_offers(free: Sequence[ColumnProfile], kind: str) -> list[str]:
     """If no release was found, suggest the products to which a column's bare versions could belong."""
     offers = []
     for profile in free:
         if not profile.values or not version_columns([profile.name]):
             continue
         for role in RELEASES:
-            if subjects := possible_subjects(role, profile, tables[TABLES[role]]):
+            if subjects := possible_subjects(role, profile):
                 every = ", item: all" if kind == "deployment" and role == "system" else ""
                 offers.append(f"  # {key_text(profile.name)}: {{names: {TABLES[role]}, of: {key_text(subjects[0])}{every}}}")
                 offers[-1] += f"   # are these releases of {' or '.join(subjects)}?"
@@ -165,7 +149,7 @@ def _key_lines(draft: MappingDraft) -> Iterator[str]:
 
 def _possible_cluster_columns(draft: MappingDraft) -> list[ColumnProfile]:
     """Return the columns without a role whose values each occur in a few rows, those with the most values first."""
-    if lists_guests([profile.name for profile in draft.profiles]):
+    if lists_guests(draft.headers):
         return []
     with_role = {name for names in draft.roles.values() for name in names}
     # If the headers are recognised, a column with very few distinct values is more likely a type or a location.
@@ -183,9 +167,8 @@ def _possible_cluster_columns(draft: MappingDraft) -> list[ColumnProfile]:
 def _inference_lines(draft: MappingDraft, rows: Sequence[Row]) -> Iterator[str]:
     """Have the cluster software inferred for the systems that a column shows to be failover clusters."""
     signs = []
-    headers = [profile.name for profile in draft.profiles]
     naming = [column for column, line in draft.lines.items() if "cluster.name" in line.target]
-    if naming and not may_name_host_clusters(naming[0], draft.key.machine, headers, rows):
+    if naming and not may_name_host_clusters(naming[0], draft.key.machine, draft.headers, rows):
         signs.append("cluster.name")
     if any(line.table in (TABLES["service"], TABLES["product"]) or TOPOLOGY in line.target for line in draft.lines.values()):
         signs.append(TOPOLOGY)
@@ -193,11 +176,11 @@ def _inference_lines(draft: MappingDraft, rows: Sequence[Row]) -> Iterator[str]:
         yield f"infer_cluster_software: [{', '.join(signs)}]   # such a cluster has its usual software, unless one is stated"
 
 
-def _lacks_cluster_software(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line], table: NamesTable) -> bool:
+def _lacks_cluster_software(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> bool:
     """Whether no column has the cluster software, or some of its cells have only a kind of high availability."""
     for profile in profiles:
-        if profile.name in lines and lines[profile.name].table == table.name:
-            meanings = (table.meaning(text) for text, _ in profile.values)
+        if profile.name in lines and lines[profile.name].table == TABLES["service"]:
+            meanings = (facts_in("service", text) for text, _ in profile.values)
             return any(meaning and "cluster.service" not in meaning for meaning in meanings)
     return True
 
@@ -255,7 +238,10 @@ def _format_remark(line: Line, show: Show) -> str:
     """Return the comment for a line. For a single-field column, it lists the unrecognised values."""
     if line.table is not None or not line.unrecognised:
         return f"   # {line.comment}" if line.comment else ""
-    return f"   # not recognised: {_format_values(line.unrecognised, show)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
+    values = [f"{quoted(show(value)[:_SHOWN_LETTERS])} {rows}" for value, rows in line.unrecognised[:_SHOWN_VALUES]]
+    if len(line.unrecognised) > _SHOWN_VALUES:
+        values.append("...")
+    return f"   # not recognised: {', '.join(values)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
 
 
 def _describe_unmapped(profile: ColumnProfile, proposal: Proposal | None) -> str:
@@ -268,12 +254,3 @@ def _describe_unmapped(profile: ColumnProfile, proposal: Proposal | None) -> str
     else:
         values = "empty"
     return f"  # {key_text(profile.name)}{hint}: {values}"
-
-
-def _format_values(values: Sequence[tuple[str, int]], show: Show) -> str:
-    shown = []
-    for value, rows in values[:_SHOWN_VALUES]:
-        shown.append(f"{quoted(show(value)[:_SHOWN_LETTERS])} {rows}")
-    if len(values) > _SHOWN_VALUES:
-        shown.append("...")
-    return ", ".join(shown)
