@@ -281,7 +281,6 @@ class Tally:
             self._duplicate_keys.append(DuplicateKey(key, rows, item))
 
     def disagree(self, field: str, times: int) -> None:
-        """Note that rows or columns disagree on a field."""
         if times:
             self._disagreements[field] += times
 

@@ -76,22 +76,28 @@ def _list_needed_columns(mapping: InventoryMapping) -> set[str]:
     return needed
 
 
+def _list_unneeded(names: Sequence[str], needed: Collection[str]) -> list[int]:
+    """Return the indices of the columns that the mapping does not read."""
+    kept = {column_called(name, names) for name in needed}
+    return [place for place, name in enumerate(names) if name not in kept]
+
+
 class _RowCleaner:
-    """Cleans the rows below a header. `headers` are its cells as written, and `names` the unique names of its columns.
+    """Cleans the rows below a header. `secret` has the indices of the columns that are emptied."""
 
-    `unneeded` has the indices of the columns that no mapping reads, and `secret` those of them that are emptied.
-    """
-
-    def __init__(self, headers: Sequence[str], names: Sequence[str], needed: Collection[str]) -> None:
-        self._headers = headers
+    def __init__(self, header: Header, needed: Collection[str]) -> None:
+        self._headers = header.names
         self._needed = needed
-        kept = {column_called(name, names) for name in needed}
-        self.unneeded = [place for place, name in enumerate(names) if name not in kept]
-        self.secret = {place for place in self.unneeded if is_secret_column(names[place])}
+        names = header.name_columns(needed)
+        self._unneeded = _list_unneeded(names, needed)
+        self.secret = {place for place in self._unneeded if is_secret_column(names[place])}
+        if header.is_missing and needed:
+            # No title says which column holds passwords, so only those that the mapping reads are kept.
+            self.secret = set(self._unneeded)
 
     def clean(self, row: Sequence[Any]) -> list[Any]:
         cells = list(row)
-        for place in self.unneeded:
+        for place in self._unneeded:
             if place < len(cells) and cells[place] != self._headers[place]:
                 cells[place] = "" if place in self.secret else _redact_cell(cells[place])
         return cells
@@ -99,14 +105,6 @@ class _RowCleaner:
     def clean_title(self, row: Sequence[Any]) -> list[Any]:
         """Clean a row above the header. A mapping from version 0.7.0 may call a column by one of its cells, which then stays."""
         return [cell if cell in self._needed else cleaned for cell, cleaned in zip(row, _clean_free_row(row), strict=True)]
-
-
-def _make_row_cleaner(header: Header, needed: Collection[str]) -> _RowCleaner:
-    cleaner = _RowCleaner(header.names, header.name_columns(needed), needed)
-    if header.is_missing and needed:
-        # No title says which column holds passwords, so only those that the mapping reads are kept.
-        cleaner.secret = set(cleaner.unneeded)
-    return cleaner
 
 
 def _redact_cell(cell: Any) -> Any:
@@ -188,7 +186,7 @@ def _clean_sheet(path: Path, sheet: SheetCells, needed: Collection[str], mapping
     header = header_of(first, ",")
     if header is None:
         return [_clean_free_row(row) for row in rows]
-    cleaner = _make_row_cleaner(header, needed)
+    cleaner = _RowCleaner(header, needed)
     # A sheet may hold further tables, above or below the main one, with passwords under headers of their own.
     above = list(map(LaterTables(header).clean_row, rows[: header.above]))
     below = list(map(LaterTables(header).clean_row, rows[header.through :]))
@@ -210,7 +208,7 @@ def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | 
     if header is None:
         return
     lossless = _choose_lossless_encoding(path, encoding)
-    cleaner = _make_row_cleaner(header, needed)
+    cleaner = _RowCleaner(header, needed)
     later = LaterTables(header)
     notes = _find_notes_in_csv(path, lossless, header, needed, mapping)
     lines: list[str] = []
@@ -229,8 +227,9 @@ def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | 
             text = later.clean_line(text, header.delimiter)
             if notes and not notes.keys().isdisjoint(map(str.strip, cells := cells_of(text, header.delimiter))):
                 text = join_cells(_replace_notes(cells, notes), header.delimiter)
-        lines.append(_clean_record(record._replace(text=text), header, cleaner))
-        is_changed |= lines[-1] != record.text
+            text = _clean_record(record._replace(text=text), header, cleaner)
+        lines.append(text)
+        is_changed |= text != record.text
     if is_changed:
         _write(path, lossless.encode("\n".join(lines) + ending))
 
@@ -259,13 +258,10 @@ def _choose_lossless_encoding(path: Path, encoding: Encoding) -> Encoding:
 
 
 def _clean_record(record: Record, header: Header, cleaner: _RowCleaner) -> str:
-    """Return a record of a CSV file without its secrets. The header stays as it is."""
-    if header.above < record.line <= header.through:
-        return record.text
+    """Return a record of a CSV file other than the header, without its secrets."""
     cells = cells_of(record.text, header.delimiter)
-    is_above_header = record.line <= header.above
     is_lone_footer = len(cells) == 1 and is_footer(cells)
-    if is_above_header:
+    if record.line <= header.above:
         cleaned = cleaner.clean_title(cells)
     elif is_lone_footer or set(cells) == {""}:
         cleaned = _clean_free_row(cells)
@@ -352,11 +348,11 @@ def _find_end_of_value(text: str, start: int) -> int:
 
 def _clean_parquet(path: Path, needed: Collection[str], notes: Mapping[str, str]) -> None:
     table = parquet.read_table(path)
-    columns = _RowCleaner(table.schema.names, unique_names(table.schema.names), needed)
+    unique = unique_names(table.schema.names)
     cleaned = table
-    for place in columns.unneeded:
+    for place in _list_unneeded(unique, needed):
         name, column = table.schema.names[place], table.column(place)
-        if place in columns.secret:
+        if is_secret_column(unique[place]):
             cleaned = cleaned.set_column(place, name, pyarrow.nulls(len(table), pyarrow.string()))
         elif any(redact(cell) != cell for cell in _list_distinct(column)):
             cleaned = cleaned.set_column(place, name, pyarrow.array(map(_redact_cell, column.to_pylist()), pyarrow.string()))

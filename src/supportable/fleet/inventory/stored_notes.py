@@ -24,7 +24,7 @@ from supportable.fleet.inventory.formats.opening import open_inventory
 from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.cell_values import CellValue
 from supportable.fleet.inventory.mapping.load import read_first_choice
-from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
+from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.proposal.profiles import propose_mapping
 from supportable.fleet.inventory.report import SHOWN_AT_MOST, Tally
 from supportable.redaction.text import SECRET
@@ -54,7 +54,10 @@ def find_notes_in_file(path: Path, mapping: InventoryMapping | None) -> dict[str
 def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], saved: InventoryMapping | None) -> dict[str, str]:
     mapping = saved or _NO_MAPPING
     if mapping.join and any(mapping.join.matches in table.schema.names for table in tables):
-        mapping = _add_columns_of_joined_sheet(mapping, f"{mapping.join.sheet}.")
+        # The mapping calls the column `OS` of the sheet `Hosts` `Hosts.OS`.
+        prefix = f"{mapping.join.sheet}."
+        joined = [column._replace(name=column.name.removeprefix(prefix)) for column in mapping.columns if column.name.startswith(prefix)]
+        mapping = mapping._replace(columns=(*mapping.columns, *joined))
     tables = [table.rename_columns(noted_secrets.name_as_mapped(table.schema.names, mapping)) for table in tables]
     if not any(map(noted_secrets.has_label, tables)):
         return {}
@@ -72,12 +75,6 @@ def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], saved: Inv
         if fold(text) in secrets:
             replacements[text] = names[name][text] if name in names else _keep_facts(tables, mapping, name, text)
     return {text: kept for text, kept in replacements.items() if kept != text}
-
-
-def _add_columns_of_joined_sheet(mapping: InventoryMapping, prefix: str) -> InventoryMapping:
-    """The mapping calls the column `OS` of the sheet `Hosts` `Hosts.OS`."""
-    joined = [column._replace(name=column.name.removeprefix(prefix)) for column in mapping.columns if column.name.startswith(prefix)]
-    return mapping._replace(columns=(*mapping.columns, *joined))
 
 
 def _keep_facts(tables: Sequence[Any], mapping: InventoryMapping, name: str, text: str) -> str:
@@ -131,10 +128,10 @@ def _read(row: Any, mapping: InventoryMapping, name: str, text: str) -> list[Cel
         return []
     row = row.set_column(row.schema.get_field_index(name), name, pyarrow.array([text]))
     columns = [column for column in noted_secrets.list_fact_columns(row, mapping) if name in noted_secrets.list_parts(column)]
-    # A column that ignores other words would seem to understand them.
-    return [_read_list(column._replace(ignore_others=False), list_texts(column, row)[0].as_py() or "") for column in columns]
-
-
-def _read_list(column: Column, text: str) -> CellValue:
-    """Read a cell. It has an unread part if any of the programs that it lists has one."""
-    return column.read(text)._replace(has_unread=any(column.read(name).has_unread for name in column.split(text)))
+    cells = []
+    for column in columns:
+        strict = column._replace(ignore_others=False)  # A column that ignores other words would seem to understand them.
+        completed = list_texts(column, row)[0].as_py() or ""
+        has_unread = any(strict.read(program).has_unread for program in strict.split(completed))
+        cells.append(strict.read(completed)._replace(has_unread=has_unread))
+    return cells

@@ -19,7 +19,6 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.cells import IS_ABSENT, Cells, FieldCoder, stored_as_text
 from supportable.fleet.inventory.formats.opening import open_inventory
-from supportable.fleet.inventory.formats.workspace import Workspace
 from supportable.fleet.inventory.mapping.load import read_mapping
 from supportable.fleet.inventory.mapping.model import Column
 from supportable.fleet.inventory.normalise import Fleet
@@ -157,16 +156,19 @@ def test_a_million_rows_need_bounded_memory(tmp_path, kind):
 
 
 @pytest.mark.system("works on large tables")
-def test_lack_of_disk_space_gives_a_clear_error(tmp_path):
+def test_lack_of_disk_space_gives_a_clear_error(tmp_path, monkeypatch):
     """If neither memory nor disk suffices for sorting, no batch is returned and no file is left."""
     inventory.write(tmp_path / "a.parquet", inventory.rows_of_nodes(200_000))
     room = tmp_path / "room"
     room.mkdir()
+    monkeypatch.setattr("tempfile.tempdir", str(room))
+    monkeypatch.setattr("supportable.fleet.inventory.formats.workspace.MEMORY_MB", 16)
     taken = []
     with (
         pytest.raises(InventoryError, match="not enough memory or disk space"),
-        open_inventory(str(tmp_path / "a.parquet"), workspace=Workspace(16, room, 1)) as opened,
+        open_inventory(str(tmp_path / "a.parquet")) as opened,
     ):
+        opened.workspace.connection.execute("SET max_temp_directory_size = '1MB'")
         taken += Fleet(opened, read_mapping(MAPPINGS["nodes"], "m.yaml"))
 
     assert taken == [] and list(room.iterdir()) == []

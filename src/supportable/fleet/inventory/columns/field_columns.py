@@ -142,7 +142,9 @@ def proposal_of(profile: ColumnProfile) -> Proposal | None:
 
 def _propose_fact(profile: ColumnProfile, *, is_numbered: bool) -> Proposal | None:
     header_field = find_header_field(profile.name)
-    if header_field is not None and _is_proposed_directly(header_field):
+    has_known_headers = header_field in (*_TRANSLATED_FIELDS, *_FIELD_OF_ROLE.values())
+    # Such a field need not compete with the name tables.
+    if header_field is not None and (has_known_headers or FIELDS[header_field].kind in _PLAIN_KINDS):
         proposal = try_field(profile, header_field)
         if proposal.share >= ENOUGH or not profile.filled:
             return proposal
@@ -224,12 +226,6 @@ def _find_field_by_translation(header: str) -> str | None:
         if field_called(f"{section}.", plain) == field:
             return field
     return None
-
-
-def _is_proposed_directly(field: str) -> bool:
-    """Whether a field that the header names need not compete with the name tables."""
-    has_known_headers = field in _TRANSLATED_FIELDS or field in _FIELD_OF_ROLE.values()
-    return has_known_headers or FIELDS[field].kind in _PLAIN_KINDS
 
 
 # Reading the values.

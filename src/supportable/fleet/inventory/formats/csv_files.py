@@ -13,7 +13,7 @@ from __future__ import annotations
 
 import glob
 import heapq
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property
 from itertools import islice
@@ -73,7 +73,7 @@ class _ReadableFile(NamedTuple):
     path: Path
     skip: int
     offset: int
-    wrong: tuple[tuple[int, str], ...] = ()
+    wrong: tuple[_Rejected, ...] = ()
     """The lines of the original that could not be copied, each with the reason."""
 
 
@@ -105,13 +105,11 @@ class CsvFile(Source):
         self._deciding: Collection[str] = ()
 
     def expect_columns(self, mapped: Collection[str], deciding: Collection[str]) -> None:
-        """Name the columns as the mapping (the user's description of the file) does. An uneven row must have all `deciding` ones."""
         names = self._format.header.name_columns(mapped)
         self._format = self._format._replace(names=names)
         self._deciding = {column_called(name, names) for name in deciding}
 
     def describe_missing_header(self) -> str | None:
-        """Return the words for a file that has no header, or `None` if it has one."""
         form = self._format
         if form.begins_unreadably:
             return f"the inventory has no header that can be read (line {form.header.above + 1} has an open quote or is cut off)"
@@ -127,10 +125,13 @@ class CsvFile(Source):
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
         """Yield the rows of these columns, skipping malformed lines."""
         form, read = self._format, self._readable_file
-        for note in (*self._sheet_notes(), *self._notes):
+        if sheet := self._saved_sheet:
+            tally.sheets_read[self.path] = (sheet.name, self.joined_sheet or "")
+            ignored = [f"`{other}`" for other in sheet.others if other != self.joined_sheet]
+            if ignored and self._stated_sheet is None:
+                tally.note(f"{self.path.name}: read the sheet `{sheet.name}`; ignored {', '.join(ignored[:6])}")
+        for note in self._notes:
             tally.note(f"{self.path.name}: {note}")
-        if self._saved_sheet is not None:
-            tally.sheets_read[self.path] = (self._saved_sheet.name, self.joined_sheet or "")
         # Name the columns by position, because DuckDB column names are case-insensitive.
         columns = ", ".join(f"'c{number}': 'VARCHAR'" for number in range(len(form.header.names)))
         options = (
@@ -145,13 +146,14 @@ class CsvFile(Source):
             for batch in connection.sql(text).to_arrow_reader(BATCH_ROWS):
                 tally.rows += batch.num_rows
                 yield batch.rename_columns(list(names))
-            rows = self._recover_rows(_list_rejected(connection, form, read), form, tally)
+            # The malformed lines are those that DuckDB rejected, and those that the cleaned copy lacks.
+            rejected = _fetch_rejected(connection, form.header.delimiter, read.offset)
+            rows = self._recover_rows(heapq.merge(rejected, read.wrong, key=lambda row: row.line), form, tally)
             while recovered := list(islice(rows, BATCH_ROWS)):
                 places = list(map(form.names.index, names))
                 yield make_text_batch([[row[place].replace(LINE_BREAK, "\n") or None for place in places] for row in recovered], names)
 
     def number_rows(self, tally: Tally) -> Iterator[int]:
-        """Yield the line of each row that `batches` gave when it filled this tally."""
         read, rejected = self._readable_file, tally.rejected_lines[self.place]
         has_empty_rows = len(self._format.names) == 1
         with explain_errors(self.place, "the file cannot be read"), opened(read.path) as file:
@@ -175,7 +177,7 @@ class CsvFile(Source):
                     return visible
         return self
 
-    def _recover_rows(self, rejected: Iterator[_Rejected], form: _Format, tally: Tally) -> Iterator[list[str]]:
+    def _recover_rows(self, rejected: Iterable[_Rejected], form: _Format, tally: Tally) -> Iterator[list[str]]:
         """Yield the uneven rows that are unambiguous, and report the other lines."""
         uneven = UnevenRows(form.names, self._deciding)
         is_recovered = tally.rejected_lines.setdefault(self.place, {})
@@ -202,13 +204,6 @@ class CsvFile(Source):
     def _text_file(self) -> Path:
         """The text file to read: the file itself, or the workbook sheet saved as CSV."""
         return self._saved_sheet.path if self._saved_sheet else self.path
-
-    def _sheet_notes(self) -> list[str]:
-        """Say which sheet was chosen, if others are not read."""
-        if self._saved_sheet is None or self._stated_sheet is not None:
-            return []
-        ignored = [f"`{other}`" for other in self._saved_sheet.others if other != self.joined_sheet]
-        return [f"read the sheet `{self._saved_sheet.name}`; ignored {', '.join(ignored[:6])}"] if ignored else []
 
     @cached_property
     def _format(self) -> _Format:
@@ -253,11 +248,11 @@ class CsvFile(Source):
                     if record.line <= through:
                         continue
                     if record.wrong is not None:
-                        wrong.append((record.line, record.wrong))
+                        wrong.append(_Rejected(record.line, record.wrong))
                         continue
                     if REPLACEMENT in record.text:
                         if self._stated_encoding:
-                            wrong.append((record.line, _REASONS["INVALID ENCODING"]))
+                            wrong.append(_Rejected(record.line, _REASONS["INVALID ENCODING"]))
                             continue
                         replaced_lines += 1
                     gap = "\n" * (record.line - last_line - 1)  # Empty lines keep the line numbers in step with the original.
@@ -266,12 +261,6 @@ class CsvFile(Source):
         if not self._stated_encoding and (note := describe_reading(form.encoding, replaced_lines)):
             self._notes.append(f"{note}; to override, set `csv: {{encoding: ...}}` in the mapping")
         return _ReadableFile(clean_copy, 0, through, tuple(wrong))
-
-
-def _list_rejected(connection: Any, form: _Format, read: _ReadableFile) -> Iterator[_Rejected]:
-    """Return all malformed lines in order: those that DuckDB rejected, and those that the cleaned copy lacks."""
-    unreadable = [_Rejected(line, reason) for line, reason in read.wrong]
-    return iter(heapq.merge(_fetch_rejected(connection, form.header.delimiter, read.offset), unreadable, key=lambda row: row.line))
 
 
 def _fetch_rejected(connection: Any, delimiter: str, offset: int) -> Iterator[_Rejected]:

@@ -55,7 +55,6 @@ class _Table(Source):
         self._name = ".".join(quoted(part) for part in table.split("."))
 
     def close(self) -> None:
-        """Close the connection."""
         self._connection.close()
 
     def _not_found(self, tables: Sequence[str]) -> InventoryError:
@@ -63,6 +62,12 @@ class _Table(Source):
         self.close()
         hint = near(self._table, tables, f"available tables: {', '.join(tables[:20]) or 'none'}")
         return InventoryError(f"table `{self._table}` not found", self.place, hint)
+
+    def _refuse_if_missing(self, query: str) -> None:
+        """Raise if the table is not among those that this query lists."""
+        tables = [name for (name,) in self._connection.execute(query).fetchall()]
+        if self._table.rpartition(".")[2] not in tables:
+            raise self._not_found(tables)
 
 
 class DuckdbTable(_Table):
@@ -73,19 +78,13 @@ class DuckdbTable(_Table):
         with explain_errors(self.place, "the file cannot be read as a DuckDB database"):
             self._connection = workspace.connect(str(path), read_only=True)
             self._connection.execute("BEGIN")
-            tables = [
-                name for (name,) in self._connection.execute("SELECT table_name FROM information_schema.tables ORDER BY 1").fetchall()
-            ]
-        if table.rpartition(".")[2] not in tables:
-            raise self._not_found(tables)
+            self._refuse_if_missing("SELECT table_name FROM information_schema.tables ORDER BY 1")
 
     def columns(self) -> dict[str, str]:
-        """Return the columns with their types."""
         with explain_errors(self.place, "the table cannot be read"):
             return {row[0]: str(row[1]).lower() for row in self._connection.execute(f"DESCRIBE {self._name}").fetchall()}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
-        """Yield the rows of these columns."""
         with explain_errors(self.place, "the table cannot be read"):
             text = f"SELECT {', '.join(map(quoted, names))} FROM {self._name}"  # noqa: S608 - quoted
             for batch in self._connection.sql(text).to_arrow_reader(BATCH_ROWS):
@@ -104,14 +103,10 @@ class SqliteTable(_Table):
         )
         try:
             self._connection.execute("BEGIN")
-            tables = [
-                name for (name,) in self._connection.execute("SELECT name FROM sqlite_master WHERE type IN ('table', 'view') ORDER BY 1")
-            ]
+            self._refuse_if_missing("SELECT name FROM sqlite_master WHERE type IN ('table', 'view') ORDER BY 1")
         except sqlite3.Error as error:
             self._connection.close()
             raise InventoryError(f"the file cannot be read as an SQLite database: {first_line(error)}", self.place) from None
-        if table.rpartition(".")[2] not in tables:
-            raise self._not_found(tables)
 
     def columns(self) -> dict[str, str]:
         """Return the columns with their declared types."""
@@ -119,7 +114,6 @@ class SqliteTable(_Table):
         return {name: kind.lower() or "any" for name, kind in rows}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
-        """Yield the rows of these columns as texts."""
         select_list = ", ".join(f"CAST({quoted(name)} AS TEXT)" for name in names)
         try:
             cursor = self._connection.execute(f"SELECT {select_list} FROM {self._name}")  # noqa: S608 - quoted
@@ -151,7 +145,6 @@ class PostgresqlTable(_Table):
             raise
 
     def columns(self) -> dict[str, str]:
-        """Return the columns with their types."""
         query = (
             "SELECT column_name, data_type FROM information_schema.columns WHERE table_name = %s AND "
             "table_schema = coalesce(%s, (SELECT n.nspname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace "
@@ -161,7 +154,6 @@ class PostgresqlTable(_Table):
         return dict(self._connection.execute(query, (name, schema or None, name)).fetchall())
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
-        """Yield the rows of these columns as texts."""
         select_list = ", ".join(f"{quoted(name)}::text" for name in names)
         try:
             with self._connection.cursor(name="inventory") as cursor:

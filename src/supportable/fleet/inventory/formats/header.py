@@ -60,7 +60,9 @@ class Header(NamedTuple):
             mapped_cells = {column_called(name, cells) for name in mapped}
             return [cell if cell in mapped_cells else name for cell, name in zip(cells, names, strict=True)]
         if self.has_numbered_titles:
-            return _name_by_position(names, mapped)
+            # The second is `column 2` if a mapping calls it so and no column has that very title.
+            positions = set(mapped) - set(names)
+            return [column_at(place) if column_at(place) in positions else name for place, name in enumerate(names, 1)]
         # With `OS` above `Name` and `Version`, a mapping that reads `OS` gets the column that would be called `OS Name`.
         upper_names = unique_names(self.upper or self.note)[: len(names)]
         mapped_by_upper_name = {column_called(name, upper_names) for name in mapped if column_called(name, names) not in names}
@@ -68,12 +70,6 @@ class Header(NamedTuple):
             if name in mapped_by_upper_name and is_secret_column(name) == is_secret_column(names[place]):
                 names[place] = name
         return names
-
-
-def _name_by_position(names: Sequence[str], mapped: Collection[str]) -> list[str]:
-    """Return the names, with `column 2` for the second one if a mapping calls it so and no column has that very title."""
-    positions = set(mapped) - set(names)
-    return [column_at(place) if column_at(place) in positions else name for place, name in enumerate(names, 1)]
 
 
 def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:

@@ -34,10 +34,8 @@ def other_sheet(source: Source, sheet: str, workspace: Workspace) -> CsvFile:
         return CsvFile(path, workspace, sheet=sheet)
     start, mark, _ = path.stem.rpartition(_SHEET_MARK)
     wanted = f"{start}{mark}{sheet}{path.suffix}"
-    if mark:
-        for neighbour in path.parent.iterdir():
-            if neighbour.name == wanted:
-                return CsvFile(neighbour, workspace)
+    if mark and any(neighbour.name == wanted for neighbour in path.parent.iterdir()):
+        return CsvFile(path.parent / wanted, workspace)
     raise InventoryError(f"sheet `{sheet}` not found for `join`", source.place, "use the whole workbook, or remove `join`")
 
 
@@ -66,16 +64,14 @@ class Joined(Source):
         self._join = join
         for name, columns in ((join.column, source.columns()), (join.matches, self.other.columns())):
             if name not in columns:
-                raise InventoryError(
-                    f"`join` refers to the column `{name}`, which does not exist", join.place, f"columns: {', '.join(columns)}"
-                )
+                hint = f"columns: {', '.join(columns)}"
+                raise InventoryError(f"`join` refers to the column `{name}`, which does not exist", join.place, hint)
 
     def columns(self) -> dict[str, str]:
         """Return the columns of both sheets."""
         return self.source.columns() | {name: self.other.columns()[original] for name, original in self._original_names.items()}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
-        """Yield the rows of these columns."""
         cells = {name: self._read_cells_by_key(self._original_names[name]) for name in names if name in self._original_names}
         source_names = list(dict.fromkeys([*(name for name in names if name not in cells), self._join.column]))
         for batch in self.source.batches(source_names, lists, tally):
@@ -99,7 +95,6 @@ class Joined(Source):
         return {key: row for row in self._other_rows if (key := row[self._join.matches])}
 
     def close(self) -> None:
-        """Close the source."""
         self.source.close()
 
     @cached_property

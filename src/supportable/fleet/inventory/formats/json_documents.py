@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
@@ -41,8 +42,9 @@ def as_lines(path: Path, encoding: Encoding, folder: Path, key: str | None, key_
     with explain_errors(place, "the file cannot be read"), opened_text(path, encoding, "\n") as file:
         head = file.read(_HEAD_CHARACTERS)
         first, _, rest = head.strip().partition("\n")
-        if rest and isinstance(_parse_or_none(first), dict):
-            return path, None  # It is JSON Lines already.
+        with suppress(ValueError, RecursionError):
+            if rest and isinstance(json.loads(first), dict):
+                return path, None  # It is JSON Lines already.
         text = head + file.read(_CHARACTERS_AT_MOST)
     if len(text) > _CHARACTERS_AT_MOST:
         return path, None
@@ -50,7 +52,14 @@ def as_lines(path: Path, encoding: Encoding, folder: Path, key: str | None, key_
     is_surely_document = first.strip() in ("{", "[")
     # A single line that is broken has no row either, and gets the same message as an indented document.
     is_one_object = first.startswith("{") and "\n" not in text.strip()
-    document = _parse_or_raise(text, place) if is_surely_document or is_one_object else _parse_or_none(text)
+    document = None
+    try:
+        # Decimal numbers stay as they were written, because release 8.10 is not 8.1.
+        document = json.loads(text, parse_float=str)
+    except (ValueError, RecursionError) as error:
+        if is_surely_document or is_one_object:
+            where = place._replace(line=getattr(error, "lineno", None))
+            raise InventoryError(f"the file is not valid JSON: {first_line(error)}", where, "export it again") from None
     if document is None:
         return path, None
     lists = _find_lists(document)
@@ -117,26 +126,6 @@ def is_oversized(path: Path, encoding: Encoding) -> bool:
         return len(file.read(_CHARACTERS_AT_MOST + 1)) > _CHARACTERS_AT_MOST
 
 
-def _parse_or_raise(text: str, place: Place) -> Any:
-    try:
-        return _loads(text)
-    except (ValueError, RecursionError) as error:
-        where = place._replace(line=getattr(error, "lineno", None))
-        raise InventoryError(f"the file is not valid JSON: {first_line(error)}", where, "export it again") from None
-
-
-def _parse_or_none(text: str) -> Any:
-    try:
-        return _loads(text)
-    except (ValueError, RecursionError):
-        return None
-
-
-def _loads(text: str) -> Any:
-    # Decimal numbers stay as they were written, because release 8.10 is not 8.1.
-    return json.loads(text, parse_float=str)
-
-
 def _find_lists(document: Any) -> dict[str, list[Any]]:
     """Return the list that is the document, under the key "", or else the lists of objects in it by their keys."""
     if not isinstance(document, dict):
@@ -178,7 +167,8 @@ def _is_single_row(document: Any, lists: Mapping[str, list[Any]], key_columns: C
     if has_usual_list or any(map(leads_to_next_page, document)):
         return False
     own_columns = [key for key in document if key not in lists]
-    listed_columns = list({name for rows in lists.values() for row in rows[:_ROWS_SAMPLED] for name in _list_columns(row)})
+    sampled = [row for rows in lists.values() for row in rows[:_ROWS_SAMPLED] if isinstance(row, dict)]
+    listed_columns = list({name for row in sampled for name, _ in _flatten_row(row)})
     # A mapping says where its rows are: `key: id` reads `{"id": "A", "machines": [...]}` as one deployment.
     if any(name in own_columns and name not in listed_columns for name in key_columns):
         return True
@@ -187,10 +177,6 @@ def _is_single_row(document: Any, lists: Mapping[str, list[Any]], key_columns: C
         return False
     names_its_application = "product" in own_roles and "product" not in listed_roles
     return "system" in own_roles or (names_its_application and "machine" in own_roles)
-
-
-def _list_columns(row: Any) -> list[str]:
-    return [name for name, _ in _flatten_row(row)] if isinstance(row, dict) else []
 
 
 def _flatten_row(row: dict[str, Any], above: str = "", depth: int = 1) -> Iterator[tuple[str, Any]]:

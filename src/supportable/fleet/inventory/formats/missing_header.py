@@ -46,8 +46,8 @@ class FirstRow:
     """The first full row of a table, with the rows below it."""
 
     def __init__(self, cells: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
-        # Exports that were joined together repeat their header.
-        other_rows = [row for row in rows if not _repeats(row, cells)]
+        # Exports that were joined together repeat their header, perhaps with quotes and a byte order mark.
+        other_rows = [row for row in rows if [cell.strip('"\ufeff') for cell in row[: len(cells)]] != list(cells)]
         self._columns = []
         for place, cell in enumerate(cells):
             below = [row[place] for row in other_rows if place < len(row)]
@@ -86,7 +86,7 @@ class FirstRow:
         unlike = [column for column in self._columns if column not in alike]
         if any(column.has_releases(whole=True) for column in unlike):
             # A plain word above releases suggests a header, in which `2025` or `Q1` is a title too.
-            return not all(map(_has_period_as_title, alike))
+            return not all(_PERIOD.fullmatch(column.top) and column.top not in column.below for column in alike)
         return bool(alike)
 
     def find_numbered_titles(self) -> set[int]:
@@ -110,15 +110,6 @@ class FirstRow:
             return True
         # `Zorbix 4,Zorbix 5` may be two releases, but no word names both a machine and its release.
         return any(column.below and not column.has_top_shaped_like_values() for column in others)
-
-
-def _repeats(row: Sequence[str], first_row: Sequence[str]) -> bool:
-    """Whether a row begins with the cells of the first row, apart from quotes and a byte order mark."""
-    return [cell.strip('"\ufeff') for cell in row[: len(first_row)]] == list(first_row)
-
-
-def _has_period_as_title(column: _Column) -> bool:
-    return _PERIOD.fullmatch(column.top) is not None and column.top not in column.below
 
 
 def _resembles_values(column: _Column) -> bool:

@@ -150,17 +150,12 @@ class Inventory:
         """The CSV files and sheets that have no header, each with the words for that."""
         return {source.place: words for source in self.sources if (words := source.describe_missing_header())}
 
-    def prefer_visible_sheets(self, mapped: Collection[str]) -> None:
-        """Read a visible sheet with these columns instead of a hidden one that nobody named."""
-        self.sources = tuple(source.prefer_visible_sheet(mapped) if isinstance(source, CsvFile) else source for source in self.sources)
-
     def joined(self, join: Join, mapped: Collection[str] = ()) -> Inventory:
         """Return the inventory with the columns of a second sheet; closing either closes both."""
         sources = [Joined(source, join, self.workspace, mapped) for source in self.sources]
         return Inventory(self.where, sources, self.ignored, self.workspace, names_sheet=self.names_sheet)
 
     def close(self) -> None:
-        """Close the sources and the workspace."""
         for source in self.sources:
             source.close()
         self.workspace.close()
@@ -180,18 +175,13 @@ def _choose_columns(source: Source, choose: ChooseColumns, lists: Collection[str
 
 
 def open_inventory(
-    where: str,
-    delimiter: str | None = None,
-    encoding: str | None = None,
-    workspace: Workspace | None = None,
-    sheet: str | None = None,
-    key_columns: Collection[str] = (),
+    where: str, delimiter: str | None = None, encoding: str | None = None, sheet: str | None = None, key_columns: Collection[str] = ()
 ) -> Inventory:
     """Open an inventory; raise `UsageError` or `InventoryError` if it cannot be read.
 
-    The inventory closes its workspace, even one passed in by the caller. `key_columns` are a mapping's, and show a JSON document's rows.
+    `key_columns` are a mapping's, and show a JSON document's rows.
     """
-    workspace = workspace or Workspace()
+    workspace = Workspace()
     try:
         if where.startswith(_DATABASES):
             from supportable.fleet.inventory.formats.databases import table_source
@@ -208,7 +198,15 @@ def open_inventory(
         if are_ansible_facts(files):
             return Inventory(where, [AnsibleFacts(where, files)], (), workspace)
         paths, ignored = _split_off_ignored(where, files)
-        sources = [_open_file(path, workspace, delimiter, encoding, sheet, key_columns) for path in paths]
+        sources: list[Source] = []
+        for path in paths:
+            if kind_of(path) == "parquet":
+                sources.append(ParquetFile(path))
+            elif kind_of(path) == "csv":
+                tab = "\t" if ".tsv" in path.suffixes else None
+                sources.append(CsvFile(path, workspace, delimiter or tab, encoding, sheet))
+            else:
+                sources.append(JsonLines(path, workspace, sheet, key_columns))
         inventory = Inventory(where, sources, ignored, workspace, names_sheet=names_sheet)
         _record_pages(inventory, sheet if names_sheet else None)
         for source in inventory.sources:
@@ -217,18 +215,6 @@ def open_inventory(
     except BaseException:
         workspace.close()
         raise
-
-
-def _open_file(
-    path: Path, workspace: Workspace, delimiter: str | None, encoding: str | None, sheet: str | None, key_columns: Collection[str]
-) -> Source:
-    kind = kind_of(path)
-    if kind == "parquet":
-        return ParquetFile(path)
-    if kind == "csv":
-        tab = "\t" if ".tsv" in path.suffixes else None
-        return CsvFile(path, workspace, delimiter or tab, encoding, sheet)
-    return JsonLines(path, workspace, sheet, key_columns)
 
 
 def _record_pages(inventory: Inventory, named: str | None) -> None:
@@ -268,7 +254,9 @@ def open_mapped(where: str, mapping: InventoryMapping) -> Inventory:
     """Open an inventory with the format options of its mapping."""
     inventory = open_inventory(where, mapping.delimiter, mapping.encoding, sheet=mapping.sheet, key_columns=mapping.key)
     try:
-        inventory.prefer_visible_sheets(mapping.columns_read().keys() - {ROW_NUMBER})
+        mapped = mapping.columns_read().keys() - {ROW_NUMBER}
+        sources = inventory.sources
+        inventory.sources = tuple(source.prefer_visible_sheet(mapped) if isinstance(source, CsvFile) else source for source in sources)
         if mapping.join is not None:
             inventory.expect_mapping(mapping)  # The join looks for its column at once.
             inventory = inventory.joined(mapping.join, mapping.columns_read())

@@ -49,7 +49,6 @@ class ParquetFile(Source):
         return types | dict.fromkeys(self._read_partitions(schema.names), "string")
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
-        """Yield the rows of these columns."""
         with explain_errors(self.place, "the file cannot be read as Parquet"):
             schema = parquet.read_schema(self.path)
             partitions = self._read_partitions(schema.names)
@@ -108,9 +107,8 @@ class JsonLines(Source):
                 if not isinstance(row, dict):
                     continue
                 for name, value in row.items():
-                    kind = "list" if isinstance(value, list) else "text"
                     if column_types.get(name) != "list":
-                        column_types[name] = kind
+                        column_types[name] = "list" if isinstance(value, list) else "text"
             if number + len(lines) > _SAMPLE_LINES:
                 self.whole = False
                 break
@@ -155,9 +153,9 @@ class JsonLines(Source):
                 broken = [number for (number,) in connection.execute(broken_query).fetchall()]
                 tally.rows += len(numbers)
                 if broken:
-                    self._report_broken_lines(broken, first, lines, list(lists), tally)
+                    for number in broken:
+                        _report_broken_line(lines[number - first], Place(str(self.path), number), lists, tally)
                     is_kept = ~numpy.isin(numbers.to_numpy(), broken)
-                    connection.unregister("block")
                     connection.register("block", pyarrow.table({"line": texts.filter(is_kept)}))
                 for batch in connection.sql(query).to_arrow_reader(BATCH_ROWS):
                     yield batch.rename_columns(list(names))
@@ -166,28 +164,11 @@ class JsonLines(Source):
             tally.note(f"{self.path.name}: {note}")
 
     def number_rows(self, tally: Tally) -> Iterator[int]:
-        """Yield the line of each row that `batches` gave when it filled this tally."""
         skipped = {place.line for place in tally.malformed if place.file == self.place.file}
         for first, lines in self._blocks():
             for number, line in enumerate(lines, first):
                 if line.strip() and number not in skipped:
                     yield number
-
-    def _report_broken_lines(self, numbers: list[int], first: int, lines: list[str], lists: list[str], tally: Tally) -> None:
-        """Record why each of these lines cannot be used. `first` is the line number of `lines[0]`."""
-        for number in numbers:
-            place = Place(str(self.path), number)
-            try:
-                row = json.loads(lines[number - first])
-            except (ValueError, RecursionError) as error:
-                tally.lose_line(place, f"a line that is not JSON: {first_line(error)}", kind="a line that is not JSON")
-                continue
-            reason = "a line that is not a JSON object"
-            if isinstance(row, dict):
-                wrong = next((name for name in lists if not _is_list_of_objects_or_none(row.get(name))), None)
-                if wrong is not None:
-                    reason = f"`{wrong}` is not a list of objects"
-            tally.lose_line(place, reason)
 
     def _blocks(self) -> Iterator[tuple[int, list[str]]]:
         """The lines of the file, some megabytes at a time, each block with the number of its first line."""
@@ -209,6 +190,17 @@ def _number_lines(first: int, lines: list[str]) -> tuple[Any, Any]:
     """Return the lines that are not empty, and their line numbers, as Arrow arrays."""
     numbers = [number for number, line in enumerate(lines, first) if line and not line.isspace()]
     return pyarrow.array([lines[number - first] for number in numbers], pyarrow.string()), pyarrow.array(numbers, pyarrow.int64())
+
+
+def _report_broken_line(line: str, place: Place, lists: Collection[str], tally: Tally) -> None:
+    """Record why a line cannot be used."""
+    try:
+        row = json.loads(line)
+    except (ValueError, RecursionError) as error:
+        tally.lose_line(place, f"a line that is not JSON: {first_line(error)}", kind="a line that is not JSON")
+        return
+    wrong = [name for name in lists if isinstance(row, dict) and not _is_list_of_objects_or_none(row.get(name))]
+    tally.lose_line(place, f"`{wrong[0]}` is not a list of objects" if wrong else "a line that is not a JSON object")
 
 
 def _is_list_of_objects_or_none(value: object) -> bool:

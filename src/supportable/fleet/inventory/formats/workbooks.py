@@ -69,8 +69,9 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
     rows = _read_rows(sheets[chosen])
     with csv_path.open("w", encoding="utf-8", newline="") as text:
         writer = csv.writer(text, lineterminator="\n")
-        for row in _pad_short_rows(rows):
-            writer.writerow(cell_text(cell).replace("\n", LINE_BREAK) for cell in row)
+        for row in rows:
+            padded = row if len(row) > 1 else [*row, ""]  # Readers do not count empty lines.
+            writer.writerow(cell_text(cell).replace("\n", LINE_BREAK) for cell in padded)
     # If a sheet was named, the others were not loaded, and so are not known to be empty.
     empty_sheets = {title for title, sheet in sheets.items() if not sheet.has_rows}
     others = [title for title in titles if title not in (chosen, *empty_sheets)]
@@ -211,11 +212,6 @@ def _read_numbered_rows(cells: Any) -> dict[int, list[Any]]:
         rows[number] = [""] * (width - len(row)) + row  # The library omits empty columns on the left.
         gap_start = number + 1
     return rows
-
-
-def _pad_short_rows(rows: Sequence[list[Any]]) -> Sequence[list[Any]]:
-    """Pad short rows, because readers do not count empty lines."""
-    return [row if len(row) > 1 else [*row, ""] for row in rows]
 
 
 def cell_text(cell: Any) -> str:

@@ -10,7 +10,6 @@ import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from types import TracebackType
 from typing import Any
 
 from supportable.errors import InventoryError, Place, reason_of
@@ -28,29 +27,24 @@ BATCH_ROWS = 32_768
 class Workspace:
     """The libraries, a temporary folder and a connection; use it in a `with` block."""
 
-    def __init__(self, memory_mb: int = MEMORY_MB, folder: Path | None = None, spill_mb: int | None = None) -> None:
+    def __init__(self) -> None:
         require_libraries()
-        self.memory_mb = memory_mb
-        self.spill_mb = spill_mb
         try:
-            self._folder = tempfile.TemporaryDirectory(prefix="supportable-", dir=folder)
+            self._folder = tempfile.TemporaryDirectory(prefix="supportable-")
         except OSError as error:
-            raise InventoryError(
-                f"cannot create a temporary folder: {reason_of(error)}", hint="free some disk space, or set TMPDIR"
-            ) from None
+            hint = "free some disk space, or set TMPDIR"
+            raise InventoryError(f"cannot create a temporary folder: {reason_of(error)}", hint=hint) from None
         self.folder = Path(self._folder.name)
         self.connection = self.connect()
 
     def connect(self, database: str = ":memory:", read_only: bool = False) -> Any:
         """Return a DuckDB connection that keeps to the memory limit and never downloads an extension."""
         settings: dict[str, Any] = {
-            "memory_limit": f"{self.memory_mb}MB",
+            "memory_limit": f"{MEMORY_MB}MB",
             "temp_directory": str(self.folder / "spilled"),
             "autoinstall_known_extensions": False,
             "autoload_known_extensions": False,
         }
-        if self.spill_mb is not None:
-            settings["max_temp_directory_size"] = f"{self.spill_mb}MB"
         connection = duckdb.connect(database, read_only=read_only, config=settings)
         connection.execute("SET enable_progress_bar = false")
         return interruptible(connection)
@@ -63,7 +57,7 @@ class Workspace:
     def __enter__(self) -> Workspace:
         return self
 
-    def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
+    def __exit__(self, *_: object) -> None:
         self.close()
 
 

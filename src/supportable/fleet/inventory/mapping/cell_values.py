@@ -167,7 +167,9 @@ def _list_droppable_fields(value: WrittenValue, facts: Meaning, settable: Collec
     fields: set[str] = set()
     for name in settable:
         if name in FIELDS:
-            fields |= _details_of(name)
+            # It must describe the same thing as the field: both a node, say, or both the cluster.
+            others = [other for other in fields_stated_with(name) if other not in TOPICS]
+            fields |= {other for other in others if FIELDS[other].listing == FIELDS[name].listing}
     # A trial edition of Windows changes no status, so it is no reason to doubt the row.
     fields.add(WINDOWS_EVALUATION)
     if _is_build_of(str(value.stated.get(_BUILD, "")), facts.get(SYSTEM)):
@@ -285,12 +287,6 @@ def fields_stated_with(field: str) -> frozenset[str]:
     if field == VIRTUAL:
         others |= {HYPERVISOR, "nodes.cloud", *fields_stated_with(HYPERVISOR)}
     return frozenset(other for other in others if other in FIELDS or other in TOPICS)
-
-
-def _details_of(field: str) -> set[str]:
-    """Return those of `fields_stated_with` that describe the same thing as the field: both a node, say, or both the cluster."""
-    others = [other for other in fields_stated_with(field) if other not in TOPICS]
-    return {other for other in others if FIELDS[other].listing == FIELDS[field].listing}
 
 
 def own_value(field: Field, text: str, dates: str | None = None) -> Value | None:

@@ -15,6 +15,7 @@ from supportable.facts.vocabulary import per_catalogue
 from supportable.files.decoding import decode
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
+from supportable.files.yaml_nodes import Table
 from supportable.fleet.inventory.mapping.model import InventoryMapping, NamesTable
 from supportable.fleet.inventory.mapping.parse import parse_mapping
 
@@ -60,12 +61,16 @@ def read_mapping(text: str, file: str) -> InventoryMapping:
     if choices := list_choices(text):
         hint = "choose one of the two mappings, and delete the other"
         raise MappingError([ErrorDetail(f"it is not clear whether {' or '.join(choices)}", Place(file), hint)])
-    problems = Problems()
     tree, yaml_problems = read_marked(text, file)
-    problems.extend(yaml_problems)
-    mapping = parse_mapping(tree, load_names(), problems) if tree is not None else None
-    if mapping is None and not problems:
-        problems.add("the mapping is empty", Place(file), "start with `mapping: NAME`; see `docs/fleets/mappings.md` for an example")
+    problems = Problems(yaml_problems)
+    hint = "start with `mapping: NAME`; see `docs/fleets/mappings.md` for an example"
+    mapping = None
+    if isinstance(tree, Table):
+        mapping = parse_mapping(tree, load_names(), problems)
+    elif tree is not None:
+        problems.add("a mapping file must consist of keys and values", tree.place, hint)
+    elif not problems:
+        problems.add("the mapping is empty", Place(file), hint)
     if problems or mapping is None:
         raise MappingError(problems)
     return mapping

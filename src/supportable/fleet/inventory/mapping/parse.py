@@ -16,7 +16,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from supportable.facts.fact import Absence, Value
-from supportable.facts.fields import Field, fold
+from supportable.facts.fields import fold
 from supportable.files.yaml_checks import Problems, known_keys, near
 from supportable.files.yaml_nodes import Node, Scalar, Table
 from supportable.fleet.inventory.mapping.cell_values import Meaning, read_cell
@@ -41,15 +41,8 @@ _TOP = (
 )  # fmt: skip
 
 
-def parse_mapping(tree: Node, built_in: Mapping[str, NamesTable], problems: Problems) -> InventoryMapping | None:
+def parse_mapping(tree: Table, built_in: Mapping[str, NamesTable], problems: Problems) -> InventoryMapping:
     """Parse a mapping on top of the built-in name tables."""
-    if not isinstance(tree, Table):
-        problems.add(
-            "a mapping file must consist of keys and values",
-            tree.place,
-            "start with `mapping: NAME`; see `docs/fleets/mappings.md` for an example",
-        )
-        return None
     known_keys(tree, _TOP, problems)
     rows = word_at(tree, "rows", problems, ROWS)
     tables = _parse_name_tables(tree, built_in, problems)
@@ -185,9 +178,8 @@ def _check_together(mapping: InventoryMapping, problems: Problems) -> None:
         hint = "write `rows: node`, map a column to `nodes.name`, and remove `clusters`"
         problems.add("`without_key` applies only to rows with a machine and its cluster", mapping.place, hint)
     if mapping.instance and mapping.rows != "node":
-        problems.add(
-            "`instance` applies only to rows that describe a machine", mapping.place, "write `rows: node`, or add the column to `key`"
-        )
+        hint = "write `rows: node`, or add the column to `key`"
+        problems.add("`instance` applies only to rows that describe a machine", mapping.place, hint)
     for field in mapping.everywhere:
         if listing_of(field) not in (None, *mapping.listings):
             problems.add(
@@ -215,18 +207,12 @@ def _parse_everywhere(tree: Table, tables: Mapping[str, NamesTable], problems: P
         if field is None or (isinstance(node, Scalar) and not node.text):
             continue
         text = node.text if isinstance(node, Scalar) else "none"
-        parsed = read_cell(text, field.name, (field.name, *_list_companions(field, tables))).whole or {}
+        # An everyday name may set the other fields of its table too, as `RHEL 8.6` also sets the minor release.
+        targets = [table.targets for table in tables.values() if field.name in table.targets[:2]]
+        companions = [name for fields in targets for name in fields if name != "nodes.virtual"]
+        parsed = read_cell(text, field.name, (field.name, *companions)).whole or {}
         value = parsed[field.name] if field.name in parsed else parse_value(field, node, problems)
         if value is not None:
             # What a value only implies does not replace the fact of an earlier entry.
             facts = {**parsed, **facts, field.name: value}
     return facts
-
-
-def _list_companions(field: Field, tables: Mapping[str, NamesTable]) -> list[str]:
-    """Return the fields that an everyday name for this field may set too, as `RHEL 8.6` also sets the minor release."""
-    companions: list[str] = []
-    for table in tables.values():
-        if field.name in table.targets[:2]:
-            companions += [name for name in table.targets if name != "nodes.virtual"]
-    return companions

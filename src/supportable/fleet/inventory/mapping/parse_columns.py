@@ -128,9 +128,10 @@ def _parse_column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], pro
     if (field is None) == (names is None):
         problems.add(f"the column `{key.text}` needs exactly one of `field`, `names` and `each`", node.place, "write `COLUMN: FIELD`")
         return None
-    unknown, item = frozenset(map(fold, words_at(node, "unknown", problems))), _parse_item(node, problems)
+    unknown = frozenset(map(fold, words_at(node, "unknown", problems)))
+    column = Column(key.text, fields=(), unknown=unknown, item=_parse_item(node, problems), place=key.place)
     if names is not None:
-        return _parse_names_column(key, node, tables, unknown, item, problems)
+        return _add_name_table(column, node, tables, problems)
     for misplaced in _ONLY_WITH_NAMES:
         if node.get(misplaced) is not None:
             problems.add(f"`{misplaced}` applies only to a column of names", node.place, "use it together with `names: TABLE`")
@@ -141,17 +142,13 @@ def _parse_column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], pro
         for misplaced in ("values", "absent", "others"):
             if node.get(misplaced) is not None:
                 problems.add(f"`{misplaced}` cannot be used for the name of an item", node.place, "remove it")
-        return Column(name=key.text, fields=(field.text,), translations={}, unknown=unknown, item=item, place=key.place)
+        return column._replace(fields=(field.text,))
     definition = parse_field(field, problems)
-    if definition is None:
-        return None
-    return _parse_field_column(key, node, definition, unknown, item, problems)._replace(ignore_others=_ignores_others(node, problems))
+    return _add_field(column, node, definition, problems) if definition is not None else None
 
 
-def _parse_field_column(
-    key: Scalar, node: Table, definition: Field, unknown: frozenset[str], item: int | None, problems: Problems
-) -> Column:
-    """Parse a column that sets one field, with the words that stand for its values."""
+def _add_field(column: Column, node: Table, definition: Field, problems: Problems) -> Column:
+    """Complete a column that sets one field, with the words that stand for its values."""
     values: dict[str, Meaning] = {}
     for word, written in pairs_at(node, "values", problems):
         value = parse_value(definition, written, problems)
@@ -160,17 +157,14 @@ def _parse_field_column(
         if value is not None:
             values[fold(word.text)] = {definition.name: value}
     absent = frozenset(map(fold, words_at(node, "absent", problems)))
-    for word_twice in sorted((absent & unknown) | (absent & values.keys()) | (unknown & values.keys())):
-        problems.add(
-            f"`{word_twice}` has two meanings in the column `{key.text}`", node.place, "keep it in one of `values`, `absent`, `unknown`"
-        )
-    return Column(name=key.text, fields=(definition.name,), translations=values, unknown=unknown, absent=absent, item=item, place=key.place)
+    for word_twice in sorted((absent & column.unknown) | (absent & values.keys()) | (column.unknown & values.keys())):
+        hint = "keep it in one of `values`, `absent`, `unknown`"
+        problems.add(f"`{word_twice}` has two meanings in the column `{column.name}`", node.place, hint)
+    return column._replace(fields=(definition.name,), translations=values, absent=absent, ignore_others=_ignores_others(node, problems))
 
 
-def _parse_names_column(
-    key: Scalar, node: Table, tables: Mapping[str, NamesTable], unknown: frozenset[str], item: int | None, problems: Problems
-) -> Column | None:
-    """Parse a column that sets several fields through a name table."""
+def _add_name_table(column: Column, node: Table, tables: Mapping[str, NamesTable], problems: Problems) -> Column | None:
+    """Complete a column that sets several fields through a name table."""
     for misplaced in ("values", "absent"):
         if node.get(misplaced) is not None:
             problems.add(f"`{misplaced}` applies only to a column with `field`", node.place, "add the name to `names:`, with `FIELD: none`")
@@ -188,13 +182,9 @@ def _parse_names_column(
     is_installed = optional_word_at(node, "installed", problems, tuple(TRUTHS)) == "true"
     if is_installed and targets[:1] != (PRODUCT,):
         problems.add("`installed` applies only to a column of applications", node.place, "use it together with `names: products`")
-    return Column(
-        name=key.text,
+    return column._replace(
         fields=fields,
         translations=entries,
-        unknown=unknown,
-        item=item,
-        place=key.place,
         reads=targets,
         version_column=versions[0] if versions else None,
         minor_column=versions[1] if len(versions) > 1 else None,

@@ -9,12 +9,9 @@ from collections.abc import Sequence
 
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, TOPICS, USES, Field
-from supportable.files.yaml_checks import Problems, near
+from supportable.files.yaml_checks import Problems, near, place_of
 from supportable.files.yaml_nodes import Node, Scalar, Table
-from supportable.fleet.inventory.mapping.model import (
-    NAME_OF_ITEM,
-    absent_value,
-)
+from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, absent_value
 from supportable.fleet.inventory.mapping.yaml_values import words_at
 
 FIELDS_HINT = "All fields: `supportable facts --fields`"
@@ -48,9 +45,8 @@ def parse_value(field: Field, node: Node, problems: Problems) -> Value | Absence
     try:
         value = field.parse(node.text)
     except ValueError as error:
-        problems.add(
-            str(error), node.place, near(node.text, field.values, f"values of `{field.name}`: {', '.join(field.values) or field.kind}")
-        )
+        hint = near(node.text, field.values, f"values of `{field.name}`: {', '.join(field.values) or field.kind}")
+        problems.add(str(error), node.place, hint)
         return None
     return absent_value(field.name) if value is ABSENT else value
 
@@ -60,6 +56,5 @@ def parse_allowed_fields(table: Table, key: str, allowed: Sequence[str], problem
     fields = words_at(table, key, problems)
     for field in fields:
         if field not in allowed:
-            written = table.get(key) or table
-            problems.add(f"`{key}` does not take `{field}`", written.place, f"write `[{', '.join(allowed)}]`, or one of them")
+            problems.add(f"`{key}` does not take `{field}`", place_of(table, key), f"write `[{', '.join(allowed)}]`, or one of them")
     return fields

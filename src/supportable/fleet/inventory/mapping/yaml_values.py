@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-from supportable.files.yaml_checks import Problems, one_of, required_scalar
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_checks import Problems, one_of, place_of, required_scalar
+from supportable.files.yaml_nodes import Items, Node, Scalar, Table, as_list
 
 
 def words_at(table: Table, key: str, problems: Problems) -> tuple[str, ...]:
     """Return the scalar, or list of scalars, under a key."""
-    node = table.get(key)
-    if node is None:
-        return ()
-    written = node.items if isinstance(node, Items) else [node]
+    written = as_list(table.get(key))
     if not all(isinstance(item, Scalar) for item in written):
-        problems.add(f"`{key}` must be a list of words", node.place, f'write `{key}: ["-", "n/a"]`')
+        problems.add(f"`{key}` must be a list of words", place_of(table, key), f'write `{key}: ["-", "n/a"]`')
     return tuple(item.text for item in written if isinstance(item, Scalar))
 
 

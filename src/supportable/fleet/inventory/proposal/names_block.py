@@ -44,19 +44,19 @@ def write_names_block(draft: MappingDraft, rows: Sequence[Row], show: Show) -> l
     block: list[str] = []
     hidden = 0
     for table, texts in _unrecognised_by_table(draft.lines.values()).items():
-        listed_texts = [(text, rows) for text, rows in texts.values() if text in suggested.get(table, ()) or is_shown(show(text))]
+        listed_texts = [(text, count) for text, count in texts.values() if text in suggested.get(table, ()) or is_shown(show(text))]
         hidden += len(texts) - len(listed_texts)
         if not listed_texts:
             continue
         block.append(f"  {table}:   # such as `{_EXAMPLES.get(table, 'other')}`")
         if table == "products":
             block.append(_OTHER_APPLICATIONS)
-        for text, rows in listed_texts[:NAMES_LISTED]:
+        for text, count in listed_texts[:NAMES_LISTED]:
             if text in suggested.get(table, ()):
                 meaning, why = suggested[table][text]
-                block.append(f"    {quoted(text)}: {meaning}   # {many(rows, 'row')}; {why}")
+                block.append(f"    {quoted(text)}: {meaning}   # {many(count, 'row')}; {why}")
             else:
-                block.append(f"    {quoted(text)}:   # {many(rows, 'row')}")
+                block.append(f"    {quoted(text)}:   # {many(count, 'row')}")
         if len(listed_texts) > NAMES_LISTED:
             block.append(f"    # and {len(listed_texts) - NAMES_LISTED} more, which `fleet check` lists")
     if block:

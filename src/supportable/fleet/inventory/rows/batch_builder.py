@@ -15,7 +15,7 @@ from supportable.facts.field_names import ON_NODE, SERVICE
 from supportable.fleet.inventory.cells import Cells, FieldCoder, unknown_cells
 from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import may_be_absent
-from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, Column, InventoryMapping, is_name_of_item, label_column
+from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, Column, InventoryMapping, is_name_of_item
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.everywhere import Everywhere, find_silent_rows
 from supportable.fleet.inventory.rows.inferred_software import SoftwareInference
@@ -34,25 +34,23 @@ class BatchBuilder:
     def build_batch(self, keys: Any, cells: dict[str, Cells], listings: Sequence[tuple[str, Any]]) -> Any:
         """Return a batch from the deployments' keys, their own cells, and the columns that `build_listing` gave."""
         columns = {KEY: keys}
-        for label, _ in self._mapping.labels:
-            columns[label_column(label)] = cells[label_column(label)].texts
+        for field in (*self._mapping.label_columns, *self._mapping.fields_of(None)):
+            columns |= self.build_field(field, cells.get(field), len(keys))
         if self._mapping.owner:
             owner_column = self._mapping.label_columns[0]
-            owners = columns.get(owner_column, pyarrow.nulls(len(keys), pyarrow.string()))
-            columns[owner_column] = owners.fill_null(self._mapping.owner)
-        for field in self._mapping.fields_of(None):
-            columns |= self.build_field(field, cells.get(field), len(keys))
+            columns[owner_column] = columns[owner_column].fill_null(self._mapping.owner)
         columns |= dict(listings)
         self._everywhere.fill(columns, cells, None)
         if self._mapping.infer_cluster_software:
             self._inference.fill(columns, find_silent_rows(SERVICE, columns, cells))
-        return pyarrow.RecordBatch.from_arrays([columns[name] for name in self.schema.names], schema=self.schema)
+        return pyarrow.RecordBatch.from_pydict(columns)
 
     def build_listing(self, listing: str, cells: dict[str, Cells], offsets: Any, complete: Any) -> list[tuple[str, Any]]:
         """Return the two columns of a listing. `cells` has the items of all deployments, and `offsets` where those of each begin."""
         item_count = int(offsets[-1])
         members: dict[str, Any] = {}
-        for field in self._list_item_fields(listing):
+        # The name of an item comes first, even if no column gives it.
+        for field in dict.fromkeys([f"{listing}.{NAME_OF_ITEM}", *self._mapping.item_fields_of(listing)]):
             members |= self.build_field(field, cells.get(field), item_count)
         self._everywhere.fill(members, cells, listing)
         items = pyarrow.StructArray.from_arrays(list(members.values()), names=list(members))
@@ -71,22 +69,10 @@ class BatchBuilder:
         return columns
 
     def _make_schema(self) -> Any:
-        columns = [(name, pyarrow.string()) for name in (KEY, *self._mapping.label_columns)]
-        columns += self._list_types(self._mapping.fields_of(None))
-        for listing in self._mapping.listings:
-            item_type = pyarrow.struct(self._list_types(self._list_item_fields(listing)))
-            columns.append((listing, pyarrow.list_(item_type)))
-            columns.append((complete_column(listing), pyarrow.bool_()))
-        return pyarrow.schema(columns)
-
-    def _list_types(self, fields: Sequence[str]) -> list[tuple[str, Any]]:
-        """Return the name and the Arrow type of each column that `build_field` gives for these fields."""
-        return [(name, values.type) for field in fields for name, values in self.build_field(field, None, 0)]
-
-    def _list_item_fields(self, listing: str) -> list[str]:
-        """Return the fields of an item. Its name comes first, even if no column gives it."""
-        others = [field for field in self._mapping.item_fields_of(listing) if not is_name_of_item(field)]
-        return [f"{listing}.{NAME_OF_ITEM}", *others]
+        """Return the schema of a batch without rows, which all others share."""
+        offsets, complete = numpy.zeros(1, int), numpy.zeros(0, bool)
+        listings = [column for listing in self._mapping.listings for column in self.build_listing(listing, {}, offsets, complete)]
+        return self.build_batch(pyarrow.array([], pyarrow.string()), {}, listings).schema
 
 
 def _list_absent_fields(mapping: InventoryMapping) -> set[str]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.cells import is_among, text_column
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.workspace import registered_batches
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
@@ -46,8 +46,7 @@ class ClusterSpellings:
         with registered_batches(connection, "cluster_names", schema, self._read_names(inventory, schema)):
             spellings = connection.sql(_SPELLED_DIFFERENTLY).to_arrow_table()
         spellings = spellings.filter(pc.invert(pc.match_substring_regex(spellings["chosen"], NO_CLUSTER)))
-        for word in self._no_cluster:
-            spellings = spellings.filter(pc.not_equal(pc.utf8_lower(spellings["chosen"]), word))
+        spellings = spellings.filter(pc.invert(is_among(pc.utf8_lower(spellings["chosen"]), self._no_cluster)))
         if spellings.num_rows:
             self._spellings = spellings
             tally.note(note_on_spellings(str(spellings["chosen"][0]), str(spellings["other"][0])))

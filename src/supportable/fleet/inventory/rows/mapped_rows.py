@@ -250,7 +250,6 @@ class MappedRows:
             self.tally.roles.setdefault(role, set()).update(keys.take(rows).to_pylist())
 
     def labels_of(self, table: Any) -> dict[str, Cells]:
-        """Return the labels of a batch."""
         labels = {}
         for label, name in self.mapping.labels:
             texts = text_column(table.column(table.schema.get_field_index(name)))

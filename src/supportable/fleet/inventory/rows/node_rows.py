@@ -216,10 +216,8 @@ def _number_in_runs(texts: Any, runs_of_nodes: Any) -> Any:
 
 def find_run_starts(keys: Any) -> Any:
     """Return the positions at which the runs of equal keys begin in a sorted column."""
-    if len(keys) < 2:
-        return numpy.arange(len(keys))
-    changes = pc.not_equal(keys.slice(1), keys.slice(0, len(keys) - 1)).to_numpy(zero_copy_only=False)
-    return numpy.concatenate([[0], numpy.flatnonzero(changes) + 1])
+    ends = pc.run_end_encode(keys).run_ends.to_numpy()
+    return numpy.append(0, ends)[:-1]
 
 
 def _get_column(table: Any, name: str) -> Any:

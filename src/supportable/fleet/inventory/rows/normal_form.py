@@ -43,7 +43,6 @@ class NormalFleet:
         self.tally.left_out = read_left_out(self.files)
 
     def __iter__(self) -> Iterator[Any]:
-        """Yield the record batches."""
         try:
             for batch in self.data.to_batches(batch_size=ROWS_AT_ONCE, batch_readahead=2, fragment_readahead=1):
                 keyless_rows = batch.column(KEY).null_count
@@ -80,13 +79,9 @@ def is_normalised(where: str) -> bool:
     except (pyarrow.ArrowException, OSError):
         return files[0].endswith(".parquet")
     others = names - {KEY}
-    return KEY in names and (not others or any(map(_is_normal_column, others)))
-
-
-def _is_normal_column(name: str) -> bool:
-    if "|" in name:
-        return True  # Such as `nodes|complete`.
-    return name in FIELDS or name in LISTINGS or name in TOPICS
+    has_mark = any("|" in name for name in others)  # Such as `nodes|complete`.
+    has_field = any(name in FIELDS or name in LISTINGS or name in TOPICS for name in others)
+    return KEY in names and (not others or has_mark or has_field)
 
 
 def report_of_normal(rows: int, where: str) -> InventoryReport:

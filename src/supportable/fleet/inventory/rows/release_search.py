@@ -148,10 +148,9 @@ class ReleaseSearch:
         """Return a column as text, a nested one as JSON; `None` if it holds neither, such as dates."""
         kind = cell_type(column)
         if pyarrow.types.is_nested(kind):
-            connection = self._inventory.workspace.connect()
-            column = connection.from_arrow(pyarrow.table({"cell": column})).project("to_json(cell)::VARCHAR").to_arrow_table().column(0)
-            column = column.combine_chunks()
-            connection.close()
+            with self._inventory.workspace.connect() as connection:
+                as_json = connection.from_arrow(pyarrow.table({"cell": column})).project("to_json(cell)::VARCHAR")
+                column = as_json.to_arrow_table().column(0).combine_chunks()
         elif pyarrow.types.is_integer(kind) or pyarrow.types.is_floating(kind) or pyarrow.types.is_decimal(kind):
             # A number can be a release only below the name of a product, such as `DB2`.
             return text_column(column) if may_be_numbered(name_subject(name)) else None
