@@ -7,6 +7,7 @@ A reader reports what the evidence contains, never what that means for support. 
 In order, this file has: those records; `Evidence` and `Reader`; and `Format`, which describes a reader in the table of `formats.py`.
 """
 
+import re
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -242,6 +243,11 @@ class Reader(NamedTuple):
     read: Callable[[Evidence], Iterable[Found]]
     by_beginning: bool = False
     """Whether the facts are at the start of the file, as in a server's startup log, so that oversized files can be read too."""
+
+
+def head_has(*patterns: re.Pattern[str]) -> Callable[[Evidence], bool]:
+    """Return a `Reader.recognises` for a format that one of these patterns shows near the start of a file."""
+    return lambda evidence: any(pattern.search(evidence.head) for pattern in patterns)
 
 
 class Command(NamedTuple):

@@ -20,10 +20,11 @@ from typing import NamedTuple
 
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Hint, Reader
+from supportable.evidence.readers.reader import Evidence, Found, Hint, Reader, head_has
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import PRODUCT
 
+# With `_OWN_RESOURCE`, recognises text with the table's header, or with one of Oracle's own resources above a row of states.
 _HEADER = re.compile(r"(?im)^[ \t]{0,12}Name +Target +State +Server +State[ _]details\b")
 _OWN_RESOURCE = re.compile(r"(?m)^[ \t]{0,12}ora\.\S{1,200}\r?\n\s{0,40}(?:[0-9]{1,3} +)?O(?:N|FF)LINE +[A-Z]{6,12}\b")
 _RESOURCE = re.compile(r"([\w.$#+-]{1,200})(?:\([\w.]{1,80}\))?")
@@ -45,12 +46,6 @@ class _Row(NamedTuple):
     instance: str
     server: str
     source: Source
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the table's header, or with one of Oracle's own resources above a row of states."""
-    head = evidence.head
-    return _HEADER.search(head) is not None or _OWN_RESOURCE.search(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -105,4 +100,6 @@ def _parse_rows(evidence: Evidence) -> Iterator[_Row]:
             resource = text
 
 
-READER = Reader(name="crsctl-resources", reads="the output of `crsctl status resource -t`", recognises=recognises, read=read)
+READER = Reader(
+    name="crsctl-resources", reads="the output of `crsctl status resource -t`", recognises=head_has(_HEADER, _OWN_RESOURCE), read=read
+)

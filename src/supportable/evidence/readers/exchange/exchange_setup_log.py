@@ -23,10 +23,11 @@ from supportable.evidence.readers.exchange.exchange_builds import ExchangeBuild,
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
 from supportable.evidence.readers.naming.windows_releases import DOMAIN_CONTROLLER, DOMAIN_ROLES, SERVER, dotnet_of, server_builds
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Listed, Observation, Source, Value
 
 _ENTRY = re.compile(r"\[[0-9/. :-]{16,40}\] \[[0-9]{1,3}\] (.*)")
+# Recognises text whose beginning has a line by which Exchange Setup opens its log.
 _HEADER = re.compile(r"\[[0-9/. :-]{16,40}\] \[[0-9]{1,3}\] (Starting Microsoft Exchange Server|Setup version: )")
 _STARTING = re.compile(r"Starting Microsoft Exchange Server .*Setup")
 _VERSION = re.compile(r"Setup version: ([0-9.]+)\.")
@@ -71,11 +72,6 @@ class _CitedValue:
     value: Value
     line: int
     place: str
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text whose beginning has a line by which Exchange Setup opens its log."""
-    return _HEADER.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
@@ -256,6 +252,6 @@ def _may_have_changed_files(run: _Run) -> bool:
 READER = Reader(
     name="exchange-setup-log",
     reads="the log of Exchange Setup (C:\\ExchangeSetupLogs\\ExchangeSetup.log)",
-    recognises=recognises,
+    recognises=head_has(_HEADER),
     read=read,
 )

@@ -27,9 +27,10 @@ from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.naming.windows_releases import edition_in, evaluation_in, release_in
 from supportable.evidence.readers.parsing.clixml_objects import printed_object
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Absence, Observation, Source, Value
 
+# Recognises text with the name and version of the script, or with one of its own headings.
 _OPENS = re.compile(
     r"(?:\A|\n)[ \t]*(?:Exchange Health Checker version [0-9]|(?:Exchange|Processor/Hardware) Information\r?\n-{5}"
     r"|Version: Exchange [^\n]{1,60}\n[ \t]*Build Number: 1)"
@@ -47,11 +48,6 @@ _SERVER_TYPES: dict[str, tuple[tuple[str, Value], ...]] = {
 _Values = dict[tuple[str, str], SourcedText]
 """The values of a report, by section and label."""
 _AGAIN = "use the .xml file that the Health Checker wrote to the same folder"
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the name and version of the script, or with one of its own headings."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -159,4 +155,4 @@ def _system_facts(values: _Values, machine: str) -> Iterator[Observation]:
         yield Observation(field="nodes.dotnet", value=number[0], source=framework.source, item=machine)
 
 
-READER = Reader(name="health-checker-text", reads="the text report of the Exchange Health Checker", recognises=recognises, read=read)
+READER = Reader(name="health-checker-text", reads="the text report of the Exchange Health Checker", recognises=head_has(_OPENS), read=read)

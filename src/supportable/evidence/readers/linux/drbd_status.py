@@ -15,12 +15,13 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.third_party import component_with, loaded
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.component_tables import Trace
 from supportable.facts.fact import Observation, Source
 
 _MODULE = "drbd"
 _DISK = "Diskless|Attaching|Detaching|Failed|Negotiating|Inconsistent|Outdated|DUnknown|Consistent|UpToDate"
+# Recognises text with the module's version line, a device of `/proc/drbd`, or the state of a disk.
 # Lines that only DRBD prints: `version: 8.4.11 (api:1/proto:86-101)`, a device as above, or `disk:UpToDate`.
 _OWN_LINE = re.compile(
     r"(?m)^[ \t]{0,12}(?:version: [0-9]\S{1,30} \(api:[0-9]{1,3}/proto:[0-9]"
@@ -31,11 +32,6 @@ _PROTOCOL = re.compile(r"[0-9]{1,7}: cs:\w+ (?:ro|st):\w+/\w+ ds:\w+/\w+ ([AC]) 
 # With protocol B, a write is complete once it is in the peer's memory, which is neither synchronous nor asynchronous.
 _TIMING = {"A": "asynchronous", "C": "synchronous"}
 _AGAIN = "run `drbdadm status` again and save its output"
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the module's version line, a device of `/proc/drbd`, or the state of a disk."""
-    return _OWN_LINE.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
@@ -50,4 +46,4 @@ def read(evidence: Evidence) -> Iterator[Observation]:
             yield Observation("replication.timing", _TIMING[protocol[1]], Source(evidence.name, number, f"protocol {protocol[1]}"))
 
 
-READER = Reader(name="drbd-status", reads="`drbdadm status`, `drbdsetup status`, `/proc/drbd`", recognises=recognises, read=read)
+READER = Reader(name="drbd-status", reads="`drbdadm status`, `drbdsetup status`, `/proc/drbd`", recognises=head_has(_OWN_LINE), read=read)

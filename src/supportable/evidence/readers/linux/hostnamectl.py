@@ -21,18 +21,14 @@ from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.naming.other_systems import or_other_system
 from supportable.evidence.readers.parsing.completeness import unbroken
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unsettled
 
+# Recognises text with one of the lines that only this command prints.
 _OPENS = re.compile(r"(?:\A|\n)[ \t]{0,20}(?:Static hostname: |Icon name: computer|CPE OS Name: cpe:|Boot ID: [0-9a-f]{32})")
 _PAIR = re.compile(r"[ \t]{0,30}([A-Z][A-Za-z ]{2,30}): (.{1,300})")
 # How the command's lines begin. If a line is followed by text that begins otherwise, it may have been wrapped, and is not used.
 _BEGINS = re.compile(r"[ \t]{0,30}[A-Z][A-Za-z .]{1,40}:")
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with one of the lines that only this command prints."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
@@ -61,4 +57,4 @@ def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
     yield from machine_kind(values.get("Hardware Vendor"), values.get("Hardware Model"), machine)
 
 
-READER = Reader(name="hostnamectl", reads="the output of `hostnamectl`", recognises=recognises, read=read)
+READER = Reader(name="hostnamectl", reads="the output of `hostnamectl`", recognises=head_has(_OPENS), read=read)

@@ -18,19 +18,15 @@ from collections.abc import Iterator
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `clpstat --long` again and save its output"
+# Recognises text with the cluster's name above its servers.
 _OPENS = re.compile(r"(?m)^[ \t]{0,12}Cluster : \S{1,80}\s{1,40}<server>")
 _NAME = re.compile(r"Cluster : (\S{1,80})")
 _SERVER = re.compile(r"\*?([\w.-]{1,255}) \.{1,255}: [A-Z].{0,200}")
 _HEARTBEAT = re.compile(r"[a-z]{1,12}(?:hb|np)[0-9]{1,3} {1,255}: [A-Z].{0,200}")
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the cluster's name above its servers."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -60,4 +56,4 @@ def read(evidence: Evidence) -> Iterator[Found]:
     checker.settle()
 
 
-READER = Reader(name="expresscluster-clpstat", reads="the output of `clpstat` of EXPRESSCLUSTER", recognises=recognises, read=read)
+READER = Reader(name="expresscluster-clpstat", reads="the output of `clpstat` of EXPRESSCLUSTER", recognises=head_has(_OPENS), read=read)

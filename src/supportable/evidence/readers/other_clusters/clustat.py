@@ -16,19 +16,15 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Observation, Source
 
+# Recognises text with the `Member Status` line of `clustat`.
 _OPENS = re.compile(r"(?:^|\n)[ \t]*Member Status: (?:Quorate|Inquorate)\b")
 _NAME = re.compile(r"Cluster Status for (\S{1,80}) @ .{1,60}")
 _QUORUM = re.compile(r"Member Status: (Quorate|Inquorate)\b.*")
 _MEMBER = re.compile(r"(?![0-9]+\s)(\S{1,255})[ \t]+(?:[0-9]{1,5}[ \t]+)?(?:Online|Offline)(?:, (?:Local|rgmanager|Estranged|RG-Master))*")
 _AGAIN = "run `clustat` again and save its output"
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the `Member Status` line of `clustat`."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
@@ -48,4 +44,4 @@ def read(evidence: Evidence) -> Iterator[Observation]:
                 yield Observation(field="nodes", value=machine, source=Source(evidence.name, number, "Member Name"), item=machine)
 
 
-READER = Reader(name="clustat", reads="the output of `clustat`", recognises=recognises, read=read)
+READER = Reader(name="clustat", reads="the output of `clustat`", recognises=head_has(_OPENS), read=read)

@@ -18,9 +18,10 @@ from collections.abc import Iterator
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Listed, Observation, Source
 
+# With `_DETAILED`, recognises text with the headers of the columns, or with a sentence of the detailed form.
 _SHORT = re.compile(r"(?:\A|\n)(?:LOCAL|BACKUP)[ \t]{1,80}TAG[ \t]{1,80}ID[ \t]{1,80}STATE[ \t]{1,80}PRIO[ \t]{1,80}PRIMARY")
 _DETAILED = re.compile(r"(?:\A|\n)(?:The following LifeKeeper machines are known:|ROOT OF RESOURCE HIERARCHY)")
 _MACHINES_HEADING = "The following LifeKeeper machines are known:"
@@ -29,12 +30,6 @@ _AGAIN = "run `lcdstatus` again and save its output"
 # A communication path of the short forms: the machine at its other end, its kind, addresses or device, state and priority.
 _PATH = re.compile(r"([\w.-]{1,255})\s{1,80}(?:TCP|TTY|DISK)\s{1,80}\S{1,200}\s{1,80}(?:ALIVE|DEAD)(?:\s{1,80}\S{1,4})?")
 _MACHINE = re.compile(r'machine=(\S{1,255}) state="?([A-Z]{2,20})"?')
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the headers of the columns, or with a sentence of the detailed form."""
-    head = evidence.head
-    return _SHORT.search(head) is not None or _DETAILED.search(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
@@ -84,5 +79,8 @@ def _read_known_machines(lines: list[str], file: str) -> Iterator[Observation | 
 
 
 READER = Reader(
-    name="lifekeeper-lcdstatus", reads="the output of `lcdstatus` of LifeKeeper, detailed, `-q` or `-e`", recognises=recognises, read=read
+    name="lifekeeper-lcdstatus",
+    reads="the output of `lcdstatus` of LifeKeeper, detailed, `-q` or `-e`",
+    recognises=head_has(_SHORT, _DETAILED),
+    read=read,
 )

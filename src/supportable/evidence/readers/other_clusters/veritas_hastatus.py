@@ -18,18 +18,14 @@ from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Listed, Observation, Source
 
+# Recognises text with the headers of the states of systems.
 _OPENS = re.compile(r"(?:\A|\n)-- ?System[ \t]{1,80}State[ \t]{1,80}Frozen")
 _SYSTEM = re.compile(r"A[ \t]{1,20}(\S{1,255})[ \t]{1,80}([A-Z][A-Z_]{2,40})[ \t]{1,80}[0-9]")
 _TITLES = re.compile(r"-- ?System[ \t]+State[ \t]+Frozen")
 _AGAIN = "run `hastatus -sum` again and save its output"
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the headers of the states of systems."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
@@ -65,4 +61,6 @@ def _find_heading(lines: list[str]) -> int | None:
     return None
 
 
-READER = Reader(name="veritas-hastatus", reads="the output of `hastatus -sum` of Veritas Cluster Server", recognises=recognises, read=read)
+READER = Reader(
+    name="veritas-hastatus", reads="the output of `hastatus -sum` of Veritas Cluster Server", recognises=head_has(_OPENS), read=read
+)

@@ -17,10 +17,11 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.parsing.completeness import LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, LinkAddresses, NodeEntry, Reader
+from supportable.evidence.readers.reader import Evidence, Found, LinkAddresses, NodeEntry, Reader, head_has
 from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
 
+# Recognises text with the line that names the local node, or with the first link.
 _OPENS = re.compile(
     r"(?:\A|\n)Local node ID [0-9]{1,12}(?:, transport [a-z]{2,10})?\r?\n|(?:\A|\n)(?:LINK|RING) ID 0\b.{0,40}\n\s{0,16}(?:addr|id)\s+="
 )
@@ -31,11 +32,6 @@ _AGAIN = "run `corosync-cfgtool -s` again and save its output"
 _OTHER_LINE = re.compile(r"Printing (?:ring|link) status\.|Local node ID .*|(?:addr|id|status)\s*(?:=|:).*|node(?:id)?\s*[0-9]{0,12}\s*:.*")
 _ADDRESS = re.compile(r"(?:addr|id)\s*= ([0-9a-f.:]{3,45})")
 _LINK = re.compile(r"(?:LINK|RING) ID ([0-9]{1,2})(?:[ \t].{0,40})?")
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the line that names the local node, or with the first link."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -68,4 +64,4 @@ def read(evidence: Evidence) -> Iterator[Found]:
     checker.settle()
 
 
-READER = Reader(name="corosync-cfgtool", reads="the output of `corosync-cfgtool -s`", recognises=recognises, read=read)
+READER = Reader(name="corosync-cfgtool", reads="the output of `corosync-cfgtool -s`", recognises=head_has(_OPENS), read=read)

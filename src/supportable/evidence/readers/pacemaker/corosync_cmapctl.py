@@ -20,11 +20,12 @@ from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.pacemaker.corosync_conf import two_node_mode
 from supportable.evidence.readers.parsing.completeness import LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, NodeEntry, Reader
+from supportable.evidence.readers.reader import Evidence, Found, NodeEntry, Reader, head_has
 from supportable.facts.fact import ABSENT, Listed, Observation, Source
 from supportable.facts.fields import FIELDS
 
 _KEY = re.compile(r"([a-z][\w.:/-]{2,255}) \((str|[iu](?:8|16|32|64)|flt|dbl|bin)\) = (.{0,400})")
+# Recognises text with a key of corosync, its type in parentheses, and a value.
 _OPENS = re.compile(
     r"(?:^|\n)(?:totem|nodelist|quorum|runtime|internal_configuration|config|stats|logging)\.[\w.:/-]{2,255}"
     r" \((?:str|[iu][0-9]{1,2}|flt)\) = "
@@ -39,11 +40,6 @@ _NUMBER = re.compile("[0-9]{1,9}")
 _Keys = dict[str, tuple[str, int]]
 """The value and the line number of each key."""
 _UNSET = ("", 0)
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with a key of corosync, its type in parentheses, and a value."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -151,4 +147,4 @@ def _read_nodes(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Found]
         yield Listed("nodes", tuple(dict.fromkeys(names.values())), Source(file, first_line, "nodelist"))
 
 
-READER = Reader(name="corosync-cmapctl", reads="the output of `corosync-cmapctl`", recognises=recognises, read=read)
+READER = Reader(name="corosync-cmapctl", reads="the output of `corosync-cmapctl`", recognises=head_has(_OPENS), read=read)

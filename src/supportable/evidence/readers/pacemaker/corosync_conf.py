@@ -24,22 +24,18 @@ from supportable.evidence.readers.naming.machines import machine_name, plain_wor
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.pacemaker.corosync_sections import Sections, Subsection, parse_sections, unreadable
 from supportable.evidence.readers.parsing.completeness import nodes_named
-from supportable.evidence.readers.reader import Evidence, Found, NodeEntry, Reader
+from supportable.evidence.readers.reader import Evidence, Found, NodeEntry, Reader, head_has
 from supportable.facts.addresses import is_address
 from supportable.facts.fact import ABSENT, Observation, Source
 from supportable.facts.fields import FIELDS
 
+# Recognises text with a `totem` or `nodelist` section, or the provider of quorum, near its start.
 _OPENS = re.compile(r"(?:^|\n)[ \t]*(?:(?:totem|nodelist)[ \t]*\{|provider: corosync_votequorum)")
 _ADDRESS = re.compile("ring[0-7]_addr")
 _HEURISTICS = {"on": True, "sync": True, "off": False}
 """Whether each mode of a quorum device's heuristics runs them."""
 _UNSET = ("", 0)
 """The value and line of a missing key."""
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with a `totem` or `nodelist` section, or the provider of quorum, near its start."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -165,5 +161,5 @@ def _read_quorum_device(config: Sections, file: str) -> Iterator[Observation]:
 
 
 READER = Reader(
-    name="corosync-conf", reads="the configuration of corosync (`/etc/corosync/corosync.conf`)", recognises=recognises, read=read
+    name="corosync-conf", reads="the configuration of corosync (`/etc/corosync/corosync.conf`)", recognises=head_has(_OPENS), read=read
 )

@@ -23,10 +23,11 @@ from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.pacemaker_values import value
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, NodeEntry, Reader
+from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, NodeEntry, Reader, head_has
 from supportable.facts.addresses import is_address
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source
 
+# Recognises text with the heading of one of the first two sections, the provider, or the header of the members.
 _OPENS = re.compile(
     r"(?:^|\n)(?:(?:Q|Voteq)uorum information\r?\n[-~]{5,80}\r?\n|Quorum provider: +corosync| *Nodeid +Votes +(?:Qdevice +)?Name\r?\n)"
 )
@@ -39,11 +40,6 @@ _SECTIONS = ("Quorum information", "Votequorum information", _MEMBER_SECTION, "C
 _PROXMOX_FIELDS = {"Name": "cluster.name", "Transport": "cluster.transport"}
 _PAIR = re.compile(r"([A-Z][A-Za-z ]{1,40}): +(.{1,200})")
 _AGAIN = "run `corosync-quorumtool -s` again and save its output"
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the heading of one of the first two sections, the provider, or the header of the members."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -140,6 +136,6 @@ def _read_votequorum_line(title: str, text: str, source: Source, *, is_pair: boo
 READER = Reader(
     name="corosync-quorumtool",
     reads="the output of `corosync-quorumtool`, `pcs quorum status`, `pvecm status` or `pvecm nodes`",
-    recognises=recognises,
+    recognises=head_has(_OPENS),
     read=read,
 )

@@ -25,10 +25,11 @@ from supportable.evidence.readers.naming.other_systems import or_other_system
 from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_status
 from supportable.evidence.readers.pacemaker.status_fencing import read_listed_devices
 from supportable.evidence.readers.parsing.completeness import LineChecker
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unsettled, Value
 from supportable.facts.versions import version_key
 
+# With `_MONITOR`, recognises text that starts with the headings of `sysinfo.txt`, or with the summary that `crm_mon` prints.
 # Current versions write the headings with spaces (crmsh/report/collect.py, collect_sys_info()).
 # hb_report and Pacemaker's crm_report write none.
 _SYSINFO = re.compile(
@@ -50,11 +51,6 @@ _RELEASE_LINES = 20
 _LATE_HEADINGS = ("#####Cluster related packages:", "#####System info:", "##### Installed cluster related")
 """A text with headings is truncated if it has none of these."""
 _VERSION_FIELDS = {"pacemaker": "nodes.cluster_stack_version", "corosync": "nodes.corosync_version"}
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text that starts with the headings of `sysinfo.txt`, or with the summary that `crm_mon` prints."""
-    return _SYSINFO.search(evidence.head) is not None or _MONITOR.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -118,6 +114,6 @@ def _machine_observation(name: str, found: Value, source: Source) -> Observation
 READER = Reader(
     name="crm-report",
     reads="`sysinfo.txt` and `crm_mon.txt` of a `crm report`, and other output of `crm_mon -1`",
-    recognises=recognises,
+    recognises=head_has(_SYSINFO, _MONITOR),
     read=read,
 )

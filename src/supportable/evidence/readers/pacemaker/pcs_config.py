@@ -40,10 +40,11 @@ from supportable.evidence.readers.pacemaker.pcs_quorum_config import quorum_devi
 from supportable.evidence.readers.pacemaker.pcs_resources import AGENT, FENCING_DEVICE, VALUES, pcs_resources
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `pcs config` again and save its output"
+# Recognises text with one of the headings that only `pcs config` prints.
 _OPENS = re.compile(r"(?:^|\n)(?:Corosync Nodes|Pacemaker Nodes|Cluster Properties): ?[\w-]{0,100}\r?\n")
 # All section headings from pcs 0.9 to 0.12. They are listed because other lines (`Attributes:`) look the same without indentation.
 _HEADING = re.compile(
@@ -82,11 +83,6 @@ class _Output:
         if title not in self.by_title:
             return []
         return [(number, self._lines[number - 1]) for number, _ in self.by_title[title].lines]
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with one of the headings that only `pcs config` prints."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -251,4 +247,4 @@ def _sections(lines: list[str]) -> list[_Section]:
     return sections
 
 
-READER = Reader(name="pcs-config", reads="the output of `pcs config`", recognises=recognises, read=read)
+READER = Reader(name="pcs-config", reads="the output of `pcs config`", recognises=head_has(_OPENS), read=read)

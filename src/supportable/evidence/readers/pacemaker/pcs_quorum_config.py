@@ -19,10 +19,11 @@ from collections.abc import Iterator, Sequence
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
 from supportable.facts.fact import ABSENT, Observation, Source
 
 _AGAIN = "run `pcs quorum config` again and save its output"
+# Recognises text that starts with options of votequorum, or with a device that has a model.
 # The options of votequorum(5) that pcs shows, or the model of a device.
 _OPENS = re.compile(
     r"\A\s{0,80}(?:(?:Options:\r?\n\s{0,80})?(?:auto_tie_breaker|last_man_standing(?:_window)?|wait_for_all): "
@@ -33,11 +34,6 @@ _TITLE = re.compile("Options:|Device:|Heuristics:")
 # The only device model requires both (corosync-qdevice(8)), so text without them is truncated.
 _REQUIRED_OPTIONS = ("algorithm: ", "host: ")
 _HEURISTICS = {"mode: on": True, "mode: sync": True, "mode: off": False}
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text that starts with options of votequorum, or with a device that has a model."""
-    return _OPENS.match(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -74,4 +70,4 @@ def quorum_device(lines: Sequence[Line], file: str, checker: LineChecker | None 
         yield Observation("cluster.quorum_device_heuristics", ABSENT, Source(file, device_line, "Device, no Heuristics"))
 
 
-READER = Reader(name="pcs-quorum-config", reads="the output of `pcs quorum config`", recognises=recognises, read=read)
+READER = Reader(name="pcs-quorum-config", reads="the output of `pcs quorum config`", recognises=head_has(_OPENS), read=read)

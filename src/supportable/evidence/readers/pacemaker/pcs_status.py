@@ -26,10 +26,11 @@ from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_stat
 from supportable.evidence.readers.pacemaker.status_fencing import read_listed_devices
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, Reader
+from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, Reader, head_has
 from supportable.facts.fact import Listed, Observation, Source
 
 _AGAIN = "run `pcs status` again and save its output"
+# With `_OPENS`, recognises text with the sections that `pcs` adds, or that starts with the cluster's name and the summary of `crm_mon`.
 _SECTION = re.compile(r"(?:^|\n)(?:PCSD|Daemon) Status:\r?\n")
 _OPENS = re.compile(r"\ACluster name: [^\n]{0,300}\n(?:[^\n]{0,300}\n){0,8}?(?:Stack: |Cluster Summary:|Last updated: |WARNINGS?:)")
 # `pcs` itself, and since 0.12.2 the words of crm_verify that it passes on.
@@ -41,12 +42,6 @@ _PCSD_LINE = re.compile(r"(?:\S{1,255}: (?:Online|Offline|Unable to authenticate
 _SERVICE = re.compile(r"([\w-]{1,40}): (?:in)?active/(?:en|dis)abled")
 _SERVICES_WITHOUT_SBD = ["corosync", "pacemaker", "pcsd"]
 _ONLINE = re.compile(r"(?:\* )?Online: \[ ")
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the sections that `pcs` adds, or that starts with the cluster's name and the summary of `crm_mon`."""
-    head = evidence.head
-    return _SECTION.search(head) is not None or _OPENS.match(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -130,4 +125,4 @@ def _infer_no_sbd(lines: list[str], file: str) -> Iterator[Hint]:
         yield Hint("cluster.sbd", False, Source(file, heading_line, "Daemon Status, no sbd"), rank=INSTALLED, from_absence=True)
 
 
-READER = Reader(name="pcs-status", reads="the output of `pcs status`, short or `--full`", recognises=recognises, read=read)
+READER = Reader(name="pcs-status", reads="the output of `pcs status`, short or `--full`", recognises=head_has(_SECTION, _OPENS), read=read)

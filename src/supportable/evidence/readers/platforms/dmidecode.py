@@ -18,20 +18,16 @@ from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.hypervisors import SourcedText, cloud_of_chassis, machine_kind
 from supportable.evidence.readers.parsing.completeness import unbroken
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
+# Recognises text with a handle of the DMI table, or its System Information.
 _OPENS = re.compile(r"(?:\A|\n)Handle 0x[0-9A-Fa-f]{4,8}, DMI type [0-9]{1,3}, |(?:\A|\n)System Information\r?\n[ \t]{0,8}Manufacturer: ")
 _PAIR = re.compile(r"[ \t]{0,8}(Manufacturer|Product Name|Version|Asset Tag): (.{1,200})")
 # How the command's lines begin. If a line is followed by text that begins otherwise, it may have been wrapped, and is not used.
 _BEGINS = re.compile(r"[ \t]+\S|Handle 0x|[A-Z][A-Za-z -]{2,40}:")
 _AGAIN = "run `dmidecode` as root, whole or with `-t system`"
 _AMAZON = "foreman_rh_cloud, cloud of a host by its BIOS version"
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with a handle of the DMI table, or its System Information."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
@@ -57,4 +53,4 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     yield from machine_kind(vendor, model, THIS_MACHINE)
 
 
-READER = Reader(name="dmidecode", reads="the output of `dmidecode`", recognises=recognises, read=read)
+READER = Reader(name="dmidecode", reads="the output of `dmidecode`", recognises=head_has(_OPENS), read=read)

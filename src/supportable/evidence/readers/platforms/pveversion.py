@@ -13,16 +13,12 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.signs import shown_by_package
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
 from supportable.facts.fact import Source
 
+# Recognises text with the version of one of the two main packages.
 _OPENS = re.compile(r"(?m)^[ \t]{0,12}(?:proxmox-ve: |pve-manager(?:/|: ))[0-9]")
 _PACKAGE = re.compile(r"([a-z][a-z0-9.+-]{1,80})(?:/|: )([0-9][\w.+~:-]{0,80})(?:/\w{1,40})?(?: (?:\(running|#).{0,200})?")
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the version of one of the two main packages."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -32,4 +28,4 @@ def read(evidence: Evidence) -> Iterator[Found]:
             yield from shown_by_package(package[1], package[2], Source(evidence.name, number))
 
 
-READER = Reader(name="pveversion", reads="the output of `pveversion`, with or without `-v`", recognises=recognises, read=read)
+READER = Reader(name="pveversion", reads="the output of `pveversion`, with or without `-v`", recognises=head_has(_OPENS), read=read)

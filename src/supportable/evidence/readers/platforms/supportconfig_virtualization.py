@@ -21,17 +21,13 @@ from supportable.evidence.readers.naming.hypervisors import SourcedText, machine
 from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.parsing.completeness import unbroken
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
+# Recognises text with the lines on hypervisor and identity.
 _OPENS = re.compile(r"(?m)^Hypervisor: {1,20}\S[^\n]{0,200}\nIdentity: ")
 _PAIR = re.compile(r"(Manufacturer|Hardware|Hypervisor|Identity|Type): {1,20}(\S.{0,200})")
 _HOST = "Virtual Machine Server"
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the lines on hypervisor and identity."""
-    return _OPENS.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
@@ -53,5 +49,5 @@ def read(evidence: Evidence) -> Iterator[Observation]:
 
 
 READER = Reader(
-    name="supportconfig-virtualization", reads="the section `# Virtualization` of a supportconfig", recognises=recognises, read=read
+    name="supportconfig-virtualization", reads="the section `# Virtualization` of a supportconfig", recognises=head_has(_OPENS), read=read
 )

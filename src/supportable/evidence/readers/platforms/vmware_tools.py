@@ -12,15 +12,11 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.hypervisors import vsphere_version
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
+# Recognises text with the line that names the host's version.
 _VERSION = re.compile(r"^[ \t]{0,12}version = VMware ESXi? ([0-9]{1,2}(?:\.[0-9]{1,2}){2})(?:\.[0-9]{1,5})? build-", re.MULTILINE)
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the line that names the host's version."""
-    return _VERSION.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
@@ -32,4 +28,6 @@ def read(evidence: Evidence) -> Iterator[Observation]:
             yield Observation("nodes.hypervisor_version", vsphere_version(match[1]), source, THIS_MACHINE, written=match[1])
 
 
-READER = Reader(name="vmware-tools", reads="`vmware-toolbox-cmd stat raw text session` in a guest", recognises=recognises, read=read)
+READER = Reader(
+    name="vmware-tools", reads="`vmware-toolbox-cmd stat raw text session` in a guest", recognises=head_has(_VERSION), read=read
+)

@@ -19,10 +19,11 @@ from collections.abc import Iterator, Mapping
 
 from supportable.evidence.readers.parsing.completeness import LineChecker
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source
 
 _SETTING = re.compile(r'[ \t]{0,12}([\w.:-]{1,200})[ \t]{0,40}=[ \t]{0,40}"([^"]{0,4000})"[ \t]{0,40}')
+# Recognises text with the version of the virtual hardware, or a setting of a SCSI controller.
 _SIGNATURE = re.compile(
     r'^[ \t]{0,12}(?:virtualHW\.version|scsi[0-9](?::[0-9]{1,2}\.sharing|\.sharedBus|\.virtualDev)) {0,40}= {0,40}"',
     re.IGNORECASE | re.MULTILINE,
@@ -35,11 +36,6 @@ _AGAIN = "copy the `.vmx` file again from the datastore"
 
 _Device = Mapping[str, tuple[str, Source]]
 """The lower-case settings of one controller or disk, each with its source."""
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the version of the virtual hardware, or a setting of a SCSI controller."""
-    return _SIGNATURE.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
@@ -100,4 +96,4 @@ def _value(device: _Device, setting: str) -> str:
     return device[setting][0] if setting in device else ""
 
 
-READER = Reader(name="vmx", reads="the `.vmx` file of a VMware virtual machine", recognises=recognises, read=read)
+READER = Reader(name="vmx", reads="the `.vmx` file of a VMware virtual machine", recognises=head_has(_SIGNATURE), read=read)

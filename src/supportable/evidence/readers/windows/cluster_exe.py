@@ -19,19 +19,14 @@ from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import numbered
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Observation, Source
 
+# With `_TITLES`, recognises text with the line that `cluster.exe` writes above its tables, or with the headers of its nodes.
 _OPENS = re.compile(r"(?:^|\n)Listing status (?:for all available (?:nodes|resources|resource groups):|for node ')")
 _TITLES = re.compile(r"^Node +Node ID +Status\r?$", re.MULTILINE)
 _NODE = re.compile(r"(\S{1,255})[ \t]+[0-9]{1,5}[ \t]+(?:Up|Down|Paused|Joining|Unavailable)")
 _AGAIN = "run `cluster node` again and save its output"
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the line that `cluster.exe` writes above its tables, or with the headers of its nodes."""
-    head = evidence.head
-    return _OPENS.search(head) is not None or _TITLES.search(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
@@ -52,4 +47,6 @@ def read(evidence: Evidence) -> Iterator[Observation]:
             yield Observation(field="nodes", value=name, source=Source(evidence.name, number, "cluster node"), item=name)
 
 
-READER = Reader(name="cluster-exe", reads="the outputs of `cluster node` and `cluster resource`", recognises=recognises, read=read)
+READER = Reader(
+    name="cluster-exe", reads="the outputs of `cluster node` and `cluster resource`", recognises=head_has(_OPENS, _TITLES), read=read
+)

@@ -16,10 +16,11 @@ from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.reader import Evidence, Reader, ValidationRun
+from supportable.evidence.readers.reader import Evidence, Reader, ValidationRun, head_has
 from supportable.evidence.readers.windows.validation_report import REPORT_NAME, time_in
 from supportable.facts.fact import Observation, Source
 
+# Recognises text with the line that introduces the result, and a result.
 _RESULT = re.compile(
     r"Test Result:\s{1,80}((?:[A-Z][A-Za-z]{3,40},\s{0,40}){0,8}(?:Cluster|Had)[A-Z][A-Za-z]{3,40}(?:,\s{0,40}\w{4,40}){0,8})"
 )
@@ -30,11 +31,6 @@ _FAILED_TEST = re.compile(r"The test (?:has )?failed")
 # The options `-Include` and `-Ignore`, in a prompt or in the output's name.
 _SELECTION = re.compile(r"Test-Cluster[^\n]{0,300}[ _]-I(?:nc|gn)", re.IGNORECASE)
 _AGAIN = "run `Test-Cluster` with all tests and save its output"
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the line that introduces the result, and a result."""
-    return _RESULT.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | ValidationRun]:
@@ -71,4 +67,4 @@ def _explain_doubt(flags: list[str]) -> str:
     return "this result does not show that the validation passed: open the report, and set `cluster.validation` in a deployment file"
 
 
-READER = Reader(name="validation-result", reads="the result that `Test-Cluster` prints", recognises=recognises, read=read)
+READER = Reader(name="validation-result", reads="the result that `Test-Cluster` prints", recognises=head_has(_RESULT), read=read)
