@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from supportable.evidence.readers.reader import Found, Hint
-from supportable.facts.fact import Observation, Source
+from supportable.facts.fact import Observation
 
 # Values of `Source.place`.
 REDHAT_RELEASE = "redhat-release"
@@ -29,7 +29,7 @@ TRENTO_SAPTUNE = "result.virtualization"
 OF_SERVER = "server"
 """The findings with this hint's source are about one of several servers, which its value names."""
 OF_ONLY_SERVER = "only server"
-"""The findings with this hint's source are about the server that was asked for."""
+"""The findings with this hint's source are about the server that was asked for. That selects its Exchange group, but makes it no node."""
 OF_AGENT = "agent"
 """The next finding was reported by the agent with this id."""
 
@@ -40,11 +40,6 @@ def of_server(name: str, observations: Iterable[Observation]) -> Iterator[Observ
         yield observation
         if name:
             yield Hint(OF_SERVER, name, observation.source)
-
-
-def mark_only_server(name: str, source: Source) -> Hint:
-    """Return the label that an output shows this server alone. That selects its Exchange group, but does not make it a node."""
-    return Hint(OF_ONLY_SERVER, name, source)
 
 
 def of_agent(agent: str, found: Iterable[Found]) -> Iterator[Found]:

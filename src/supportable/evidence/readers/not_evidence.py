@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import re
 
-from supportable.evidence.readers.infrastructure_code import infrastructure_code
 from supportable.evidence.readers.reader import Evidence
 
 # Life-cycle dates as endoflife.date publishes them: the front matter of a product file, the answer of its API, and that of its older API.
@@ -38,6 +37,26 @@ _KNOWN = (
     ),
 )
 """Patterns for unsupported files, each with an explanation and an alternative."""
+# Infrastructure as code describes a system to be built. Its releases are often parameters, and the result may differ.
+_INFRASTRUCTURE_CODE = (
+    ("a Terraform plan or state", r'\A\s*\{(?s:.{0,400}?)"terraform_version"\s*:'),
+    (
+        "a Terraform configuration",
+        r'(?m)^(?:(?:resource|data) +"?[a-z][\w-]+"? +"?[\w-]+"?|(?:module|variable|provider|output) +"[\w-]+"|terraform|locals) *\{',
+    ),
+    ("a Bicep file", r"(?m)^(?:(?:resource|module) \w+ '[^'\n]{3,200}' (?:existing )?=|param \w+ (?:string|int|bool|object|array)\b)"),
+    ("an Azure Resource Manager template", r'"\$schema"\s*:\s*"[^"]{0,200}/\w{0,30}[dD]eployment(?:Template|Parameters)\.json'),
+    ("a CloudFormation template", r"""AWSTemplateFormatVersion["']?\s*:|\bType["']?\s*:\s*["']?AWS::\w+::\w"""),
+    (
+        "an Ansible playbook or role",
+        r"(?m)^(?:- |  )(?:hosts|import_playbook|(?:include|import)_(?:tasks|role)|(?:ansible|community)\.\w+\.\w+):|^galaxy_info:"
+        r"|^- name: .*\n(?:  .*\n){0,12}?  (?:when|register|become|notify|loop|command|shell|template|package|yum|apt|service):",
+    ),
+)
+_INSTEAD = (
+    "which is not read: run `supportable collect` on a node that it built, or write the planned system in a deployment file"
+    " (`supportable init`)"
+)
 
 
 def not_evidence(evidence: Evidence) -> str | None:
@@ -45,13 +64,17 @@ def not_evidence(evidence: Evidence) -> str | None:
 
     >>> not_evidence(Evidence("a.md", "---\\ntitle: A\\nreleases:\\n  - releaseCycle: '1'\\n")).partition(":")[0]
     'it contains product life-cycle dates, not evidence'
+    >>> not_evidence(Evidence("a", "param size string\\n")).partition(",")[0]
+    'it is a Bicep file'
     """
     if any(pattern.search(evidence.head) for pattern in _DATES):
         return "it contains product life-cycle dates, not evidence: import it with `supportable policy import-dates`"
     for pattern, explanation in _KNOWN:
         if pattern.search(evidence.head):
             return explanation
-    reason = infrastructure_code(evidence)
-    if reason is None and evidence.name.lower().endswith((".yaml", ".yml")) and _YAML_KEY.search(evidence.head):
+    for name, form in _INFRASTRUCTURE_CODE:
+        if re.search(form, evidence.head):
+            return f"it is {name}, {_INSTEAD}"
+    if evidence.name.lower().endswith((".yaml", ".yml")) and _YAML_KEY.search(evidence.head):
         return "it is YAML, but not a deployment file, which begins with `deployment: NAME`"
-    return reason
+    return None

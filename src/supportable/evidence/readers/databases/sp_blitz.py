@@ -19,8 +19,9 @@ from itertools import accumulate
 
 from supportable.evidence.readers.databases.database_servers import server_facts, server_of
 from supportable.evidence.readers.databases.sql_server_results import property_facts, refuse_managed_service
-from supportable.evidence.readers.databases.sql_server_version import machine_of, windows_named
+from supportable.evidence.readers.databases.sql_server_version import machine_of
 from supportable.evidence.readers.naming.linux_releases import release_in_words
+from supportable.evidence.readers.naming.windows_releases import windows_named
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.result_tables import Cell, Result, Row
 from supportable.evidence.readers.parsing.texts import lines_of
@@ -72,7 +73,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     machine = THIS_MACHINE
     if len(servers) == 1:
         for match, source in findings(_WINDOWS):
-            servers[0] += windows_named(match[1], source)
+            servers[0] += windows_named(match[1], source, THIS_MACHINE)
         for match, source in findings(_LINUX):
             servers[0] += release_in_words(f"{match[1]} {match[2]}", source, THIS_MACHINE, with_pack=True)
         # The name of a failover cluster instance is not that of a node.

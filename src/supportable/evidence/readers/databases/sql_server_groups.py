@@ -125,7 +125,7 @@ def _replica_facts(result: Result, file: str, *, with_nodes: bool) -> Iterator[O
     # The replicas of a distributed group are groups.
     rows = [row for row in result.rows if not is_flag_set(row, "isdistributed")]
     rows_with_mode = [row for row in rows if _mode_of(row)]
-    replicas = rows_with_mode if rows_with_mode else rows
+    replicas = rows_with_mode or rows
     named_replicas = [row for row in replicas if "replicaservername" in row]
     cited_rows = rows_with_mode or named_replicas
     if not cited_rows:

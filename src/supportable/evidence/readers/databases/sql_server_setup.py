@@ -16,12 +16,12 @@ from itertools import dropwhile, islice
 
 from supportable.evidence.readers.databases.database_servers import product_facts, server_facts, server_of
 from supportable.evidence.readers.databases.sql_server_objects import reported_version
-from supportable.evidence.readers.databases.sql_server_version import edition_of, windows_named
-from supportable.evidence.readers.naming.hypervisors import SourcedText
+from supportable.evidence.readers.databases.sql_server_version import edition_of
 from supportable.evidence.readers.naming.machines import machine_name
+from supportable.evidence.readers.naming.windows_releases import windows_named
 from supportable.evidence.readers.parsing.completeness import Line, rejoined
 from supportable.evidence.readers.parsing.result_tables import filled_lines
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
@@ -59,7 +59,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     words = {label: value.text for label, value in values.items()}
     machine, action = machine_name(words.get("Machine name")), words.get("Requested action")
     if "OS version" in values and (system := _SYSTEM.match(_unwrap_os_version(lines))):
-        yield from (fact._replace(item=machine) for fact in windows_named(system[1], values["OS version"].source))
+        yield from (fact._replace(item=machine) for fact in windows_named(system[1], values["OS version"].source, machine))
     if words.get("OS clustered") == "Yes":
         yield Observation("cluster.service", "mscs", values["OS clustered"].source)
     if action in _ACTIONS_THAT_KEEP:

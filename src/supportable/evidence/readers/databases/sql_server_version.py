@@ -15,12 +15,12 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.readers.databases.database_servers import Server, server_facts, server_of
-from supportable.evidence.readers.naming.hypervisors import SourcedText, machine_kind
+from supportable.evidence.readers.naming.hypervisors import machine_kind
 from supportable.evidence.readers.naming.linux_releases import release_in_words
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import shown_by_settings
-from supportable.evidence.readers.naming.windows_releases import edition_in, evaluation_in, release_in, server_builds
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.naming.windows_releases import server_builds, windows_named
+from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 from supportable.facts.fields import FIELDS
@@ -144,14 +144,6 @@ def edition_of(text: str, source: Source) -> Iterator[Observation]:
         yield Observation("workload.edition", "developer" if "Developer" in edition[1] else edition[1].lower().replace(" ", "-"), source)
 
 
-def windows_named(text: str, source: Source) -> Iterator[Observation]:
-    """Yield the release and edition in a name of Windows Server."""
-    yield from evaluation_in(text, source)
-    for field, value in (("nodes.os.release", release_in(text)), ("nodes.os.edition", edition_in(text))):
-        if value is not None:
-            yield Observation(field=field, value=value, source=source, item=THIS_MACHINE, written=text)
-
-
 def _version_facts(found: re.Match[str], source: Source) -> Iterator[Observation]:
     release = f"sql-server-{found['year']}{'-r2' if found['r2'] else ''}"
     if release in FIELDS["workload.release"].values:
@@ -176,7 +168,7 @@ def _edition_and_system(line: str, source: Source, version: str) -> Iterator[Obs
     elif system["linux"]:
         yield from release_in_words(system["linux"], source, THIS_MACHINE, with_pack=True)
     else:
-        yield from windows_named(system["windows"], source)
+        yield from windows_named(system["windows"], source, THIS_MACHINE)
 
 
 def _release_from_build(line: str, source: Source, version: str) -> Iterator[Observation]:

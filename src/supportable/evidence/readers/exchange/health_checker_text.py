@@ -21,12 +21,12 @@ from itertools import pairwise
 from supportable.evidence.readers.exchange.clixml_exchange import EDITIONS, setup_file
 from supportable.evidence.readers.exchange.health_checker_memory import observe_dynamic_memory
 from supportable.evidence.readers.exchange.health_checker_objects import SERVER_CORE
-from supportable.evidence.readers.naming.hypervisors import SourcedText, machine_kind
+from supportable.evidence.readers.naming.hypervisors import machine_kind
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import shown_by_settings
-from supportable.evidence.readers.naming.windows_releases import edition_in, evaluation_in, release_in
+from supportable.evidence.readers.naming.windows_releases import release_in, windows_named
 from supportable.evidence.readers.parsing.clixml_objects import printed_object
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Absence, Observation, Source, Value
 
@@ -140,12 +140,8 @@ def _system_facts(values: _Values, machine: str) -> Iterator[Observation]:
     # `Version` named the system before `Product Name` did.
     for title in ("Product Name", "Version"):
         system = values.get((_SYSTEM, title))
-        release = release_in(system.text) if system is not None else None
-        if system is not None and release is not None:
-            yield from evaluation_in(system.text, system.source)
-            for field, value in (("nodes.os.release", release), ("nodes.os.edition", edition_in(system.text))):
-                if value is not None:
-                    yield Observation(field=field, value=value, source=system.source, item=machine, written=system.text)
+        if system is not None and release_in(system.text):
+            yield from windows_named(system.text, system.source, machine)
             if SERVER_CORE in system.text:
                 yield Observation("nodes.os.server_core", True, system.source, machine)
             break

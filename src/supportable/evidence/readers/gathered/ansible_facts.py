@@ -16,7 +16,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.hypervisors import SourcedText, cloud_of_chassis, machine_kind
+from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, machine_kind
 from supportable.evidence.readers.naming.kernel_releases import running_kernel
 from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, DISTRIBUTIONS, release_of
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
@@ -26,13 +26,13 @@ from supportable.evidence.readers.naming.windows_releases import (
     DOMAIN_ROLE_WORDS,
     IS_SERVER_CORE,
     architecture_of,
-    edition_in,
-    evaluation_in,
     release_in,
+    windows_named,
 )
-from supportable.evidence.readers.parsing.json_files import at, line_of, opens_object, read_json, scalar
+from supportable.evidence.readers.parsing.json_files import at, opens_object, read_json, scalar, with_source
+from supportable.evidence.readers.parsing.texts import SourcedText, observe_listed
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, Unsettled, Value
+from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Unsettled
 from supportable.files.yaml_nodes import Node, Scalar, Table
 
 # `db1 | SUCCESS => ` before the JSON.
@@ -63,11 +63,11 @@ def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
         tree = read_json(document, _AGAIN)
     except UnreadableEvidence:
         # Report what the damaged file still shows, but no absence.
-        for entry in _host_facts(_intact_facts(document), evidence.name):
+        for entry in _host_facts(_intact_facts(document)):
             if isinstance(entry, Unsettled) or entry.value is not ABSENT:
                 yield entry
         raise
-    yield from _host_facts(at(tree, "ansible_facts") or tree, evidence.name)
+    yield from _host_facts(at(tree, "ansible_facts") or tree)
 
 
 def _intact_facts(cut: Evidence) -> Table:
@@ -82,115 +82,81 @@ def _intact_facts(cut: Evidence) -> Table:
     return Table([] if has_second_host or has_repeated_fact else pairs, Place(cut.name))
 
 
-def _host_facts(facts: Node, file: str) -> Iterator[Observation | Unsettled]:
-    name = _fact(facts, "ansible_hostname") or _fact(facts, "ansible_fqdn")
+def _host_facts(facts: Node) -> Iterator[Observation | Unsettled]:
+    name = _fact(facts, "ansible_hostname") or _fact(facts, "ansible_fqdn", cited_as="ansible_hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
-        yield Observation(field="nodes", value=machine, source=_source(file, name, "ansible_hostname"), item=machine)
+        yield Observation("nodes", machine, name.source, machine)
     family = _fact(facts, "ansible_os_family")
     is_windows = family is not None and family.text == "Windows"
-    system = _windows(facts, file, machine) if is_windows else _linux(facts, file, machine)
+    system = _windows(facts, machine) if is_windows else _linux(facts, machine)
     distribution, version = _fact(facts, "ansible_distribution"), _fact(facts, "ansible_distribution_version")
     if distribution is not None and version is not None:
-        source = _source(file, distribution, "ansible_distribution")
-        yield from or_other_system(system, f"{distribution.text} {version.text}", source=source, machine=machine)
+        yield from or_other_system(system, f"{distribution.text} {version.text}", source=distribution.source, machine=machine)
     else:
         yield from system
-    yield from _hardware(facts, file, machine)
+    yield from _hardware(facts, machine)
 
 
-def _linux(facts: Node, file: str, machine: str) -> Iterator[Observation]:
+def _linux(facts: Node, machine: str) -> Iterator[Observation]:
     distribution, version = _fact(facts, "ansible_distribution"), _fact(facts, "ansible_distribution_version")
     if distribution is not None and version is not None and distribution.text in DISTRIBUTIONS:
-        source, variant = _source(file, version, "ansible_distribution_version"), _fact(facts, "ansible_distribution_release")
+        variant = _fact(facts, "ansible_distribution_release")
         display_name = f"{distribution.text} {variant.text}" if variant is not None else ""
-        yield from release_of(DISTRIBUTIONS[distribution.text], version.text, source, machine, called=display_name)
-    if (kernel := _fact(facts, "ansible_kernel")) is not None:
-        yield from running_kernel(kernel.text, _source(file, kernel, "ansible_kernel"), machine)
-    kind = _fact(facts, "ansible_architecture")
-    if kind is not None and kind.text in ARCHITECTURES:
-        source = _source(file, kind, "ansible_architecture")
-        yield Observation(field="nodes.os.architecture", value=ARCHITECTURES[kind.text], source=source, item=machine, written=kind.text)
+        yield from release_of(DISTRIBUTIONS[distribution.text], version.text, version.source, machine, called=display_name)
+    if kernel := _fact(facts, "ansible_kernel"):
+        yield from running_kernel(kernel.text, kernel.source, machine)
+    yield from observe_listed("nodes.os.architecture", ARCHITECTURES, _fact(facts, "ansible_architecture"), machine)
 
 
-def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
+def _windows(facts: Node, machine: str) -> Iterator[Observation]:
     # A caption is the full name, such as `Microsoft Windows Server 2019 Standard`.
-    captions = [fact for fact in (_fact(facts, "ansible_os_name"), _fact(facts, "ansible_distribution")) if fact is not None]
+    names = (_fact(facts, name, cited_as="operating system name") for name in ("ansible_os_name", "ansible_distribution"))
+    captions = list(filter(None, names))
     caption = next((candidate for candidate in captions if release_in(candidate.text)), None)
     if caption is not None:
-        source = _source(file, caption, "operating system name")
-        yield from evaluation_in(caption.text, source)
-        for field, value in (("nodes.os.release", release_in(caption.text)), ("nodes.os.edition", edition_in(caption.text))):
-            if value is not None:
-                yield Observation(field=field, value=value, source=source, item=machine, written=caption.text)
-    kind = _fact(facts, "ansible_architecture")
-    if kind is not None and caption is not None:
-        architecture = architecture_of(kind.text, caption.text)
-        if architecture is not None:
-            source = _source(file, kind, "ansible_architecture")
-            yield Observation(field="nodes.os.architecture", value=architecture, source=source, item=machine, written=kind.text)
+        yield from windows_named(caption.text, caption.source, machine)
+        kind = _fact(facts, "ansible_architecture")
+        if kind is not None and (architecture := architecture_of(kind.text, caption.text)):
+            yield kind.observe("nodes.os.architecture", architecture, machine)
+
     version = _fact(facts, "ansible_distribution_version")
-    if version is not None and (build := _BUILD.fullmatch(version.text)) is not None:
-        yield Observation(
-            field="nodes.os.build", value=build[1], source=_source(file, version, "ansible_distribution_version"), item=machine
-        )
+    if version is not None and (build := _BUILD.fullmatch(version.text)):
+        yield Observation("nodes.os.build", build[1], version.source, machine)
     for candidate in captions:
-        pack = re.search(r" Service Pack ([0-9])$", candidate.text)
-        if pack is not None:
-            yield Observation(
-                field="nodes.os.service_pack",
-                value=int(pack[1]),
-                source=_source(file, candidate, "operating system name"),
-                item=machine,
-                written=candidate.text,
-            )
+        if pack := re.search(r" Service Pack ([0-9])$", candidate.text):
+            yield candidate.observe("nodes.os.service_pack", int(pack[1]), machine)
     installation_type = _fact(facts, "ansible_os_installation_type")
     if installation_type is not None and installation_type.text in IS_SERVER_CORE:
-        core: Value = IS_SERVER_CORE[installation_type.text]
-        yield Observation(
-            field="nodes.os.server_core", value=core, source=_source(file, installation_type, "ansible_os_installation_type"), item=machine
-        )
-    yield from _windows_domain(facts, file, machine)
+        yield Observation("nodes.os.server_core", IS_SERVER_CORE[installation_type.text], installation_type.source, machine)
+    yield from _windows_domain(facts, machine)
 
 
-def _windows_domain(facts: Node, file: str, machine: str) -> Iterator[Observation]:
+def _windows_domain(facts: Node, machine: str) -> Iterator[Observation]:
     role = _fact(facts, "ansible_windows_domain_role")
     if role is not None and role.text.casefold() in DOMAIN_ROLE_WORDS:
-        source = _source(file, role, "ansible_windows_domain_role")
-        yield Observation(
-            field="nodes.domain_role", value=DOMAIN_ROLE_WORDS[role.text.casefold()], source=source, item=machine, written=role.text
-        )
+        yield role.observe("nodes.domain_role", DOMAIN_ROLE_WORDS[role.text.casefold()], machine)
+
     member, domain = _fact(facts, "ansible_windows_domain_member"), _fact(facts, "ansible_windows_domain")
     if member is None:
         return
     if member.text == "false":
-        yield Observation(field="nodes.domain", value=ABSENT, source=_source(file, member, "ansible_windows_domain_member"), item=machine)
+        yield Observation("nodes.domain", ABSENT, member.source, machine)
     elif member.text == "true" and domain is not None:
-        source = _source(file, domain, "ansible_windows_domain")
         if domain_name := plain_words(domain.text):
-            yield Observation(field="nodes.domain", value=domain_name.casefold(), source=source, item=machine)
+            yield Observation("nodes.domain", domain_name.casefold(), domain.source, machine)
 
 
-def _hardware(facts: Node, file: str, machine: str) -> Iterator[Observation]:
+def _hardware(facts: Node, machine: str) -> Iterator[Observation]:
     role, kind = _fact(facts, "ansible_virtualization_role"), _fact(facts, "ansible_virtualization_type")
     if role is not None and role.text == "guest" and kind is not None:
-        yield from observed_by_name("evidence/virtualisation", kind.text, _source(file, kind, "ansible_virtualization_type"), machine)
-    vendor, model = _sourced_fact(facts, "ansible_system_vendor", file), _sourced_fact(facts, "ansible_product_name", file)
-    yield from machine_kind(vendor, model, machine)
-    yield from cloud_of_chassis(_sourced_fact(facts, "ansible_chassis_asset_tag", file), machine)
+        yield from observed_by_name("evidence/virtualisation", kind.text, kind.source, machine)
+    yield from machine_kind(_fact(facts, "ansible_system_vendor"), _fact(facts, "ansible_product_name"), machine)
+    yield from cloud_of_chassis(_fact(facts, "ansible_chassis_asset_tag"), machine)
 
 
-def _sourced_fact(facts: Node, name: str, file: str) -> SourcedText | None:
-    fact = _fact(facts, name)
-    return SourcedText(fact.text, _source(file, fact, name)) if fact is not None else None
-
-
-def _fact(facts: Node, name: str) -> Scalar | None:
-    return scalar(facts, name) or scalar(facts, name.removeprefix("ansible_"))
-
-
-def _source(file: str, node: Scalar, place: str) -> Source:
-    return Source(file, line_of(node), place)
+def _fact(facts: Node, name: str, *, cited_as: str = "") -> SourcedText | None:
+    return with_source(scalar(facts, name) or scalar(facts, name.removeprefix("ansible_")), cited_as or name)
 
 
 READER = Reader(name="ansible-facts", reads="Ansible facts of one host (`ansible -m setup`), as JSON", recognises=recognises, read=read)

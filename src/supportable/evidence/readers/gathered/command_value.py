@@ -7,17 +7,17 @@ content is never used for recognition. `_COMMANDS` has the parser for each name.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from supportable.evidence.readers.linux.devices import database_file_system, sbd_disk_layers, watchdog_kind
 from supportable.evidence.readers.linux.package_list import not_installed, package_facts
-from supportable.evidence.readers.naming.hypervisors import SourcedText, machine_kind
+from supportable.evidence.readers.naming.hypervisors import machine_kind
 from supportable.evidence.readers.naming.kernel_releases import running_kernel
 from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES
 from supportable.evidence.readers.naming.other_systems import read_system_name
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.naming.windows_releases import functional_levels
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import SourcedText, lines_of, observe_listed
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.windows.failover_cluster import WORKGROUP
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, Value
@@ -29,16 +29,10 @@ _OF_ANY_LENGTH = ("database_file_systems.txt", "lsblk_sbd.txt")
 _ENABLED = {"enabled": True, "enabled-runtime": True, "disabled": False, "masked": False}
 
 
-def _word_parser(field: str, values: dict[str, Value]) -> Callable[[str, Source], Iterator[Observation]]:
+def _word_parser(field: str, values: Mapping[str, Value]) -> Callable[[str, Source], Iterable[Observation]]:
     """Return a parser that maps a word to a value of `field`."""
-
-    def parse(text: str, source: Source) -> Iterator[Observation]:
-        if text in values:
-            yield Observation(
-                field=field, value=values[text], source=source, item=THIS_MACHINE if field.startswith("nodes.") else None, written=text
-            )
-
-    return parse
+    item = THIS_MACHINE if field.startswith("nodes.") else None
+    return lambda text, source: observe_listed(field, values, SourcedText(text, source), item)
 
 
 def _functional_level(text: str, source: Source) -> Iterator[Observation]:
@@ -114,12 +108,12 @@ _COMMANDS = (
     ("(?:cat_.{0,40})?tainted", _taint),
     ("HDB_version", _hana_version),
     ("sapservices", _hana_systems),
-    ("uname_-[mpi]", _word_parser("nodes.os.architecture", dict(ARCHITECTURES))),
+    ("uname_-[mpi]", _word_parser("nodes.os.architecture", ARCHITECTURES)),
     ("uname_-r", running_kernel),
     ("oslevel_-[sr]", _aix_level),
-    ("systemctl_is-enabled_sbd(?:[.]service)?", _word_parser("cluster.sbd", dict(_ENABLED))),
+    ("systemctl_is-enabled_sbd(?:[.]service)?", _word_parser("cluster.sbd", _ENABLED)),
     (r"\(Get-Cluster\)\.ClusterFunctionalLevel", _functional_level),
-    (r"\(Get-Cluster\)\.AdministrativeAccessPoint", _word_parser("cluster.workgroup", dict(WORKGROUP))),
+    (r"\(Get-Cluster\)\.AdministrativeAccessPoint", _word_parser("cluster.workgroup", WORKGROUP)),
     ("dmidecode_-s_system-manufacturer", _firmware_parser("manufacturer")),
     ("dmidecode_-s_system-product-name", _firmware_parser("product-name")),
     # `collect` takes the machine's name in its cluster from these, and writes it into the manifest.
@@ -129,7 +123,7 @@ _COMMANDS = (
 """Pairs of a pattern for the file or command name and the parser for its output."""
 
 
-def _find_parser(name: str) -> Callable[[str, Source], Iterator[Found]] | None:
+def _find_parser(name: str) -> Callable[[str, Source], Iterable[Found]] | None:
     command = re.sub(r"\.(?:txt|out)$", "", name.rpartition("/")[2])
     if name.endswith(f"/watchdog0/{command}"):
         command = f"watchdog0/{command}"

@@ -22,7 +22,8 @@ from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, re
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import HANA, TIMINGS
-from supportable.evidence.readers.parsing.json_files import at, line_of, opens_object, read_document, rows, scalar, text_at
+from supportable.evidence.readers.parsing.json_files import at, line_of, opens_object, read_document, rows, scalar, text_at, with_source
+from supportable.evidence.readers.parsing.texts import observe_listed
 from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 from supportable.files.yaml_nodes import Items, Node
@@ -52,12 +53,11 @@ def _discoveries(tree: Node, file: str) -> Iterator[Found]:
 
 
 def _host(payload: Node, file: str) -> Iterator[Found]:
-    name, kind, version = scalar(payload, "hostname"), scalar(payload, "arch"), scalar(payload, "os_version")
+    name, version = scalar(payload, "hostname"), scalar(payload, "os_version")
     machine = machine_name(text_at(payload, "hostname"))
     if name is not None and machine:
         yield Observation("nodes", machine, Source(file, line_of(name), TRENTO_HOST), machine)
-    if kind is not None and kind.text in ARCHITECTURES:
-        yield Observation("nodes.os.architecture", ARCHITECTURES[kind.text], Source(file, line_of(kind), "arch"), machine, kind.text)
+    yield from observe_listed("nodes.os.architecture", ARCHITECTURES, with_source(scalar(payload, "arch"), "arch"), machine)
     if version is not None and (numbers := _SUSE_VERSION.fullmatch(version.text)):
         # SUSE's desktop writes its version in the same way, but is no node of a cluster.
         for observation in release_of("sles", f"{numbers[1]}.{numbers[2]}", Source(file, line_of(version), "os_version"), machine):

@@ -13,14 +13,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.hypervisors import SourcedText, machine_kind
+from supportable.evidence.readers.naming.hypervisors import machine_kind
 from supportable.evidence.readers.naming.kernel_releases import running_kernel
 from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, release_in_words
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.naming.other_systems import or_other_system
 from supportable.evidence.readers.parsing.completeness import unbroken
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import SourcedText, lines_of, observe_listed
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unsettled
 
@@ -50,10 +50,8 @@ def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
             yield from running_kernel(value.text.removeprefix("Linux "), value.source, machine)
         elif title == "Virtualization":
             yield from observed_by_name("evidence/virtualisation", value.text, value.source, machine)
-        elif title == "Architecture" and value.text in ARCHITECTURES:
-            yield Observation(
-                field="nodes.os.architecture", value=ARCHITECTURES[value.text], source=value.source, item=machine, written=value.text
-            )
+        elif title == "Architecture":
+            yield from observe_listed("nodes.os.architecture", ARCHITECTURES, value, machine)
     yield from machine_kind(values.get("Hardware Vendor"), values.get("Hardware Model"), machine)
 
 

@@ -14,14 +14,14 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.readers.marks import REDHAT_RELEASE
-from supportable.evidence.readers.naming.hypervisors import SourcedText, cloud_of_chassis, machine_kind, virtual_machine
+from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, machine_kind, virtual_machine
 from supportable.evidence.readers.naming.kernel_releases import running_kernel
 from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, release_in_words
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.naming.other_systems import or_other_system, read_system_name
 from supportable.evidence.readers.naming.signs import shown_by
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 

@@ -1,7 +1,13 @@
 """Reads package lists for the versions of Pacemaker, corosync, cman and corosync-qdevice, and for applications and third-party products.
 
-The line `pacemaker-2.1.7-5.el9.x86_64` gives the version of the cluster stack. `package_lines.py` parses the lines. What other packages
-mean is in the policy packs, as signs: rules that map a name to facts.
+The line `pacemaker-2.1.7-5.el9.x86_64` gives the version of the cluster stack. What other packages mean is in the policy packs, as
+signs: rules that map a name to facts. Here is a line of each form that `rpm`, `dpkg` and other tools write, with the name of its pattern:
+
+    bash-5.1.8-9.el9.x86_64                                                  _RPM
+    ii  bash  5.1-6ubuntu1  amd64  GNU Bourne Again SHell                    _DPKG
+    bash<TAB>5.1-6ubuntu1                                                    _DPKG_QUERY
+    bash       SUSE Linux Enterprise 15       4.4-150400.25.22               _TABLE
+    {"name":"bash","version":"5.1.8","release":"9.el9","arch":"x86_64"}      _INSIGHTS
 
 A filtered or cut list has the same format as a whole one. So nothing follows from a missing package unless the list has the packages of
 every Linux, all its lines were understood, and it goes on beyond the place where that package would be sorted.
@@ -12,8 +18,8 @@ from __future__ import annotations
 import fnmatch
 import re
 from collections.abc import Iterator, Mapping
+from typing import NamedTuple
 
-from supportable.evidence.readers.linux.package_lines import FORMS, package_in
 from supportable.evidence.readers.naming.installed_programs import shown_by_dated_package
 from supportable.evidence.readers.naming.kernel_releases import PACKAGES, only_installed_kernel
 from supportable.evidence.readers.naming.signs import Named, shown_by, shown_by_package
@@ -44,6 +50,28 @@ _ON_EVERY_LINUX = (("bash",), ("coreutils", "coreutils-single"), ("glibc", "libc
 """Packages that no system lacks, each with its names."""
 _WHOLE_SYSTEM_OVER = 100
 _AGAIN = "list the packages again"
+_NAME = r"(?P<name>\w[\w.+-]{0,120})"
+# A version may begin with a letter, as that of `lshw` does.
+_VERSION = r"(?P<version>\w[\w.+~^:]{0,120}-[\w.+~^]{1,120})"
+_ARCHITECTURE = r"(?P<architecture>x86_64(?:_v[2-4])?|noarch|aarch64|ppc(?:64(?:le)?)?|s390x?|i[3-6]86)"
+_DEBIAN_NAME = r"(?P<name>[a-z0-9][a-z0-9.+-]{1,120})(?::[a-z0-9]{2,10})?"
+
+# An sos report and `rpm -qa --last` add a date, or further columns after a tab.
+_RPM = re.compile(rf"{_NAME}-{_VERSION}\.{_ARCHITECTURE}(?:\t.*| .{{0,120}})?")
+_DPKG = re.compile(rf"[uirphc](?P<state>[ncHUFWti])R?[ \t]+{_DEBIAN_NAME}[ \t]+(?P<version>\w[\w.+~:-]{{0,120}}|<none>)(?:[ \t].*)?")
+_DPKG_QUERY = re.compile(rf"{_DEBIAN_NAME}\t(?P<version>[0-9][\w.+~:-]{{0,120}})")
+# A supportconfig pads the name to 35 columns, so only one space follows a longer one.
+_TABLE = re.compile(rf"{_NAME}(?:[ \t]{{2,}}|(?<=\S{{35}}) )\S.{{0,120}}?[ \t](?=[^\s0-9]{{0,20}}[0-9]){_VERSION}")
+# Insights has `rpm` print this. It looks like JSON, but quotes in the later values are not escaped.
+_INSIGHTS = re.compile(
+    rf'\{{"name": ?"{_NAME}", ?(?:"epoch": ?"[^"]{{0,20}}", ?)?"version": ?"(?P<version>[^"\s]{{1,120}})", ?'
+    r'(?:"epoch": ?"[^"]{0,20}", ?)?"release": ?"(?P<release>[^"\s]{1,120})", ?"arch": ?"(?P<architecture>[^"\s]{1,20})"[^{]*\}'
+)
+FORMS = (_RPM, _DPKG, _DPKG_QUERY, _TABLE, _INSIGHTS)
+
+_REMOVED = ("n", "c")
+"""The states in which `dpkg` still lists a package whose programs are gone."""
+_LINE_MAX = 4000
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -154,6 +182,31 @@ def _cluster_software(sources: Mapping[str, Source], file: str) -> Iterator[Obse
     if max(sources) > max(patterns):
         source = Source(file, 1, f"no cluster software among {len(sources)} packages")
         yield Observation(_CLUSTER_SOFTWARE, False, source, THIS_MACHINE, from_absence=True)
+
+
+class Package(NamedTuple):
+    """A line of a list. `version` includes the packager's release. `architecture` is empty unless `rpm` printed it."""
+
+    name: str
+    version: str
+    architecture: str
+    is_installed: bool
+
+
+def package_in(line: str) -> Package | None:
+    """Return the package that a line names.
+
+    >>> package_in("bash-5.1.8-9.el9.x86_64")
+    Package(name='bash', version='5.1.8-9.el9', architecture='x86_64', is_installed=True)
+    """
+    if len(line) >= _LINE_MAX:
+        return None
+    for form in FORMS:
+        if match := form.fullmatch(line.strip()):
+            parts = match.groupdict()
+            version = f"{parts['version']}-{parts['release']}" if "release" in parts else parts["version"]
+            return Package(parts["name"], version, parts.get("architecture", ""), is_installed=parts.get("state") not in _REMOVED)
+    return None
 
 
 READER = Reader(

@@ -15,7 +15,7 @@ from supportable.evidence.readers.naming.linux_releases import release_of
 from supportable.evidence.readers.naming.signs import Named, shown_by
 from supportable.evidence.readers.parsing.json_files import line_of, opens_object, read_document, rows, text_at
 from supportable.evidence.readers.parsing.texts import lines_of
-from supportable.evidence.readers.parsing.xml import read_beginning, root_tag
+from supportable.evidence.readers.parsing.xml import read_xml, root_tag
 from supportable.evidence.readers.reader import Evidence, Found, Hint, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 from supportable.files.yaml_nodes import Node
@@ -81,9 +81,7 @@ def _facts_of_list(products: list[_Product]) -> Iterator[Found]:
 
 
 def _read_product_file(evidence: Evidence) -> Iterator[Found]:
-    root, _, fault = read_beginning(evidence)
-    if fault is not None:
-        raise fault
+    root = read_xml(evidence)
     texts = {child.tag: child.text.strip() for child in root.children}
     source = Source(evidence.name, root.line)
     yield from _product_facts(_Product(texts.get("name", ""), source, texts.get("version", ""), is_base="baseproduct" in evidence.name))

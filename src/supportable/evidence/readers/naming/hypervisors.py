@@ -1,5 +1,6 @@
 """Classifies a machine from its firmware's manufacturer and model (SMBIOS type 1, Win32_ComputerSystem, /sys/class/dmi/id).
 
+>>> from supportable.facts.fact import Source
 >>> source = Source("dmidecode.txt")
 >>> facts = machine_kind(SourcedText("VMware, Inc.", source), SourcedText("VMware7,1", source), "db1")
 >>> [(fact.field, fact.value) for fact in facts]
@@ -13,10 +14,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from typing import NamedTuple
 
 from supportable.evidence.readers.naming.machines import plain_words
-from supportable.facts.fact import Observation, Source
+from supportable.evidence.readers.parsing.texts import SourcedText
+from supportable.facts.fact import Observation
 
 # Manufacturer or model prefixes that hypervisors give their guests, from the DMI vendor table in systemd's src/basic/virt.c; `rhev` and
 # `ovirt` map to KVM, as in Salt and Facter. `None` means a virtual machine with an unknown hypervisor.
@@ -78,13 +79,6 @@ _NUMBERED = re.compile(r"\s*(?:[0-9]{1,6}[:.)]?(?:\s{2,}|\t)|[0-9]{4}-[0-9]{2}-[
 _NOT_VIRTUAL = ".metal"
 # The model of Microsoft's virtual machines, whose manufacturer is `Microsoft Corporation`.
 _OF_MICROSOFT = "virtual machine"
-
-
-class SourcedText(NamedTuple):
-    """A text value from the evidence, with its source."""
-
-    text: str
-    source: Source
 
 
 def machine_kind(vendor: SourcedText | None, model: SourcedText | None, item: str) -> Iterator[Observation]:

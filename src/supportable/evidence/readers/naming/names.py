@@ -15,7 +15,6 @@ from typing import NamedTuple
 
 from supportable.facts.fact import Observation, Source, Value
 from supportable.facts.fields import FIELDS, fold
-from supportable.files.yaml_nodes import Items, Scalar, Table
 
 _FOLDER = Path(__file__).parents[3] / "names"
 _OWN_KEYS = ("name", "source", "place")
@@ -57,27 +56,16 @@ def observed_by_name(table: str, text: str, source: Source, item: str | None) ->
 @lru_cache(maxsize=8)
 def _load_table(table: str) -> dict[str, Name]:
     # Imported lazily for fast startup: most evidence needs no table.
+    from supportable.evidence.readers.parsing.json_files import at, rows, text_at
     from supportable.files.strict_yaml import read_marked
 
     tree, _ = read_marked((_FOLDER / f"{table}.yaml").read_text("utf-8"), f"names/{table}.yaml")
-    entries = tree.get("entries") if isinstance(tree, Table) else None
-    sources = tree.get("sources") if isinstance(tree, Table) else None
-    titles = {key.text: _text_at(source, "title") for key, source in sources.pairs} if isinstance(sources, Table) else {}
     names: dict[str, Name] = {}
-    for entry in entries.items if isinstance(entries, Items) else []:
-        if isinstance(entry, Table):
-            values: dict[str, Value] = {}
-            for key, node in entry.pairs:
-                if key.text not in _OWN_KEYS and isinstance(node, Scalar):
-                    values[key.text] = _value(key.text, node.text)
-            citation = f"names/{table}.yaml: {titles.get(_text_at(entry, 'source'), '')}, {_text_at(entry, 'place')}"
-            names[fold(_text_at(entry, "name"))] = Name(values, citation)
+    for entry in rows(at(tree, "entries")):
+        values = {key.text: _value(key.text, text_at(entry, key.text)) for key, _ in entry.pairs if key.text not in _OWN_KEYS}
+        title = text_at(tree, "sources", text_at(entry, "source"), "title")
+        names[fold(text_at(entry, "name"))] = Name(values, f"names/{table}.yaml: {title}, {text_at(entry, 'place')}")
     return names
-
-
-def _text_at(node: object, key: str) -> str:
-    value = node.get(key) if isinstance(node, Table) else None
-    return value.text if isinstance(value, Scalar) else ""
 
 
 def _value(field: str, text: str) -> Value:

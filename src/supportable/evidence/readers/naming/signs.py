@@ -103,7 +103,7 @@ def shown_by_settings(name: str, settings: Mapping[str, tuple[str, int]], file: 
     return shown_by("settings", [Named(name, Source(file, min(lines.values(), default=1)), values, lines)])
 
 
-def shown_by_package(name: str, version: str, source: Source, machine: str = THIS_MACHINE) -> Iterator[Observation | Hint]:
+def shown_by_package(name: str, version: str, source: Source) -> Iterator[Observation | Hint]:
     """Yield the facts that an installed package indicates; its version may have an epoch and the number of the packager's release."""
     for sign in signs_named("package", name):
         # `1:2.1.7-5.el9` is version 2.1.7.
@@ -115,7 +115,7 @@ def shown_by_package(name: str, version: str, source: Source, machine: str = THI
             facts.append((sign.version_in, upstream))
         if sign.release and (release := release_numbered(sign.release, upstream)):
             facts.append(("workload.release", release))
-        yield from _findings_of_sign(sign, facts, name, source, machine)
+        yield from _findings_of_sign(sign, facts, name, source, THIS_MACHINE)
 
 
 def release_numbered(series: str, version: str) -> str | None:

@@ -7,6 +7,7 @@ Clients and semi-annual releases share build numbers with servers, so the captio
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.facts.fact import Observation, Source
@@ -117,6 +118,14 @@ def evaluation_in(caption: str, source: Source) -> list[Observation]:
     if _EVALUATION.search(caption) and release_in(caption) not in (None, AZURE_LOCAL):
         return [Observation(WINDOWS_EVALUATION, True, source)]
     return []
+
+
+def windows_named(caption: str, source: Source, machine: str) -> Iterator[Observation]:
+    """Yield the release and edition in the caption of a Windows server, and that it is an evaluation version."""
+    yield from evaluation_in(caption, source)
+    for field, value in (("nodes.os.release", release_in(caption)), ("nodes.os.edition", edition_in(caption))):
+        if value is not None:
+            yield Observation(field, value, source, machine, written=caption)
 
 
 def architecture_of(written: str, caption: str) -> str | None:

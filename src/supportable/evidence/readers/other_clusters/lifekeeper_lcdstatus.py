@@ -41,10 +41,10 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
         # The first column of the row below `LOCAL TAG ID ...` is the machine that printed it.
         first_row = lines[heading_line].split() if heading_line < len(lines) else []
         if first_row:
-            yield from _observe_machine(first_row[0], Source(evidence.name, heading_line + 1, "LOCAL"))
+            yield from nodes_named([machine_name(first_row[0])], Source(evidence.name, heading_line + 1, "LOCAL"), whole=False)
     for number, line in enumerate(lines, 1):
         if path := _PATH.fullmatch(line.strip()):
-            yield from _observe_machine(path[1], Source(evidence.name, number, "MACHINE"))
+            yield from nodes_named([machine_name(path[1])], Source(evidence.name, number, "MACHINE"), whole=False)
     if _MACHINES_HEADING in lines:
         yield from _read_known_machines(lines, evidence.name)
 
@@ -54,11 +54,6 @@ def _find_first_heading(lines: list[str]) -> int | None:
         if _SHORT.match(line) or _DETAILED.match(line):
             return number
     return None
-
-
-def _observe_machine(written: str, source: Source) -> Iterator[Observation]:
-    if name := machine_name(written):
-        yield Observation(field="nodes", value=name, source=source, item=name)
 
 
 def _read_known_machines(lines: list[str], file: str) -> Iterator[Observation | Listed]:

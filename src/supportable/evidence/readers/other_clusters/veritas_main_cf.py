@@ -140,10 +140,9 @@ def _facts_from_groups(evidence: Evidence) -> Iterator[Observation]:
         line = text.count("\n", 0, group.start(1)) + 1
         if number == 0:
             yield Observation("cluster.service", "veritas-cluster-server", Source(evidence.name, line, "SystemList"))
-        for system in group[1].split(","):
-            name = machine_name(system.partition("=")[0].strip().strip('"'))
-            if name:
-                yield Observation(field="nodes", value=name, source=Source(evidence.name, line, "SystemList"), item=name)
+        systems = [system.partition("=")[0].strip().strip('"') for system in group[1].split(",")]
+        for name in filter(None, map(machine_name, systems)):
+            yield Observation("nodes", name, Source(evidence.name, line, "SystemList"), name)
 
 
 def _parse_clauses(evidence: Evidence) -> Iterator[_Clause]:

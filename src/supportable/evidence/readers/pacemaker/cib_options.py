@@ -15,19 +15,18 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from supportable.evidence.readers.pacemaker.pacemaker_options import OLDER_NAMES, OPTIONS, WATCHDOG_TIMEOUTS, ignored_options, watchdog
-from supportable.evidence.readers.pacemaker.pacemaker_values import parse_score, value
+from supportable.evidence.readers.pacemaker.pacemaker_options import (
+    OLDER_NAMES,
+    OPTIONS,
+    WATCHDOG_TIMEOUTS,
+    WRITTEN_BY_THE_CLUSTER,
+    ignored_options,
+    watchdog,
+)
+from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value, parse_score
 from supportable.evidence.readers.parsing.xml import Element
 from supportable.facts.fact import ABSENT, Observation, Source
 
-# The cluster sets these itself, so a missing one is unknown rather than absent.
-_WRITTEN_BY_THE_CLUSTER = {
-    "cluster.name": "cluster-name",
-    "cluster.stack": "cluster-infrastructure",
-    "cluster.version": "dc-version",
-    # "set automatically by the cluster according to whether SBD is detected to be in use" (pacemaker eaa71db837)
-    "cluster.sbd": "have-watchdog",
-}
 _BOOTSTRAP = "cib-bootstrap-options"
 
 
@@ -47,8 +46,9 @@ def read_options(config: Element, file: str, *, is_pacemaker_1: bool, is_intact:
     for ignored in ignored_options(settings, version.text if version else ""):
         settings.pop(ignored, None)
 
-    for field, option in _WRITTEN_BY_THE_CLUSTER.items():
-        yield from _observe(field, settings.get(option))
+    for field, (option,) in WRITTEN_BY_THE_CLUSTER.items():
+        if setting := settings.get(option):
+            yield from observe_value(field, setting.text, setting.source)
     for field, spellings in OPTIONS.items():
         given = [settings[spelling] for spelling in spellings if spelling in settings]
         if not given and OLDER_NAMES.get(field) in settings:
@@ -57,22 +57,14 @@ def read_options(config: Element, file: str, *, is_pacemaker_1: bool, is_intact:
             given = [settings[OLDER_NAMES[field]]]
         if None in given:
             continue
-        for setting in given:
-            yield from _observe(field, setting)
+        for setting in filter(None, given):
+            yield from observe_value(field, setting.text, setting.source)
         if not given and is_complete:
             yield Observation(field, ABSENT, Source(file, config.line, f"no nvpair {' or '.join(spellings)}"))
 
     known = {option: setting for option, setting in settings.items() if setting is not None}
     is_timeout_unknown = any(settings[option] is None for option in WATCHDOG_TIMEOUTS if option in settings)
     yield from watchdog(known, Source(file, config.line), whole=is_complete and not is_timeout_unknown)
-
-
-def _observe(field: str, setting: _Setting | None) -> Iterator[Observation]:
-    if setting is None:
-        return
-    parsed = value(field, setting.text)
-    if parsed is not None:
-        yield Observation(field, parsed, setting.source)
 
 
 def _find_settings(config: Element, file: str, *, is_intact: bool) -> tuple[_Settings, bool]:

@@ -15,9 +15,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.machines import machine_name, plain_words
+from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import shown_by_settings
-from supportable.evidence.readers.pacemaker.corosync_conf import two_node_mode
+from supportable.evidence.readers.pacemaker.corosync_conf import read_name_and_transport, read_number, two_node_mode
 from supportable.evidence.readers.parsing.completeness import LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, NodeEntry, Reader, head_has
@@ -35,7 +35,6 @@ _PROTOCOL = re.compile(r"totem\.interface\.[0-9]{1,3}\.knet_transport")
 
 _AGAIN = "run `corosync-cmapctl` again and save its output"
 
-_NUMBER = re.compile("[0-9]{1,9}")
 
 _Keys = dict[str, tuple[str, int]]
 """The value and the line number of each key."""
@@ -52,14 +51,11 @@ def read(evidence: Evidence) -> Iterator[Found]:
             keys.setdefault(match[1], (match[3].strip(), number))
     first = min((line for _, line in keys.values()), default=1)
     yield Observation("cluster.stack", "corosync", Source(evidence.name, first, "corosync keys"))
-    for field, key in (("cluster.name", "totem.cluster_name"), ("cluster.transport", "totem.transport")):
-        written, key_line = keys.get(key, _UNSET)
-        text = plain_words(written)
-        if text is not None and (FIELDS[field].kind == "text" or text in FIELDS[field].values):
-            yield Observation(field, text, Source(evidence.name, key_line, key))
+    yield from read_name_and_transport(keys, evidence.name)
     checker = LineChecker(evidence.name, _AGAIN)
     is_complete = _runs_from_nodes_to_totem(keys) and checker.of(lines, _KEY)
-    yield from _read_token_timeout(keys, evidence.name)
+    token_key = "totem.token" if "totem.token" in keys else "runtime.config.totem.token"
+    yield from read_number(keys, token_key, "cluster.token_timeout_ms", evidence.name)
     yield from _read_quorum(keys, evidence.name, is_complete=is_complete)
     if is_complete:
         yield from _count_links(keys, evidence.name)
@@ -75,21 +71,12 @@ def _runs_from_nodes_to_totem(keys: _Keys) -> bool:
     return has_first_node and any(key.startswith("totem.") for key in keys)
 
 
-def _read_token_timeout(keys: _Keys, file: str) -> Iterator[Observation]:
-    key = "totem.token" if "totem.token" in keys else "runtime.config.totem.token"
-    text, line = keys.get(key, _UNSET)
-    if _NUMBER.fullmatch(text):
-        yield Observation("cluster.token_timeout_ms", int(text), Source(file, line, key))
-
-
 def _read_quorum(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Observation]:
     """Yield the expected votes, the two-node mode and the quorum device, which apply only if votequorum is the provider."""
     provider, provider_line = keys.get("quorum.provider", _UNSET)
     if provider != "corosync_votequorum":
         return
-    votes, votes_line = keys.get("quorum.expected_votes", _UNSET)
-    if _NUMBER.fullmatch(votes):
-        yield Observation("cluster.expected_votes", int(votes), Source(file, votes_line, "quorum.expected_votes"))
+    yield from read_number(keys, "quorum.expected_votes", "cluster.expected_votes", file)
 
     has_device = "quorum.device.model" in keys
     positions = {node["position"] for node in map(_NODE.fullmatch, keys) if node}

@@ -46,9 +46,12 @@ def read(evidence: Evidence) -> Iterator[Found]:
     provider, _ = config.values.get("quorum.provider", _UNSET)
     has_votequorum = provider == "corosync_votequorum"
 
-    yield from _read_totem(config, file)
+    first_line = min(config.first_lines.values(), default=1)
+    yield Observation("cluster.stack", "corosync", Source(file, config.first_lines.get("totem", first_line), "totem"))
+    yield from read_name_and_transport(config.values, file)
+    yield from read_number(config.values, "totem.token", "cluster.token_timeout_ms", file)
     if has_votequorum:
-        yield from _read_number(config, "quorum.expected_votes", "cluster.expected_votes", file)
+        yield from read_number(config.values, "quorum.expected_votes", "cluster.expected_votes", file)
         is_pair = len(nodes) == 2 and not config.all("quorum.device")
         yield from two_node_mode(config.values, file, is_whole_pair=is_pair and config.error is None)
     yield from _count_links(config, file)
@@ -65,20 +68,18 @@ def read(evidence: Evidence) -> Iterator[Found]:
     yield from (_read_node(node, file) for node in nodes)
 
 
-def _read_totem(config: Sections, file: str) -> Iterator[Observation]:
-    """Yield the stack, the cluster's name, the transport and the token timeout."""
-    first_line = min(config.first_lines.values(), default=1)
-    yield Observation("cluster.stack", "corosync", Source(file, config.first_lines.get("totem", first_line), "totem"))
+def read_name_and_transport(settings: Mapping[str, tuple[str, int]], file: str) -> Iterator[Observation]:
+    """Yield the cluster's name and its transport. `settings` has the value and the line of each key."""
     for field, key in (("cluster.name", "totem.cluster_name"), ("cluster.transport", "totem.transport")):
-        text, line = config.values.get(key, _UNSET)
+        text, line = settings.get(key, _UNSET)
         words = plain_words(text)
         if words is not None and (FIELDS[field].kind == "text" or words in FIELDS[field].values):
             yield Observation(field, words, Source(file, line, key))
-    yield from _read_number(config, "totem.token", "cluster.token_timeout_ms", file)
 
 
-def _read_number(config: Sections, key: str, field: str, file: str) -> Iterator[Observation]:
-    text, line = config.values.get(key, _UNSET)
+def read_number(settings: Mapping[str, tuple[str, int]], key: str, field: str, file: str) -> Iterator[Observation]:
+    """Yield the value of a key for a field, if it is a whole number."""
+    text, line = settings.get(key, _UNSET)
     if re.fullmatch("[0-9]{1,9}", text):
         yield Observation(field, int(text), Source(file, line, key))
 

@@ -21,7 +21,7 @@ from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.pacemaker.pacemaker_values import value
+from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, NodeEntry, Reader, head_has
 from supportable.facts.addresses import is_address
@@ -109,9 +109,7 @@ def _read_proxmox_line(title: str, text: str, source: Source) -> Iterator[Observ
     if title == "Config Version":
         yield from _observe_proxmox_host(source)
     elif field := _PROXMOX_FIELDS.get(title):
-        parsed = value(field, text)
-        if parsed is not None:
-            yield Observation(field, parsed, source)
+        yield from observe_value(field, text, source)
 
 
 def _read_quorum_line(title: str, text: str, source: Source) -> Iterator[Observation]:

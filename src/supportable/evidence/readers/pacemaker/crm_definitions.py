@@ -2,6 +2,8 @@ r"""Splits the output of `crm configure show` into definitions: its statements, 
 
 >>> [definition.text for definition in read_definitions(["node 1: n1", "primitive ip IPaddr2 \\", "  params ip=10.0.0.9"])]
 ['node 1: n1', 'primitive ip IPaddr2 params ip=10.0.0.9']
+
+`crm` prints a definition as `xml <...>` if its own syntax would lose some detail. Most of those are rewritten in that syntax here.
 """
 
 from __future__ import annotations
@@ -9,11 +11,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from supportable.evidence.readers.pacemaker.crm_xml import parse_xml_definition, write_as_crm
-from supportable.evidence.readers.parsing.xml import Element
+from supportable.errors import UnreadableEvidence
+from supportable.evidence.readers.parsing.xml import Element, read_xml
+from supportable.evidence.readers.reader import Evidence
 
 # An `ERROR:` is not among them: it may stand for a definition that was left out.
 _IGNORED = ("#", "WARNING: ", "INFO: ")
+_RESOURCES = {"primitive": "primitive", "template": "rsc_template"}
+_PARENTS = {"group": "group", "clone": "clone", "master": "ms"}
 
 
 class Definition(NamedTuple):
@@ -55,9 +60,54 @@ def _join_lines(lines: list[str]) -> Iterator[Definition]:
 
 def _read_xml(definition: Definition) -> Definition:
     """Return an `xml` definition in the ordinary syntax, or else with its element. Any other stays as it is."""
-    element = parse_xml_definition(definition.text) if definition.text.startswith("xml ") else None
-    if element is None:
+    if not definition.text.startswith("xml "):
         return definition
-    if text := write_as_crm(element):
+    try:
+        element = read_xml(Evidence("", definition.text.removeprefix("xml").strip()))
+    except UnreadableEvidence:
+        return definition
+    if text := _write_as_crm(element):
         return definition._replace(text=text, lines=(text,))
     return definition._replace(element=element)
+
+
+def _write_as_crm(element: Element) -> str | None:
+    """Return a node, a resource or a set of properties in the syntax of `crm`, with as much as is read of it.
+
+    >>> _write_as_crm(read_xml(Evidence("", '<primitive id="f" class="stonith" type="fence_xvm"><operations/></primitive>')))
+    'primitive f stonith:fence_xvm'
+    """
+    name = element.get("id")
+    if element.tag in _RESOURCES:
+        agent = ":".join(filter(None, map(element.get, ("class", "provider", "type")))) or f"@{element.get('template')}"
+        words = [f"{_RESOURCES[element.tag]} {name} {agent}", *_write_sets(element)]
+        words += [f"op {operation.get('name')} enabled={operation.get('enabled', 'true')}" for operation in element.all("op")]
+    elif element.tag in _PARENTS:
+        children = [child.get("id") or "" for child in element.children if child.tag in ("primitive", "group", "crmsh-ref")]
+        words = [f"{_PARENTS[element.tag]} {name}", *children, "meta", *_write_sets(element)]
+    elif element.tag == "bundle":
+        words = [f"bundle {name} meta"]
+    elif element.tag == "node":
+        words = [f"node {name}: {element.get('uname')}:{element.get('type', 'member')} attributes", *_write_sets(element)]
+    elif element.tag == "cluster_property_set":
+        words = [f"property {name}:", *(["rule"] if element.child("rule") else _write_pairs(element))]
+    else:
+        return None
+    return " ".join(words)
+
+
+def _write_sets(element: Element) -> list[str]:
+    """Return the `name="value"` pairs of an element's attribute sets. A set with a rule may not be in effect, and is left out."""
+    pairs = []
+    for child in element.children:
+        if child.tag in ("instance_attributes", "meta_attributes") and child.child("rule") is None:
+            pairs += _write_pairs(child)
+    return pairs
+
+
+def _write_pairs(attributes: Element) -> list[str]:
+    pairs = []
+    for pair in attributes.all("nvpair"):
+        text = " ".join((pair.get("value") or "").replace('"', "'").split())
+        pairs.append(f'{pair.get("name")}="{text}"')
+    return pairs

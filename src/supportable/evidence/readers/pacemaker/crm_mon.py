@@ -29,7 +29,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import (
     resource_facts,
     without_resources,
 )
-from supportable.evidence.readers.pacemaker.pacemaker_values import boolean, value
+from supportable.evidence.readers.pacemaker.pacemaker_values import boolean, observe_value
 from supportable.evidence.readers.parsing.xml import Element, read_beginning, root_tag
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.facts.fact import Listed, Observation, Source
@@ -99,11 +99,8 @@ def _read_resources(root: Element, summary: Element, evidence: Evidence) -> Iter
 
 def _observe_attribute(name: str, element: Element | None, attribute: str, file: str) -> Iterator[Observation]:
     """Yield the XML attribute as a value of the field `name`, if it is present and valid."""
-    if element is None or element.get(attribute) is None:
-        return
-    parsed = value(name, element.get(attribute))
-    if parsed is not None:
-        yield Observation(name, parsed, Source(file, element.line, f"{element.tag} {attribute}"))
+    if element is not None:
+        yield from observe_value(name, element.get(attribute), Source(file, element.line, f"{element.tag} {attribute}"))
 
 
 def _node_attributes(root: Element, file: str) -> Iterator[Attribute]:

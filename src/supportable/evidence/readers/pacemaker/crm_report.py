@@ -25,8 +25,9 @@ from supportable.evidence.readers.naming.other_systems import or_other_system
 from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_status
 from supportable.evidence.readers.pacemaker.status_fencing import read_listed_devices
 from supportable.evidence.readers.parsing.completeness import LineChecker
+from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
-from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unsettled, Value
+from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unsettled
 from supportable.facts.versions import version_key
 
 # With `_MONITOR`, recognises text that starts with the headings of `sysinfo.txt`, or with the summary that `crm_mon` prints.
@@ -55,10 +56,7 @@ _VERSION_FIELDS = {"pacemaker": "nodes.cluster_stack_version", "corosync": "node
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts. Raise `UnreadableEvidence` for binary data, or if the text ends before the package list."""
-    lines = evidence.text.split("\n")
-    for number, line in enumerate(lines, 1):
-        if "\0" in line:
-            raise UnreadableEvidence("it contains binary data", Place(evidence.name, number), "collect the file again; it may be damaged")
+    lines = lines_of(evidence, "collect the file again; it may be damaged")
     if _SYSINFO.search(evidence.head):
         yield from _read_sysinfo(lines, evidence.name)
     else:
@@ -72,7 +70,7 @@ def _read_sysinfo(lines: list[str], file: str) -> Iterator[Observation | Unsettl
         words = line.strip()
         package = _PACKAGE.fullmatch(words) or _RPM_NAME.fullmatch(words)
         if package is not None and package[1] in _VERSION_FIELDS and version_key(package[2]) is not None:
-            yield _machine_observation(_VERSION_FIELDS[package[1]], package[2], Source(file, number, f"package {package[1]}"))
+            yield Observation(_VERSION_FIELDS[package[1]], package[2], Source(file, number, f"package {package[1]}"), THIS_MACHINE)
         elif package is not None and package[1] == "glibc" and package[3]:
             yield from release_in_words(package[3], Source(file, number, "distribution of package glibc"), THIS_MACHINE, with_pack=False)
         elif words.startswith("Distribution: ") and not words.endswith((" None", " Unknown")):
@@ -81,7 +79,7 @@ def _read_sysinfo(lines: list[str], file: str) -> Iterator[Observation | Unsettl
             yield from running_kernel(words.removeprefix("Kernel release: "), Source(file, number, "Kernel release"))
         elif words.removeprefix("Architecture: ") in ARCHITECTURES and words.startswith("Architecture: "):
             architecture = ARCHITECTURES[words.removeprefix("Architecture: ")]
-            yield _machine_observation("nodes.os.architecture", architecture, Source(file, number, "Architecture"))
+            yield Observation("nodes.os.architecture", architecture, Source(file, number, "Architecture"), THIS_MACHINE)
     has_headings = any(line.startswith("#####") for line in lines)
     if has_headings and not any(line.strip().startswith(_LATE_HEADINGS) for line in lines):
         raise UnreadableEvidence("it ends before the list of packages", Place(file, len(lines)), "create the report again")
@@ -105,10 +103,6 @@ def _read_distribution(lines: list[str], source: Source) -> Iterator[Observation
         yield from or_other_system(release, text, source=source, machine=THIS_MACHINE)
     else:
         yield from release
-
-
-def _machine_observation(name: str, found: Value, source: Source) -> Observation:
-    return Observation(field=name, value=found, source=source, item=THIS_MACHINE)
 
 
 READER = Reader(

@@ -59,8 +59,7 @@ def _versions(system: Sequence[Attribute]) -> Iterator[Hint]:
     for attribute in system:
         if attribute.name == "version" and HANA_VERSION.fullmatch(attribute.value):
             for observation in product_facts(HANA[0], attribute.value, attribute.source):
-                field, version, source, item, written, named_by = observation[:6]
-                yield Hint(field, version, source, item, written, named_by, rank=INSTALLED, applications=HANA)
+                yield Hint(*observation[:6], rank=INSTALLED, applications=HANA)
 
 
 def replication_timing(systems: Sequence[Sequence[Attribute]]) -> Iterator[Hint]:

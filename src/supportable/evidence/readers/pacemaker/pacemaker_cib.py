@@ -81,8 +81,9 @@ def read(evidence: Evidence) -> Iterator[Found]:
         yield Observation("cluster.have_quorum", quorum, Source(file, cib.line, "cib have-quorum"))
 
     # With `--scope`, the root is the configuration itself or its options.
-    configuration = cib.child("configuration") if cib.tag == "cib" else cib
-    options = cib if cib.tag == "crm_config" else _child(configuration, "crm_config")
+    path = ("configuration",) if cib.tag == "cib" else ()
+    configuration = cib.at(*path)
+    options = cib if cib.tag == "crm_config" else cib.at(*path, "crm_config")
     if options is not None:
         # The feature set of Pacemaker 1 is 3.0 at most.
         is_pacemaker_1 = (cib.get("crm_feature_set") or "").startswith(("1.", "2.", "3.0."))
@@ -90,15 +91,15 @@ def read(evidence: Evidence) -> Iterator[Found]:
     attributes = list(_attributes(cib, file))
     yield from attribute_facts(attributes)
 
-    section = _child(configuration, "resources")
+    section = cib.at(*path, "resources")
     resources = [] if section is None else list(_resources(section, file))
     has_all_resources = section is not None and is_intact(section)
     if section is not None and has_all_resources:
         yield from without_resources(resources, Source(file, section.line))
     yield from resource_facts(resources, whole=has_all_resources)
-    if constraints := _child(configuration, "constraints"):
+    if constraints := cib.at(*path, "constraints"):
         yield from constraint_facts(cib_constraints(constraints, file), resources)
-    nodes = _child(configuration, "nodes")
+    nodes = cib.at(*path, "nodes")
     if nodes is not None:
         yield from _members(nodes, file, whole=is_intact(nodes))
 
@@ -123,10 +124,6 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if status is not None and not any(words.strip() for _, words in _words_in(status)):
         yield from faults_in_cib(cib, resources, file)
     checker.settle()
-
-
-def _child(parent: Element | None, tag: str) -> Element | None:
-    return None if parent is None else parent.child(tag)
 
 
 def _words_in(section: Element) -> Iterator[Line]:

@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterator, Mapping
 
-from supportable.evidence.readers.pacemaker.pacemaker_values import boolean, value
+from supportable.evidence.readers.pacemaker.pacemaker_values import boolean, observe_value, value
 from supportable.facts.fact import ABSENT, Observation, Source
 
 # Both spellings since ClusterLabs/pacemaker a4f6331d6b (2025-09-05).
@@ -28,10 +28,11 @@ OLDER_NAMES = {
     "cluster.startup_fencing": "startup_fencing",
 }
 # The cluster sets these itself, so a missing one is unknown rather than absent.
-_WRITTEN_BY_THE_CLUSTER = {
+WRITTEN_BY_THE_CLUSTER = {
     "cluster.name": ("cluster-name",),
     "cluster.stack": ("cluster-infrastructure",),
     "cluster.version": ("dc-version",),
+    # "set automatically by the cluster according to whether SBD is detected to be in use" (pacemaker eaa71db837)
     "cluster.sbd": ("have-watchdog",),
 }
 WATCHDOG_TIMEOUTS = ("stonith-watchdog-timeout", "fencing-watchdog-timeout")
@@ -79,7 +80,7 @@ def configured(given: Given, listed: Source, *, whole: bool) -> Iterator[Observa
     dc_version = _dc_version(given)
     ignored = ignored_options(given, dc_version)
     given = {option: setting for option, setting in given.items() if option not in ignored}
-    for field, spellings in {**OPTIONS, **_WRITTEN_BY_THE_CLUSTER}.items():
+    for field, spellings in {**OPTIONS, **WRITTEN_BY_THE_CLUSTER}.items():
         options = [option for option in spellings if option in given]
         older_name = OLDER_NAMES.get(field, "")
         if not options and older_name in given:
@@ -88,10 +89,7 @@ def configured(given: Given, listed: Source, *, whole: bool) -> Iterator[Observa
                 continue
             options = [older_name]
         for option in options:
-            text, source = given[option]
-            parsed = value(field, text)
-            if parsed is not None:
-                yield Observation(field, parsed, source)
+            yield from observe_value(field, *given[option])
         if not options and whole and field in OPTIONS:
             yield Observation(field, ABSENT, listed._replace(place=f"no property {' or '.join(spellings)}"))
     yield from watchdog(given, listed, whole=whole)

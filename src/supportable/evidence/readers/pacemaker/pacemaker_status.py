@@ -20,7 +20,7 @@ from supportable.evidence.readers.naming.signs import Named, shown_by
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_health import faults_in_text
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, resource_facts, status_resource
-from supportable.evidence.readers.pacemaker.pacemaker_values import value
+from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
 from supportable.evidence.readers.parsing.completeness import Line, nodes_named
 from supportable.evidence.readers.reader import Found
 from supportable.facts.fact import Listed, Observation, Source
@@ -70,15 +70,15 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
         if title == "Stack" and is_in_summary:
             has_stack_line = True
             yield Observation("cluster.service", "pacemaker", Source(file, number, title))
-            yield from _observe("cluster.stack", text.removesuffix(" (Pacemaker is running)"), Source(file, number, title))
+            yield from observe_value("cluster.stack", text.removesuffix(" (Pacemaker is running)"), Source(file, number, title))
         elif title in _TITLES and is_in_summary:
-            yield from _observe(_TITLES[title], text, Source(file, number, title))
+            yield from observe_value(_TITLES[title], text, Source(file, number, title))
         elif match := _CONTROLLER.fullmatch(words):
             source = Source(file, number, "Current DC")
             if not has_stack_line and match["version"]:
                 yield Observation("cluster.service", "pacemaker", source)
             yield Observation("cluster.have_quorum", match["quorum"] == "with", source)
-            yield from _observe("cluster.version", match["version"], source)
+            yield from observe_value("cluster.version", match["version"], source)
             controller = _Controller(machine_name(match["node"]), source)
         elif match := _CONFIGURED.fullmatch(words):
             node_count = _NodeCount(int(match[1]), Source(file, number, "nodes configured"))
@@ -140,9 +140,3 @@ def _complete_line(start: str, following: list[str]) -> str:
         if _CONTROLLER.fullmatch(candidate) or _WHOLE_MEMBER_LIST.fullmatch(candidate):
             return candidate
     return start
-
-
-def _observe(name: str, words: str | None, source: Source) -> Iterator[Observation]:
-    parsed = value(name, words)
-    if parsed is not None:
-        yield Observation(name, parsed, source)

@@ -6,10 +6,11 @@ Pacemaker's version ends with its source revision (`1.1.16-12.el7_4.2-94ff4df`),
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 
 from supportable.evidence.fencing.records import INFINITY
 from supportable.evidence.readers.naming.machines import plain_words
-from supportable.facts.fact import Value
+from supportable.facts.fact import Observation, Source, Value
 from supportable.facts.fields import FIELDS
 
 # Pacemaker Explained, "Configuration Value Types": boolean.
@@ -62,6 +63,13 @@ def version(text: str | None) -> str | None:
     written = (text or "").strip()[:300]
     match = _WITH_REVISION.fullmatch(written) or _WITHOUT_REVISION.fullmatch(written)
     return match[1] if match and not _BY_HEARTBEAT.fullmatch(written) else None
+
+
+def observe_value(field: str, text: str | None, source: Source) -> Iterator[Observation]:
+    """Yield the observation of a text, unless it is missing or no value of `field`."""
+    parsed = value(field, text)
+    if parsed is not None:
+        yield Observation(field, parsed, source)
 
 
 def value(field: str, text: str | None) -> Value | None:

@@ -35,7 +35,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import (
     resource_facts,
     without_resources,
 )
-from supportable.evidence.readers.pacemaker.pacemaker_values import value
+from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
 from supportable.evidence.readers.pacemaker.pcs_quorum_config import quorum_device
 from supportable.evidence.readers.pacemaker.pcs_resources import AGENT, FENCING_DEVICE, VALUES, pcs_resources
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
@@ -92,9 +92,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     checker = LineChecker(file, _AGAIN)
     yield Observation("cluster.service", "pacemaker", Source(file, output.first_line, "pcs config"))
     if heading := output.by_title.get("Cluster Name"):
-        name = value("cluster.name", heading.inline_text)
-        if name is not None:
-            yield Observation("cluster.name", name, Source(file, heading.line, "Cluster Name"))
+        yield from observe_value("cluster.name", heading.inline_text, Source(file, heading.line, "Cluster Name"))
 
     members: list[str] = []
     if nodes := output.by_title.get("Corosync Nodes"):

@@ -102,9 +102,9 @@ def _needs_all_lines(entry: Observation | Hint) -> bool:
     return entry.value is ABSENT or entry.field in _COUNTS or entry.from_absence
 
 
-def numbered(lines: Iterable[str], first: int = 1) -> list[Line]:
+def numbered(lines: Iterable[str]) -> list[Line]:
     """Return lines with their numbers."""
-    return list(enumerate(lines, first))
+    return list(enumerate(lines, 1))
 
 
 def rejoined(lines: Iterable[Line], begins: Callable[[str], object], *, longest: int) -> list[Line]:

@@ -14,7 +14,9 @@ from collections.abc import Callable, Iterable, Iterator
 
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
+from supportable.evidence.readers.parsing.texts import SourcedText
 from supportable.evidence.readers.reader import Evidence, Found
+from supportable.facts.fact import Source
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import DEPTH_MAX, Items, Node, Scalar, Table
 
@@ -100,10 +102,9 @@ def text_at(node: Node | None, *path: str) -> str:
     return "" if value is None else value.text
 
 
-def is_null(node: Node | None, *path: str) -> bool:
-    """Whether the key path exists and its value is `null`."""
-    value = at(node, *path)
-    return isinstance(value, Scalar) and not value.quoted and value.text == "null"
+def with_source(value: Scalar | None, place: str) -> SourcedText | None:
+    """Return the text of a scalar with its file and line, cited as `place`."""
+    return None if value is None else SourcedText(value.text, Source(value.place.file, line_of(value), place))
 
 
 def rows(node: Node | None) -> list[Table]:

@@ -1,9 +1,31 @@
-"""Splits command output into lines. A NUL character indicates binary data."""
+"""Splits command output into lines, and holds a piece of it with its source. A NUL character indicates binary data."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import NamedTuple
+
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.reader import Evidence
+from supportable.facts.fact import Observation, Source, Value
+
+
+class SourcedText(NamedTuple):
+    """A text value from the evidence, with its source."""
+
+    text: str
+    source: Source
+
+    def observe(self, field: str, value: Value, item: str | None) -> Observation:
+        """Return the observation that this text stands for a value."""
+        return Observation(field, value, self.source, item, written=self.text)
+
+
+def observe_listed(field: str, values: Mapping[str, Value], shown: SourcedText | None, item: str | None) -> list[Observation]:
+    """Return the observation of the value that a table has for a text; none if the text is missing or not in the table."""
+    if shown is None or shown.text not in values:
+        return []
+    return [shown.observe(field, values[shown.text], item)]
 
 
 def lines_of(evidence: Evidence, again: str) -> list[str]:

@@ -100,16 +100,13 @@ def read_beginning(evidence: Evidence) -> tuple[Element, list[Element], Unreadab
     texts: list[list[str]] = [[]]  # The pieces of text of each open element.
     count = 0
 
-    def refuse(what: str) -> None:
-        raise _Refused(what)
-
     def start(tag: str, attributes: dict[str, str]) -> None:
         nonlocal count
         count += 1
         if len(stack) > DEPTH_MAX:
-            refuse(f"elements are nested too deeply (more than {DEPTH_MAX} levels)")
+            raise _Refused(f"elements are nested too deeply (more than {DEPTH_MAX} levels)")
         if count > ELEMENTS_MAX:
-            refuse(f"there are more than {ELEMENTS_MAX} elements")
+            raise _Refused(f"there are more than {ELEMENTS_MAX} elements")
         element = Element(tag.rpartition(":")[2], attributes, parser.CurrentLineNumber)
         stack[-1].children.append(element)
         stack.append(element)
@@ -122,7 +119,7 @@ def read_beginning(evidence: Evidence) -> tuple[Element, list[Element], Unreadab
         texts[-1].append(data)
 
     def doctype(*_: object) -> None:
-        refuse("it has a document type declaration, which is not allowed because it can define entities")
+        raise _Refused("it has a document type declaration, which is not allowed because it can define entities")
 
     parser.StartElementHandler = start
     parser.EndElementHandler = end

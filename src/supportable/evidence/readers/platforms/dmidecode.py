@@ -15,9 +15,9 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.naming.hypervisors import SourcedText, cloud_of_chassis, machine_kind
+from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, machine_kind
 from supportable.evidence.readers.parsing.completeness import unbroken
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
@@ -47,9 +47,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     yield from cloud_of_chassis(values.get(("Chassis Information", "Asset Tag")), THIS_MACHINE)
     is_xen = vendor is not None and vendor.text == "Xen"
     if is_xen and version is not None and version.text.endswith(".amazon"):
-        yield Observation(
-            field="nodes.cloud", value="aws", source=version.source, item=THIS_MACHINE, written=version.text, named_by=_AMAZON
-        )
+        yield version.observe("nodes.cloud", "aws", THIS_MACHINE)._replace(named_by=_AMAZON)
     yield from machine_kind(vendor, model, THIS_MACHINE)
 
 

@@ -11,9 +11,9 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.names import observed_by_name
-from supportable.evidence.readers.parsing.json_files import line_of, opens_object, read_json, scalar
+from supportable.evidence.readers.parsing.json_files import opens_object, read_json, scalar, with_source
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import THIS_MACHINE, Observation, Source
+from supportable.facts.fact import THIS_MACHINE, Observation
 
 _SAPTUNE = re.compile(r'"argv"\s{0,4}:\s{0,4}"saptune |saptune_status\.schema\.json')
 
@@ -27,11 +27,8 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the virtualization facts; raise `UnreadableEvidence` for invalid JSON."""
     tree = read_json(evidence, "run `saptune --format json status` again and save its output")
-    value = scalar(tree, "result", "virtualization")
-    if value is not None:
-        yield from observed_by_name(
-            "evidence/virtualisation", value.text, Source(evidence.name, line_of(value), "result.virtualization"), THIS_MACHINE
-        )
+    if value := with_source(scalar(tree, "result", "virtualization"), "result.virtualization"):
+        yield from observed_by_name("evidence/virtualisation", value.text, value.source, THIS_MACHINE)
 
 
 READER = Reader(name="saptune-status", reads="the output of `saptune --format json status`", recognises=recognises, read=read)

@@ -17,10 +17,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.hypervisors import SourcedText, machine_kind
+from supportable.evidence.readers.naming.hypervisors import machine_kind
 from supportable.evidence.readers.naming.names import observed_by_name
 from supportable.evidence.readers.parsing.completeness import unbroken
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 

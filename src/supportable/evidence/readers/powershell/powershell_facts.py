@@ -15,13 +15,13 @@ from supportable.evidence.readers.databases.sql_server_objects import sql_server
 from supportable.evidence.readers.exchange import clixml_exchange as exchange
 from supportable.evidence.readers.exchange.exchange_copies import database_copies
 from supportable.evidence.readers.exchange.health_checker_objects import health_checker
-from supportable.evidence.readers.marks import mark_only_server, of_server
+from supportable.evidence.readers.marks import OF_ONLY_SERVER, of_server
 from supportable.evidence.readers.naming.installed_programs import list_windows_programs
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 from supportable.evidence.readers.platforms.powercli import vsphere_hosts
 from supportable.evidence.readers.platforms.vmware_memory import guest_memory
-from supportable.evidence.readers.reader import Found, GroupName
+from supportable.evidence.readers.reader import Found, GroupName, Hint
 from supportable.evidence.readers.windows import clixml_windows as windows
 from supportable.evidence.readers.windows.active_directory import directory
 from supportable.evidence.readers.windows.application_storage import application_storage
@@ -77,7 +77,7 @@ def observed_rows(ps_objects: Sequence[tuple[str, PowerShellObject]], *, whole: 
     if len(servers) == 1 and (name := exchange.server_name(servers[0])):
         # Mark the server's facts, so that a later step can pick its availability group among several.
         server_facts = exchange.exchange_server(servers[0], f"Get-ExchangeServer {name}", None)
-        yield from (mark_only_server(name, entry.source) for entry in server_facts)
+        yield from (Hint(OF_ONLY_SERVER, name, entry.source) for entry in server_facts)
     facts = observed_objects(ps_objects)
     if servers:
         facts = (entry for entry in facts if not _is_about_one_item(entry))

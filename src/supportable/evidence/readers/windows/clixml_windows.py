@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.naming.hypervisors import SourcedText, cloud_of_chassis, machine_kind
+from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, machine_kind
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
 from supportable.evidence.readers.naming.windows_releases import (
     AZURE_LOCAL,
@@ -28,6 +28,7 @@ from supportable.evidence.readers.naming.windows_releases import (
     server_builds,
 )
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.parsing.texts import SourcedText
 from supportable.facts.fact import ABSENT, Observation, Source
 from supportable.facts.fields import FIELDS
 
@@ -78,7 +79,7 @@ def _with_revision(version: str, system: PowerShellObject) -> str:
 def _release_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the release. If the caption and the build number disagree, yield both so that the conflict is reported."""
     caption = system.get("Caption")
-    by_caption = release_in(_text_of(caption)) if caption is not None else None
+    by_caption = release_in(_text_of(caption))
     if by_caption == "windows-server-2003":
         by_caption = _release_of_2003(system)
     if caption is not None and by_caption is not None:
@@ -105,7 +106,7 @@ def _edition_facts(system: PowerShellObject, command: str, machine: str) -> Iter
     """Yield the edition by the SKU number, and by the caption if that differs."""
     sku, caption = system.get("OperatingSystemSKU"), system.get("Caption")
     by_sku = EDITIONS_BY_SKU.get(sku.number or 0) if sku is not None else None
-    by_caption = edition_in(_text_of(caption)) if caption is not None else None
+    by_caption = edition_in(_text_of(caption))
     if sku is not None and by_sku is not None:
         yield observed("nodes.os.edition", by_sku, sku, f"{command}.OperatingSystemSKU", machine)
     if caption is not None and by_caption is not None and by_caption != by_sku:

@@ -37,17 +37,15 @@ def service_facts(services: Iterable[PowerShellObject]) -> Iterator[Observation]
 
 
 def _machine_facts(services: Sequence[PowerShellObject], machine: str) -> Iterator[Observation]:
-    names: set[str] = set()
-    has_cluster_service = has_unnamed_service = False
+    names: set[str] = set()  # An empty one stands for a service without a name.
+    has_cluster_service = False
     for service in services:
         name = service.get("Name") or service.get("ServiceName")
         if name is None:
-            has_unnamed_service = True
+            names.add("")
             continue
         folded_name = (name.text or "").casefold()
         names.add(folded_name)
-        if not folded_name:
-            has_unnamed_service = True
         if folded_name == _EXCHANGE_STORE:
             # The status is ignored, because the service is stopped on a passive node.
             yield observed("workload.product", "exchange-server", name, "Get-Service MSExchangeIS")
@@ -63,7 +61,7 @@ def _machine_facts(services: Sequence[PowerShellObject], machine: str) -> Iterat
         status = service.get("State") or service.get("Status")
         if status is not None and service_state(service) == "Running":
             yield observed("cluster.service", product, status, f"Get-Service {label}.Status")
-    if not has_cluster_service and not has_unnamed_service and _looks_unfiltered(services, names):
+    if not has_cluster_service and "" not in names and _looks_unfiltered(services, names):
         place = f"Get-Service: none of {len(services)} services is a known cluster service"
         yield observed("cluster.service", ABSENT, services[0], place)
 

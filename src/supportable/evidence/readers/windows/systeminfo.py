@@ -15,12 +15,12 @@ import re
 from collections.abc import Iterator
 from itertools import pairwise
 
-from supportable.evidence.readers.naming.hypervisors import SourcedText, machine_kind
+from supportable.evidence.readers.naming.hypervisors import machine_kind
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
 from supportable.evidence.readers.naming.other_systems import read_system_name
 from supportable.evidence.readers.naming.windows_releases import DOMAIN_ROLE_WORDS, edition_in, evaluation_in, release_in
 from supportable.evidence.readers.parsing.completeness import unbroken
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import SourcedText, lines_of, observe_listed
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Obstacle, Source, Unsettled
 
@@ -65,9 +65,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
     yield from _system_facts(values, machine)
     role = values.get("OS Configuration")
     if role is not None and role.text.casefold() in DOMAIN_ROLE_WORDS:
-        yield Observation(
-            field="nodes.domain_role", value=DOMAIN_ROLE_WORDS[role.text.casefold()], source=role.source, item=machine, written=role.text
-        )
+        yield role.observe("nodes.domain_role", DOMAIN_ROLE_WORDS[role.text.casefold()], machine)
         yield from _domain(values.get("Domain"), role.text, machine)
     vendor, model = values.get("System Manufacturer"), values.get("System Model")
     yield from machine_kind(vendor, model, machine)
@@ -129,17 +127,8 @@ def _system_facts(values: dict[str, SourcedText], machine: str) -> Iterator[Obse
     version_match = _VERSION.fullmatch(version.text) if version is not None else None
     if version is not None and version_match is not None and release is not None:
         yield Observation(field="nodes.os.build", value=version_match[1], source=version.source, item=machine)
-        yield Observation(
-            field="nodes.os.service_pack", value=int(version_match[2] or 0), source=version.source, item=machine, written=version.text
-        )
-    if system_type is not None and system_type.text in _ARCHITECTURES:
-        yield Observation(
-            field="nodes.os.architecture",
-            value=_ARCHITECTURES[system_type.text],
-            source=system_type.source,
-            item=machine,
-            written=system_type.text,
-        )
+        yield version.observe("nodes.os.service_pack", int(version_match[2] or 0), machine)
+    yield from observe_listed("nodes.os.architecture", _ARCHITECTURES, system_type, machine)
 
 
 def _release_and_edition(caption: SourcedText, release: str | None, machine: str) -> Iterator[Observation | Unsettled]:
@@ -150,11 +139,11 @@ def _release_and_edition(caption: SourcedText, release: str | None, machine: str
     elif release is None:
         yield from read_system_name(caption.text, caption.source, machine=machine)
     else:
-        yield Observation(field="nodes.os.release", value=release, source=caption.source, item=machine, written=caption.text)
+        yield caption.observe("nodes.os.release", release, machine)
         yield from evaluation_in(caption.text, caption.source)
     edition = edition_in(caption.text)
     if edition is not None:
-        yield Observation(field="nodes.os.edition", value=edition, source=caption.source, item=machine, written=caption.text)
+        yield caption.observe("nodes.os.edition", edition, machine)
 
 
 def _domain(domain: SourcedText | None, role: str, machine: str) -> Iterator[Observation]:
@@ -162,9 +151,8 @@ def _domain(domain: SourcedText | None, role: str, machine: str) -> Iterator[Obs
     if domain is None or words is None:
         return
     # A stand-alone machine shows its workgroup here.
-    yield Observation(
-        field="nodes.domain", value=ABSENT if role.casefold().startswith("stand") else words.casefold(), source=domain.source, item=machine
-    )
+    is_stand_alone = role.casefold().startswith("stand")
+    yield Observation("nodes.domain", ABSENT if is_stand_alone else words.casefold(), domain.source, machine)
 
 
 READER = Reader(name="systeminfo", reads="the output of `systeminfo` on Windows", recognises=recognises, read=read)

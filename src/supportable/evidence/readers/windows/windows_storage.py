@@ -65,16 +65,12 @@ def _guest_storage(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
 
     Other shared disks cannot be classified: both a physical-mode raw device mapping and a passed-through adapter show the array's name.
     """
-    boot = next((_name(disk) for disk in disks if disk.word("IsBoot") == "true"), "")
+    boot = next((disk.word("FriendlyName").casefold() for disk in disks if disk.word("IsBoot") == "true"), "")
     if "virtual" not in boot:
         return
     for disk in disks:
         if disk.word("IsClustered") == "true" and _bus(disk) == "iscsi":
             yield observed("cluster.shared_storage", "in-guest-iscsi", disk, "Get-Disk BusType")
-
-
-def _name(disk: PowerShellObject) -> str:
-    return disk.word("FriendlyName").casefold()
 
 
 def _bus(disk: PowerShellObject) -> str:
