@@ -25,7 +25,8 @@ from typing import NamedTuple
 from supportable.evidence.names.atoms import Atom, atoms, joined
 from supportable.evidence.names.host_versions import SUITE_VERSIONS, is_host_version
 from supportable.evidence.names.index import index
-from supportable.evidence.names.written import Facts, WrittenValue, begins_with_unknown_word, read_value
+from supportable.evidence.names.named_values import begins_with_unknown_word
+from supportable.evidence.names.written import Facts, WrittenValue, read_value
 from supportable.facts.builds import VERSION
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, RELEASE, SYSTEM
 from supportable.facts.fields import FIELDS

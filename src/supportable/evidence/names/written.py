@@ -6,13 +6,12 @@ A value sets the field that it was written for, and what that implies. What is l
 >>> value.stated, value.unread
 ({'nodes.os.release': 'rhel-9', 'nodes.os.minor_release': 4}, (UnreadWords(words='Acme', meanings=()),))
 
-A *mention* is a name that `parsing.py` has recognised in the text; the offsets of the other words are in `ParsedText.left`.
-
 `read_value` tries these readings in order:
 
 1. An identifier: `rhel-9`. A version may have the name of its product before it.
 2. A node's release with its update: `SQL Server 2019 CU15`.
-3. Names, for the field or for one of its `or_else` fields. Those take the values that people also write under its key: `RHEL 9.4 EUS`.
+3. Names (`named_values.py`), for the field or for one of its `or_else` fields. Those take the values that people also write under
+   its key: `RHEL 9.4 EUS`.
 
 A name without a release, such as `Oracle 11g`, gets one if all that it fits have ended. Only if words stay unread, it goes on:
 
@@ -34,37 +33,31 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from functools import cache, partial
-from types import MappingProxyType
-from typing import TYPE_CHECKING, NamedTuple
 
-from supportable.evidence.names import name_of, understand
+from supportable.evidence.names import name_of
 from supportable.evidence.names.combining import combine_facts
-from supportable.evidence.names.host_versions import SUITE_VERSIONS
+from supportable.evidence.names.named_values import (
+    PRODUCT_FIELDS,
+    Facts,
+    UnreadWords,
+    WrittenValue,
+    is_name_of,
+    read_for_field,
+    read_for_first_fitting_field,
+    without,
+)
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, NODE_RELEASE, PRODUCT, RELEASE, VERSION_ON_NODE
-from supportable.facts.fields import FIELDS, NOT_SET
+from supportable.facts.fields import FIELDS, NOT_SET, family_of
 from supportable.facts.system_roles import find_roles
 from supportable.facts.vocabulary import per_catalogue
 
-if TYPE_CHECKING:
-    from supportable.evidence.names.mentions import NameMention
-    from supportable.evidence.names.parsing import ParsedText
-
-Facts = Mapping[str, Value | Absence]
-
-PRODUCT_FIELDS = frozenset({
-    "workload.product", "workload.release", "workload.edition", "workload.topology", "workload.file_system", "cluster.service",
-    "cluster.witness.os.release", "nodes.os.release", "nodes.os.edition", "nodes.hypervisor", "nodes.cloud", "nodes.workload_release",
-})  # fmt: skip
-"""Fields that name a product. No list of their values is complete, and people describe a whole system in them."""
+__all__ = ["PRODUCT_FIELDS", "Facts", "UnreadWords", "WrittenValue"]
 
 OTHER = "other"
 """The value for a product that has no identifier of its own."""
 _NAMES_CACHED = 1 << 15
 """An inventory has the same names in many cells, and several steps read each."""
-_PLATFORM = ("nodes.hypervisor", "nodes.cloud", "nodes.virtual")
-_RUNS_ON_A_MACHINE = ("nodes.os.release", "workload.product", "cluster.service")
-"""Written for one of these fields, the name of a hypervisor describes a host."""
 BETWEEN_PARTS = re.compile(r"[,;+()]| (?:and|with|on|via|over|plus|und|mit) ")
 _DETACHED_R2 = re.compile(r"\b(20[01][0-9])((?: [A-Za-z]+){1,3}) [Rr]2\b")
 """`2012 Datacenter R2` is a later release than 2012."""
@@ -79,31 +72,6 @@ _MAY_NAME_PACKAGE = re.compile(r"[0-9](?:[-A-Za-z]| [(\w])")
 _SHORT_NAME = re.compile(r"(?P<name>[A-Za-z]+)[ _-]?(?P<rest>[1-9].*)")
 _WHOLE_SETTING = re.compile(r"(?P<key>[^=:]+)[=:] ?(?P<value>[^=:]+)")
 _SETTING = re.compile(r"(?<![\w-])(?P<key>[\w-]+)(?: ?[=:] ?| (?=true|false))(?P<value>[^ ,;=:]+)")
-_FIRST_WORD = re.compile(r"[A-Za-z]+(?= )")
-_WITH_VERSION = re.compile(r"(.+?) v?([0-9][0-9.]*)")
-
-
-class UnreadWords(NamedTuple):
-    """Words that gave no fact. They have `meanings` if they could stand for several things."""
-
-    words: str
-    meanings: tuple[Facts, ...] = ()
-
-
-class WrittenValue(NamedTuple):
-    """What a value states, and what it implies unless something else is stated. With `has_typo`, a spelling was corrected."""
-
-    stated: Facts
-    implied: Facts = MappingProxyType({})
-    unread: tuple[UnreadWords, ...] = ()
-    has_typo: bool = False
-    assumption: str = ""
-    """What was assumed to read it, which the answer must show."""
-
-    @property
-    def facts(self) -> dict[str, Value | Absence]:
-        """The stated facts, followed by the implied ones."""
-        return {**self.stated, **self.implied}
 
 
 def identifier_value(text: str, field: str) -> Value | Absence:
@@ -158,7 +126,7 @@ def _read_value(text: str, field: str, known: Mapping[str, Value] | None) -> Wri
             pass
     if field == NODE_RELEASE and (with_update := _read_with_update(text, known)):
         return with_update
-    by_names = _with_product_of_release(_read_for_first_fitting_field(text, field, known or {}))
+    by_names = _with_product_of_release(read_for_first_fitting_field(text, field, known or {}))
     if ended := _read_ended_series(text, field, known or {}, by_names):
         return ended
     if not by_names.unread:
@@ -171,7 +139,7 @@ def read_named_version(text: str, field: str) -> WrittenValue | None:
     if field not in _OWNER_OF_VERSION or not text[:1].isalpha():
         return None
     owner = _OWNER_OF_VERSION[field]
-    value = _read_for_field(text, owner, {})
+    value = read_for_field(text, owner, {})
     has_version = field in value.facts or RELEASE in value.facts
     if value.unread or value.has_typo or owner not in value.facts or not has_version:
         return None
@@ -228,12 +196,10 @@ def _read_with_update(text: str, known: Mapping[str, Value] | None) -> WrittenVa
 
 def _with_product_of_release(value: WrittenValue) -> WrittenValue:
     """Of two applications, as in `Web server, SQL Server 2014`, keep the one that has a life cycle."""
-    releases = FIELDS["workload.release"]
-    product, release = value.stated.get("workload.product"), value.stated.get(releases.name)
-    if product is None or release is None or releases.family(str(product)):
+    product, release = value.stated.get(PRODUCT), value.stated.get(RELEASE)
+    if product is None or release is None or FIELDS[RELEASE].family(str(product)):
         return value
-    owner = next((name for name in releases.family_names if release in releases.family(name)), product)
-    return value._replace(stated={**value.stated, "workload.product": owner})
+    return value._replace(stated={**value.stated, PRODUCT: family_of(release, RELEASE) or product})
 
 
 def _read_packaged_release(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
@@ -263,7 +229,7 @@ def _read_third_party(text: str, field: str) -> WrittenValue | None:
     name = name_beside_third_party(text)
     if name is None:
         return None
-    named = _read_for_field(name, field, {}) if name else WrittenValue({})
+    named = read_for_field(name, field, {}) if name else WrittenValue({})
     if not named.facts:
         # `Acme (third-party)`, unlike `Pacemaker (third-party)`.
         return WrittenValue({field: "other"})
@@ -276,7 +242,7 @@ def _read_without_decoration(text: str, field: str, known: Mapping[str, Value], 
     shorter = _DECORATION.sub("", text)
     if shorter == text:
         return None
-    plain = _read_for_first_fitting_field(shorter, field, known)
+    plain = read_for_first_fitting_field(shorter, field, known)
     has_release = "nodes.os.release" in plain.stated or "workload.release" in plain.stated
     is_complete = not plain.unread and by_names.stated.keys() <= plain.stated.keys()
     return plain if has_release and is_complete else None
@@ -289,7 +255,7 @@ def _read_short_release(text: str, field: str, known: Mapping[str, Value], of_te
     from supportable.evidence.names.short_releases import KERNEL, MINOR, spell_out
 
     def read(name: str) -> WrittenValue:
-        by_names = of_text if name == text else _read_for_first_fitting_field(name, field, known)
+        by_names = of_text if name == text else read_for_first_fitting_field(name, field, known)
         plain = _read_without_decoration(name, field, known, by_names) or by_names
         return WrittenValue({}) if plain.unread or plain.has_typo else plain
 
@@ -313,7 +279,7 @@ def _read_ended_series(text: str, field: str, known: Mapping[str, Value], by_nam
     full = spell_out_series(text, str(by_names.facts[PRODUCT]), major)
     if full is None:
         return None
-    value = _read_for_first_fitting_field(full.text, field, known)
+    value = read_for_first_fitting_field(full.text, field, known)
     if RELEASE not in value.stated:
         return None
     if not full.is_assumed:
@@ -342,7 +308,7 @@ def _list_short_products() -> dict[str, str]:
 def _read_setting(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
     """Read the value after a key that names the field. Other words are unread, such as `pcs property set` before the key."""
     for setting in (_WHOLE_SETTING.fullmatch(text), *_SETTING.finditer(text)):
-        if setting and _is_name_of(field, setting["key"]):
+        if setting and is_name_of(field, setting["key"]):
             value = read_value(setting["value"].strip("\"'"), field, known)
             others = (text[: setting.start()].strip(" ,;"), text[setting.end() :].strip(" ,;"))
             if value.stated:
@@ -373,212 +339,4 @@ def read_values(texts: Sequence[str], field: str) -> WrittenValue:
         implied |= value.implied
         unread += value.unread
         has_typo |= value.has_typo
-    return WrittenValue(stated, _without(implied, stated), tuple(unread), has_typo)
-
-
-def _read_for_first_fitting_field(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue:
-    """Carry out reading 3: for the field, or else for the first of its `or_else` fields that accounts for all of the text.
-
-    >>> _read_for_first_fitting_field("XFS", "cluster.storage", {}).stated
-    {'workload.file_system': 'xfs'}
-    """
-    direct = _read_for_field(text, field, known)
-    # Another field's whole name is better than a part: a vSAN is no SAN.
-    is_named_elsewhere = not _is_whole_value(text, field) and any(_is_whole_value(text, other) for other in FIELDS[field].or_else)
-    if not direct.unread and not direct.has_typo and not is_named_elsewhere:
-        return direct
-    if field == "workload.product" and not direct.facts and not begins_with_unknown_word(text):
-        # As the application, a protocol means the server for it: "NFS". In a sentence it is more often the storage.
-        served = _read_for_field(f"{text} server", field, known)
-        if field in served.stated and not served.unread and not served.has_typo:
-            return served
-    for other in FIELDS[field].or_else:
-        value = _read_for_other_field(text, other)
-        if other in value.facts and not value.unread and not value.has_typo:
-            return value
-    return _read_with_last_word(text, field, known) or direct
-
-
-def _read_with_last_word(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
-    """Read a product's name that is followed by a value of an `or_else` field, as in `RHEL 9.4 EUS`."""
-    name, _, last_word = text.rpartition(" ")
-    last_word = last_word.strip("()")
-    other = next((other for other in FIELDS[field].or_else if _is_whole_value(last_word, other)), None)
-    # After anything but a release's number, the word may be denied or only planned.
-    if other is None or field not in PRODUCT_FIELDS or not name[-1:].isdigit():
-        return None
-    product, addition = _read_for_field(name, field, known), _read_for_other_field(last_word, other)
-    stated = combine_facts(product.stated, addition.stated)
-    if stated is None or field not in stated or other not in stated:
-        return None
-    return product._replace(stated=stated)
-
-
-def _read_for_other_field(text: str, field: str) -> WrittenValue:
-    """Read a text for a field that its key does not name. Only a name can do that: "yes" would fit any yes/no field."""
-    from supportable.evidence.names.single_values import is_truth_word
-
-    definition = FIELDS[field]
-    if definition.kind in ("boolean", "integer") and _is_name_of(field, text):
-        return WrittenValue({field: True if definition.kind == "boolean" else 1})
-    if definition.kind in ("boolean", "name") and not is_truth_word(text) and not begins_with_unknown_word(text):
-        return _read_for_field(text, field, {})
-    return WrittenValue({})
-
-
-def begins_with_unknown_word(text: str) -> bool:
-    """Return whether no name begins like a text. Its first word then stays unread for every field, so further tries are useless.
-
-    >>> begins_with_unknown_word("Acme RHEL 9"), begins_with_unknown_word("RHEL 9 Acme")
-    (True, False)
-    """
-    from supportable.evidence.names.index import index
-
-    word = _FIRST_WORD.match(text)
-    return word is not None and not index().has_beginning(word[0].lower())
-
-
-def _is_whole_value(text: str, field: str) -> bool:
-    """Return whether all of a text is one of a field's named values."""
-    from supportable.evidence.names.index import index
-    from supportable.evidence.names.single_values import single_value
-
-    return FIELDS[field].kind == "name" and single_value(text, FIELDS[field], index()) is not None
-
-
-def _is_name_of(field: str, text: str) -> bool:
-    """Return whether a text names the field itself, by its label or one of its keys."""
-    from supportable.evidence.names.atoms import joined
-    from supportable.evidence.names.keys import label
-
-    definition = FIELDS[field]
-    return joined(text) in map(joined, (label(field), field.rpartition(".")[2], *definition.keys, *definition.formerly))
-
-
-def _read_for_field(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue:
-    """Read a text for this one field, without its `or_else` fields."""
-    from supportable.evidence.names.single_values import is_truth_word
-
-    if FIELDS[field].kind == "integer" and text[:1].isalpha():
-        # An answer prints some numbers with words: `minor release 4`, `no cumulative update`.
-        last_word = text.rpartition(" ")[2][:3]
-        number = int(last_word) if last_word.isdecimal() else 0
-        if text == name_of(field, number):
-            return WrittenValue({field: number})
-    versioned = _WITH_VERSION.fullmatch(text)
-    if versioned and f"{field}_version" in FIELDS and field not in PRODUCT_FIELDS:
-        # The number in `etcd 3.5` has a field of its own: `cluster.configuration_store_version`.
-        name = _read_for_field(versioned[1], field, known)
-        version = _read_for_field(versioned[2], f"{field}_version", known)
-        if name.stated and not name.unread and not version.unread:
-            return name._replace(stated={**name.stated, **version.stated})
-    parsed = understand(text, field=field, known=known)
-    if field == "nodes.os.release" and parsed.left and set(parsed.fields) == {"nodes.os.edition"}:
-        # In `Hyper-V Server 2019`, the edition has taken the word `Server`, and `2019` is left over.
-        parsed = _with_release(parsed, known)
-    if parsed.left and any(is_truth_word(parsed.text[mention.start : mention.end]) for mention in parsed.mentions):
-        # "No idea" does not say that there is none.
-        return WrittenValue({}, unread=(UnreadWords(text),))
-    return _collect_facts(text, parsed, field)
-
-
-def _collect_facts(text: str, parsed: ParsedText, field: str) -> WrittenValue:
-    """Return the facts of the names that count for a field. All other words are unread."""
-    relevant, off_subject = _split_by_subject(parsed, field)
-    stated = {name: value for mention in relevant for name, value in mention.fields.items()}
-    stated |= {name: True for mention in relevant for name in _list_special_cases(mention, parsed)}
-    implied = {name: value for mention in reversed(relevant) for name, value in mention.implied.items()}
-    if field in _RUNS_ON_A_MACHINE and _is_only_a_hypervisor(parsed):
-        # `VMware ESXi 8` as the operating system: the nodes are the hosts, and not their guests.
-        implied |= {"nodes.hypervisor_host": True, "nodes.virtual": False}
-    ambiguous = tuple(UnreadWords(text[question.start : question.end], question.meanings) for question in parsed.questions)
-    has_facts, has_other_words = bool(stated or implied), bool(parsed.left or off_subject)
-    has_typo = bool(parsed.corrections)
-
-    if field == "nodes.os.release" and not (has_facts or has_other_words or ambiguous):
-        # `Linux` is recognised, although it names no release.
-        return WrittenValue({})
-    is_only_ambiguous = bool(ambiguous) and not has_other_words  # `RHEL` keeps its meanings, in the last case below.
-    if not has_facts and not is_only_ambiguous:
-        # `Acme` is unread as a whole. As the hypervisor or the cloud, it still shows that the machine is not physical.
-        is_platform = field in ("nodes.hypervisor", "nodes.cloud")
-        return WrittenValue({}, {"nodes.virtual": True} if is_platform else {}, (UnreadWords(text),), has_typo)
-    lacks_system = field == "nodes.os.release" and field not in stated
-    if lacks_system and parsed.left and _names_newer_release(text):
-        # `RHEL 14 x86_64` states the architecture. The whole text is unread, because `14` means nothing without the product's name.
-        return WrittenValue(stated, _without(implied, stated), (UnreadWords(text),))
-    # The usual case: `RHEL 9.4 Acme` states its facts, and only `Acme` is unread.
-    unread_spans = sorted([*parsed.left, *((mention.start, mention.end) for mention in off_subject)])
-    unread = (*ambiguous, *(UnreadWords(text[start:end]) for start, end in unread_spans))
-    return WrittenValue(stated, _without(implied, stated), unread, has_typo)
-
-
-def _names_newer_release(text: str) -> bool:
-    from supportable.evidence.names.newer import newer_releases_in
-
-    return any(newer_releases_in(text))
-
-
-def _list_special_cases(mention: NameMention, parsed: ParsedText) -> list[str]:
-    """Return the yes/no fields that a name also states: a "basic availability group" is an availability group, and more."""
-    words = parsed.text[mention.start : mention.end]
-    others = (other for field in mention.fields for other in FIELDS[field].or_else)
-    yes_no_fields = (other for other in others if FIELDS[other].kind == "boolean")
-    return [other for other in yes_no_fields if _is_name_of(other, words)]
-
-
-def _split_by_subject(parsed: ParsedText, field: str) -> tuple[list[NameMention], list[NameMention]]:
-    """Return the names in a text that count, and those that are about something else than the field."""
-    subject = _find_subject(field)
-    on_subject, without_facts = [], []
-    for mention in parsed.mentions:
-        its_fields = (*mention.fields, *mention.implied)
-        if not its_fields:
-            without_facts.append(mention)
-        elif subject in map(_find_subject, its_fields):
-            on_subject.append(mention)
-    on_subject += without_facts
-    others = [mention for mention in parsed.mentions if mention not in on_subject]
-    if field in PRODUCT_FIELDS and not parsed.left and not field.startswith(_PLATFORM):
-        # "SQL Server 2022 on RHEL 9" is a description, and every word of it is accounted for. "KVM on RHEL 7" is not: it names the host.
-        return list(parsed.mentions), []
-    if field in PRODUCT_FIELDS:
-        # `RHEL 9 on VMware Acme` as the operating system has an unknown word, so only `RHEL 9` counts.
-        return on_subject, others
-    if any(field in mention.fields or field in mention.implied for mention in on_subject):
-        # `iSCSI on RHEL 9` as the storage: only `iSCSI` counts.
-        return on_subject, others
-    # `RHEL 9` as the storage: no name gives the field a value, so none counts.
-    return [], list(parsed.mentions)
-
-
-def _find_subject(field: str) -> str:
-    """Return what a field describes: the platform, the operating system, the application or the cluster software."""
-    if field.startswith(_PLATFORM) or field in SUITE_VERSIONS:
-        return "platform"
-    if field in ("cluster.service", "cluster.version"):
-        return "cluster software"
-    return field.rpartition(".")[0] if field.startswith(("workload.", "nodes.os.")) else field
-
-
-def _with_release(edition: ParsedText, known: Mapping[str, Value]) -> ParsedText:
-    """Return an edition with its release where their names share a word: `Hyper-V Server 2019` is read again from `Server` on."""
-    offset = edition.text.rfind(" ", 0, edition.mentions[-1].end) + 1  # Where the edition's last word starts.
-    release = understand(edition.text[offset:], field="nodes.os.release", known=known)
-    if release.left or release.questions or "nodes.os.release" not in release.fields:
-        return edition
-    moved = (mention._replace(start=mention.start + offset, end=mention.end + offset) for mention in release.mentions)
-    return edition._replace(mentions=(*edition.mentions, *moved), left=tuple(span for span in edition.left if span[0] < offset))
-
-
-def _is_only_a_hypervisor(parsed: ParsedText) -> bool:
-    """Return whether a text is the name of a hypervisor and nothing else: "Linux on VMware" describes a guest."""
-    rest = parsed.text
-    for part in parsed.mentions:
-        rest = rest.replace(parsed.text[part.start : part.end], "", 1)
-    is_platform = all(_find_subject(name) == "platform" for name in parsed.fields)
-    return not rest.strip() and is_platform and "nodes.hypervisor" in parsed.fields
-
-
-def _without(facts: Facts, others: Facts) -> dict[str, Value | Absence]:
-    return {name: value for name, value in facts.items() if name not in others}
+    return WrittenValue(stated, without(implied, stated), tuple(unread), has_typo)
