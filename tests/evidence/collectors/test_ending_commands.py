@@ -25,7 +25,7 @@ import contextlib, os, pathlib, sys
 from supportable.evidence.collectors.fetching import collection_context, fetch
 from supportable.evidence.collectors.items import Item, Run
 with contextlib.suppress(KeyboardInterrupt):
-    list(fetch({items}, collection_context(os.environ, root=pathlib.Path(sys.argv[1])), lambda: False, str))
+    list(fetch({items}, collection_context(os.environ, root=pathlib.Path(sys.argv[1])), str))
 """
 
 

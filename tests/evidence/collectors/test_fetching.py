@@ -63,7 +63,7 @@ SECRET_FILES = ("authkey", "shadow", "id_rsa", "/etc/pki", "/var/lib/pcsd", "key
 def asked(items: list[Item], root: Path = Path("/"), limit_s: float | None = None, path: str = "") -> list[Fetched]:
     """What these items bring here."""
     where = collection_context({"PATH": path or os.environ["PATH"]}, limit_s, root)
-    return list(fetch(items, where, lambda: False, lambda _: None))
+    return list(fetch(items, where, lambda _: None))
 
 
 def item(*ways: Run | Copy, limit_s: int = 20) -> Item:
@@ -197,7 +197,7 @@ def test_a_pattern_takes_each_file_and_a_pipe_never_blocks(tmp_path):
 def test_commands_run_in_a_plain_environment(monkeypatch):
     """Neither the user's language nor the user's settings change an answer, and nothing can be typed."""
     where = collection_context({"PATH": os.environ["PATH"], "LANG": "de_DE.UTF-8", "CIB_file": "/tmp/other.xml", "HOME": "/home/ann"})
-    (found,) = fetch([item(sh("env; cat"))], where, lambda: False, lambda _: None)
+    (found,) = fetch([item(sh("env; cat"))], where, lambda _: None)
     names = {line.partition("=")[0] for line in (found.data or b"").decode().splitlines()}
 
     assert {"PATH", "LC_ALL", "COLUMNS"} <= names and not names & {"LANG", "CIB_file"}

@@ -13,11 +13,11 @@ from typing import NamedTuple
 
 from supportable.evidence.collectors.bundle_writing import check_bundle_path, save_bundle
 from supportable.evidence.collectors.fetching import collection_context, fetch
-from supportable.evidence.collectors.items import PATHS, Copy, Item, Run, Settings
+from supportable.evidence.collectors.items import Item
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.collectors.node_name import node_name
 from supportable.evidence.collectors.script import windows_script as windows_script
-from supportable.evidence.layouts.manifest import MANIFEST, ItemToCollect, Manifest, written
+from supportable.evidence.layouts.manifest import MANIFEST, Manifest, written
 from supportable.files.decoding import decode
 
 
@@ -47,7 +47,7 @@ def collect(
     `when` and `stamp` are the same time, as seconds and as text. Databases are queried only with `login`.
     """
     check_bundle_path(place)
-    fetched = list(fetch(items, collection_context(environment, limit_s, root, login=login), lambda: False, on_progress))
+    fetched = list(fetch(items, collection_context(environment, limit_s, root, login=login), on_progress))
     texts: dict[str, str] = {}
     for result in fetched:
         texts[result.item] = texts.get(result.item, "") + decode(result.data or b"")
@@ -64,32 +64,6 @@ def collect(
     return Collection(manifest, place, any(result.cluster and result.data is not None for result in fetched))
 
 
-def item_descriptions(items: Sequence[Item] = ITEMS) -> tuple[ItemToCollect, ...]:
-    """Return the descriptions of the items to collect."""
-    return tuple(
-        ItemToCollect(
-            name=item.name,
-            ways=tuple(map(_describe_way, item.ways)),
-            why=item.why,
-            serves=item.serves,
-            limit_s=item.limit_s,
-            needs=item.needs,
-            login=item.login,
-        )
-        for item in items
-    )
-
-
-def _describe_way(way: Run | Copy | Settings) -> str:
-    """Return a command or path for `--list`, and say where the parts that depend on the machine come from."""
-    if isinstance(way, Run) and way.paths:
-        places = [f"those named in {home.named_in}" if home.named_in else home.folder for home in way.paths]
-        return f"{way.how} (in place of {PATHS}: {' and '.join(dict.fromkeys(places))})"
-    if isinstance(way, Run) and way.home:
-        return f"{way.how} (in {way.home.how})"
-    return way.how
-
-
 def report(collection: Collection, form: str, width: int, is_root: bool) -> str:
     """Return the summary of a collection as text or JSON."""
     from supportable.evidence.collectors import collection_report as reports
@@ -103,4 +77,4 @@ def table(form: str, width: int) -> str:
     """Return the list of items to collect as text or JSON."""
     from supportable.evidence.collectors import collection_report as reports
 
-    return reports.render_table_json(item_descriptions()) if form == "json" else reports.render_table(item_descriptions(), width)
+    return reports.render_table_json(ITEMS) if form == "json" else reports.render_table(ITEMS, width)

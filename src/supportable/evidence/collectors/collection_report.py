@@ -9,7 +9,8 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.layouts.manifest import CollectedItem, ItemToCollect, Manifest, plain
+from supportable.evidence.collectors.items import PATHS, Copy, Item, Run, Settings
+from supportable.evidence.layouts.manifest import CollectedItem, Manifest, plain
 from supportable.pages.words import counted, printable, wrap_lines
 
 _HINTS = {
@@ -78,7 +79,7 @@ def render_json(manifest: Manifest, place: str) -> str:
     return json.dumps({**whole, "schema": "supportable/collection/1", "bundle": place}, indent=2, ensure_ascii=False) + "\n"
 
 
-def render_table(items: Sequence[ItemToCollect], width: int) -> str:
+def render_table(items: Sequence[Item], width: int) -> str:
     """Return the list of items to collect as text."""
     about = (
         "Each item lists its commands or files, which are tried in order until one succeeds, with their purpose and time limit. All"
@@ -92,8 +93,8 @@ def render_table(items: Sequence[ItemToCollect], width: int) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _item_details(item: ItemToCollect) -> Iterator[str]:
-    for number, way in enumerate(item.ways):
+def _item_details(item: Item) -> Iterator[str]:
+    for number, way in enumerate(map(_describe_way, item.ways)):
         yield way if number == 0 else f"otherwise: {way}"
     limit = f" (time limit: {item.limit_s} s)" if item.name.startswith("commands/") else ""
     yield f"purpose: {item.why}{limit}"
@@ -108,7 +109,28 @@ def _item_details(item: ItemToCollect) -> Iterator[str]:
         yield f"fields: {', '.join(item.serves)}"
 
 
-def render_table_json(items: Sequence[ItemToCollect]) -> str:
+def _describe_way(way: Run | Copy | Settings) -> str:
+    """Return a command or path, and say where the parts that depend on the machine come from."""
+    if isinstance(way, Run) and way.paths:
+        places = [f"those named in {home.named_in}" if home.named_in else home.folder for home in way.paths]
+        return f"{way.how} (in place of {PATHS}: {' and '.join(dict.fromkeys(places))})"
+    if isinstance(way, Run) and way.home:
+        return f"{way.how} (in {way.home.how})"
+    return way.how
+
+
+def render_table_json(items: Sequence[Item]) -> str:
     """Return the list of items to collect as JSON."""
-    rows = [item._asdict() for item in items]
+    rows = [
+        {
+            "name": item.name,
+            "ways": list(map(_describe_way, item.ways)),
+            "why": item.why,
+            "serves": item.serves,
+            "limit_s": item.limit_s,
+            "needs": item.needs,
+            "login": item.login,
+        }
+        for item in items
+    ]
     return json.dumps({"schema": "supportable/collected-items/1", "items": rows}, indent=2, ensure_ascii=False) + "\n"

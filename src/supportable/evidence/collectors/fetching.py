@@ -68,22 +68,18 @@ def collection_context(
     return CollectionContext(root, {**inherited, "PATH": path, "LC_ALL": "C", "COLUMNS": "400"}, limit_s, login, environment)
 
 
-def fetch(
-    items: Sequence[Item], where: CollectionContext, is_cancelled: Callable[[], bool], on_progress: Callable[[str], None]
-) -> Iterator[Fetched]:
+def fetch(items: Sequence[Item], where: CollectionContext, on_progress: Callable[[str], None]) -> Iterator[Fetched]:
     """Yield the results of each item in order. `on_progress` is called with each command or file before it is tried."""
     # What later items may depend on, by the name of the item.
     available: dict[str, CollectedItem] = {}
     for item in items:
-        if is_cancelled():
-            return
         prerequisite = available.get(item.needs)
         if item.needs and prerequisite is None:
             continue
         needed_file = prerequisite.how if prerequisite else ""
         if prerequisite and item.only_if and not has_line(where.root / needed_file.lstrip("/"), item.only_if):
             continue
-        attempts = _try_ways(item, needed_file, where, is_cancelled, on_progress)
+        attempts = _try_ways(item, needed_file, where, on_progress)
         if where.login and item.expected_with in available:
             # The database is installed and the user asked for a login, so its client should have been found.
             attempts = [_with_missing_client_as_failure(result) for result in attempts]
@@ -93,9 +89,7 @@ def fetch(
             yield result._replace(item=item.name)
 
 
-def _try_ways(
-    item: Item, needed_file: str, where: CollectionContext, is_cancelled: Callable[[], bool], on_progress: Callable[[str], None]
-) -> list[Fetched]:
+def _try_ways(item: Item, needed_file: str, where: CollectionContext, on_progress: Callable[[str], None]) -> list[Fetched]:
     """Try the ways of an item until one succeeds completely, and return the results of all that were tried."""
     attempts: list[Fetched] = []
     for way in item.ways:
@@ -103,7 +97,7 @@ def _try_ways(
             continue
         on_progress(way.how)
         if isinstance(way, Run):
-            results = list(_run_everywhere(way, item, where, is_cancelled, needed_file))
+            results = list(_run_everywhere(way, item, where, needed_file))
         elif isinstance(way, Copy):
             results = list(copy_files(way, item, where.root))
         else:
@@ -147,9 +141,7 @@ def _results_to_record(attempts: Sequence[Fetched], item: Item) -> list[Fetched]
     return [result for result in present if result.data is not None or result.entry.how.startswith("/")]
 
 
-def _run_everywhere(
-    way: Run, item: Item, where: CollectionContext, is_cancelled: Callable[[], bool], needed_file: str
-) -> Iterator[Fetched]:
+def _run_everywhere(way: Run, item: Item, where: CollectionContext, needed_file: str) -> Iterator[Fetched]:
     """Run a command in each installation that its `home` finds, or else from PATH. `needed_file` takes the place of `FILE`."""
     paths = existing_paths([_fill_in_file(home, needed_file) for home in way.paths], where.root)
     placeholders = {FILE: [str(where.root / needed_file.lstrip("/"))], PATHS: paths}
@@ -165,25 +157,25 @@ def _run_everywhere(
         prefixes = CREDENTIALS.get(program, ())
         credentials = {name: value for name, value in where.users_variables.items() if name.startswith(prefixes)}
         from_path = way._replace(command=(program, *arguments))
-        yield _run(from_path, from_path.how, item, where._replace(variables={**where.variables, **credentials}), is_cancelled)
+        yield _run(from_path, from_path.how, item, where._replace(variables={**where.variables, **credentials}))
     stem, _, ending = way.file.rpartition(".")
     for number, executable in enumerate(executables, 1):
         output_file = way.file if number == 1 else f"{stem}-{number}.{ending}"
         from_home = way._replace(file=output_file, command=(str(executable), *arguments))
         as_owner = command_as_owner(from_home.how, executable)
         line = shlex.join(as_owner) if as_owner else from_home.how
-        yield _run(from_home, line, item, where, is_cancelled)
+        yield _run(from_home, line, item, where)
 
 
 def _fill_in_file(home: Home, needed_file: str) -> Home:
     return home._replace(named_in=needed_file) if home.named_in == FILE else home
 
 
-def _run(way: Run, line: str, item: Item, where: CollectionContext, is_cancelled: Callable[[], bool]) -> Fetched:
+def _run(way: Run, line: str, item: Item, where: CollectionContext) -> Fetched:
     """Run the shell command `line`, and record the result as that of `way`."""
     limit_s = min(item.limit_s, where.limit_s or item.limit_s)
     stdout, stderr = _Output(BYTES_MAX), _Output(64 * 1024)
-    process = run_process(guarded(line), where.root, where.variables, (stdout, stderr), limit_s, is_cancelled)
+    process = run_process(guarded(line), where.root, where.variables, (stdout, stderr), limit_s, is_cancelled=lambda: False)
     entry = CollectedItem(way.name, way.how, "not-here", exit_code=process.exit_code, seconds=process.seconds)
     if process.timed_out:
         return Fetched(entry._replace(outcome="timed-out", reason=f"`{way.how}` {process.why}"))

@@ -22,6 +22,7 @@ from supportable.files.addresses import address_problem, origin_of
 
 PATH = "/api/v1/reports"
 ENROLMENT_PATH = "/api/v1/enrolments"
+_PROXY_HINT = "check the address; a proxy in front of the server must pass /api/ on without a sign-in"
 TIMEOUT_S = 120
 PAUSES_S = (2, 10, 30, 60)
 """The longest pauses between attempts. The same bundle twice counts once, so every attempt is safe."""
@@ -86,7 +87,7 @@ def _attempt(request: Request, server: str) -> dict[str, str]:
         why = problem.get("detail") or f"HTTP status {error.code}"
         if error.code in PASSING:
             raise _Unavailable(why) from None
-        raise SupportableError(f"{server} refused the bundle: {why}", hint=problem.get("hint") or _proxy_hint()) from None
+        raise SupportableError(f"{server} refused the bundle: {why}", hint=problem.get("hint") or _PROXY_HINT) from None
     except (OSError, HTTPException) as error:
         cause = error.reason if isinstance(error, URLError) else error
         if isinstance(cause, ssl.SSLCertVerificationError):
@@ -94,12 +95,8 @@ def _attempt(request: Request, server: str) -> dict[str, str]:
             raise SupportableError(f"the certificate of {server} is not trusted: {cause.verify_message}", hint=hint) from None
         raise _Unavailable(reason_of(cause) if isinstance(cause, OSError) else "the reply is not HTTP") from None
     if not {"deployment", "node", "result"} <= set(receipt):
-        raise SupportableError(f"the reply of {server} is not from supportable", hint=_proxy_hint())
+        raise SupportableError(f"the reply of {server} is not from supportable", hint=_PROXY_HINT)
     return receipt
-
-
-def _proxy_hint() -> str:
-    return "check the address; a proxy in front of the server must pass /api/ on without a sign-in"
 
 
 def _parse_reply(body: bytes) -> dict[str, str]:

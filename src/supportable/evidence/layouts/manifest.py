@@ -36,18 +36,6 @@ _REMEDY_MAX = 200
 _NO_LONGER_COLLECTED = ("commands/stonith_", "commands/systemctl_show", "commands/Get-HotFix")
 
 
-class ItemToCollect(NamedTuple):
-    """The description of an item for `--list`: its purpose, fields, alternatives and time limit."""
-
-    name: str
-    ways: tuple[str, ...]
-    why: str
-    serves: tuple[str, ...]
-    limit_s: int
-    needs: str = ""
-    login: bool = False
-
-
 class CollectedItem(NamedTuple):
     """A manifest entry: file name, command or path, outcome, and the size and hash of the saved data."""
 
