@@ -7,12 +7,12 @@ here, after all files are read, with `evidence/fencing/decide.py`. `FENCED` has 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
-from supportable.evidence.concluding.fencing_queries import observe_replies
 from supportable.evidence.fencing.decide import WATCHDOG, decide_fencing, is_usable, shows_usable_device
 from supportable.evidence.fencing.records import Detail, Fenceable, Obstacle, Sbd
 from supportable.evidence.findings import Findings
+from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import DevicesFound, FencingShown, Found
 from supportable.facts.fact import ABSENT, Observation, Source, Unsettled
 from supportable.facts.field_names import FENCED, FENCING_OBSTACLE, NODES
@@ -41,15 +41,39 @@ def _choose_most_detailed(outputs: Sequence[FencingShown]) -> list[FencingShown]
     return [output for output in outputs if output.setup.detail is most_detail]
 
 
-def _observe_queries(found: Findings, facts: Findings, sbd: Sbd) -> Iterable[Found]:
-    """Return what the replies of `stonith_admin --list` add to the `facts` from the other outputs."""
+def _observe_queries(found: Findings, facts: Findings, sbd: Sbd) -> Iterator[Observation | Unsettled]:
+    """Yield what the replies of `stonith_admin --list NODE` add to the `facts` from the other outputs.
+
+    Each reply has the fence devices that the machine `item` could use on the member `target`. One usable device is a "yes". But a node
+    lists only the devices that it may execute itself (localhost_is_eligible() in daemons/fenced/fenced_commands.c). So an empty reply is a
+    "no" only if all other members give it, and a doubt until then. A reply ignores fencing levels, so a "no" from the configuration stands.
+    """
     if sbd.fences_by_watchdog:
-        return ()  # A watchdog needs no device.
+        return  # A watchdog needs no device.
     devices = [device for output in found.of(FencingShown) for device in output.setup.devices]
     unusable = {device.name for device in devices if not is_usable(device, sbd)}
     unfenced = {fact.item for fact in facts.about(FENCING_OBSTACLE, Observation) if fact.value is not ABSENT}
-    listed = _list_members(found) if found.member_lists() else ()
-    return observe_replies(found.of(DevicesFound), listed, unusable=unusable, unfenced=unfenced)
+    members = _list_members(found) if found.member_lists() else ()
+    replies = found.of(DevicesFound)
+    for member in members or dict.fromkeys(reply.target for reply in replies):
+        if member in unfenced:
+            continue
+        # Pacemaker compares whole names.
+        about_member = [reply for reply in replies if reply.target.lower() == member.lower()]
+        with_device = [reply for reply in about_member if set(reply.devices).difference(unusable)]
+        from_others = [reply for reply in about_member if node_key(reply.item) != node_key(member)]
+        peers = {node_key(name) for name in members if name != member}
+        if with_device:
+            yield Observation(FENCED, True, with_device[0].source, member)
+        elif peers and peers <= {node_key(reply.item) for reply in from_others}:
+            yield Observation(FENCED, False, from_others[0].source, member)
+        elif from_others:
+            if not members:
+                # Otherwise the devices of the other nodes would settle the doubt.
+                yield Observation(NODES, member, from_others[0].source, member)
+            remedy = "Run that command on every other node, and add the outputs with their prompts."
+            reason = f"`stonith_admin --list` found no usable fence device for {member}"
+            yield Unsettled((FENCED,), reason, from_others[0].source, remedy=remedy, item=member)
 
 
 def _mark_excerpts(found: Findings) -> Findings:

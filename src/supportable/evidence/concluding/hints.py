@@ -10,12 +10,11 @@ from __future__ import annotations
 from supportable.evidence.concluding.cluster_links import with_link_facts
 from supportable.evidence.concluding.finished_upgrades import with_finished_upgrade
 from supportable.evidence.concluding.fitting_hints import with_fitting_hints
-from supportable.evidence.concluding.machine_conflicts import without_conflicts, without_only_installed
+from supportable.evidence.concluding.machine_conflicts import without_conflicts, without_only_installed, without_overruled
 from supportable.evidence.concluding.member_names import with_member_names
 from supportable.evidence.concluding.node_views import with_joined_parts
 from supportable.evidence.concluding.outsiders import without_outsiders
 from supportable.evidence.concluding.terminal_hosts import match_by_count, match_by_suffix, name_counted_nodes
-from supportable.evidence.concluding.third_party import without_overruled
 from supportable.evidence.concluding.trento_agents import join_by_agent
 from supportable.evidence.concluding.validations import with_last_validation
 from supportable.evidence.findings import Findings
@@ -29,7 +28,11 @@ def resolve_hints(found: Findings) -> Findings:
     found = found.where(lambda entry: entry.source is not INFERRED)
 
     # The readers' own records become facts: option files, what each node sees, addresses, and runs of a validation.
-    found = _with_option_facts(found)
+    if found.has(OptionFile):
+        # Imported lazily for fast startup: only MariaDB's and MySQL's files need it.
+        from supportable.evidence.concluding.server_options import with_option_facts
+
+        found = with_option_facts(found)
     found = with_joined_parts(found)
     found = with_link_facts(found)
     found = with_last_validation(found)
@@ -53,25 +56,11 @@ def resolve_hints(found: Findings) -> Findings:
     found = with_fitting_hints(found)
 
     # Fencing comes after the hints, because they show whether SBD is in use.
-    found = _with_fenced_members(found)
+    if found.has(FencingShown, DevicesFound):
+        # Imported lazily for fast startup: only Pacemaker's outputs need it.
+        from supportable.evidence.concluding.fencing_facts import with_fenced_members
+
+        found = with_fenced_members(found)
 
     # Hosts are paired with members only if every pairing gives the same facts, so all facts must be there.
     return match_by_count(found)
-
-
-def _with_option_facts(found: Findings) -> Findings:
-    if not found.has(OptionFile):
-        return found
-    # Imported lazily for fast startup: only MariaDB's and MySQL's files need it.
-    from supportable.evidence.concluding.server_options import with_option_facts
-
-    return with_option_facts(found)
-
-
-def _with_fenced_members(found: Findings) -> Findings:
-    if not found.has(FencingShown, DevicesFound):
-        return found
-    # Imported lazily for fast startup: only Pacemaker's outputs need it.
-    from supportable.evidence.concluding.fencing_facts import with_fenced_members
-
-    return with_fenced_members(found)

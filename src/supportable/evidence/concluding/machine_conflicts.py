@@ -11,6 +11,8 @@ from supportable.evidence.readers.marks import REDHAT_RELEASE
 from supportable.evidence.readers.reader import INSTALLED, Found, Hint
 from supportable.facts.fact import Observation, Unsettled
 from supportable.facts.field_names import HYPERVISOR, SYSTEM
+from supportable.facts.fields import THIRD_PARTY
+from supportable.facts.named_components import LOADED
 
 _IS_HOST = "nodes.hypervisor_host"
 
@@ -54,3 +56,9 @@ def without_only_installed(found: Findings) -> Findings:
     fields = {hint.field for hint in suggested}
     reported = {(entry.field, found.machine_of(entry)) for entry in found.of(Observation) if entry.field in fields}
     return found.without(hint for hint in suggested if (hint.field, found.machine_of(hint)) in reported)
+
+
+def without_overruled(found: Findings) -> Findings:
+    """Drop the hint that a product is only installed (`LOADED` is false), if another file shows that it is loaded, or names it."""
+    named = {str(entry.item).casefold() for entry in found.about(THIRD_PARTY, Observation)}
+    return found.without(hint for hint in found.about(LOADED, Hint) if str(hint.item).casefold() in named)

@@ -74,10 +74,7 @@ def _set_aside(unlisted: dict[str, Observation | Hint], found: Findings, machine
     """Return the findings without those about the unlisted machines, and these by the machine's name."""
     of_machines = filter(_is_of_a_machine, found.of(Observation, Hint))
     own = [entry for entry in of_machines if machines.key_of(entry) in unlisted]
-    doubts = []
-    for doubt in found.of(Unsettled):
-        if node_key(doubt.item or "") in unlisted:
-            doubts.append(doubt)
+    doubts = [doubt for doubt in found.of(Unsettled) if node_key(doubt.item or "") in unlisted]
     outside = [Observation(NO_MEMBER, True, entry.source, machines.name(entry)) for entry in unlisted.values()]
     outside += [Observation(entry.field, entry.value, entry.source, machines.name(entry)) for entry in own]
     return found.without([*own, *doubts]), outside

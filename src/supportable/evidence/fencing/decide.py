@@ -155,11 +155,8 @@ class _Fencer:
     def _try_level(self, level: Level, by_device: dict[str, Fenceable]) -> Fenceable:
         """A level succeeds if all its devices do, and one of them is real: not for testing, and not only assisting."""
         results = [by_device.get(name) or self._try_missing(name) for name in level.devices]
-        real = []
-        for name in level.devices:
-            # A name that is no known device's may be that of a real one.
-            if name in self.real_devices or name not in self.devices:
-                real.append(name)
+        # A name that is no known device's may be that of a real one.
+        real = [name for name in level.devices if name in self.real_devices or name not in self.devices]
         if not real:
             return _refuse(Obstacle.LEVELS)
         for result in results:

@@ -24,7 +24,7 @@ from supportable.evidence.names.written import OTHER, Facts, read_value
 from supportable.facts.builds import CUMULATIVE_UPDATE, VERSION
 from supportable.facts.fact import ABSENT, Absence, Interpretation, Source, Value
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, EDITION, PRODUCT, RELEASE, SERVICE, SERVICE_PACK, TOPOLOGY
-from supportable.facts.fields import FIELDS
+from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.instances import EXPRESS
 from supportable.facts.programs import Program
 from supportable.facts.scopes import fits, truth_for
@@ -135,9 +135,7 @@ def _has_releases(name: str) -> bool:
 
 def find_product(value: Value | Absence) -> Value | Absence:
     """Return the product of a release, and a product as it is."""
-    releases = FIELDS[RELEASE]
-    families = zip(releases.family_names, releases.families, strict=False)
-    return next((product for product, values in families if value in values), value)
+    return family_of(value, RELEASE) or value
 
 
 def can_run_beside(facts: Facts) -> bool:

@@ -68,8 +68,6 @@ def names_in_paths(text: str) -> Iterator[Named]:
     """
     for pattern, mark, other_mark in ((_SHARE, "\\\\", "//"), (_EXPORT, ":/", ":/")):
         lines = [line for line in text.splitlines() if mark in line or other_mark in line]
-        if not lines:
-            continue
         for path in pattern.finditer("\n".join(lines)):
             server, share = path.groups()
             if _is_name(server):

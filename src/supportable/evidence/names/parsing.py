@@ -89,11 +89,11 @@ def read_text(text: str, field: str | None, known: Mapping[str, Value | Absence]
     if result.left and typos:
         from supportable.evidence.names.typos import correct_typos
 
-        for corrections, corrected_atoms in correct_typos(text_atoms, result.left):
+        corrections, corrected_atoms = correct_typos(text_atoms, result.left)
+        if corrections:
             again = _read_atoms(text, corrected_atoms, names, names_field, known, prose)
             if len(again.left) < len(result.left) and (again.fields or again.questions):
                 result = again._replace(corrections=corrections)
-                break
     if field and names_field and field != names_field:
         return _move_to_field(result, names_field, field)
     return result

@@ -94,7 +94,7 @@ class Segmenter:
         heads = self._list_heads(at)
         attempts = [
             self._match_release(at, heads),  # `RHEL 9`
-            self._match_lone_release(at),  # `2019`
+            self._match_release(at, [(at, self.series)]),  # `2019`, whose product appeared earlier: `SQL Server Enterprise 2019`
             self._match_numbered(at),  # `SP1`
             self._match_name(at),  # `Pacemaker`
             self._match_word(at),  # `or later`
@@ -146,14 +146,6 @@ class Segmenter:
                 piece = match_release(self.text, sense, at, last)
                 if piece is not None:
                     return piece
-        return None
-
-    def _match_lone_release(self, at: int) -> Piece | None:
-        """Match a release whose product appeared earlier: `SQL Server Enterprise 2019`."""
-        for sense in self.series:
-            piece = match_release(self.text, sense, at, at)
-            if piece is not None:
-                return piece
         return None
 
     def _match_numbered(self, at: int) -> Piece | None:

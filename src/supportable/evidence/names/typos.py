@@ -22,8 +22,8 @@ _LONG, _SWAPPED_ONLY = 5, 4
 """A word of five letters or more may have any typo, and one of four only two swapped letters."""
 
 
-def correct_typos(found: Sequence[Atom], left: Sequence[tuple[int, int]]) -> Iterator[tuple[tuple[tuple[str, str], ...], Sequence[Atom]]]:
-    """Yield at most once: each typo with its correction, and the corrected words. `left` has the offsets of the unrecognised ones."""
+def correct_typos(found: Sequence[Atom], left: Sequence[tuple[int, int]]) -> tuple[tuple[tuple[str, str], ...], Sequence[Atom]]:
+    """Return each typo with its correction, and the corrected words. `left` has the offsets of the unrecognised ones."""
     changed: list[tuple[str, str]] = []
     atoms = list(found)
     for number, atom in enumerate(found):
@@ -33,8 +33,7 @@ def correct_typos(found: Sequence[Atom], left: Sequence[tuple[int, int]]) -> Ite
         if word is not None:
             changed.append((atom.text, word))
             atoms[number] = atom._replace(text=word)
-    if changed:
-        yield tuple(changed), atoms
+    return tuple(changed), atoms
 
 
 @partial(per_catalogue, maxsize=1024)

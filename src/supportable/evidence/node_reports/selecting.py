@@ -12,11 +12,12 @@ from collections.abc import Collection, Sequence
 from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.cluster_settings import keep_newest_settings
 from supportable.evidence.node_reports.items import ReportItem
-from supportable.evidence.node_reports.naming import name_nodes
+from supportable.evidence.node_reports.members import has_stand_in_name, identify, list_names, match_stand_ins, node_key
 from supportable.evidence.node_reports.non_members import find_belonging, set_non_members_aside
 from supportable.evidence.node_reports.replacing import replace_older
 from supportable.evidence.node_reports.report import Report, split_reports
-from supportable.facts.fact import Collected, CollectedBy
+from supportable.evidence.readers.reader import NodeEntry
+from supportable.facts.fact import Collected, CollectedBy, Listed, Source
 
 
 def select_findings(found: Findings, items: Sequence[ReportItem], incomplete: Collection[str]) -> Findings:
@@ -30,7 +31,7 @@ def select_findings(found: Findings, items: Sequence[ReportItem], incomplete: Co
     # A log is of an instance, whose name need not be a node's.
     of_machines = [report for report in reports if report.record.kind is not CollectedBy.LOG]
 
-    name_nodes(of_machines, found)
+    _name_nodes(of_machines, found)
     if len(reports) > 1:
         replace_older(reports)
         keep_newest_settings(of_machines)
@@ -50,3 +51,43 @@ def _with_records_of(reports: Sequence[Report], found: Findings) -> Findings:
     # The start of a log is no date of collection, so its record is kept only to say that the log was replaced.
     logs = [record for record in found.of(Collected) if record.kind is CollectedBy.LOG]
     return found.without(log for log in logs if log.use.is_current)
+
+
+def _name_nodes(reports: Sequence[Report], found: Findings) -> None:
+    """Give each node one name in all reports. `found` are the findings of all collected files.
+
+    If the host `vm17` is the member `web2`, its report may use both names. Afterwards it says `web2` throughout, and so does another
+    report of `vm17` that does not show the cluster.
+    """
+    distinct = Findings(dict.fromkeys(entry._replace(source=Source("")) for entry in found.of(Listed, NodeEntry)))
+    nodes_of_host: dict[str, set[str]] = {}
+    for report in reports:
+        report.record = identify(report.record, report.findings, distinct)
+        if _has_two_names(report):
+            nodes_of_host.setdefault(node_key(report.record.host), set()).add(report.record.machine)
+
+    for report in reports:
+        host = node_key(report.record.host)
+        nodes = nodes_of_host.get(host, set())
+        if _has_two_names(report):
+            report.rename({host: report.record.machine})
+        elif len(nodes) == 1 and not has_stand_in_name(report.record):
+            # Another report of this host shows its node.
+            report.rename({host: min(nodes)})
+    _align_stand_ins(reports)
+
+
+def _has_two_names(report: Report) -> bool:
+    """Return whether the cluster calls the machine by another name than its host name."""
+    return len(list_names(report.record)) > 1
+
+
+def _align_stand_ins(reports: Sequence[Report]) -> None:
+    """`sos clean` numbers the hosts anew in each report, so `host0` may be two nodes. Give all reports the names of the first."""
+    with_id = [report for report in reports if report.record.node_id]
+    cleaned = [report for report in with_id if has_stand_in_name(report.record)]
+    if len(cleaned) < 2:
+        return
+    first = min(cleaned, key=lambda report: (report.record.node_id, report.record.folder))
+    for report in cleaned:
+        report.rename(match_stand_ins(report.record, first.record))

@@ -15,10 +15,14 @@ from collections.abc import Callable, Iterable, Sequence
 from supportable.evidence.layouts.expected_items import lose_item
 from supportable.evidence.opening.walking import Member
 from supportable.evidence.readers.reader import Found, Unopened
-from supportable.facts.fact import Collected, Unread
+from supportable.facts.fact import Collected, Observation, Unread
+from supportable.facts.field_names import SERVICE
 
 FOLDERS = ("commands/", "files/")
 """The bundle folders that may contain only files written by `collect`."""
+_SERVICES, _NODES, _CLUSTER = "commands/Get-Service.xml", "commands/Get-ClusterNode.xml", "commands/Failover Clustering"
+_REASON = "its nodes, quorum and resources need the cluster cmdlets"
+_REMEDY = "Add the cluster cmdlets with `Install-WindowsFeature RSAT-Clustering-PowerShell`, and collect again."
 
 
 class ManifestVerifier:
@@ -56,10 +60,7 @@ class ManifestVerifier:
 
     def _complete_manifests(self, found: Sequence[Found]) -> list[Found]:
         """Add the gaps that the collector did not record to each manifest. Return the findings with these manifests."""
-        # Imported lazily: most runs read no bundle with a manifest.
-        from supportable.evidence.opening.unrecorded_gaps import with_unrecorded_gaps
-
-        completed = {manifest.source: with_unrecorded_gaps(manifest, found) for manifest in self._manifests}
+        completed = {manifest.source: _with_unrecorded_gaps(manifest, found) for manifest in self._manifests}
         self._manifests = list(completed.values())
         return [completed.get(entry.source, entry) if isinstance(entry, Collected) else entry for entry in found]
 
@@ -138,3 +139,23 @@ def _sha256(data: bytes) -> str:
     from hashlib import sha256
 
     return sha256(data).hexdigest()
+
+
+def _with_unrecorded_gaps(bundle: Collected, found: Sequence[Found]) -> Collected:
+    """Return a bundle's entry with the missing cmdlets as a failure, if its list of services shows a running Windows cluster.
+
+    Earlier Windows collectors took missing cluster cmdlets for a machine without a cluster. Such a bundle has `Get-Service.xml` with a
+    running cluster service, but neither `Get-ClusterNode.xml` nor a failure to collect it.
+    """
+    inside = _folder_prefix(bundle)
+    recorded = {name for name, _ in bundle.file_hashes} | {file.removeprefix(inside) for file, _ in bundle.lacking}
+    if _SERVICES not in recorded or recorded & {_NODES, _CLUSTER}:
+        return bundle
+    observations = [entry for entry in found if type(entry) is Observation]
+    service_facts = {(entry.field, entry.value) for entry in observations if entry.source.file == inside + _SERVICES}
+    if (SERVICE, "mscs") not in service_facts:
+        return bundle
+    return lose_item(bundle, _CLUSTER, _REASON, _REMEDY)._replace(
+        lacking=(*bundle.lacking, (inside + _CLUSTER, f"not collected: {_REASON}")),
+        remedies=(*bundle.remedies, _REMEDY),
+    )

@@ -15,7 +15,6 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from supportable.evidence.names import name_of
-from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.phrases.choosing import Cues, Statement, choose_phrases, places_in, statement_of
 from supportable.evidence.phrases.context import Context, facts_of
@@ -27,7 +26,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import ORDINARY_PARTS, SERVICE
 from supportable.facts.scopes import ALWAYS
 from supportable.language.phrases import CLUSTER, COUNTS, OTHER_THING, Phrase
-from supportable.language.tokens import COMMA, STOP, tokens_of
+from supportable.language.tokens import COMMA, STOP
 from supportable.language.words import is_part, word_list
 
 WORDS_MAX = 300
@@ -230,7 +229,7 @@ def product_names(system: Fields) -> str:
 
 def has_phrase(name: str) -> bool:
     """Return whether a phrase reads this whole name as a fact about some system."""
-    text = Text(tokens_of(name), mentions_in(name))
+    text = text_of(name)
     templates = (template for phrase in filter(_states_facts, phrases_for("phrases", text.stems)) for template in phrase.say)
     return any(len(match.taken) == len(text.tokens) for template in templates for match in text.matches(template))
 

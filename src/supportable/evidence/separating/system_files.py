@@ -40,18 +40,11 @@ def files_of_each_system(found: Findings, files: Sequence[str]) -> list[set[str]
     machines = _machines_by_file(found)
     machines_of_systems = _join_overlapping(list(machines.values()))
     system_of = {machine: number for number, members in enumerate(machines_of_systems) for machine in members}
-    # For each file and folder, the numbers of the systems that have a file in it.
-    systems_below: dict[str, set[int]] = {}
+    with_machines: list[set[str]] = [set() for _ in machines_of_systems]
     for file, file_machines in machines.items():
-        system = system_of[min(file_machines)]  # All machines of one file are in the same system.
-        for path in _with_folders(file):
-            systems_below.setdefault(path, set()).add(system)
-    sorted_files: list[set[str]] = [set() for _ in machines_of_systems]
-    for file in files:
-        nearest = next((systems_below[path] for path in _with_folders(file) if path in systems_below), set())
-        if len(nearest) == 1:
-            sorted_files[min(nearest)].add(file)
-    return sorted_files
+        with_machines[system_of[min(file_machines)]].add(file)  # All machines of one file are in the same system.
+    systems, unassigned = _assign_by_folder(with_machines, files)
+    return [system.intersection(files) - unassigned for system in systems]
 
 
 def find_named_systems(files: FileFindings) -> list[set[str]]:
@@ -210,7 +203,7 @@ def _assign_by_folder(named: Sequence[set[str]], file_names: Sequence[str]) -> t
                 systems_below.setdefault(path, set()).add(number)
     unassigned: set[str] = set()
     for file in file_names:
-        nearest = next(systems_below[path] for path in _with_folders(file) if path in systems_below)
+        nearest = next((systems_below[path] for path in _with_folders(file) if path in systems_below), set())
         if len(nearest) == 1:
             systems[min(nearest)].add(file)
         else:

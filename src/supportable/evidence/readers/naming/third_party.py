@@ -33,7 +33,7 @@ def component_with(trace: Trace, name: str, *, foreign: bool = False) -> Found |
 
 
 def installed(package: str, source: Source) -> Iterator[Hint]:
-    """Yield the product that a package belongs to. `evidence/concluding/third_party.py` decides whether it is only installed."""
+    """Yield the product that a package belongs to. `evidence/concluding/machine_conflicts.py` decides whether it is only installed."""
     if component := component_with(Trace.PACKAGE, package):
         yield from only_installed(component, source._replace(place=f"package {package}"))
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.errors import ErrorDetail, Place, nearest
+from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
 from supportable.facts.component_tables import component_kinds, kind_named, products_in
 from supportable.facts.fact import Interpretation, Observation, Source
@@ -52,8 +53,6 @@ def record_components(entries: Sequence[Node], facts: WrittenFacts) -> tuple[str
 
 
 def _record_loaded(written: Scalar, item: str, facts: WrittenFacts) -> None:
-    from supportable.evidence.names.written import read_value
-
     read = read_value(written.text, LOADED, {})
     value = None if read.unread else read.stated.get(LOADED)
     if isinstance(value, bool):

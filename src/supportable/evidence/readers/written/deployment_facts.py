@@ -137,17 +137,7 @@ class WrittenFacts:
         elif not self._has_syntax_problems and _comparable(field, earlier.value) != _comparable(field, value):
             self._report_conflict(field, earlier, _Statement(value, line))
         self._by_field.setdefault(field, {})[value] = None
-        place, key, words = line
-        self._found.append(
-            Observation(
-                field=field,
-                value=value,
-                source=Source(place.file, place.line, key),
-                item=item,
-                written=words,
-                named_by=NAMED_BY if words else None,
-            )
-        )
+        self._found.append(Observation(field, value, line.source, item, written=line.words, named_by=NAMED_BY if line.words else None))
 
     def _track_application(self, field: str, value: Value | Absence, line: Line) -> None:
         """If a fact names an application, note it and bring `_side_lines` up to date."""

@@ -28,17 +28,18 @@ from supportable.evidence.readers.written.deployment_keys import (
 )
 from supportable.evidence.readers.written.deployment_mentions import list_mentions
 from supportable.evidence.readers.written.deployment_recognition import recognises
-from supportable.evidence.readers.written.deployment_replicas import count_third_replica
 from supportable.evidence.readers.written.deployment_walk import Walk
 from supportable.facts.asides import KeyNotes
-from supportable.facts.fact import Interpretation, Observation, Unsettled
-from supportable.facts.field_names import SERVICE
+from supportable.facts.fact import Interpretation, Listed, Observation, Unsettled
+from supportable.facts.field_names import NODES, SERVICE
 from supportable.facts.fields import UNCLEAR
 from supportable.facts.vocabulary import per_catalogue
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.redaction.text import SECRET, names_secret
 
 _MILLISECONDS = re.compile(r"[0-9.,]+ ?ms")
+_REPLICAS = "workload.replicas"
+_CONFIGURATION_ONLY = "workload.configuration_only_replica"
 
 
 def read(evidence: Evidence) -> list[Entry]:
@@ -162,7 +163,7 @@ def observe(tree: Table, problems: list[ErrorDetail], *, in_pack: bool = False, 
 def _observe(walk: Walk) -> Iterator[Entry]:
     written, found = walk.written, walk.read()
     if not walk.in_pack:
-        found = iter(count_third_replica(list(found)))
+        found = iter(_count_third_replica(list(found)))
     walk.problems += written.problems
     # If the rewriting already says how a line was read, the walk's interpretation of its value would repeat that.
     explained = {_identify(reading) for reading in written.readings if isinstance(reading, Interpretation)}
@@ -204,6 +205,21 @@ def _clean_node(node: Node) -> Node:
     if isinstance(node, Items):
         return node._replace(items=[_clean_node(item) for item in node.items])
     return node._replace(text=redact_typed(node.text))
+
+
+def _count_third_replica(found: Sequence[Entry]) -> Sequence[Entry]:
+    """Read "two replicas and a configuration-only replica" as three if there is a node for it, as a question and the rules do."""
+    stated = {entry.field: entry for entry in found if isinstance(entry, Observation)}
+    replicas, third = stated.get(_REPLICAS), stated.get(_CONFIGURATION_ONLY)
+    if replicas is None or third is None:
+        return found
+    if replicas.value != 2 or third.value is not True:
+        return found
+    node_lists = (entry for entry in found if isinstance(entry, Listed) and entry.listing == NODES)
+    if not any(len(nodes.names) > 2 for nodes in node_lists):
+        return found
+    counted = replicas._replace(value=3, written="2 and a configuration-only replica")
+    return [counted if entry is replicas else entry for entry in found]
 
 
 READER = Reader(name="deployment-file", reads="deployment file (YAML or JSON)", recognises=recognises, read=read)

@@ -57,9 +57,7 @@ def read_ordinary_parts(left: LeftLines, own_groups: Collection[str], facts: Wri
     still_unread = left._replace(values=[], features=[], keys=[])
     # Shared storage comes first, because what the nodes share decides what their other disks are.
     for leftover in sorted(left.values, key=lambda leftover: leftover.line.key not in _SHARED_STORAGE):
-        is_read = _record_field(leftover, facts)
-        if not is_read:
-            is_read = _record_without_details(leftover, facts)
+        is_read = _record_field(leftover, facts) or _record_without_details(leftover, facts)
         if not is_read:
             still_unread.values.append(leftover)
     for name, node in left.features:
