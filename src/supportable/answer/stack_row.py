@@ -65,6 +65,12 @@ class StackRow(NamedTuple):
     """The day on which the answer expires, if an update stream, a rule or a waiver for this product ends before `until`."""
     program: Program | None = None
     """The program of the deployment that it stands for; `None` for the main application and what that runs on."""
+    has_ended: bool = False
+    """Whether support for its release has ended, even if the day is not known."""
+    next_end: str = ""
+    """The coming end of its life cycle. Unlike `until`, it stays if another rule fails or waits for a fact."""
+    dates_page: str = ""
+    """The address of the source of `ended`, or else of `next_end`."""
 
     @property
     def is_only_mentioned(self) -> bool:

@@ -48,7 +48,11 @@ class _Affirmation(NamedTuple):
     """The passed rules of one vendor for a product, and the end of its life cycle."""
 
     rules: Sequence[ClauseOutcome]
-    until: str | None = None
+    end: EndDate | None = None
+
+    @property
+    def until(self) -> str | None:
+        return self.end.day if self.end else None
 
 
 class Stack:
@@ -94,12 +98,15 @@ class Stack:
         affirmed = None
         if not self._is_unlisted_cluster(index):
             affirmed = self._by_its_vendor(index) or self._by_another_vendor(index)
+        end = affirmed.end if affirmed and affirmed.end else self._find_next_end(index)
+        if end is not None:
+            row = row._replace(next_end=end.day, dates_page=end.address)
         failures = [objection for objection in objections if objection.judged.code == CODE_FALSE]
         if failures or (affirmed and self._is_lost):
             objections = failures
         if objections:
             status = min((objection.status for objection in objections), key=_WORST_FIRST.index)
-            until = self._find_last_day(index) if status is RowStatus.LIMITED else None
+            until = end.day if end and status is RowStatus.LIMITED else None
             return row._replace(status=status, until=until, clauses=_ids([objection.judged for objection in objections]))
         if affirmed:
             issuer = affirmed.rules[0].pack.issuer
@@ -120,16 +127,16 @@ class Stack:
         issuer = self._products[index].issuer
         return [judged for judged in self._outcomes[index].judged if judged.pack.issuer == issuer]
 
-    def _find_last_day(self, index: int) -> str | None:
+    def _find_next_end(self, index: int) -> EndDate | None:
         """Return the end of the first phase of a product's life cycle that has not ended."""
-        days = []
+        ends = []
         with_life_cycle = self._systems if self._products[index].with_system else [index]
         for dated in with_life_cycle:
             product = self._products[dated]
             life_cycle = [judged for judged in self._list_own_rules(dated) if _is_life_cycle_of(judged, product)]
             passed = [judged for judged in life_cycle if self._passes(judged)]
-            days.append(_end_of(product, passed, self._end_dates))
-        return min(filter(None, days), default=None)
+            ends.append(_end_of(product, passed, self._end_dates))
+        return min(filter(None, ends), key=lambda end: end.day, default=None)
 
     def _find_failing(self, failure: Failure) -> Collection[int]:
         """Return the products that a failure counts against. Of several releases, these are the ones on whose nodes it fails."""
@@ -314,15 +321,14 @@ def _is_life_cycle_of(judged: ClauseOutcome, product: Product) -> bool:
     return judged.clause.life_cycle and judged.clause.kind == "requirement" and release_field(judged) in product.fields
 
 
-def _end_of(product: Product, life_cycle: Sequence[ClauseOutcome], end_dates: Sequence[EndDate]) -> str | None:
+def _end_of(product: Product, life_cycle: Sequence[ClauseOutcome], end_dates: Sequence[EndDate]) -> EndDate | None:
     of_release = []
     for rule in life_cycle:
         # A row names the major release, which outlasts the fixes of a minor one.
         is_about_minor = rule.clause.part_of and MINOR in rule.required
         if not is_about_minor:
             of_release.append(rule)
-    end = first_end(end_dates, of_release, product.nodes)
-    return end.day if end else None
+    return first_end(end_dates, of_release, product.nodes)
 
 
 def _ids(rules: Sequence[ClauseOutcome]) -> tuple[str, ...]:

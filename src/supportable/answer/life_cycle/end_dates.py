@@ -68,9 +68,13 @@ class EndDate(NamedTuple):
         """Whether a release that is in support, or has extended support, loses it then."""
         return self.kind in (EndKind.OFFER, EndKind.STREAM) or (self.kind is EndKind.LIFE_CYCLE and not self.is_later_phase)
 
+    @property
+    def address(self) -> str:
+        """The page that gives the day."""
+        return self.page or self.rule.pack.document(self.rule.clause.citation.document).address
+
     def as_end(self) -> End:
         """Return it as a decision keeps it."""
-        address = self.page or self.rule.pack.document(self.rule.clause.citation.document).address
         return End(
             self.day,
             self.kind,
@@ -79,7 +83,7 @@ class EndDate(NamedTuple):
             self.product,
             self.assumed,
             self.ends_support,
-            address,
+            self.address,
             self.soon_days,
             self.is_margin,
             self.field,

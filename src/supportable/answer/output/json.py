@@ -20,7 +20,10 @@ from supportable.answer.updates import UpdateLevel
 from supportable.facts.fact import ABSENT
 from supportable.policy.engine.fixes import NOT_STATED
 
-_INTERNAL_OF_A_ROW = ("issuer", "loaded", "ended", "lacks_version", "is_left_out", "needs_updates", "earlier_end", "program")
+_INTERNAL_OF_A_ROW = (
+    "issuer", "loaded", "ended", "lacks_version", "is_left_out", "needs_updates", "earlier_end", "program", "has_ended", "next_end",
+    "dates_page",
+)  # fmt: skip
 _INTERNAL_OF_A_PROBLEM = (
     "part_of", "last_day", "source_note", "without_nodes", "general_fix", "move", "fields", "remedy", "application", "links_to_release",
     "cause", "node_count", "guide_for", "second_route", "is_end_of_hosts", "is_on_every_system", "waits_for",

@@ -81,14 +81,14 @@ class DatedProgram(JudgedProgram):
         """Its row of the stack."""
         layer = Layer.OPERATING_SYSTEM if self.product.is_appliance else Layer.APPLICATION
         row = StackRow(layer, self.support.release, self.end.maintainer, nodes=self.nodes, clauses=(self._rule.clause.id,))
-        row = row._replace(where=self._where, program=self.program)
+        row = row._replace(where=self._where, program=self.program, dates_page=self.end.source)
         if self.has_ended:
-            return row._replace(status=RowStatus.NOT_SUPPORTED, ended=_find_day(self.end))
+            return row._replace(status=RowStatus.NOT_SUPPORTED, has_ended=True, ended=_find_day(self.end))
         if self.end.day == WITH_SYSTEM and not self.end_dates:
             # The distribution itself has ended, and its row says what follows from that.
             return row
         until = self.end_dates[0].day if self.end_dates else None
-        return row._replace(status=RowStatus.SUPPORTED, until=until, issuer=self._rule.pack.issuer)
+        return row._replace(status=RowStatus.SUPPORTED, until=until, next_end=until or "", issuer=self._rule.pack.issuer)
 
     @property
     def issuers(self) -> tuple[str, ...]:

@@ -120,7 +120,8 @@ def _is_supported_apart_from(software: Collection[str], assessment: Assessment, 
 def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> Decision:
     """Return the decision with what a fleet shows. For a single system, `make.complete_decision` adds the rest.
 
-    Without `needs_rows`, a system that has lost all support gets only the rows of its programs. The others alone would need step 3.
+    Without `needs_rows`, a system that is not supported and has an ended release gets only the rows of its programs. The others alone
+    would need step 3.
     """
     context, evaluated = assessment.context, assessment.evaluated
     status = decide_status(assessment)
@@ -140,7 +141,7 @@ def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> De
     questions = list_questions(assessment, status, caveats.editions, guess)
     caveats = caveats._replace(unfinished_upgrade=_find_half_upgraded(assessment, problems, questions))
 
-    skips_own_rows = not needs_rows and status is Status.NOT_SUPPORTED
+    skips_own_rows = not needs_rows and status is Status.NOT_SUPPORTED and _has_ended_release(assessment)
     stack = _list_rows(() if skips_own_rows else assessment.statuses.stack, assessment, problems, mentions)
     gaps = assessment.statuses.gaps if status is Status.NOT_COVERED else ()
     deadlines = () if needs_action(status, problems) else assessment.list_deadlines(as_of)
@@ -183,6 +184,10 @@ def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> De
         words=words,
         is_otherwise_supported=not mentions and _is_supported_apart_from(words.undated_software, assessment, as_of=as_of),
     )
+
+
+def _has_ended_release(assessment: Assessment) -> bool:
+    return any(failure.judged.gives_end_date for failure in assessment.evaluated_with_programs.counting)
 
 
 def _list_doubtful_programs(assessment: Assessment) -> tuple[DoubtfulProgram, ...]:
@@ -229,7 +234,8 @@ def _choose_main_row(by_rules: StackRow, by_package: StackRow) -> StackRow:
     """Return the row of a main application that is a distribution's package. A rule that fails or waits still shows."""
     if by_rules.status is RowStatus.SUPPORTED or by_package.status is RowStatus.NOT_SUPPORTED:
         return by_package._replace(clauses=(*by_package.clauses, *by_rules.clauses))
-    return by_rules._replace(vendor=by_package.vendor, until=by_rules.until and by_package.until)
+    dated = by_rules._replace(next_end=by_package.next_end, dates_page=by_package.dates_page)
+    return dated._replace(vendor=by_package.vendor, until=by_rules.until and by_package.until)
 
 
 def _list_waived_checks(assessment: Assessment) -> tuple[PassedCheck, ...]:

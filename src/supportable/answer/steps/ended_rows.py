@@ -9,7 +9,7 @@ from supportable.answer.assuming.oldest_node import only_nodes
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure, problems_of
-from supportable.answer.stack_row import StackRow
+from supportable.answer.stack_row import RowStatus, StackRow
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import CODE_FALSE
 
@@ -32,8 +32,11 @@ def add_day_of_end(row: StackRow, problems: Sequence[Problem], assessment: Asses
     dated += _list_waived_ends(row, assessment)
     # Once all support has ended, the headline gives that day.
     final = [problem for problem in dated if not any(map(problem.is_earlier_phase_of, dated))]
-    days = [problem.last_day for problem in final if problem.last_day]
-    return row._replace(ended=min(days, default=""))
+    if first := min((problem for problem in final if problem.last_day), key=lambda problem: problem.last_day, default=None):
+        return row._replace(has_ended=True, ended=first.last_day, dates_page=first.address)
+    # A release may be older than all that its life cycle dates.
+    undated = [problem for problem in of_row if not problem.last_day and row.status is not RowStatus.SUPPORTED]
+    return row._replace(has_ended=True, dates_page=undated[0].address) if undated else row
 
 
 def _list_waived_ends(row: StackRow, assessment: Assessment) -> list[Problem]:
