@@ -93,7 +93,9 @@ def test_check_plan_and_forecast_count_once_and_close_alike(run, tmp_path):
     assert [(text.count("Act now: 1."), text.count(closing), text.count("`Acme OS` in")) for text in texts] == [(1, 1, 1)] * 3
     assert [text.count("of 2 systems") for text in texts] == [1] * 3
     assert all("1 of 2 systems needs action now, and the status of 1 is unknown. Act now: 1." in text for text in texts)
-    assert "Fine: 0. The plan has" in plan and "Fine: 0. VMware vSphere 7.0 reaches the end of all support" in forecast
+    assert (
+        "Fine: 0. The plan has" in plan and "Fine: 0. Support for a product has ended on 1 system. VMware vSphere 7.0 reaches" in forecast
+    )
 
 
 def test_a_machine_on_an_old_minor_release_gets_its_date_only_with_updates(run, tmp_path):

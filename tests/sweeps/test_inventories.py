@@ -5,6 +5,8 @@ The releases come from the packs, so a new one joins by itself.
 
 import csv
 import random
+import re
+from collections import Counter
 from datetime import date
 from itertools import pairwise, product
 
@@ -25,6 +27,7 @@ from supportable.fleet import judging, over_time, plan, rollout
 from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.secret_removal import remove_secrets
 from supportable.fleet.row_answers import RowAnswerer
+from supportable.pages.words import day_in_words
 from supportable.plan.make import Request
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
@@ -534,3 +537,51 @@ def test_diff_says_worse_only_where_a_change_does(sweep, tmp_path):
             false_alarms.append((before, words, nodes))
     sweep.report(f"diff: {len(false_alarms)} false alarms among {len(worse)} that got worse, in {len(cases)} upgrades")
     assert false_alarms == []
+
+
+def draw_server(name, system, choose):
+    """Return the rows of a machine or a cluster on an operating system, with software that may have ended or have no dates."""
+    applications = [name_of(RELEASE, release) for release in FIELDS[RELEASE].values]
+    programs = ("Tomcat 8.5", "Node.js 22", "Veeam Backup & Replication 12", "Quillbook 8", "", "")
+    software = "; ".join(filter(None, (choose(("", choose(applications))), choose(programs))))
+    hypervisor = choose(("", "", "VMware ESXi 6.7", "VMware ESXi 8.0", "Hyper-V 2012 R2", "Hyper-V 2022"))
+    return [(*row[:-1], hypervisor) for row in rows_of(name, name_of(SYSTEM, system), software, choose((1, 1, 2)))]
+
+
+def test_the_statement_is_complete_and_its_counts_agree(sweep, tmp_path):
+    """Ends are also counted release by release, without any answer. The statement must have all of those, and every Act now system."""
+    cases = sweep.of(product(FIELDS[SYSTEM].values, range(3)), sample=30, key=str)
+    table = [row for number, case in enumerate(cases) for row in draw_server(f"s{number}", case[0], random.Random(str(case)).choice)]
+    question = save(tmp_path / "a.csv", [(*HEADER[:-1], "Hypervisor"), *table])
+
+    short = judging.check_fleet(question._replace(names_releases=False, shows_levels=False), None, quiet, CACHE)
+    found = judging.check_fleet(question, None, quiet, CACHE, answers=tmp_path / "a.xlsx")
+
+    book, page = openpyxl.load_workbook(tmp_path / "a.xlsx"), judging.render(found, "html", 80)
+    _, *statement = book["Statement"].values
+    sections, ended = {}, {}
+    for section, name, _, _, day, *_ in statement:
+        sections.setdefault(name, set()).add(section)
+        if section == "Ended":
+            ended.setdefault(name, []).append(day_in_words(day.date().isoformat()) if day else "")
+    expected = {Group.ACT_NOW: {"Ended", "Other problem"}, Group.ENDS_SOON: {"Ends within 90 days"}}
+    missing = [each.key for each in found.answers.each if not sections[each.key] & expected.get(each.group, sections[each.key])]
+    for problem in found.ended:
+        # The end of full support gives way to that of all support.
+        is_final = problem.status != "limited" and " on " in problem.text
+        for name in problem.keys:
+            if not any(day in problem.text or not is_final for day in ended.get(name, ())):
+                missing.append((name, problem.text))
+    sweep.report(f"statement: {len(missing)} gaps in {len(statement)} rows of {len(cases)} systems")
+    assert missing == [] and ended
+
+    dated = ("Ended", "Ends within 90 days", "Ends within a year")
+    first_ends = Counter(next((section for section in dated if section in found_in), None) for found_in in sections.values())
+    counts = [first_ends[section] for section in dated]
+    summary = {row[0]: row[1:] for row in book["Summary"].values}
+    assert [summary[section][0] for section in dated] == counts
+    for report in (judging.render(short, "text", 500), page):
+        sentence = re.search(r"Support for a product (.*?)\.", report)[1]
+        assert [int(count) for count in re.findall(r"on (\d+)", sentence)] == [count for count in counts if count]
+    for section, rows in Counter(row[0] for row in statement).items():
+        assert summary[section][1] == rows and f"<b>{section}</b>: {rows} row" in page

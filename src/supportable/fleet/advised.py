@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 
 class Advised(str):
     """A `fact` followed by advice on the mapping.
@@ -18,3 +20,9 @@ class Advised(str):
         text = super().__new__(cls, f"{fact} {advice}".rstrip())
         text.fact = fact
         return text
+
+
+def split_advice(notes: Iterable[str]) -> tuple[list[str], list[str]]:
+    """Return all notes without their advice, for the first page, and those that have advice, for a later one."""
+    notes = list(notes)
+    return [note.fact if isinstance(note, Advised) else note for note in notes], [note for note in notes if isinstance(note, Advised)]

@@ -41,8 +41,8 @@ def answers_output(output: str | Path | None, as_of: str) -> Iterator[AnswerWrit
         with open_workbook(Path(output), as_of) as sheets:
 
             def fill(answering: AnswerCollector, is_partial: bool) -> None:
-                sheets.is_partial = is_partial
-                fill_with_answers(sheets, answering, names=names)
+                sheets.is_partial, sheets.labels = is_partial, names.labels
+                fill_with_answers(sheets, names.add_to(answering.list_answered()))
 
             yield AnswerWriter(fill, names.passing, names.add_environments)
         return

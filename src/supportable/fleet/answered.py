@@ -15,6 +15,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.groups import Group
 from supportable.answer.sources import Cited
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
+from supportable.fleet.statement import ListedSystem, Section
 from supportable.report.system_rows import SystemRow
 
 STATUSES = (NOT_SUPPORTED, LIMITED, NOT_COVERED, OPEN, SUPPORTED)
@@ -228,6 +229,10 @@ class FleetAnswers(NamedTuple):
     """The issuers that are involved in any answer."""
     unknown_only_for_software: int = 0
     """How many systems are Unknown only because they run software without dates."""
+    first_ends: Mapping[Section, int] = {}
+    """The number of systems whose first end of support is in each section of the statement."""
+    listed: tuple[ListedSystem, ...] = ()
+    """The systems of the statement; empty if the fleet is too large to list, or only a short report was asked for."""
 
     @property
     def has_failure(self) -> bool:

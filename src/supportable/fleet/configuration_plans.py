@@ -106,6 +106,11 @@ class ConfigurationPlan(NamedTuple):
         return [task for task in self.work if not task.is_on_hosts_of_guest]
 
     @property
+    def leaves_problem(self) -> bool:
+        """Whether a problem remains after its tasks, such as a program of which no release is in support."""
+        return self.outcome == _NO_WAY
+
+    @property
     def checks(self) -> tuple[str, ...]:
         """What to make sure of before any of its tasks."""
         return tuple(dict.fromkeys(check for task in self.tasks for check in task.checks))

@@ -47,6 +47,7 @@ from supportable.fleet.output.outputs import Output, open_output, refuse_shared_
 from supportable.fleet.results import FleetCheck, IssuerSummary
 from supportable.fleet.row_answers import Distribute
 from supportable.fleet.rows import KEY, doubted_deployment
+from supportable.fleet.statement import FindAccepted
 from supportable.pages.levels import LEVELS, Group
 from supportable.pages.numbers import many, number
 from supportable.pages.words import joined, shortened
@@ -106,6 +107,9 @@ class FleetQuestion(NamedTuple):
 
     overdue: str = ""
     """For the console: why the inventory may be out of date, so that no system is Fine."""
+
+    find_accepted: FindAccepted | None = None
+    """Gives the accepted risks of a system, which the report and the workbooks show."""
 
     def load_mapping(self) -> InventoryMapping:
         """Load or propose the mapping, after the vocabularies of the packs, whose fields and values it may use."""
@@ -429,7 +433,13 @@ def answering_for(
             raise UsageError("`--answers` cannot be used with `--document`", hint="use only one of them")
         return None
     make_collector = partial(
-        AnswerCollector, compiled, question.as_of, distribute=distribute, names_releases=names_releases, needs_rows=needs_rows
+        AnswerCollector,
+        compiled,
+        question.as_of,
+        distribute=distribute,
+        names_releases=names_releases,
+        needs_rows=needs_rows,
+        find_accepted=question.find_accepted,
     )
     collector = make_collector(keys_max=NO_LIMIT) if list_each else make_collector(different_max=question.different_max)
     collector.overdue = question.overdue

@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.errors import unknown_word
+from supportable.errors import UsageError, unknown_word
 from supportable.facts.contracts import CONTRACTS
 from supportable.facts.deployment import derive
 from supportable.fleet.answered import NO_LIMIT
@@ -68,6 +68,8 @@ PacksByIssuer = dict[str, list[Pack]]
 
 def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, cache: Path | None = None) -> FleetForecast:
     """Evaluate an inventory for each date from `question.as_of` to `until` on which a document, clause or table row starts or ends."""
+    if until < question.as_of:
+        raise UsageError(f"the forecast ends on {until}, which is before {question.as_of}", hint="choose a later date")
     mapping = question.load_mapping()
     every_pack = [with_topics(pack, mapping.possible_topics) for pack in whole_packs(question.packs, question.documents, cache)]
     issuers = _by_issuer(every_pack)

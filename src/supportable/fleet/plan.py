@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from supportable.answer.answer import Answer
-from supportable.answer.groups import Group
+from supportable.answer.groups import URGENT, Group
 from supportable.errors import UsageError, unknown_word
 from supportable.facts.field_names import NODES
 from supportable.fleet.configuration_plans import (
@@ -46,10 +46,11 @@ from supportable.fleet.output.workbook import Sheets, open_workbook
 from supportable.fleet.plan_processes import plan_on_all_cores
 from supportable.fleet.plan_results import OUTCOMES, TARGET_STATUSES, FleetPlan, count_outcomes, list_blockers, rank_changes
 from supportable.fleet.plan_schedule import Configuration, count_scheduled, jobs_of, list_work, tallied, waiting_of, without_plan
-from supportable.fleet.plan_sheets import add_plans, list_hosts_rows
+from supportable.fleet.plan_sheets import PlannedSystem, add_plans
 from supportable.fleet.reports.plan_words import own_name, row_words
 from supportable.fleet.sheet_columns import NameCollector
 from supportable.fleet.sheet_rows import fill_with_answers
+from supportable.fleet.statement import ListedSystem
 from supportable.pages.words import joined
 from supportable.plan.make import Planning, Request
 from supportable.plan.output.words import named
@@ -122,11 +123,11 @@ def _plan_rows(
 
         if isinstance(writer, Sheets):
             assert answering is not None
-            writer.is_partial = bool(fleet.tally.left_out)
             names.add_environments(fleet)
-            fill_with_answers(writer, answering, names)
-            add_plans(writer, answering, (rows for _, rows in buffer.read()), plans, question.as_of)
-            writer.hosts = list(list_hosts_rows(work, question.as_of))
+            writer.is_partial, writer.labels = bool(fleet.tally.left_out), names.labels
+            planned = list(_list_planned(buffer, plans))
+            fill_with_answers(writer, names.add_to(_with_releases_named(answering, planned)))
+            add_plans(writer, planned, work, question.as_of)
         elif writer is not None:
             on_progress("writing the rows")
             for _, rows in buffer.read():
@@ -169,6 +170,22 @@ def _plan_rows(
             checks=_count_deployments(configurations, lambda plan: plan.checks),
             has_own_prices=request.cost is not None,
         )
+
+
+def _list_planned(buffer: JudgedRows, plans: Sequence[ConfigurationPlan]) -> Iterator[PlannedSystem]:
+    for _, rows in buffer.read():
+        for row in rows.to_pylist():
+            plan = None if row["configuration"] is None else plans[row["configuration"]]
+            yield PlannedSystem(plan, row.get(f"names|{NODES}") or ())
+
+
+def _with_releases_named(answering: AnswerCollector, planned: Sequence[PlannedSystem]) -> Iterator[ListedSystem]:
+    """Yield the systems. An urgent one without steps gets an answer whose fixes name the releases to move to."""
+    indices = [index for _, _, index in answering.list_systems()]
+    without_steps = {index for index, system in zip(indices, planned, strict=True) if system.lacks_steps}
+    named = answering.name_releases([index for index in sorted(without_steps) if answering.answers()[index].group in URGENT])
+    for index, system in zip(indices, answering.list_answered(), strict=True):
+        yield system._replace(answer=named.get(index, system.answer))
 
 
 def _start_answers(question: FleetQuestion, request: Request, cache: Path | None, *, list_each: bool) -> AnswerCollector | None:

@@ -10,18 +10,16 @@ A plan has three lists of tasks. In `tasks`, the steps on the hosts and on the g
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any
+from typing import NamedTuple
 
 from supportable.answer.groups import URGENT, Group
-from supportable.facts.field_names import NODES
 from supportable.fleet.configuration_plans import NOT_SEARCHED, NOTHING_TO_DO, ConfigurationPlan
-from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.output.workbook import HOSTS_SHEET, HostsRow, SheetRow, Sheets
+from supportable.fleet.plan_budget import list_budget
 from supportable.fleet.plan_schedule import Job
 from supportable.fleet.plan_tasks import Task
 from supportable.fleet.reports.headline import describe_waiting
 from supportable.fleet.reports.plan_words import own_name, why
-from supportable.fleet.sheet_rows import list_fixes
 from supportable.pages.words import day_in_words, joined
 from supportable.plan.output.short_steps import shorten_steps
 from supportable.plan.output.step_summary import StepSummary
@@ -30,41 +28,32 @@ from supportable.plan.output.words import named
 _SEE_HOSTS = f"see the sheet {HOSTS_SHEET}"
 
 
-def add_plans(sheets: Sheets, answering: AnswerCollector, tables: Iterable[Any], plans: Sequence[ConfigurationPlan], today: str) -> None:
-    """Give each row of `sheets.systems` its steps, and the day on which the first is due.
+class PlannedSystem(NamedTuple):
+    """The plan of a system, `None` if no rule covers it. A plan knows nodes by their position, and `nodes` are their names."""
 
-    `answering` and the Arrow `tables` have the same systems in the same order. For each, the one has the index of its answer, and
-    the other the index of its plan in `plans` (`None` if no rule covers it) and the names of its nodes.
-    """
-    answer_numbers = [number for _, _, number in answering.list_systems()]
-    plan_numbers: list[int | None] = []
-    node_names: list[Sequence[str]] = []
-    for table in tables:
-        for record in table.to_pylist():
-            plan_numbers.append(record["configuration"])
-            node_names.append(record.get(f"names|{NODES}") or ())
+    plan: ConfigurationPlan | None
+    nodes: Sequence[str] = ()
 
-    # An urgent system without steps gets fixes that name the releases to move to.
-    without_steps = set()
-    for answer_number, plan_number in zip(answer_numbers, plan_numbers, strict=True):
-        if plan_number is None or _lacks_steps(plans[plan_number]):
-            without_steps.add(answer_number)
-    urgent = [number for number in sorted(without_steps) if answering.answers()[number].group in URGENT]
-    fixes = {number: list_fixes(answer) for number, answer in answering.name_releases(urgent).items()}
+    @property
+    def lacks_steps(self) -> bool:
+        """Whether planning gave no steps. A plan that was skipped to save time does not count."""
+        return self.plan is None or (not self.plan.tasks and self.plan.outcome != NOT_SEARCHED)
 
-    checklists = [list(_list_instructions(plan)) for plan in plans]
-    for place, (answer_number, plan_number) in enumerate(zip(answer_numbers, plan_numbers, strict=True)):
+
+def add_plans(sheets: Sheets, planned: Sequence[PlannedSystem], jobs: Iterable[Job], today: str) -> None:
+    """Give each system of filled sheets its steps and the day on which the first is due, and add the hosts and the budget."""
+    checklists: dict[int, list[str]] = {}
+    for place, (plan, nodes) in enumerate(planned):
         system = sheets.systems[place]
-        deadline = today if system.row.group is Group.ACT_NOW else system.deadline
-        system = system._replace(fixes=fixes.get(answer_number, system.fixes), deadline=deadline)
-        if plan_number is not None:
-            system = _add_plan(system, plans[plan_number], node_names[place], today, checklists[plan_number])
+        if system.row.group is Group.ACT_NOW:
+            system = system._replace(deadline=today)
+        if plan is not None:
+            if id(plan) not in checklists:
+                checklists[id(plan)] = list(_list_instructions(plan))
+            system = _add_plan(system, plan, nodes, today, checklists[id(plan)])
         sheets.systems[place] = system
-
-
-def _lacks_steps(plan: ConfigurationPlan) -> bool:
-    """Whether planning gave no steps. Plans that were skipped to save time do not count, because naming releases is slow too."""
-    return not plan.tasks and plan.outcome != NOT_SEARCHED
+    sheets.hosts = list(_list_hosts_rows(jobs, today))
+    sheets.budget = list_budget(zip(sheets.listed, (system.plan for system in planned), strict=True), today)
 
 
 def _add_plan(system: SheetRow, plan: ConfigurationPlan, nodes: Sequence[str], today: str, checklist: Sequence[str]) -> SheetRow:
@@ -75,6 +64,11 @@ def _add_plan(system: SheetRow, plan: ConfigurationPlan, nodes: Sequence[str], t
         deadline_task = _choose_task_for_deadline(system, plan)
         on_hosts = _point_to_hosts(plan, are_hosts_first=deadline_task not in plan.own_work)
         fixes = [*on_hosts, *_describe_tasks(plan.own_work, nodes), *early_ends]
+        if plan.leaves_problem and system.row.group in URGENT:
+            # The steps may be years away, and be about another product.
+            fixes += ["No steps were planned for the rest.", *plan.obstacles, *system.fixes]
+            deadline = min(deadline_task.by or today, system.deadline or today)
+            return system._replace(deadline=deadline, fixes=fixes, checklist=checklist)
         return system._replace(deadline=deadline_task.by or today, fixes=fixes, checklist=checklist)
     if plan.outcome == NOTHING_TO_DO:
         return system._replace(deadline="", fixes=system.fixes or ["No change is needed."])
@@ -144,7 +138,7 @@ def _list_instructions(plan: ConfigurationPlan) -> Iterator[str]:
         yield from step._replace(after="").label_lines()
 
 
-def list_hosts_rows(jobs: Iterable[Job], today: str) -> Iterator[HostsRow]:
+def _list_hosts_rows(jobs: Iterable[Job], today: str) -> Iterator[HostsRow]:
     """Yield a row for each upgrade of hosts that have guests."""
     for job in jobs:
         if job.hosts is None or not job.hosts.guests:

@@ -17,13 +17,16 @@ A `PlanSummary` has the same phases and steps in words.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import takewhile
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.problem import Problem
+from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, SYSTEM, VIRTUAL
+from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, RELEASE, SYSTEM, VIRTUAL
+from supportable.facts.scopes import Known
 from supportable.fleet.answered import OnHosts
 from supportable.pages.html import sentence
 from supportable.pages.words import day_in_words, printable
@@ -38,7 +41,16 @@ from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import name_major_release
 
 _CHECK_HOST = "First check that the host supports a virtual machine's new operating system: the host's release is not known."
+_RELEASE_FIELDS = (SYSTEM, RELEASE, HYPERVISOR_VERSION)
 _NEEDED_BY_GUEST = "The new release of a guest needs it."
+
+
+class Move(NamedTuple):
+    """A change from one release to another, or the purchase of extended support for a release."""
+
+    product: str
+    target: str
+    is_extension: bool = False
 
 
 class Task(NamedTuple):
@@ -60,6 +72,8 @@ class Task(NamedTuple):
     """Whether its first step is to buy extended support."""
     waits_for: str = ""
     """The release that a guest's hosts must have first."""
+    moves: tuple[Move, ...] = ()
+    """What it changes, for a budget. A release that is only a stop on the way is left out."""
 
     @property
     def is_on_hosts_of_guest(self) -> bool:
@@ -100,7 +114,8 @@ def list_work(advice: Advice, described: PlanSummary) -> tuple[Task, ...]:
     if offers and first_own_index is not None:
         purchase = make_plain_step(printable(f"Arrange {name_offers(offers)}"), " ".join(described.urgent), impact="none")
         first = tasks[first_own_index]
-        tasks[first_own_index] = first._replace(steps=(purchase, *first.steps), begins_with_extension=True)
+        moves = (*(Move(printable(offer.product), printable(offer.name), is_extension=True) for offer in offers), *first.moves)
+        tasks[first_own_index] = first._replace(steps=(purchase, *first.steps), begins_with_extension=True, moves=moves)
     return tuple(tasks)
 
 
@@ -187,12 +202,16 @@ def _list_problems_of_hosts(answer: Answer | None) -> list[Problem]:
     return [finding for finding in answer.findings if not host_fields().isdisjoint(finding.fields)]
 
 
+def _name_release(field: str, facts: Known) -> str:
+    return name_major_release(field, facts) or name_of(field, facts[field])
+
+
 def _name_reached_release(scheduled: ScheduledStep) -> str:
-    return name_major_release(scheduled.step.field, scheduled.facts) if scheduled.step.field in scheduled.facts else scheduled.name
+    return _name_release(scheduled.step.field, scheduled.facts) if scheduled.step.field in scheduled.facts else scheduled.name
 
 
 def _name_present_release(first: ScheduledStep, start: Deployment) -> str:
-    names = (name_major_release(first.step.field, node) for node in start.node_views() if first.step.field in node)
+    names = (_name_release(first.step.field, node) for node in start.node_views() if first.step.field in node)
     return min(names, default="an unknown release")
 
 
@@ -226,7 +245,34 @@ def _make_task(phase: Phase, steps: Sequence[_Step], advice: Advice, problems: S
         behind=behind,
         checks=checks,
         hours=hours,
+        moves=_join_moves(move for step in steps if (move := _find_move(step.scheduled, advice))),
     )
+
+
+def _find_move(scheduled: ScheduledStep, advice: Advice) -> Move | None:
+    """Return the change of release that a step makes. An update within a release is none."""
+    field = scheduled.step.field
+    if scheduled.program:
+        old, new = scheduled.program.old.full_name, scheduled.program.new.full_name
+        # The row has one name for all the ways to write a release: `Tomcat 8.5.100` is Apache Tomcat 8.5.
+        rows = [row for row in advice.before.stack if row.program and row.program.full_name == old]
+        product, target = (rows[0].product if rows else old), new
+    elif field in _RELEASE_FIELDS:
+        steps = _list_scheduled_steps(advice) or [step for phase in advice.meanwhile for step in phase.steps]
+        earlier = [step for step in takewhile(lambda step: step is not scheduled, steps) if step.step.field == field and not step.program]
+        product = _name_reached_release(earlier[-1]) if earlier else _name_present_release(scheduled, advice.start)
+        target = _name_reached_release(scheduled)
+    else:
+        return None
+    return Move(printable(product), printable(target)) if product != target else None
+
+
+def _join_moves(moves: Iterable[Move]) -> tuple[Move, ...]:
+    """Make one move of those that lead from one to the next."""
+    product_by_target: dict[str, list[str]] = {}
+    for move in moves:
+        product_by_target.setdefault(move.target, []).extend(product_by_target.pop(move.product, [move.product]))
+    return tuple(Move(product, target) for target, products in product_by_target.items() for product in dict.fromkeys(products))
 
 
 def _count_hours(scheduled: ScheduledStep, advice: Advice) -> int:
@@ -249,7 +295,8 @@ def _join_urgent(tasks: Sequence[Task]) -> tuple[Task, ...]:
         checks += task.checks
         waits_for = task.waits_for or waits_for
     hours = sum(task.hours for task in urgent)
-    now = urgent[0]._replace(steps=tuple(steps), hours=hours, waits_for=waits_for, checks=tuple(dict.fromkeys(checks)))
+    moves = _join_moves(move for task in urgent for move in task.moves)
+    now = urgent[0]._replace(steps=tuple(steps), hours=hours, waits_for=waits_for, checks=tuple(dict.fromkeys(checks)), moves=moves)
     return (now, *(task for task in tasks if task.by is not None))
 
 

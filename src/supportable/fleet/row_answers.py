@@ -30,7 +30,7 @@ class RowAnswerer:
     def __init__(self, packs: Sequence[Compiled], as_of: str, *, names_releases: bool = False, needs_rows: bool = True) -> None:
         """With `names_releases`, the fixes of urgent systems name the releases to move to, as `check` does.
 
-        Without `needs_rows`, the stack and the blind spots of a system that is not supported are incomplete, which saves time.
+        Without `needs_rows`, the stack and the blind spots of most unsupported systems are incomplete, which saves time.
         """
         self._packs, self._as_of = packs, as_of
         self.names_releases, self._needs_rows = names_releases, needs_rows
@@ -59,9 +59,7 @@ class RowAnswerer:
         answer = answer_in_context(
             deployment, context_for, as_of=self._as_of, names_releases=self.names_releases, needs_rows=self._needs_rows, sharing=sharing
         )
-        # No report of a fleet shows these. Only the stack says which programs a system has.
-        stack = answer.stack if any(row.program for row in answer.stack) else ()
-        return answer._replace(fine=(), stack=stack, understood=())
+        return answer._replace(understood=())  # No report of a fleet shows that.
 
     def _packs_for(self, deployment: Deployment) -> list[Compiled]:
         """Return the packs, with a placeholder for each in which no clause can apply, as in `check`."""

@@ -1,4 +1,4 @@
-"""Collects the columns of a workbook by which a reader finds a system in the inventory again: its machines, products and labels.
+"""Collects the columns of a workbook by which a reader finds a system in the inventory again: its machines and labels.
 
 A *label* is a column of the inventory that is only passed on, such as the customer or the site. In a batch (an Arrow table of normalised
 rows), its name ends in `|label`. The first label is the system's owner, which the workbook has already.
@@ -9,15 +9,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
-from supportable.answer.coverage.products import products_of
-from supportable.facts.deployment import Deployment, derive
 from supportable.facts.field_names import NODES
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet
 from supportable.fleet.rows import KEY
-from supportable.policy.tables.products import layer_fields
+from supportable.fleet.statement import ListedSystem
 from supportable.redaction.text import redact
 
 _LABEL = "|label"
@@ -62,6 +60,10 @@ class NameCollector:
         self.labels = [column]
         self.systems = [names._replace(labels=[environments.get(key, "")]) for key, names in zip(self._keys, self.systems, strict=True)]
 
+    def add_to(self, systems: Iterable[ListedSystem]) -> list[ListedSystem]:
+        """Return the same systems with their machines and labels."""
+        return [system._replace(machines=machines, labels=labels) for system, (machines, labels) in zip(systems, self.systems, strict=True)]
+
     def _take(self, batch: Any) -> None:
         self._keys += batch.column(KEY).to_pylist()
         all_labels = [name.removesuffix(_LABEL) for name in batch.schema.names if name.endswith(_LABEL)]
@@ -94,19 +96,3 @@ def list_machines(batch: Any) -> list[list[str]]:
         for row, name in zip(pc.list_parent_indices(nodes).to_pylist(), items.field("name").to_pylist(), strict=True):
             machines[row] += [name] if name else []
     return machines
-
-
-def name_products(deployment: Deployment) -> list[str]:
-    """Return the products of a system from its application down, and then those that were not recognised, as they were written."""
-    known = derive(deployment)
-    names = [product.name for product in products_of(known, known, involved=(), unknown=())]
-    return list(dict.fromkeys([*names, *_list_unread_products(deployment)]))
-
-
-def _list_unread_products(deployment: Deployment) -> Iterator[str]:
-    product_fields = {field for layer in layer_fields() for field in layer.fields}
-    yield from (program.full_name for program in deployment.list_running_programs())
-    for cell in deployment.words:
-        is_unrecognised_product = cell.field in product_fields and not cell.fields
-        if is_unrecognised_product:
-            yield cell.words

@@ -1,38 +1,48 @@
 """Fills a workbook with a row for each system: why it is in its group of urgency (such as "Act now"), and what to do about it.
 
-An *answer* is what `check` says of a system. Many systems share one, so each system has the index of its answer (`kind`).
+An *answer* is what `check` says of a system. Many systems share one, which is put into words once.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.answer import Answer
 from supportable.answer.groups import Group
 from supportable.answer.output.next_step_words import describe_due, describe_extensions, describe_urgent_extensions, is_any_due_pressing
 from supportable.answer.status import OPEN
-from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.output.workbook import SheetRow, Sheets
-from supportable.fleet.sheet_columns import NameCollector, name_products
+from supportable.fleet.statement import ListedSystem
 from supportable.fleet.undated_software import advise_on_software
 from supportable.report.row_causes import worst_finding
 from supportable.report.system_rows import make_row
 
 
-def fill_with_answers(sheets: Sheets, answering: AnswerCollector, names: NameCollector) -> None:
-    """Add each system with the date of its cause, and its fixes."""
-    rows = [make_row(answer) for answer in answering.answers()]
-    fixes = [list_fixes(answer) for answer in answering.answers()]
-    products = [name_products(deployment) for deployment in answering.list_examples()]
-    sheets.labels = names.labels
-    sheets.unknown_only_for_software = count_unknown_only_for_software(answering)
-    for (key, owner, kind), (machines, labels) in zip(answering.list_systems(), names.systems, strict=True):
-        sheets.systems.append(SheetRow(key, owner or "", rows[kind], rows[kind].day, fixes[kind], machines, products[kind], labels))
+def fill_with_answers(sheets: Sheets, systems: Sequence[ListedSystem]) -> None:
+    """Add a row for each system, in their order, and the statement."""
+    sheets.systems = list_sheet_rows(systems)
+    sheets.listed = systems
 
 
-def count_unknown_only_for_software(answering: AnswerCollector) -> int:
-    """Return how many systems are Unknown only because they run software without dates."""
-    return sum(alike.labels.total() for answer, alike in answering.kinds() if answer.is_unknown_only_for_software)
+def list_sheet_rows(systems: Iterable[ListedSystem]) -> list[SheetRow]:
+    """Return each system with the date of its cause, its fixes, and its accepted risks and waivers."""
+    by_answer: dict[int, SheetRow] = {}
+    rows = []
+    for system in systems:
+        if id(system.answer) not in by_answer:
+            by_answer[id(system.answer)] = _describe_answer(system.answer)
+        shared = by_answer[id(system.answer)]
+        exceptions = (*(f"{problem} {note}" for problem, note in system.accepted.items()), *shared.exceptions)
+        named = shared._replace(system=system.name, owner=system.owner, machines=system.machines, labels=system.labels)
+        rows.append(named._replace(exceptions=exceptions))
+    return rows
+
+
+def _describe_answer(answer: Answer) -> SheetRow:
+    row = make_row(answer)
+    products = list(dict.fromkeys(product.product for product in answer.stack if not product.is_only_mentioned))
+    waivers = [check.text for check in answer.fine if check.by_waiver]
+    return SheetRow("", "", row, row.day, list_fixes(answer), products=products, exceptions=waivers)
 
 
 def list_fixes(answer: Answer) -> list[str]:

@@ -15,15 +15,18 @@ from typing import Any
 
 from supportable.answer.answer import Answer
 from supportable.answer.groups import URGENT
+from supportable.answer.output.notes import describe_undated
 from supportable.answer.sources import documents_of, rules_behind
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODES
-from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STATUSES, DeploymentAnswer, FleetAnswers, Steps
+from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STATUSES, DeploymentAnswer, FleetAnswers, Steps, ranked
 from supportable.fleet.answers_counted import DeploymentGroup, Usage, count_answers, merge_causes
 from supportable.fleet.engines.answer_processes import on_all_cores
 from supportable.fleet.engines.row_digests import RowDigester
 from supportable.fleet.row_answers import Distribute, RowAnswerer, Rows
 from supportable.fleet.rows import KEY, doubted_deployment
+from supportable.fleet.statement import FindAccepted, ListedSystem, count_first_ends
+from supportable.pages.html import sentence
 from supportable.pages.numbers import number
 from supportable.policy.engine.compile import Compiled
 from supportable.report.system_rows import ROWS_MAX, SystemRow, make_row, names_all_urgent
@@ -65,6 +68,7 @@ class AnswerCollector:
         distribute: Distribute = on_all_cores,
         names_releases: bool = False,
         needs_rows: bool = True,
+        find_accepted: FindAccepted | None = None,
     ) -> None:
         """Keys are stored for up to `keys_max` rows. Nothing is answered above `different_max` distinct configurations.
 
@@ -73,6 +77,7 @@ class AnswerCollector:
         self._packs, self._as_of, self._keys_max, self._different_max = packs, as_of, keys_max, different_max
         self._digester: RowDigester | None = None
         self._distribute, self._names_releases, self._needs_rows = distribute, names_releases, needs_rows
+        self._find_accepted = find_accepted
         self.too_many = False
         self.overdue = ""
         """The reason for `Answer.with_overdue`."""
@@ -187,11 +192,6 @@ class AnswerCollector:
         """Return a deployment that has the answer at this index."""
         return doubted_deployment(self._find_example(kind))
 
-    def list_examples(self) -> Iterator[Deployment]:
-        """Yield a deployment for each answer, in their order."""
-        for rows in self._chunks():
-            yield from map(doubted_deployment, rows)
-
     def name_releases(self, kinds: Sequence[int]) -> dict[int, Answer]:
         """Return the answers at some indexes again, with the releases to move to in their fixes."""
         answerer = RowAnswerer(self._packs, self._as_of, names_releases=True)
@@ -220,6 +220,13 @@ class AnswerCollector:
         """Yield the key, the owner and the index of the answer of each deployment."""
         for rows in self._listed_rows:
             yield from zip(*rows.to_pydict().values(), strict=True)
+
+    def list_answered(self) -> Iterator[ListedSystem]:
+        """Yield each deployment with its answer and its accepted risks."""
+        answers = self.answers()
+        for key, owner, kind in self.list_systems():
+            system = ListedSystem(key, owner or "", answers[kind])
+            yield system._replace(accepted=self._find_accepted(key, system.answer)) if self._find_accepted else system
 
     def by_key(self, on_progress: Callable[[str], None] = lambda _: None) -> dict[str, Answer] | None:
         """Return the answer of each deployment, `None` where they are too many."""
@@ -256,6 +263,8 @@ class AnswerCollector:
             rows=shown,
             each=tuple(each_by_status),
             each_by_urgency=tuple(each),
+            first_ends=count_first_ends((answer, group.labels.total()) for answer, group in self.kinds()),
+            listed=tuple(self.list_answered()) if listed and self._needs_rows else (),
             sources=documents_of(rules, (compiled.pack for compiled in self._packs)),
             dates_as_of=_earliest(answer.dates_as_of for answer in answers),
             renewable_as_of=_earliest(answer.renewable_as_of for answer in answers),
@@ -277,11 +286,22 @@ class AnswerCollector:
     def _merge_rows(self, rows: Sequence[SystemRow], *, names_urgent: bool) -> tuple[SystemRow, ...]:
         """Merge the report rows of configurations that have the same cause. `names_urgent` keeps more keys for the urgent ones."""
         groups = list(self._groups)
+        rows = self._with_one_cause_for_software(rows)
         for kind, row in enumerate(rows):
             if names_urgent and row.group in URGENT:
                 keys = [key for usage in self.split_by_use(kind) for key in usage.systems.keys]
                 groups[kind] = groups[kind]._replace(keys=keys)
         return merge_causes(zip(rows, groups, strict=True), names_urgent=names_urgent)
+
+    def _with_one_cause_for_software(self, rows: Sequence[SystemRow]) -> list[SystemRow]:
+        """Give the same cause to all that are Unknown only for software without dates. It names the most common programs."""
+        programs = Counter[str]()
+        for answer, group in self.kinds():
+            if answer.is_unknown_only_for_software:
+                programs.update(dict.fromkeys(answer.undated_software, group.labels.total()))
+        cause = sentence(describe_undated([name for name, _ in ranked(programs)]))
+        pairs = zip(rows, self.answers(), strict=True)
+        return [row._replace(cause=cause) if answer.is_unknown_only_for_software else row for row, answer in pairs]
 
 
 def _earliest(days: Iterable[str]) -> str:

@@ -1,7 +1,7 @@
 """Write an Excel workbook for people, atomically: one row for each system, the most urgent first.
 
 The caller fills the `Sheets` that `open_workbook` yields. Each row shows a system's group (its status, as a coloured cell), the cause, the
-deadline and the fix. A plan that upgrades the hosts of virtual machines gets a second sheet for them.
+deadline and the fix. A plan adds sheets for the hosts of virtual machines and for the budget. The statement and its counts come last.
 """
 
 from __future__ import annotations
@@ -25,16 +25,32 @@ from supportable.errors import OutputError, Place
 from supportable.files.installation import install_command
 from supportable.files.save import write_atomically
 from supportable.fleet.output.files import NOTHING_WRITTEN, explain_errors, real_target
+from supportable.fleet.statement import (
+    COUNTING,
+    FIRST_ENDS,
+    ListedSystem,
+    Section,
+    StatementRow,
+    count_listed,
+    list_statement,
+    write_headline_of,
+)
 from supportable.pages.numbers import many, number
 from supportable.pages.words import day_in_words, printable
-from supportable.report.system_rows import ONLY_DATES, SystemRow, write_headline
+from supportable.report.system_rows import ONLY_DATES, SystemRow
 
 SYSTEMS_MAX = 1_048_575
-"""The rows of a sheet in Excel, without the header."""
+"""The rows of a sheet in Excel, without the header. A longer statement continues on further sheets."""
 HOSTS_SHEET = "Hosts"
 _COLUMNS = {"Group": 12, "System": 22, "Owner": 18, "Cause": 60, "Deadline": 13, "Fix": 70, "Machines": 24, "Products": 36}
 """The header and the width of each column."""
 _COLUMNS_OF_HOSTS = {"Release": 22, "Guests": 10, "Cause": 60, "Deadline": 13, "Fix": 70, "Hosts": 24}
+_COLUMNS_OF_BUDGET = {"Quarter": 10, "Product": 34, "Target": 40, "Systems": 11, "Servers": 11, "Price": 14, "Which": 60}
+_COLUMNS_OF_STATEMENT = {
+    "Status": 20, "System": 22, "Owner": 18, "Product": 34, "Last day": 13, "Note": 44, "Source": 50, "Group": 12, "Accepted risk": 36
+}  # fmt: skip
+_COLUMNS_OF_SUMMARY = {"Status": 60, "Systems": 11, "Rows of the statement": 24}
+_EXCEPTIONS = {"Accepted risks and waivers": 50}
 _CHECKLIST = {"Checklist": 130}
 _LABEL_WIDTH = 18
 _HEADER, _TEXT, _DATE = "Header", "Text", "Day"
@@ -61,6 +77,8 @@ class SheetRow(NamedTuple):
     products: Sequence[str] = ()
     labels: Sequence[str] = ()
     checklist: Sequence[str] = ()
+    exceptions: Sequence[str] = ()
+    """The notes on its accepted risks and waivers."""
 
     @property
     def urgency(self) -> tuple[object, ...]:
@@ -80,6 +98,17 @@ class HostsRow(NamedTuple):
     checklist: Sequence[str]
 
 
+class BudgetRow(NamedTuple):
+    """The systems that move from a product to a target in one quarter, and their machines (`servers`). `which` names some."""
+
+    quarter: str
+    product: str
+    target: str
+    systems: int
+    servers: int
+    which: Sequence[str]
+
+
 @dataclass
 class Sheets:
     """The content of a workbook. `labels` are the headers for the labels of each system."""
@@ -87,9 +116,11 @@ class Sheets:
     systems: list[SheetRow] = field(default_factory=list)
     labels: Sequence[str] = ()
     hosts: Sequence[HostsRow] = ()
+    budget: Sequence[BudgetRow] | None = None
+    listed: Sequence[ListedSystem] = ()
+    """The systems of the statement."""
     is_partial: bool = False
     """Whether a part of the inventory was left out."""
-    unknown_only_for_software: int = 0
 
 
 @contextmanager
@@ -119,12 +150,18 @@ def _write(sheets: Sheets, as_of: str, path: Path) -> None:
     try:
         systems = sorted(sheets.systems, key=lambda system: system.urgency)
         title = f"Systems on {day_in_words(as_of)}" if as_of else "Systems"
-        first = _add_sheet(book, title, _choose_columns(sheets), map(_list_contents, systems), len(systems))
-        counts = Counter(system.row.group for system in systems)
-        headline = write_headline(counts, is_partial=sheets.is_partial, undated=sheets.unknown_only_for_software)
+        columns = _choose_columns(sheets)
+        first = _add_sheet(book, title, columns, (_list_contents(system, columns) for system in systems), len(systems))
+        headline = write_headline_of(sheets.listed, is_partial=sheets.is_partial)
         first.oddHeader.left.text = f"{title}: {headline}"
         if sheets.hosts:
             _add_sheet(book, HOSTS_SHEET, _COLUMNS_OF_HOSTS | _CHECKLIST, map(_list_contents_of_hosts, sheets.hosts), len(sheets.hosts))
+        if sheets.budget is not None:
+            _add_sheet(book, "Budget", _COLUMNS_OF_BUDGET, map(_list_contents_of_budget, sheets.budget), len(sheets.budget))
+        statement = list_statement(sheets.listed)
+        _add_statement(book, statement)
+        summary = list(_list_summary(sheets.listed, statement, f"{title}: {headline}"))
+        _add_sheet(book, "Summary", _COLUMNS_OF_SUMMARY, summary, len(summary))
         _save_without_times(book, path)
     except BaseException:
         for sheet in book.worksheets:
@@ -133,20 +170,52 @@ def _write(sheets: Sheets, as_of: str, path: Path) -> None:
         raise
 
 
+def _add_statement(book: Any, rows: Sequence[StatementRow]) -> None:
+    has_accepted = any(row.system.accepted for row in rows)
+    columns = dict(list(_COLUMNS_OF_STATEMENT.items())[: None if has_accepted else -1])
+    for sheet_number, start in enumerate(range(0, len(rows), SYSTEMS_MAX), 1):
+        part = rows[start : start + SYSTEMS_MAX]
+        _add_sheet(book, f"Statement {sheet_number}" if start else "Statement", columns, map(_list_contents_of_statement, part), len(part))
+
+
+def _list_contents_of_statement(row: StatementRow) -> list[_Content]:
+    system, entry = row
+    contents: list[_Content] = [[entry.section], [system.name], [system.owner], [entry.product], _read_day(entry.day), [entry.note]]
+    contents += [[entry.source], system.answer.group]
+    return [*contents, [row.accepted]] if row.accepted else contents
+
+
+def _list_contents_of_budget(row: BudgetRow) -> list[_Content]:
+    return [[row.quarter], [row.product], [row.target], row.systems, row.servers, [], row.which]
+
+
+def _list_summary(systems: Sequence[ListedSystem], statement: Sequence[StatementRow], headline: str) -> Iterator[list[_Content]]:
+    """Yield the systems by group, and for each section of the statement the systems whose first end is there, and its rows."""
+    groups = Counter(system.answer.group for system in systems)
+    for group in Group:
+        yield [group, groups[group]]
+    first_ends, rows = count_listed(systems), Counter(row.entry.section for row in statement)
+    for section in Section:
+        yield [[section], first_ends[section] if section in FIRST_ENDS else [], rows[section]]
+    yield [[headline, COUNTING]]
+
+
 def _choose_columns(sheets: Sheets) -> dict[str, int]:
     """Return the headers and widths of the first sheet. A label with a taken header, such as "Owner", becomes "Owner (inventory)"."""
     columns = dict(_COLUMNS)
     for label in sheets.labels:
         header = label
-        while header.casefold() in map(str.casefold, (*columns, *_CHECKLIST)):
+        while header.casefold() in map(str.casefold, (*columns, *_CHECKLIST, *_EXCEPTIONS)):
             header += " (inventory)"
         columns[header] = _LABEL_WIDTH
+    if any(system.exceptions for system in sheets.systems):
+        columns |= _EXCEPTIONS
     if any(system.checklist for system in sheets.systems):
         columns |= _CHECKLIST
     return columns
 
 
-def _list_contents(system: SheetRow) -> list[_Content]:
+def _list_contents(system: SheetRow, columns: Mapping[str, int]) -> list[_Content]:
     """Return what each cell of a system's row shows, in the order of `_choose_columns`."""
     row = system.row
     contents: list[_Content] = [
@@ -160,6 +229,8 @@ def _list_contents(system: SheetRow) -> list[_Content]:
         system.products,
         *([label] for label in system.labels),
     ]
+    if _EXCEPTIONS.keys() <= columns.keys():
+        contents.append(system.exceptions)
     return [*contents, system.checklist] if system.checklist else contents
 
 

@@ -28,6 +28,7 @@ from supportable.fleet.answered import (
 )
 from supportable.fleet.inventory.report import ALONE, GROUPING_NOTES, SOME_ALONE
 from supportable.fleet.results import ChangeDate, FleetCheck, FleetForecast
+from supportable.fleet.statement import describe_first_ends
 from supportable.pages.html import sentence
 from supportable.pages.numbers import many, number
 from supportable.pages.words import day_in_words, joined
@@ -51,7 +52,8 @@ def check_headline(found: FleetCheck) -> str:
 
 
 def _headline_of_groups(answers: FleetAnswers, report: Any) -> str:
-    return write_headline(answers.urgency, is_partial=bool(report.left_out), undated=answers.unknown_only_for_software)
+    accepted = sum(system.is_accepted for system in answers.listed)
+    return write_headline(answers.urgency, accepted=accepted, is_partial=bool(report.left_out), undated=answers.unknown_only_for_software)
 
 
 def _strict_headline(found: FleetCheck) -> str:
@@ -73,6 +75,11 @@ def answers_in_words(answers: FleetAnswers | None, report: Any) -> list[str]:
     if answers is None or (no_release(report) is not None and not _has_problems(answers)):
         return []
     return [_headline_of_groups(answers, report), describe_urgency(answers.urgency, undated=answers.unknown_only_for_software)]
+
+
+def count_ends(answers: FleetAnswers | None) -> list[str]:
+    """Return a sentence on the systems whose products have ended or end within a year, if there are any."""
+    return describe_first_ends(answers.first_ends) if answers else []
 
 
 def no_release(report: Any) -> str | None:
@@ -97,7 +104,8 @@ def _has_problems(answers: FleetAnswers | None) -> bool:
 
 def open_forecast(found: FleetForecast) -> list[str]:
     """Return the first sentences of a forecast, beginning with its headline."""
-    return [*answers_in_words(found.answers, found.report), _describe_next_loss(found), *_list_forecast_caveats(found)]
+    today = [*answers_in_words(found.answers, found.report), *count_ends(found.answers)]
+    return [*today, _describe_next_loss(found), *_list_forecast_caveats(found)]
 
 
 def _describe_next_loss(found: FleetForecast) -> str:

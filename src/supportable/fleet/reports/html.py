@@ -9,14 +9,18 @@ styles, so charts are positioned with element attributes.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from fractions import Fraction
+from itertools import groupby
 from typing import Any
+from urllib.parse import urlsplit
 
-from supportable.answer.groups import URGENT, time_left
+from supportable.answer.groups import URGENT, Group, time_left
 from supportable.evidence.names import issuer_name
-from supportable.fleet.advised import Advised
+from supportable.fleet.advised import split_advice
+from supportable.fleet.engines.answers import LISTED_MAX
 from supportable.fleet.reports import diff_words, summary
 from supportable.fleet.reports.headline import (
     after_headline,
@@ -52,6 +56,15 @@ from supportable.fleet.results import (
     IssuerForecast,
     IssuerSummary,
     Shares,
+)
+from supportable.fleet.sheet_rows import list_sheet_rows
+from supportable.fleet.statement import (
+    COUNTING,
+    ListedSystem,
+    count_listed,
+    describe_first_ends,
+    list_statement,
+    write_headline_of,
 )
 from supportable.pages.html import page
 from supportable.pages.levels import by_level, sum_levels
@@ -90,6 +103,14 @@ _FILTERS: Mapping[str, Callable[..., Any]] = {
     "next_drop": next_drop,
     "vendor": issuer_name,
     "unbroken": summary.unbroken,
+    "name_site": lambda address: urlsplit(address).hostname or address,
+}
+_OF_STATEMENT: Mapping[str, Any] = {
+    "describe_first_ends": describe_first_ends,
+    "by_section": lambda rows: [(section, list(alike)) for section, alike in groupby(rows, lambda row: row.entry.section)],
+    "counting": COUNTING,
+    "listed_max": LISTED_MAX,
+    "open_rows_max": 1_000,  # A browser lays out a closed section only when it is opened.
 }
 
 
@@ -99,9 +120,7 @@ def render_check(found: FleetCheck) -> str:
     caveats = list(data_caveats(found.report))
     # Notes on the data go below the chart, unless they explain why there is no result.
     above, below = (caveats, []) if no_release_note or answers is None else ([], caveats)
-    # The first page is for managers. Of a note with advice on the inventory's mapping, it has only the fact; the advice comes later.
-    opening = [text.fact if isinstance(text, Advised) else text for text in after_headline(found)]
-    advised = [text for text in found.report.omissions if isinstance(text, Advised)]
+    opening, advised = split_advice(after_headline(found))
     missing = list(summary.missing(found.report)) if below else []
     has_problems = bool(answers and answers.problems)
     unfolded_groups = URGENT if answers and names_all_urgent(answers.urgency) else ()
@@ -128,12 +147,37 @@ def render_check(found: FleetCheck) -> str:
         missing=missing,
         below=[*advised, *below],
         days=days_in_words(found.as_of, found.known),
+        statement_rows=list_statement(answers.listed if answers else ()),
+        **_OF_STATEMENT,
+    )
+
+
+def render_statement(systems: Sequence[ListedSystem], as_of: str, notes: Sequence[str] = ()) -> str:
+    """Render a page that can be sent to the owner of some systems: those that need attention, and the statement of all."""
+    groups = Counter(system.answer.group for system in systems)
+    to_attend = [system for system in list_sheet_rows(systems) if system.row.group is not Group.FINE]
+    return _page(
+        "fleet/reports/statement_page.html.jinja",
+        None,
+        styles=["fleet/reports/summary.css.jinja"],
+        systems=systems,
+        as_of=as_of,
+        notes=notes,
+        headline=write_headline_of(systems),
+        urgency={group: groups[group] for group in Group},
+        undated=sum(system.answer.is_unknown_only_for_software for system in systems),
+        to_attend=sorted(to_attend, key=lambda system: system.urgency),
+        rows=list_statement(systems),
+        counts=count_listed(systems),
+        dates_as_of=min(filter(None, (system.answer.dates_as_of for system in systems)), default=""),
+        reports=(),
+        **_OF_STATEMENT,
     )
 
 
 def render_forecast(found: FleetForecast) -> str:
     """Render `fleet forecast`: the levels over time, and the dates on which they change."""
-    headline, *beside = open_forecast(found)
+    (headline, *beside), advised = split_advice(open_forecast(found))
     drops = [(fall_words(issuer, turn), turn) for issuer, turn in drops_without_end_of_support(found)]
     return _page(
         "fleet/reports/forecast.html.jinja",
@@ -143,7 +187,8 @@ def render_forecast(found: FleetForecast) -> str:
         reports=(("", found.report),),
         headline=headline,
         dates_as_of=found.answers.dates_as_of if found.answers else "",
-        beside=[*beside, *data_caveats(found.report)],
+        beside=[*beside, *summary.missing(found.report)],
+        below=[*advised, *data_caveats(found.report)],
         falls=drops,
         lasting=lambda loss: _support_period_bar(found, loss.day),
     )

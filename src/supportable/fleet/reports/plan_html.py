@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from supportable.fleet.advised import split_advice
 from supportable.fleet.answered import life_cycle_warnings
 from supportable.fleet.plan_results import FleetPlan
 from supportable.fleet.reports.plan_words import (
@@ -21,6 +22,7 @@ from supportable.fleet.reports.plan_words import (
 from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
 from supportable.pages.pictures import bar
+from supportable.pages.words import printable
 from supportable.plan.model.estimates import how_long
 
 SHOWN = 30
@@ -29,6 +31,7 @@ SHOWN = 30
 def render(planned: FleetPlan) -> str:
     """Return the page."""
     headline, *answers = open_plan(planned)
+    notes, advised = split_advice(beside(planned))
     # Unlike the text, the page names every system of a job.
     jobs = [job._replace(keys=job.all_keys or job.keys) for job in planned.work]
     steps = [step for plan in planned.plans for task in plan.tasks for step in task.steps]
@@ -40,7 +43,8 @@ def render(planned: FleetPlan) -> str:
         subtitle=head(planned),
         headline=headline,
         answers=answers,
-        beside=[*life_cycle_warnings(planned.answers, planned.as_of), *beside(planned), *describe_missing_data(planned)],
+        beside=[*life_cycle_warnings(planned.answers, planned.as_of), *map(printable, notes), *describe_missing_data(planned)],
+        below=[*map(printable, advised), *planned.report.proposal],
         days=by_day(jobs),
         dates_as_of=planned.answers.dates_as_of if planned.answers else "",
         procedures=sorted(procedures),

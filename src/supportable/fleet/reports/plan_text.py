@@ -34,7 +34,7 @@ def render(planned: FleetPlan, width: int = 80) -> str:
         head(planned),
         *open_plan(planned),
         *life_cycle_warnings(planned.answers, planned.as_of),
-        *beside(planned),
+        *map(printable, beside(planned)),
     )
     lines = [line for text in opening for line in wrap_lines(text, width, 0, 2)]
     for title, jobs in by_day(planned.work):

@@ -191,7 +191,7 @@ def other_systems(work: Work) -> Iterator[str]:
 
 def beside(planned: FleetPlan) -> Iterator[str]:
     """Yield sentences about what the headline leaves out."""
-    yield from map(printable, planned.report.omissions)
+    yield from planned.report.omissions
     if planned.answers is None and planned.report.deployments:
         yield "Today's statuses were not counted. The plans take extended support into account."
     yield from other_systems(_sum_up_work(planned))

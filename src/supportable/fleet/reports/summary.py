@@ -132,14 +132,23 @@ def terms(action: Action) -> Iterator[str]:
         yield name_owners(action.groups, action.deployments)
 
 
+def choose_top(actions: Actions) -> list[Action]:
+    """Return the first actions. Near deadlines may outrank all that is Act now, of which the first then takes the last place."""
+    top = list(actions.ranked[:ACTIONS_SHOWN])
+    act_now = next((action for action in actions.ranked if action.group is Group.ACT_NOW), None)
+    if act_now is not None and act_now not in top:
+        top[-1] = act_now
+    return top
+
+
 def checks(actions: Actions) -> list[str]:
     """Return what to make sure of before the top actions, each once."""
-    return list(dict.fromkeys(check for action in actions.ranked[:ACTIONS_SHOWN] for check in action.checks))
+    return list(dict.fromkeys(check for action in choose_top(actions) for check in action.checks))
 
 
 def left_out(actions: Actions) -> Iterator[str]:
     """Yield sentences on the actions that are not shown, and on the deployments that were not planned."""
-    others = Counter(action.group for action in actions.ranked[ACTIONS_SHOWN:])
+    others = Counter(action.group for action in actions.ranked) - Counter(action.group for action in choose_top(actions))
     urgent = [f"{number(others[group])} for {group.label}" for group in URGENT if others[group]]
     if others:
         among = f" ({joined(urgent)})" if urgent else ""

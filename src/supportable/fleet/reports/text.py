@@ -24,6 +24,7 @@ from supportable.fleet.reports.headline import (
     after_headline,
     answers_in_words,
     check_headline,
+    count_ends,
     data_caveats,
     describe_affected,
     describe_fixes,
@@ -47,7 +48,7 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False, *, colo
     answers = fleet.answers
     title = f"{fleet.where}: {many(fleet.report.deployments)}, {days_in_words(fleet.as_of, fleet.known)}"
     opening = answers_in_words(answers, fleet.report) or [check_headline(fleet)]
-    lines = _paragraphs([title, *opening, *after_headline(fleet)], width)
+    lines = _paragraphs([title, *opening, *after_headline(fleet), *count_ends(answers)], width)
     if answers is not None:
         lines += ["", *render_table(answers.rows, width, colour=colour, full=full)]
     if answers is None or full:

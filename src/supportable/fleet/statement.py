@@ -1,0 +1,219 @@
+"""The statement of a fleet: a row for each system and product, with its last day of support and the source of that date.
+
+    Ended               app03  JBoss EAP 7   30 June 2025
+    Ends within a year  db01   Db2 11.5      30 April 2027
+    No end date         erp01  Acme ERP 11.2
+
+It judges nothing. The *entries* are read from the answer (what `check` says of a system), mostly from its `stack` of products.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from enum import StrEnum
+from typing import NamedTuple
+
+from supportable.answer.answer import Answer
+from supportable.answer.caveats import EndKind
+from supportable.answer.endings import list_system_ends
+from supportable.answer.groups import SOON_DAYS, is_soon
+from supportable.answer.output.stack_words import KEEP_UPDATING, describe_row_briefly, product_on_nodes
+from supportable.answer.problem import Problem
+from supportable.answer.stack_row import Layer, RowStatus, StackRow
+from supportable.answer.status import NOT_SUPPORTED
+from supportable.pages.html import sentence
+from supportable.pages.numbers import many, number
+from supportable.report.system_rows import write_headline
+
+YEAR_DAYS = 365
+COUNTING = "The summary counts each system once, under its first end; a cluster is one system. The statement counts its rows."
+
+FindAccepted = Callable[[str, Answer], Mapping[str, str]]
+"""Takes the name and the answer of a system, and returns its `ListedSystem.accepted`."""
+
+
+class ListedSystem(NamedTuple):
+    """A system with its answer. `labels` are the inventory's columns that are only passed on, apart from the owner."""
+
+    name: str
+    owner: str
+    answer: Answer
+    machines: Sequence[str] = ()
+    labels: Sequence[str] = ()
+    accepted: Mapping[str, str] = {}
+    """By the text of a problem, the note that somebody accepted it as a risk."""
+
+    @property
+    def is_accepted(self) -> bool:
+        """Whether it needs action, and all its problems were accepted."""
+        return self.answer.needs_action and all(problem.text in self.accepted for problem in self.answer.findings)
+
+
+class Section(StrEnum):
+    """The parts of the statement, in order."""
+
+    ENDED = "Ended"
+    OTHER_PROBLEM = "Other problem"
+    SOON = f"Ends within {SOON_DAYS} days"
+    YEAR = "Ends within a year"
+    LATER = "Ends later"
+    UNDATED = "No end date"
+
+
+FIRST_ENDS = {Section.ENDED: "has ended", Section.SOON: f"ends within {SOON_DAYS} days", Section.YEAR: "ends within a year"}
+"""The sections that the summary counts, with their words."""
+
+
+class Entry(NamedTuple):
+    """What the statement says of one product. `source` is an address, and `problem` the text by which its risk is accepted."""
+
+    section: Section
+    product: str
+    day: str = ""
+    note: str = ""
+    source: str = ""
+    problem: str = ""
+
+
+class StatementRow(NamedTuple):
+    """An entry of one system."""
+
+    system: ListedSystem
+    entry: Entry
+
+    @property
+    def accepted(self) -> str:
+        """The note on its accepted risk, if any."""
+        return self.system.accepted.get(self.entry.problem, "")
+
+
+def list_statement(systems: Iterable[ListedSystem]) -> list[StatementRow]:
+    """Return all rows, by section and date. In the last section, the systems with one product stand together."""
+    entries_by_answer: dict[int, list[Entry]] = {}
+    rows = []
+    for system in systems:
+        if id(system.answer) not in entries_by_answer:
+            entries_by_answer[id(system.answer)] = list_entries(system.answer)
+        rows += [StatementRow(system, entry) for entry in entries_by_answer[id(system.answer)]]
+    places = {section: place for place, section in enumerate(Section)}
+    return sorted(rows, key=lambda row: (places[row.entry.section], row.entry.day, row.entry.product.casefold(), row.system.name))
+
+
+def count_first_ends(answers: Iterable[tuple[Answer, int]]) -> Counter[Section]:
+    """Count each system once, under the first end of any of its products. Each answer is given with its number of systems."""
+    counts = Counter[Section]()
+    for answer, systems in answers:
+        counts[_find_first_end(answer)] += systems
+    return counts
+
+
+def _find_first_end(answer: Answer) -> Section:
+    # To save time, a short report does not make the own rows of an unsupported system that has an ended release.
+    if answer.status == NOT_SUPPORTED and all(row.program for row in answer.stack):
+        return Section.ENDED
+    sections = {entry.section for entry in list_entries(answer)}
+    return next((section for section in FIRST_ENDS if section in sections), Section.LATER)
+
+
+def count_listed(systems: Sequence[ListedSystem]) -> Counter[Section]:
+    """Return `count_first_ends` for these systems."""
+    answers = {id(system.answer): system.answer for system in systems}
+    counts = Counter(id(system.answer) for system in systems)
+    return count_first_ends((answers[key], count) for key, count in counts.items())
+
+
+def write_headline_of(systems: Sequence[ListedSystem], *, is_partial: bool = False) -> str:
+    """Say in one sentence where these systems stand. With `is_partial`, a part of their inventory was left out."""
+    accepted = sum(system.is_accepted for system in systems)
+    undated = sum(system.answer.is_unknown_only_for_software for system in systems)
+    return write_headline(Counter(system.answer.group for system in systems), accepted=accepted, is_partial=is_partial, undated=undated)
+
+
+def describe_first_ends(counts: Mapping[Section, int]) -> list[str]:
+    """Return a sentence on the systems that have an end behind them or within a year, if there are any.
+
+    >>> describe_first_ends({Section.ENDED: 3, Section.YEAR: 1})
+    ['Support for a product has ended on 3 systems, and ends within a year on 1 more.']
+    """
+    parts: list[str] = []
+    for section, words in FIRST_ENDS.items():
+        if count := counts.get(section):
+            parts.append(f"{words} on {number(count)} more" if parts else f"{words} on {many(count)}")
+    if len(parts) > 1:
+        parts[-1] = f"and {parts[-1]}"
+    return [f"Support for a product {', '.join(parts)}."] if parts else []
+
+
+def list_entries(answer: Answer) -> list[Entry]:
+    """Return an entry for each product, and for each problem, waiver and deadline that no product's end stands for."""
+    entries = [_read_row(row, answer) for row in answer.stack if not _repeats_dates(row, answer.stack)]
+    shown = {entry.problem for entry in entries}
+    for problem in answer.shown_findings:
+        if problem.text not in shown:
+            shown.add(problem.text)
+            note = f"{problem.text.removesuffix('.')}, unless {problem.unless}." if problem.unless else problem.text
+            product = _name_product(problem.clause, answer)
+            entries.append(Entry(Section.OTHER_PROBLEM, product, problem.last_day, note, problem.address, problem.text))
+    for check in answer.fine:
+        if check.by_waiver and not any(check.clause in row.clauses for row in answer.stack):
+            entries.append(Entry(Section.OTHER_PROBLEM, "", note=check.text))
+    for end in list_system_ends(answer):
+        section = _choose_section(end.day, answer.as_of)
+        # A minor release ends every few months. That is routine until it is near.
+        is_routine = end.kind is EndKind.STREAM and not is_soon(end.day, answer.as_of, end.soon_days)
+        if section is not Section.LATER and not is_routine:
+            entries.append(Entry(section, end.product, end.day, f"{sentence(end.text)}.", end.address))
+    return entries or [Entry(Section.UNDATED, "", note="No product is known.")]
+
+
+def _repeats_dates(row: StackRow, stack: Sequence[StackRow]) -> bool:
+    """Whether a row is cluster software that has the dates of the product that it comes with, such as Failover Clustering."""
+    if row.layer is not Layer.CLUSTER or not row.dates_page:
+        return False
+    others = [other for other in stack if other.layer is not Layer.CLUSTER]
+    return any((other.ended, other.dates_page) == (row.ended, row.dates_page) for other in others)
+
+
+def _name_product(clause: str, answer: Answer) -> str:
+    return next((row.product for row in answer.stack if clause in row.clauses), "")
+
+
+def _choose_section(day: str, as_of: str) -> Section:
+    if is_soon(day, as_of):
+        return Section.SOON
+    return Section.YEAR if is_soon(day, as_of, YEAR_DAYS) else Section.LATER
+
+
+def _read_row(row: StackRow, answer: Answer) -> Entry:
+    product = product_on_nodes(row)
+    # The waivers and the extended support that lift its end.
+    notes = [check.text for check in answer.other_checks if check.clause in row.clauses]
+    if row.has_ended:
+        problem = next((problem for problem in answer.shown_findings if _is_end_of(row, problem)), None)
+        if row.status is RowStatus.LIMITED:
+            notes.append(_describe_status(row, answer))
+        elif problem and problem.unless:
+            notes.append(f"Unless {problem.unless}.")
+        return Entry(Section.ENDED, product, row.ended, " ".join(notes), row.dates_page, problem.text if problem else "")
+    if row.next_end:
+        if row.needs_updates:
+            notes.append(f"Only {KEEP_UPDATING}.")
+        return Entry(_choose_section(row.next_end, answer.as_of), product, row.next_end, " ".join(notes), row.dates_page)
+    return Entry(Section.UNDATED, product, note=" ".join([_describe_undated(row, answer), *notes]), source=row.dates_page)
+
+
+def _is_end_of(row: StackRow, problem: Problem) -> bool:
+    return problem.clause in row.clauses and (problem.last_day, problem.address) == (row.ended, row.dates_page)
+
+
+def _describe_undated(row: StackRow, answer: Answer) -> str:
+    if row.status is RowStatus.SUPPORTED and not row.lacks_version:
+        return "Supported; no end is known."
+    if row.status is RowStatus.OPEN and row.program and not row.vendor and not row.is_only_mentioned:
+        return "May have ended: that depends on whose package it is, or on its exact release."
+    return _describe_status(row, answer)
+
+
+def _describe_status(row: StackRow, answer: Answer) -> str:
+    return f"{sentence(describe_row_briefly(row, answer).status)}."

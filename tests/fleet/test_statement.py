@@ -1,0 +1,183 @@
+"""The statement has every system and product, and the budget every planned change."""
+
+import re
+
+import openpyxl
+import pytest
+
+from shipped import CACHE
+from supportable import checking
+from supportable.answer.groups import Group
+from supportable.errors import UsageError
+from supportable.fleet import judging, over_time, plan
+from supportable.fleet.answered import Action, Actions
+from supportable.fleet.engines import answers
+from supportable.fleet.output import workbook
+from supportable.fleet.reports import summary
+from supportable.fleet.reports.html import render_statement
+from supportable.fleet.sheet_rows import fill_with_answers
+from supportable.fleet.statement import ListedSystem, Section, list_statement
+from supportable.plan.make import Request
+from supportable.policy.load import whole_packs
+
+pytestmark = pytest.mark.system("judges fleets")
+
+DAY = "2027-01-05"
+SERVERS = """\
+Server,OS,Software,Owner
+app03,RHEL 8.10,JBoss EAP 7.4; OpenJDK 11,Apps
+ora02,RHEL 7.9,Oracle Database 12.2,DBA
+ora03,Oracle Linux 8,Oracle Database 19c; Node.js 18,DBA
+sql09,Windows Server 2025,SQL Server 2017,DBA
+dc03,Windows Server 2016,,=1+1
+erp01,Windows Server 2022,Acme ERP 11.2,<b>ERP</b>
+"""
+
+
+def quiet(_):
+    pass
+
+
+def ask(folder, text=SERVERS, **more):
+    (folder / "a.csv").write_text(text)
+    return judging.FleetQuestion(str(folder / "a.csv"), as_of=DAY, known=DAY, searches=0, alone=False, **more)
+
+
+def accept_on_app03(name, answer):
+    return {problem.text: "Accepted until June: =<i>" for problem in answer.findings} if name == "app03" else {}
+
+
+@pytest.fixture(scope="module")
+def checked(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("statement")
+    found = judging.check_fleet(ask(folder, find_accepted=accept_on_app03), None, quiet, CACHE, answers=folder / "a.xlsx")
+    return found, openpyxl.load_workbook(folder / "a.xlsx")
+
+
+def test_each_product_has_its_date_whatever_else_is_wrong(checked):
+    rows = list_statement(checked[0].answers.listed)
+
+    assert [(row.entry.section, row.system.name, row.entry.product, row.entry.day) for row in rows] == [
+        (Section.ENDED, "ora02", "Oracle Database 12c Release 2", "2022-03-31"),
+        (Section.ENDED, "ora02", "RHEL 7", "2024-06-30"),
+        (Section.ENDED, "app03", "OpenJDK 11", "2024-10-31"),
+        (Section.ENDED, "ora03", "Node.js 18", "2025-04-30"),
+        (Section.ENDED, "app03", "JBoss EAP 7", "2025-06-30"),
+        (Section.OTHER_PROBLEM, "sql09", "SQL Server 2017", ""),
+        (Section.SOON, "dc03", "Windows Server 2016", "2027-01-12"),
+        (Section.YEAR, "sql09", "SQL Server 2017", "2027-10-12"),
+        (Section.LATER, "app03", "RHEL 8", "2029-05-31"),
+        (Section.LATER, "ora03", "Oracle Linux 8", "2029-07-31"),
+        (Section.LATER, "ora03", "Oracle Database 19c", "2029-12-31"),
+        (Section.LATER, "erp01", "Windows Server 2022", "2031-10-14"),
+        (Section.LATER, "sql09", "Windows Server 2025", "2034-11-14"),
+        (Section.UNDATED, "erp01", "Acme ERP 11.2", ""),
+    ]
+    assert all(row.entry.source.startswith("https://") for row in rows[:-1])
+
+
+def test_accepted_risks_are_shown_and_the_users_text_stays_text(checked):
+    found, book = checked
+
+    for page in (judging.render(found, "html", 80), render_statement(found.answers.listed, DAY)):
+        assert "(1 accepted as a risk)" in page and page.partition('id="statement"')[2].count("Accepted until June: =&lt;i&gt;") == 2
+        assert "<b>ERP" not in page
+    assert [row[3] for row in book["Statement"].values if row[8] == "Accepted until June: =<i>"] == ["OpenJDK 11", "JBoss EAP 7"]
+    assert [row[1] for row in book.active.values if "Accepted until" in (row[8] or "")] == ["app03"]
+    assert {cell.data_type for sheet in book for row in sheet for cell in row if cell.value} == {"s", "d", "n"}
+
+
+def test_a_waived_end_is_still_listed_as_ended(tmp_path):
+    clause = next(each for pack in whole_packs((), (), CACHE) for each in pack.clauses if each.id == "endoflife-centos.within-life-cycle")
+    (tmp_path / "a.yaml").write_text("name: old\nos: CentOS 7\n")
+    (tmp_path / "w.yaml").write_text(
+        f"waivers:\n- {{clause: {clause.id}, issuer: centos, reference: L-1, approver: e, reason: f, clause_digest: '{clause.digest}',"
+        " granted: 2026-01-01, until: 2027-12-31+01:00}\n"
+    )
+    answer = checking.check([tmp_path / "a.yaml", tmp_path / "w.yaml"], as_of=DAY, known=DAY, cache=CACHE).answer
+
+    (row,) = list_statement([ListedSystem("old", "", answer)])
+    assert row.entry[:3] == (Section.ENDED, "CentOS 7", "2024-06-30") and "until 31 December 2027 (L-1)" in row.entry.note
+    assert "(L-1)" in render_statement([row.system], DAY)
+
+
+def test_a_long_statement_continues_on_further_sheets(checked, tmp_path, monkeypatch):
+    monkeypatch.setattr(workbook, "SYSTEMS_MAX", 6)
+    with workbook.open_workbook(tmp_path / "a.xlsx", DAY) as sheets:
+        fill_with_answers(sheets, checked[0].answers.listed)
+
+    book = openpyxl.load_workbook(tmp_path / "a.xlsx")
+    rows = [row for name in ("Statement", "Statement 2", "Statement 3") for row in list(book[name].values)[1:]]
+    assert rows == list(checked[1]["Statement"].values)[1:]
+
+
+def test_the_page_of_a_larger_fleet_has_the_counts_and_points_to_the_workbook(tmp_path, monkeypatch):
+    monkeypatch.setattr(answers, "LISTED_MAX", 1)
+    question = ask(tmp_path, "Server,OS\na,CentOS 7\nb,CentOS 7\n")
+
+    page = judging.render(judging.check_fleet(question, None, quiet, CACHE), "html", 80)
+
+    assert "has ended on 2 systems" in page and "FILE.xlsx</code> has the rows of all" in page
+
+
+def test_a_healthy_inventory_gets_no_counts_of_ends(tmp_path):
+    found = judging.check_fleet(ask(tmp_path, "Server,OS\na,Windows Server 2025\n"), None, quiet, CACHE)
+
+    assert "Support for a product" not in judging.render(found, "text", 200)
+
+
+def test_software_without_dates_is_one_cause(tmp_path):
+    servers = "".join(f"s{number},Windows Server 2022,Quillbook 8; Acme {number}\n" for number in range(31))
+
+    found = judging.check_fleet(ask(tmp_path, f"Server,OS,Software\n{servers}"), None, quiet, CACHE)
+
+    (row,) = found.answers.rows
+    assert row.systems == 31 and re.fullmatch(r"No dates for Quillbook 8, .* and \d+ more", row.cause)
+
+
+def test_the_budget_has_what_the_first_sheet_plans(tmp_path):
+    text = """\
+Cluster,Server,OS,Software,Cluster software
+mail,mail1,Windows Server 2012 R2,Exchange 2016,WSFC
+mail,mail2,Windows Server 2012 R2,Exchange 2016,WSFC
+,print01,Windows Server 2012 R2,,
+,sftp01,Debian 11,,
+,fs01,Windows Server 2019,Tomcat 8.5.100,
+,git01,Ubuntu 24.04,GitLab 18.4,
+"""
+    plan.plan_fleet(ask(tmp_path, text), Request(), tmp_path / "a.xlsx", quiet, CACHE)
+
+    book = openpyxl.load_workbook(tmp_path / "a.xlsx")
+    header, *budget = book["Budget"].values
+    assert header == ("Quarter", "Product", "Target", "Systems", "Servers", "Price", "Which")
+    assert ("2027 Q1", "Windows Server 2012 R2", "Windows Server 2025", 2, 3, None, "mail, print01") in budget
+    assert ("2027 Q1", "Debian 11", "Debian 13", 1, 1, None, "sftp01") in budget
+    assert [line[:2] for line in budget if line[6] == "fs01"] == [("2027 Q1", "Apache Tomcat 8.5"), ("2029 Q1", "Windows Server 2019")]
+    for _, name, _, _, deadline, fix, *_ in list(book.active.values)[1:]:
+        lines = [line for line in budget if name in line[6].split(", ")]
+        assert lines[0][0] == f"{deadline.year} Q{(deadline.month + 2) // 3}" == "2027 Q1"
+        assert all(target in fix for _, product, target, *_ in lines if product != "Not planned")
+
+
+def test_the_top_actions_have_one_that_is_act_now():
+    groups = [Group.ENDS_SOON] * 4 + [Group.ACT_NOW] * 2
+    ranked = tuple(Action((str(place),), 1, 1, None, (), (), None, group=group) for place, group in enumerate(groups))
+    actions = Actions(ranked, needing=6, unplanned=0, until=DAY)
+
+    assert summary.choose_top(actions) == [ranked[0], ranked[1], ranked[4]]
+    assert "(1 for Act now and 2 for Ends soon)" in next(summary.left_out(actions))
+
+
+def test_no_page_opens_with_advice_on_the_mapping(tmp_path):
+    question = ask(tmp_path, "Server,OS,Status\na,Windows Server 2025,Retired\nb,Acme OS,Live\n")
+    forecast = over_time.forecast_fleet(question, "2028-01-05", quiet, CACHE)
+    planned = plan.plan_fleet(question, Request(), None, quiet, CACHE)
+
+    for page in (over_time.render_forecast(forecast, "html", 80), plan.render(planned, "html", 80)):
+        head, _, body = page.partition("<header>")[2].partition("</header>")
+        assert "looks retired" in head and "mapping" not in head and "leave_out" in body
+
+
+def test_a_forecast_into_the_past_is_refused(tmp_path):
+    with pytest.raises(UsageError, match="2026-01-01, which is before"):
+        over_time.forecast_fleet(ask(tmp_path), "2026-01-01", quiet, CACHE)
