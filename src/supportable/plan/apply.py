@@ -56,7 +56,6 @@ class Rewriting(NamedTuple):
 def applied(planned: Planned, path: Path) -> Rewriting:
     """Return a deployment file that states the result of a plan. Nothing is written."""
     advice = planned.advice
-    assert advice is not None
     values = differences(advice.start, advice.phases[-1].result) if advice.phases else {}
     if not advice.start.programs or not advice.phases:
         return rewrite(path, values)

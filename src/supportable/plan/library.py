@@ -26,7 +26,6 @@ class UpgradePlan:
     """
 
     def __init__(self, advisor: Advisor, planned: Planned) -> None:
-        assert planned.advice is not None, "`make` always sets the advice"
         self._advisor = advisor
         self._planned = planned
         summary = summary_of(planned)

@@ -141,7 +141,7 @@ class Planning(SharedWork):
     ) -> Planned:
         attempt = partial(self._plan, known, on_progress, before, among_many=among_many)
         usual = attempt(in_place=False)
-        steps = usual.advice.steps if usual.advice else []
+        steps = usual.advice.steps
         # A plan that needs no new machines anyway stays as it is.
         if not self.request.in_place or not any(done.builds for done in steps):
             return usual

@@ -26,8 +26,7 @@ def render(planned: Planned) -> str:
 
 def _lines(planned: Planned) -> Iterator[str]:
     summary, advice = summary_of(planned), planned.advice
-    assert advice is not None
-    yield f"now[{_label([f'{summary.name}, {summary.day}', summary.headline])}]:::{FILLS[shown_status(planned.answer_before)]}"
+    yield f"now[{_label([f'{summary.name}, {summary.day}', summary.headline])}]:::{FILLS[shown_status(advice.before)]}"
     before = "now"
     for phase, judged in zip(summary.phases, advice.phases, strict=True):
         for step in phase.steps:

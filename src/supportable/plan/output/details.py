@@ -216,8 +216,7 @@ def _describe_outcome(plan: Plan, certain: bool) -> str:
 
 def _interim_note(planned: Planned) -> str:
     """Explain why the advice has more steps than are listed with their rules."""
-    phases = planned.advice.phases if planned.advice is not None else ()
-    steps = [step for phase in phases for step in phase.steps]
+    steps = [step for phase in planned.advice.phases for step in phase.steps]
     of_programs = ", without the steps for programs" if any(step.program for step in steps) else ""
     return of_programs + ("; updates that are made on the way are not listed here" if any(step.interim for step in steps) else "")
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from supportable.answer.groups import Group
 from supportable.answer.output.entries import deadline
 from supportable.answer.output.stack_words import describe_stack
 from supportable.answer.output.support_bars import support_bar
@@ -48,20 +47,20 @@ def render(planned: Planned) -> str:
     """Return the page."""
     content, summary = details_of(planned), summary_of(planned, on_a_page=True)
     ways = planned.plan.ways
-    before = planned.answer_before if planned.advice is not None else None
+    before = planned.advice.before
     packs = [compiled.pack for verdict in planned.plan.now for compiled in verdict.packs]
     return page(
         "plan/output/page.html.jinja",
         {**FILTERS, **_WORDS},
         page=content,
         summary=summary,
-        group=before.group if before else Group.UNKNOWN,
-        has_badge=before is None or before.has_badge,
-        deadline=deadline(before) if before else "",
-        stack=describe_stack(before) if before else [],
-        bars=[support_bar(row, before) for row in before.stack] if before else [],
-        dates_as_of=before.dates_as_of if before else "",
-        cited=documents_of(rules_behind(before), packs) if before else (),
+        group=before.group,
+        has_badge=before.has_badge,
+        deadline=deadline(before),
+        stack=describe_stack(before),
+        bars=[support_bar(row, before) for row in before.stack],
+        dates_as_of=before.dates_as_of,
+        cited=documents_of(rules_behind(before), packs),
         procedures=[source for step in summary.all_steps for source in step.cited],
         duties_heading=DUTIES_HEADING,
         ask_heading=ASK_VENDOR,

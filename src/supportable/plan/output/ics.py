@@ -44,7 +44,6 @@ def _event(planned: Planned, day: str, kind: _Kind, title: str, lines: Iterable[
 def _advice_events(planned: Planned, summary: PlanSummary) -> Iterator[Entry]:
     """Yield the work due now, each later deadline, and the date on which the result expires."""
     advice = planned.advice
-    assert advice is not None
     phases = list(zip(advice.phases, summary.phases, strict=True))
     # Several phases may be due now, and a day has one event of each kind.
     phases_due_now = [phase_summary for phase, phase_summary in phases if not phase.by]

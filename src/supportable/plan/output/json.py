@@ -43,7 +43,7 @@ def render(planned: Planned) -> str:
         "schema": SCHEMA,
         "deployment": printable(plan.deployment.name),
         **({"instance": planned.instance} if planned.instance else {}),
-        "answer": plain_of(planned.answer_before) if planned.advice is not None else None,
+        "answer": plain_of(planned.advice.before),
         "level": plan.level.word,
         "issuers": list(plan.issuers),
         "as_of": planned.as_of,
@@ -68,15 +68,13 @@ def render(planned: Planned) -> str:
     return json.dumps(tree, indent=2, ensure_ascii=False) + "\n"
 
 
-def _advice(planned: Planned) -> Json | None:
+def _advice(planned: Planned) -> Json:
     advice = planned.advice
-    if advice is None:
-        return None
     last, summary = advice.last, summary_of(planned)
     remaining = [printable(problem.text) for problem in planned.remaining_problems]
     return {
         "until": planned.until,
-        "now": _status(planned.answer_before),
+        "now": _status(advice.before),
         "phases": list(map(_phase, advice.phases, summary.phases)),
         "meanwhile": list(map(_phase, advice.meanwhile, summary.meanwhile)),
         "remaining": remaining,

@@ -124,7 +124,6 @@ class PlanSummary(NamedTuple):
 def summary_of(planned: Planned, *, on_a_page: bool = False) -> PlanSummary:
     """Return the summary of a plan. `on_a_page`, it names no option of the command."""
     advice, plan = planned.advice, planned.plan
-    assert advice is not None, "`make` always sets the advice"
     result = advice.last
     order, on_the_way = _describe_rollout(planned, advice)
     not_covered = [printable(text) for text in result.not_covered if text not in result.newer]
@@ -133,7 +132,7 @@ def summary_of(planned: Planned, *, on_a_page: bool = False) -> PlanSummary:
     return PlanSummary(
         name=printable(", ".join(filter(None, (plan.deployment.name, planned.instance)))),
         day=days_in_words(planned.as_of, planned.known),
-        headline=printable(planned.answer_before.headline),
+        headline=printable(advice.before.headline),
         answer=f"{describe_faults(find_faults(plan.deployment))} {describe_outcome(planned, advice, on_a_page=on_a_page)}".strip(),
         phases=tuple(_describe_phases(advice.phases, planned, advice)),
         notes=tuple(list_notes(planned, advice, on_a_page=on_a_page)),
@@ -147,8 +146,8 @@ def summary_of(planned: Planned, *, on_a_page: bool = False) -> PlanSummary:
         questions=() if asks_nothing else list_open_questions(planned, advice),
         assumptions=_list_assumptions(result),
         duties=tuple(_list_duties(planned, advice)),
-        stack=tuple(describe_stack(planned.answer_before)),
-        start=describe_start(planned.answer_before.stack, advice),
+        stack=tuple(describe_stack(advice.before)),
+        start=describe_start(advice.before.stack, advice),
         choices=planned.choices,
         limits=tuple(_list_limits(planned, advice)),
         urgent=tuple(warn_of_short_time(advice)),

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from supportable.answer.answer import Answer
 from supportable.answer.gate import GateResult
 from supportable.answer.problem import Problem
-from supportable.answer.status import LIMITED, NOT_SUPPORTED
+from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN
 from supportable.facts.fact import Unread
 from supportable.plan.model.cost_model import Model
 from supportable.plan.path.path import Path
@@ -37,11 +36,11 @@ class Planned(NamedTuple):
     as_of: str
     known: str
     certain: bool
-    read: tuple[tuple[str, str], ...]
-    unread: tuple[Unread, ...]
+    until: str
+    advice: Advice
+    read: tuple[tuple[str, str], ...] = ()
+    unread: tuple[Unread, ...] = ()
     path: Path | None = None
-    until: str = ""
-    advice: Advice | None = None
     has_own_prices: bool = False
     """Whether the user gave a cost model. Only then are times and risks printed."""
     instance: str = ""
@@ -66,12 +65,6 @@ class Planned(NamedTuple):
     """The typed words that were not read. There are then no steps."""
     ignored_words: tuple[str, ...] = ()
     """The same, if the user asked for a plan without them."""
-
-    @property
-    def answer_before(self) -> Answer:
-        """The answer for the system as it is."""
-        assert self.advice is not None, "`make` always sets the advice"
-        return self.advice.before
 
     @property
     def result(self) -> GateResult:
@@ -100,22 +93,21 @@ class Planned(NamedTuple):
     @property
     def falls_short(self) -> bool:
         """Whether a problem remains after the steps, they do not end on a wanted release, or no safe order is known for them."""
-        return bool(self.remaining_problems or self.ended_targets or (self.advice and self.advice.hazards))
+        return bool(self.remaining_problems or self.ended_targets or self.advice.hazards)
 
     @property
     def remaining_problems(self) -> tuple[Problem, ...]:
         """The problems that keep the system below the target after the last step of a plan."""
-        if self.advice is None or not (self.plan.ways or self.plan.met):
+        if not (self.plan.ways or self.plan.met):
             return ()
         return tuple(problem for problem in self.advice.last.findings if is_below(problem, self.plan.level))
 
     @property
     def numbers_meanwhile(self) -> bool:
         """Whether the work that can be done without a whole plan gets numbered steps, rather than a remark."""
-        assert self.advice is not None, "`make` always sets the advice"
         return self.limits != NO_LIMITS or self.advice.finishes_upgrade or any(step.program for step in self.advice.steps)
 
     @property
     def open_now(self) -> bool:
         """Whether the current status depends on an open question, to the user or to a vendor."""
-        return self.advice is not None and self.answer_before.status in ("open", "not-covered")
+        return self.advice.before.status in (OPEN, NOT_COVERED)

@@ -139,7 +139,6 @@ def _is_detour(phase: Phase, begun: CatchUp, members: Mapping[str, Known], as_of
 def begin_with(finishing: Finishing, rest: Planned, request: Request) -> Planned:
     """Return the plan that starts from the nodes as they are, finishes their upgrade, and goes on with the rest."""
     scope, planner, way, phase = finishing
-    assert rest.advice is not None, "`gather_report` always sets the advice"
     offers = list_offers(way, planner, scope.answers, scope.answers_on, scope.until, before=scope.before)
     first = advice_of(way, Order((phase,), tuple(offers)), planner, scope.answers, before=scope.before)
     plan = _join_plans(finishing, rest.plan)

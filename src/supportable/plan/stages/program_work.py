@@ -204,9 +204,7 @@ class ProgramPlanner:
                 candidates = {release: named for release, named in candidates.items() if not self._select_problems(named, answer)}
             allow[RELEASE] = tuple(candidates)
         request = self._shared.request._replace(keep=(SYSTEM,), allow=allow, want=limits.want, issuers=(), path=False, reasons=False)
-        advice = self._plan_main(request, alone).advice
-        assert advice is not None, "`gather_report` always sets the advice"
-        return advice
+        return self._plan_main(request, alone).advice
 
     def _is_due_with_move(self, position: int, due: Deadline) -> bool:
         """Return whether the part before a position moves to new machines, and is not due earlier."""

@@ -56,9 +56,8 @@ def plan_with_programs(shared: SharedWork, plan_main: PlanMain, known: Deploymen
         before, warnings = answers.answer_for(whole), tuple[str, ...]()
     else:
         before, warnings = answer_with_warnings(_judge(shared, whole), shared.asides)
-    assert planned.advice is not None, "`gather_report` always sets the advice"
     advice = planned.advice._replace(before=before)
-    return planned._replace(advice=advice, warnings=warnings, limits=request.limits, restrictions=request.restrictions)
+    return planned._replace(advice=advice, warnings=warnings, limits=request.limits, restrictions=tuple(request.limits.fields_by_option))
 
 
 def _judge(shared: SharedWork, deployment: Deployment) -> Judgement:
@@ -69,7 +68,7 @@ def _judge(shared: SharedWork, deployment: Deployment) -> Judgement:
 def _avoid_unfit_systems(planned: Planned, plan_allowing: Callable[[Allowed], Planned]) -> Planned:
     """If a program does not run on the plan's new operating system, return the plan with an earlier one on which it does."""
     systems, attempt = list(long_term_only(SYSTEM, FIELDS[SYSTEM].values)), planned
-    while attempt.advice and attempt.advice.phases:
+    while attempt.advice.phases:
         advice = attempt.advice
         problems = [problem for problem in attempt.remaining_problems if problem.application]
         old_rules = {problem.clause for problem in advice.before.findings}
@@ -86,7 +85,6 @@ def _avoid_unfit_systems(planned: Planned, plan_allowing: Callable[[Allowed], Pl
 def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, answers: ResultEvaluator) -> Planned:
     """Return the main plan with the steps for the programs of `answers.read`."""
     advice, whole = main.advice, answers.read
-    assert advice is not None, "`gather_report` always sets the advice"
     parts = [part for phase in advice.phases or advice.meanwhile for part in _split_phase(phase)]
     planner = ProgramPlanner(shared, plan_main, answers, advice.start, parts)
     before = answers.answer_for(whole)

@@ -43,12 +43,10 @@ def gather_report(request: Request, targets: Targets, order: Order, on_progress:
         as_of=answers.as_of,
         known=answers.published,
         certain=request.certain,
-        read=(),
-        unread=(),
         path=path,
         until=scope.until,
         advice=advice,
-        restrictions=request.restrictions,
+        restrictions=tuple(request.limits.fields_by_option),
         limits=request.limits,
         unread_limits=request.unread_limits,
         ended_targets=targets.ended,
@@ -70,7 +68,6 @@ def _keeps_minor_release(advice: Advice) -> bool:
 
 def without_steps(planned: Planned) -> Planned:
     """Return only the system's answer, for a request that is unclear."""
-    assert planned.advice is not None, "`gather_report` always sets the advice"
     plan = planned.plan._replace(met=False, ways=(), proven=False, all_listed=False, core=(), first=(), duties=())
     advice = Advice(planned.advice.start, planned.advice.before, phases=())
     return planned._replace(plan=plan, advice=advice, path=None, barriers=(), kept_in_the_way=frozenset(), ended_targets=())

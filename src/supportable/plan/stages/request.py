@@ -47,8 +47,3 @@ class Request(NamedTuple):
     def limits(self) -> Limits:
         """The limits that the plan repeats."""
         return Limits(self.keep, self.allow, self.want, self.in_place, self.until)
-
-    @property
-    def restrictions(self) -> tuple[str, ...]:
-        """The options that limit the values of a field, each with that field."""
-        return tuple(self.limits.fields_by_option)
