@@ -30,7 +30,7 @@ from supportable.files.decoding import decoded
 from supportable.files.save import free_name, save_files, save_text
 from supportable.pages.words import counted, printable, wrap_lines
 from supportable.plan.rewrite.deployment import opened
-from supportable.plan.rewrite.rewriting import ADDED, Change, rewritten
+from supportable.plan.rewrite.rewriting import Change, rewritten
 from supportable.plan.rewrite.spelling import with_node_mappings
 
 Given = list[dict[str, Value | None]]
@@ -136,12 +136,15 @@ class Interview(Dialogue):
         if self.before is None:
             save_text(self.file, advice.deployment_file(self.file.name))
             return
-        changes = self._list_changes(advice)
+        node_names = [node.name for node in advice.judgement.deployment.nodes]
+        nodes_in_file = {node.name for node in self.known.deployment.nodes}
+        new_nodes = [name for name in node_names if name not in nodes_in_file]
+        changes = self._list_changes(node_names)
         try:
             located = opened(self.before.text, self.file.name)
-            if any(change.item for change in changes):
+            if any(new_nodes) or any(change.item for change in changes):
                 located = with_node_mappings(located)
-            text = rewritten(located.text, self.file.name, changes)
+            text = rewritten(located.text, self.file.name, changes, new_nodes)
             text = _add_topics(text, self._answers(), self.file.name)
             codec = self.before.encoding.codec
             if text.encode(codec, "replace").decode(codec) != text:
@@ -157,13 +160,11 @@ class Interview(Dialogue):
             text = re.sub(rf"(?m)^ *# [\w.]+: .*# {re.escape(question.text)}\n", "", text)
         save_files([(self.file, self.before.encoding.encode(text))], replace=True, private=False)
 
-    def _list_changes(self, advice: Advice) -> list[Change]:
+    def _list_changes(self, node_names: list[str]) -> list[Change]:
         """Return the edits that put the answers into the original file. An answer about the nodes applies to each of them."""
-        node_names = [node.name for node in advice.judgement.deployment.nodes]
-        nodes_in_file = {node.name for node in self.known.deployment.nodes}
-        changes = [Change("nodes", name, ADDED) for name in node_names if name not in nodes_in_file]
+        changes = []
         for field, value in self._answers().items():
-            # The number of nodes is covered above, and `_add_topics` writes the `uses.` fields.
+            # The number of nodes is covered by their names, and `_add_topics` writes the `uses.` fields.
             if value is None or field == NODES or field.startswith(USES):
                 continue
             new_value = ABSENT if value == "none" else value

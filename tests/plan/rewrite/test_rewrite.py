@@ -6,8 +6,10 @@ import json
 import re
 import subprocess
 from collections import Counter
+from functools import partial
 
 import pytest
+import yaml
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
@@ -20,8 +22,9 @@ from supportable.facts.fact import ABSENT, INFERRED, Known, Listed, Observation,
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key
 from supportable.plan.apply import rewrite, save
-from supportable.plan.rewrite.offsets import comments
-from supportable.plan.rewrite.rewriting import ADDED, REMOVED, Act, Change, difference, rewritten
+from supportable.plan.rewrite.edits import removed
+from supportable.plan.rewrite.offsets import comments, edited, spots
+from supportable.plan.rewrite.rewriting import Change, difference, rewritten
 from text_encodings import ENCODINGS
 
 WHOLE = (
@@ -215,48 +218,35 @@ def observations(text: str) -> list[Observation | Listed]:
 
 
 @st.composite
-def changes_of(draw, text: str) -> list[Change]:
-    """Generate changes that are valid for a file."""
+def changes_of(draw, text: str) -> tuple[list[Change], list[str]]:
+    """Generate changes that are valid for a file, and the nodes that they add."""
     names: dict[str, list[str]] = {listing: [] for listing in OF_ITEMS}
     for observation in observations(text):
         if isinstance(observation, Observation) and observation.item is not None and observation.field in names:
             names[observation.field].append(observation.item)
     made = {field: Change(field, None, draw(values(field))) for field in draw(st.lists(st.sampled_from(WHOLE), unique=True, max_size=3))}
+    keys = {item_key("nodes", name) for name in names["nodes"]}
+    added = [name for name in draw(st.lists(st.sampled_from(NAMES), unique=True, max_size=1)) if item_key("nodes", name) not in keys]
+    names["nodes"] += added
     for listing, fields in OF_ITEMS.items():
-        kept = []
         for name in names[listing]:
-            if draw(st.integers(0, 3)) == 0:
-                made[listing, name] = Change(listing, name, REMOVED)
-            else:
-                kept.append(name)
-        keys = {item_key(listing, name) for name in names[listing]}
-        added = [name for name in draw(st.lists(st.sampled_from(NAMES), unique=True, max_size=1)) if item_key(listing, name) not in keys]
-        made |= {(listing, name): Change(listing, name, ADDED) for name in added}
-        for name in kept + added:
             for field in draw(st.lists(st.sampled_from(fields), unique=True, max_size=2)):
                 made[field, name] = Change(field, name, draw(values(field)))
-    return draw(st.permutations(list(made.values())))
+    return draw(st.permutations(list(made.values()))), added
 
 
-def changed(old: list[Observation | Listed], changes: list[Change]) -> list[Observation | Listed]:
+def changed(old: list[Observation | Listed], changes: list[Change], added=()) -> list[Observation | Listed]:
     """Return the observations expected after the changes, computed without any text."""
-    made = list(old)
-    for change in sorted(changes, key=lambda change: (change.value is REMOVED, change.value is not ADDED)):
+    made = [one._replace(names=(*one.names, *added)) if isinstance(one, Listed) and one.listing == "nodes" else one for one in old]
+    made += [Observation("nodes", name, Source("d.yaml"), name) for name in added]
+    for change in changes:
         listing = change.field.partition(".")[0]
         key = item_key(listing, change.item) if change.item is not None else None
         for number, two in reversed(list(enumerate(made))):
-            if isinstance(two, Listed):
-                if two.listing == change.field and change.value is REMOVED:
-                    made[number] = two._replace(names=tuple(name for name in two.names if item_key(listing, name) != key))
-                elif two.listing == change.field and change.value is ADDED:
-                    made[number] = two._replace(names=(*two.names, change.item))
-            elif (None if two.item is None else item_key(listing, two.item)) == key and (
-                two.field.partition(".")[0] == change.field if change.value is REMOVED else two.field == change.field
-            ):
+            is_same_field = isinstance(two, Observation) and two.field == change.field
+            if is_same_field and (None if two.item is None else item_key(listing, two.item)) == key:
                 del made[number]
-        if change.value is not REMOVED:
-            value = change.item if change.value is ADDED else change.value
-            made.append(Observation(change.field, value, Source("d.yaml"), change.item))
+        made.append(Observation(change.field, change.value, Source("d.yaml"), change.item))
     return made
 
 
@@ -291,27 +281,44 @@ def test_a_rewrite_makes_exactly_the_requested_changes(data):
         assume(False)
     # Some generated values have the wrong kind, and stay unread.
     assume(all(isinstance(entry, Observation | Listed) for entry in before))
-    changes = data.draw(changes_of(text))
+    changes, added = data.draw(changes_of(text))
     # An empty value is read as an omitted one.
     assume(all(change.value != "" for change in changes))
-    new = rewritten(text, "d.yaml", changes)
+    new = rewritten(text, "d.yaml", changes, added)
     # A product, or `none`, beside another product's release stays unread.
-    facts, _ = plain(changed(before, changes))
+    facts, _ = plain(changed(before, changes, added))
     product, release = facts.get("workload.product"), facts.get("workload.release")
     if product is not None and release in FIELDS["workload.release"].values:
         assume(product in FIELDS["workload.release"].family_names and release in FIELDS["workload.release"].family(product))
 
-    assert plain(observations(new)) == plain(changed(before, changes))
+    assert plain(observations(new)) == plain(changed(before, changes, added))
     assert Counter(comments(text)) == Counter(comments(new))
     assert not (set(re.findall("\r?\n", new)) - set(re.findall("\r?\n", text))) or "\n" not in text
     if text.startswith('{"'):
         json.loads(new)
-    again = [change for change in changes if not isinstance(change.value, Act)]
-    if all(change.value is not REMOVED for change in changes):
-        # A field costs the line it stands on (three where it is a block), an insertion a comma, or a last line its missing end.
-        assert lines_lost(text, new) <= 1 + sum(3 if change.field == "nodes.hba" else 1 for change in changes)
-        assert text.endswith("\n") == new.endswith("\n")
-        assert rewritten(new, "d.yaml", again) == new
+    # A field costs the line it stands on (three where it is a block), an insertion a comma, or a last line its missing end.
+    assert lines_lost(text, new) <= 1 + len(added) + sum(3 if change.field == "nodes.hba" else 1 for change in changes)
+    assert text.endswith("\n") == new.endswith("\n")
+    assert rewritten(new, "d.yaml", changes) == new
+
+
+@pytest.mark.swept(sample=60)
+@pytest.mark.sampled(one_in=10)
+@settings(max_examples=100, deadline=None)
+@given(files(), st.integers(0, 11))
+def test_removing_an_item_keeps_the_other_items_and_all_comments(text, drawn):
+    """This is how a topic leaves the list below `uses:`, in any style."""
+    load = json.loads if '"deployment"' in text else partial(yaml.load, Loader=yaml.BaseLoader)
+    before = load(text)
+    for key, value in spots(text).pairs:
+        if value.kind == "items" and value.below:
+            number = drawn % len(value.below)
+            new = edited(text, removed(text, key, value, number))
+
+            others = before[key.text][:number] + before[key.text][number + 1 :]
+            left = load(new)[key.text]
+            assert left == others or (left, others) == ("none", [])
+            assert Counter(comments(text)) == Counter(comments(new))
 
 
 BLOCK = """\
@@ -355,27 +362,10 @@ def test_only_the_affected_lines_change():
     ]
 
 
-def test_removing_an_item_preserves_comments_and_implicit_names():
-    """Comments on a removed item are kept; an unnamed item gets the name that its position had given it."""
-    assert hunks(BLOCK, [Change("nodes", "EXN1", REMOVED), Change("contracts", "contract 1", REMOVED)]) == [
-        "-  - name: EXN1   # oldest",
-        "-    os: {release: windows-server-2003, edition: enterprise}",
-        "+  # oldest",
-        "-- party: cluster-vendor",
-        "-- until: 2027-01-31   # of 2024",
-        "+- name: contract 2",
-        "+  until: 2027-01-31   # of 2024",
-    ]
-    assert "nodes: none\n  # oldest\n" in rewritten(BLOCK, "d.yaml", [Change("nodes", name, REMOVED) for name in ("EXN1", "EXN2")])
-
-
 def test_adding_an_item_to_a_missing_list_creates_a_partial_list():
     """A list that did not exist is marked as partial; an existing list keeps its completeness."""
-    assert (
-        rewritten("deployment: a\n", "d.yaml", [Change("nodes", "A", ADDED)])
-        == "deployment: a\nnodes:\n  partial: true\n  items:\n    - name: A\n"
-    )
-    assert rewritten("nodes: none  # yet", "d.yaml", [Change("nodes", "A", ADDED)]) == "nodes:  # yet\n  - name: A"
+    assert rewritten("deployment: a\n", "d.yaml", [], ["A"]) == "deployment: a\nnodes:\n  partial: true\n  items:\n    - name: A\n"
+    assert rewritten("nodes: none  # yet", "d.yaml", [], ["A"]) == "nodes:  # yet\n  - name: A"
 
 
 def test_a_group_set_to_none_is_expanded():
@@ -395,9 +385,7 @@ def test_a_group_set_to_none_is_expanded():
 def test_json_stays_json_with_its_indentation():
     """In a JSON file every string is quoted, and a new field is inserted below similar ones."""
     old = '{\n\t"cluster": {\n\t\t"service": "mscs"\n\t},\n\t"nodes": [\n\t\t{"name": "A"}\n\t]\n}\n'
-    new = rewritten(
-        old, "d.json", [Change("cluster.version", None, "5.2"), Change("nodes", "B", ADDED), Change("nodes.virtual", "B", True)]
-    )
+    new = rewritten(old, "d.json", [Change("cluster.version", None, "5.2"), Change("nodes.virtual", "B", True)], ["B"])
 
     assert new == old.replace('"mscs"', '"mscs",\n\t\t"version": "5.2"').replace(
         '{"name": "A"}', '{"name": "A"},\n\t\t{"name": "B", "virtual": true}'
@@ -416,8 +404,6 @@ def test_json_stays_json_with_its_indentation():
         ("cluster: {service: [mscs]}", Change("cluster.service", None, ABSENT), "d.yaml:1:20: `cluster.service` takes one value"),
         ("nodes: [{name: A}]", Change("nodes.virtual", "B", True), "d.yaml:1:8: `B` is not in `nodes`"),
         ("deployment: a", Change("nodes.virtual", "B", True), "d.yaml: `B` is not in `nodes`"),
-        ("nodes: [{name: A}]", Change("nodes", "B", REMOVED), "d.yaml:1:8: `B` is not in `nodes`"),
-        ("nodes: [{name: A}]", Change("nodes", "a.b", ADDED), "d.yaml:1:9: `A` already exists in `nodes`"),
         ("nodes: [{name: A.x}, {name: a}]", Change("nodes.virtual", "A", True), "d.yaml:1:22: `A.x` and `a` in `nodes` are"),
         ("nodes: some", Change("nodes.virtual", "A", True), "d.yaml:1:8: `nodes` must be a list"),
         ("? cluster\n: service: mscs\n? hardware\n", Change("hardware.catalog_listing", None, ABSENT), "d.yaml: the changes cannot"),
@@ -437,8 +423,6 @@ def test_a_file_that_cannot_be_rewritten_is_reported_with_its_location(text, cha
     [
         ([Change("cluster.servise", None, "mscs")], "`cluster.servise` is not a field\nhint: did you mean `cluster.service`?"),
         ([Change("nodes", "A", "B")], "`nodes` of `A` is a list, not a field"),
-        ([Change("cluster", "A", REMOVED)], "`cluster` is not a listing"),
-        ([Change("nodes", None, ADDED)], "an item of `nodes` needs a name"),
         ([Change("nodes.virtual", None, True)], "`nodes.virtual` belongs to each of the nodes"),
         ([Change("cluster.service", "A", "mscs")], "`cluster.service` of `A` belongs to the whole deployment"),
         ([Change("cluster.service", None, "mcsc")], "`cluster.service` cannot be `mcsc` in a deployment file"),
@@ -446,7 +430,6 @@ def test_a_file_that_cannot_be_rewritten_is_reported_with_its_location(text, cha
         ([Change("nodes.hba", "A", "none")], "`nodes.hba` of `A` cannot be `none` in a deployment file"),
         ([Change("workload.service_pack", None, ABSENT)], "`workload.service_pack` cannot be `none` in a deployment file"),
         ([Change("nodes.virtual", "A", True), Change("nodes.virtual", "a.b", False)], "`nodes.virtual` of `a.b` is changed twice"),
-        ([Change("nodes", "A", REMOVED), Change("nodes.virtual", "A", False)], "`nodes.virtual` of `A` is changed, but `A` is removed"),
     ],
 )
 def test_invalid_changes_are_refused(changes, told):
@@ -458,10 +441,17 @@ def test_invalid_changes_are_refused(changes, told):
     assert "\nhint: " in str(caught.value)
 
 
+def test_a_new_node_needs_a_name_of_its_own():
+    with pytest.raises(DeploymentFileError, match=r"d.yaml:1:9: `A` already exists in `nodes`.*\nhint: "):
+        rewritten("nodes: [{name: A}]", "d.yaml", [], ["a.b"])
+    with pytest.raises(UsageError, match=r"an item of `nodes` needs a name.*\nhint: "):
+        rewritten("nodes: [{name: A}]", "d.yaml", [], [""])
+
+
 @pytest.mark.system("needs patch")
 def test_the_diff_can_be_applied_with_patch(tmp_path):
     """`patch` turns the old text into the new one, and colours appear only on request."""
-    new = rewritten(BLOCK, "d.yaml", [Change("nodes", "EXN3", ADDED), Change("contracts", "contract 2", REMOVED)])
+    new = rewritten(BLOCK, "d.yaml", [Change("contracts.until", "contract 2", "2007-11-09")], ["EXN3"])
     told = difference(BLOCK, new, "d.yaml")
     (tmp_path / "d.yaml").write_text(BLOCK, newline="")
     subprocess.run([program("patch"), "--binary", "-s", "d.yaml"], input=told.encode(), cwd=tmp_path, check=True)

@@ -1,22 +1,24 @@
 """Spells a deployment file as its reader understood it, because the other modules find a value only by its usual key.
 
 An alias gets the usual key. Lines that the reader joined, such as a product and its version, become one.
+Nodes in another form that the reader accepts become a number or a list.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from supportable.errors import DeploymentFileError, Place
 from supportable.evidence.readers.written.deployment_file import with_usual_keys
+from supportable.evidence.readers.written.deployment_node_lists import choose_list, split_nodes
 from supportable.facts.field_names import NODES
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.plan.rewrite.deployment import LocatedFile, full_name, locate, opened
 from supportable.plan.rewrite.edits import replaced
-from supportable.plan.rewrite.node_lists import respell_nodes
-from supportable.plan.rewrite.offsets import BREAK, Edit, Span, edited, line_start
+from supportable.plan.rewrite.offsets import BREAK, Edit, Span, comments, edited, line_start, margin, newline
 from supportable.plan.rewrite.statements import contents_of
+from supportable.plan.rewrite.values import Made, in_block, in_flow, literal, quoted
 
 
 def replace_aliases(text: str, file: str) -> str | None:
@@ -35,7 +37,7 @@ def _respell_nodes(text: str, file: str) -> str:
     edits: list[Edit] = []
     for (key, value), (_, node) in zip(written.root.pairs, tree.pairs, strict=True):
         if aliases.get(key.text, key.text) == NODES:
-            edits += respell_nodes(written, key, value, node)
+            edits += _respell_node_pair(written, key, value, node)
     return edited(text, edits)
 
 
@@ -107,3 +109,41 @@ class _Speller:
         elif not text[start : key.start].strip():
             line_end = BREAK.match(text, value.end)
             yield Edit(start, line_end.end(), "") if line_end else Edit(key.start, value.end, "")
+
+
+def _respell_node_pair(written: LocatedFile, key: Span, value: Span, nodes: Node) -> list[Edit]:
+    """Return the edits for the pair that gives the nodes. What it says of all nodes follows it, and its comments precede it."""
+    lists, shared = split_nodes(nodes)
+    if not lists or (lists == [nodes] and not shared):
+        return []
+    pairs = {key.text: _spell_nodes(choose_list(lists, [])[0], json=written.json)}
+    pairs |= {name.text: _spell(node, json=written.json) for name, node in shared}
+    lines = [*comments(written.text, key.start, value.end), *_list_lines(written, pairs)]
+    next_line = newline(written.text, key.start) + margin(written.text, key.start)
+    return [Edit(key.start, value.end, next_line.join(lines))]
+
+
+def _list_lines(written: LocatedFile, pairs: Mapping[str, Made]) -> list[str]:
+    if written.root.flow:
+        return [in_flow(pairs, written.json)[1:-1]]
+    return [line for name, made in pairs.items() for line in in_block(name, made, quote=False)]
+
+
+def _spell_nodes(nodes: Node, *, json: bool) -> Made:
+    """Format a list of mappings with an item for each, and anything else as one value."""
+    if isinstance(nodes, Items) and all(isinstance(item, Table) for item in nodes.items):
+        return [_spell(item, json=json) for item in nodes.items]
+    return _spell(nodes, json=json)
+
+
+def _spell(node: Node, *, json: bool) -> Made:
+    if isinstance(node, Scalar):
+        return literal(node.text, plain=not node.quoted, json=json)
+    if isinstance(node, Items):
+        return in_flow([_spell(item, json=json) for item in node.items], json)
+    return {_spell_key(key, json=json): _spell(inner, json=json) for key, inner in node.pairs}
+
+
+def _spell_key(key: Scalar, *, json: bool) -> str:
+    """Format a key, which in notes may be any text. JSON's quotes are added with the value."""
+    return quoted(key.text)[1:-1] if json else literal(key.text, plain=True)

@@ -19,7 +19,7 @@ from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, field_groups
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import Namesakes
 from supportable.files.strict_yaml import read_marked
-from supportable.plan.rewrite.offsets import BREAK, Span, line_start, spots
+from supportable.plan.rewrite.offsets import BREAK, Edit, Span, edited, line_start, spots
 
 _TOP_LEVEL_KEYS = {name.partition(".")[0] for name in FIELDS} | {"deployment"} | set(LISTINGS)
 
@@ -42,7 +42,6 @@ class Entry(NamedTuple):
 
     name: str
     spot: Span
-    named: bool
 
 
 class List(NamedTuple):
@@ -71,6 +70,11 @@ class LocatedFile(NamedTuple):
     def refuse(self, message: str, spot: Span | None, hint: str) -> NoReturn:
         """Raise `DeploymentFileError` for a location in this file."""
         raise DeploymentFileError([ErrorDetail(message, self.place(spot) if spot is not None else Place(self.file), hint)])
+
+    def with_edits(self, edits: list[Edit]) -> LocatedFile:
+        """Return the file after some edits, or raise `DeploymentFileError` if it is then no deployment file."""
+        text = edited(self.text, edits)
+        return self if text == self.text else opened(text, self.file)
 
     @property
     def written_nodes(self) -> Span | None:
@@ -120,7 +124,7 @@ class LocatedFile(NamedTuple):
                 self.refuse(f"an item of `{listing}` must be a mapping of fields", item, "write `- name: ...`")
             names = (span for key, span in item.pairs if key.text == "name")
             name = next((span.text for span in names if span.kind == "scalar"), "")
-            yield Entry(name or f"{listing.removesuffix('s')} {number}", item, named=bool(name))
+            yield Entry(name or f"{listing.removesuffix('s')} {number}", item)
 
     def entry(self, listing: str, item: str) -> Entry:
         """Return the item with this name. It is an error if there is none, or more than one."""
@@ -167,15 +171,11 @@ def opened(text: str, file: str) -> LocatedFile:
     if problems:
         raise DeploymentFileError(problems)
     located = locate(text, file) if tree is not None else None
-    if located is None or not _has_deployment_keys(located.root):
-        raise DeploymentFileError(
-            [ErrorDetail("not a deployment file", Place(file), "start with `deployment: NAME`; fields: `supportable facts --fields`")]
-        )
+    pairs = located.root.pairs if located and located.root.kind == "table" else []
+    if located is None or not any(key.text.partition(".")[0] in _TOP_LEVEL_KEYS for key, _ in pairs):
+        hint = "start with `deployment: NAME`; fields: `supportable facts --fields`"
+        raise DeploymentFileError([ErrorDetail("not a deployment file", Place(file), hint)])
     return located
-
-
-def _has_deployment_keys(root: Span) -> bool:
-    return root.kind == "table" and any(key.text.partition(".")[0] in _TOP_LEVEL_KEYS for key, _ in root.pairs)
 
 
 def locate(text: str, file: str) -> LocatedFile:

@@ -10,11 +10,10 @@ from collections.abc import Mapping
 
 from supportable.facts.fact import Absence, Value
 from supportable.plan.rewrite.deployment import FieldLocation, List, LocatedFile
-from supportable.plan.rewrite.offsets import BREAK, Edit, Span, below, comments, line_end, line_start, margin, newline
+from supportable.plan.rewrite.offsets import BLOCK_HEADER, BREAK, Edit, Span, below, comments, line_end, line_start, margin, newline
 from supportable.plan.rewrite.values import Made, block_item, in_block, in_flow, key_text, literal
 
 _COLON = re.compile(r"\s*:")
-_HEADER = re.compile(r"[|>][0-9+-]*")
 _SEPARATOR = re.compile(r",[ \t]*")
 _BETWEEN = re.compile(r"(?:\s|#[^\r\n\x85\u2028\u2029]*)*")
 
@@ -25,7 +24,7 @@ def replaced(written: LocatedFile, old: Span, value: Value | Absence) -> list[Ed
     style = old.style if old.style in ("'", '"') else ""
     new_text = literal(value, style, plain=not old.style, json=written.json)
     if old.style in ("|", ">"):
-        header = _HEADER.match(text, start)
+        header = BLOCK_HEADER.match(text, start)
         assert header is not None, "a block scalar begins with its indicator"
         # A comment may follow the indicator. Blank lines below are kept.
         new_text += text[header.end() : line_end(text, start)].rstrip()
@@ -35,21 +34,15 @@ def replaced(written: LocatedFile, old: Span, value: Value | Absence) -> list[Ed
     return [Edit(start, end, f" {new_text}" if text[start - 1 : start] == ":" else new_text)]
 
 
-def put(written: LocatedFile, table: Span, key: str, made: Made, after: tuple[Span, Span] | None = None, first: bool = False) -> list[Edit]:
-    """Return the edits that insert a key and value into a mapping: first, after a given pair, or last."""
+def put(written: LocatedFile, table: Span, key: str, made: Made, after: tuple[Span, Span] | None = None) -> list[Edit]:
+    """Return the edits that insert a key and value into a mapping: after a given pair, or last."""
     text, pairs = written.text, table.pairs
     quote = pairs[-1][0].style == '"' if pairs else written.json
-    turn = newline(text, table.start)
     if table.flow:
         entry = f"{key_text(key, quote)}: {in_flow(made, quote)}"
-        if first and pairs:
-            start = pairs[0][0].start
-            return [Edit(start, start, f"{entry},{turn + margin(text, start) if _opens_its_line(text, start) else ' '}")]
         return _into_flow(text, table, [Span("", key_spot.start, max(key_spot.end, two.end)) for key_spot, two in pairs], entry)
     lead = margin(text, table.start)
     lines = in_block(key, made, quote, _indent(written))
-    if first:
-        return [Edit(table.start, table.start, f"{lines[0]}{turn}{lead}")]
     last_key, two = after or pairs[-1]
     return [below(text, max(last_key.end, two.end), [lead + line for line in lines])]
 
@@ -80,15 +73,25 @@ def into_list(written: LocatedFile, found: List, item: Mapping[str, Made]) -> li
     return [below(text, last.end, [lead + line for line in lines])]
 
 
-def removed(written: LocatedFile, found: List, number: int) -> list[Edit]:
-    """Return the edits that remove an item from a list, keeping its comments."""
-    text, items, turn = written.text, found.value.below, newline(written.text, found.value.start)
-    if not found.value.flow:
-        start, end = line_start(text, _dash(text, found.value, number)), items[number].end
+def removed(text: str, key: Span, value: Span, number: int) -> list[Edit]:
+    """Return the edits that remove an item from the list at a top-level key, keeping its comments."""
+    edits = _remove_item(text, value, number)
+    if len(value.below) > 1 or value.flow:
+        return edits
+    # Without brackets, only `none` shows that the list is empty.
+    colon = _COLON.match(text, key.end)
+    place = colon.end() if colon else key.end
+    return [*edits, Edit(place, place, " none")]
+
+
+def _remove_item(text: str, value: Span, number: int) -> list[Edit]:
+    items, turn = value.below, newline(text, value.start)
+    if not value.flow:
+        start, end = line_start(text, _dash(text, value, number)), items[number].end
         # A block scalar with `|+` ends at the start of a line; everything else ends within one.
         within = not BREAK.fullmatch(text[end - 1 : end])
         end = line_end(text, end) if within else end
-        comment_lines = [margin(text, found.value.start) + comment for comment in comments(text, start, end)]
+        comment_lines = [margin(text, value.start) + comment for comment in comments(text, start, end)]
         if not within:
             return [Edit(start, end, "".join(line + turn for line in comment_lines))]
         if end == len(text):
@@ -106,15 +109,6 @@ def removed(written: LocatedFile, found: List, number: int) -> list[Edit]:
         end = comma + 1
     between = comments(text, start, end)
     return [Edit(start, end, " " + "".join(comment + lead for comment in between) if between else "")]
-
-
-def emptied(written: LocatedFile, found: List) -> list[Edit]:
-    """Return the edits that mark a list as empty. In flow style, the brackets already do."""
-    if found.value.flow:
-        return []
-    colon = _COLON.match(written.text, found.key.end)
-    place = colon.end() if colon else found.key.end
-    return [Edit(place, place, " none" if found.table is written.root else " []")]
 
 
 def _instead_of_none(written: LocatedFile, key: Span, value: Span, table: Span, made: Made) -> list[Edit]:
@@ -170,11 +164,7 @@ def _dash(text: str, items: Span, number: int) -> int:
 
 def _indent(written: LocatedFile) -> str:
     """Return the file's indentation step."""
-    for _, value in written.root.pairs:
-        if (
-            value.kind == "table"
-            and not value.flow
-            and (deep := len(margin(written.text, value.start)) - len(margin(written.text, written.root.start))) > 0
-        ):
-            return " " * deep
-    return "  "
+    blocks = [value for _, value in written.root.pairs if value.kind == "table" and not value.flow]
+    top = len(margin(written.text, written.root.start))
+    steps = (len(margin(written.text, block.start)) - top for block in blocks)
+    return " " * next((step for step in steps if step > 0), 2)

@@ -19,7 +19,7 @@ BREAK = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
 """The line breaks of YAML 1.1."""
 _HALVES = re.compile(r"\\u[dD][89a-fA-F][0-9a-fA-F]{2}")
 """Surrogate escapes in JSON. `files/strict_yaml` joins them; here they only need to keep their length."""
-_HEADER = re.compile(r"[|>][0-9+-]*")
+BLOCK_HEADER = re.compile(r"[|>][0-9+-]*")
 
 
 class Span(NamedTuple):
@@ -92,7 +92,7 @@ def _scalar(text: str, event: yaml.ScalarEvent) -> Span:
     start, end = _between(event, event)
     style = event.style or ""
     if style in ("|", ">"):
-        header = _HEADER.match(text, start)
+        header = BLOCK_HEADER.match(text, start)
         # Without `+`, trailing blank lines are not part of the block.
         if header is None or "+" not in header.group():
             end = start + len(text[start:end].rstrip())

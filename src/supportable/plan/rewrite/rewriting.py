@@ -4,45 +4,33 @@ The changes are made one at a time, and the text is parsed again after each. At 
 with the changes, and have all its comments. Otherwise the user is told to make the changes by hand.
 
 The text is edited in place because a round trip through ruamel.yaml 0.19 loses line endings, indentation, a byte order mark,
-markers, and spaces in flow style. An unnamed item is identified by its position, so items after a removed one get explicit names.
+markers, and spaces in flow style.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from enum import Enum
+from collections.abc import Mapping, Sequence
+from io import StringIO
 from typing import NamedTuple
 
 from supportable.errors import DeploymentFileError, UsageError, unknown_word
 from supportable.facts.fact import ABSENT, Absence, Value
+from supportable.facts.field_names import NODES
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import item_key
 from supportable.plan.rewrite.deployment import FieldLocation, LocatedFile, Meaning, fields_of, opened, tables_of, value_of
-from supportable.plan.rewrite.edits import emptied, into_group, into_list, put, removed, replaced
-from supportable.plan.rewrite.offsets import Edit, Span, comments, edited
+from supportable.plan.rewrite.edits import into_group, into_list, put, replaced
+from supportable.plan.rewrite.offsets import Edit, Span, comments
 from supportable.plan.rewrite.values import Made, literal, writable
 
 
-class Act(Enum):
-    """Whether a list item is added or removed."""
-
-    ADDED = "added"
-    REMOVED = "removed"
-
-
-ADDED, REMOVED = Act.ADDED, Act.REMOVED
-
-
 class Change(NamedTuple):
-    """A new value for a field (of an item), or the addition or removal of a list item.
-
-    The fields of an added item are set by further changes.
-    """
+    """A new value for a field, which may be that of an item."""
 
     field: str
     item: str | None
-    value: Value | Absence | Act
+    value: Value | Absence
 
 
 BY_HAND = "the changes cannot be written to this file without altering other parts of it"
@@ -52,24 +40,22 @@ _COLOUR_BY_MARK = {"@": "36", "+": "32", "-": "31"}
 _TargetValues = dict[tuple[str, str | None], Value | Absence]
 
 
-def rewritten(text: str, file: str, changes: Sequence[Change]) -> str:
-    """Return the text of a deployment file with the changes.
+def rewritten(text: str, file: str, changes: Sequence[Change], new_nodes: Sequence[str] = ()) -> str:
+    """Return the text of a deployment file with the changes. The `new_nodes` are added first, so that changes can give them fields.
 
     >>> print(rewritten("cluster: {service: mscs}  # since 2003\\n", "d.yaml", [Change("cluster.version", None, "5.2")]), end="")
     cluster: {service: mscs, version: "5.2"}  # since 2003
     """
     located = opened(text, file)
-    _refuse_unfit(changes)
-    # Add first and remove last: a list that never becomes empty keeps its style.
-    additions = [change for change in changes if change.value is ADDED]
-    new_values = [change for change in changes if not isinstance(change.value, Act)]
-    removals = [change for change in changes if change.value is REMOVED]
-    wanted = {_key(change.field, change.item): change.value for change in changes if not isinstance(change.value, Act)}
+    _refuse_unfit(changes, new_nodes)
+    wanted = {_key(change.field, change.item): change.value for change in changes}
     current = located
-    for change in (*additions, *new_values, *removals):
-        current = _parse_again(current, edited(current.text, _edits(current, change, wanted)))
+    for name in new_nodes:
+        current = _apply(current, _add_node_edits(current, name))
+    for change in changes:
+        current = _apply(current, _set_field_edits(current, change, wanted))
     lost_comments = Counter(comments(text)) - Counter(comments(current.text))
-    if lost_comments or _comparable(current.meaning()) != _comparable(_expected(located.meaning(), changes)):
+    if lost_comments or _comparable(current.meaning()) != _comparable(_expected(located.meaning(), wanted, new_nodes)):
         located.refuse(BY_HAND, None, "make the changes by hand")
     return current.text
 
@@ -89,8 +75,10 @@ def difference(old: str, new: str, file: str, colour: bool = False) -> str:
     # Imported here to keep start-up fast.
     from difflib import unified_diff
 
+    # `str.splitlines` also splits at characters that diff tools treat as part of a line.
+    old_lines, new_lines = StringIO(old).readlines(), StringIO(new).readlines()
     lines = []
-    for number, line in enumerate(unified_diff(_lines(old), _lines(new), file, file)):
+    for number, line in enumerate(unified_diff(old_lines, new_lines, file, file)):
         lines.append(_colour_line(line, is_file_name=number < 2) if colour else line)
         if not line.endswith("\n"):
             lines.append("\n\\ No newline at end of file\n")
@@ -105,48 +93,33 @@ def _colour_line(line: str, *, is_file_name: bool) -> str:
     return f"\x1b[{code}m{body}\x1b[0m{line[len(body) :]}"
 
 
-def _lines(text: str) -> list[str]:
-    # `str.splitlines` also splits at characters that diff tools treat as part of a line.
-    *whole_lines, rest = text.split("\n")
-    lines = [line + "\n" for line in whole_lines]
-    return [*lines, rest] if rest else lines
-
-
-def _parse_again(before: LocatedFile, text: str) -> LocatedFile:
+def _apply(before: LocatedFile, edits: list[Edit]) -> LocatedFile:
     try:
-        return opened(text, before.file) if text != before.text else before
+        return before.with_edits(edits)
     except DeploymentFileError:
         before.refuse(BY_HAND, None, "make the changes by hand")
 
 
 def _key(field: str, item: str | None) -> tuple[str, str | None]:
-    """Return the key that a field of an item, or the item itself, has in a `Meaning`."""
+    """Return the key that a field of an item has in a `Meaning`."""
     return field, None if item is None else item_key(field.partition(".")[0], item)
 
 
-def _refuse_unfit(changes: Sequence[Change]) -> None:
+def _refuse_unfit(changes: Sequence[Change], new_nodes: Sequence[str]) -> None:
     """Raise `UsageError` for changes that a deployment file cannot express, or that contradict each other."""
-    seen: dict[tuple[str, str | None], Change] = {}
-    removed_items = {_key(change.field, change.item) for change in changes if change.value is REMOVED}
+    if not all(name and name.isprintable() for name in new_nodes):
+        raise UsageError(f"an item of `{NODES}` needs a name", None, "specify the item to be added")
+    seen: _TargetValues = {}
     for change in changes:
         shown = f"`{change.field}`" + (f" of `{change.item}`" if change.item is not None else "")
-        if isinstance(change.value, Act):
-            if change.field not in LISTINGS:
-                raise unknown_word(change.field, LISTINGS, "listing")
-            if not change.item or (change.value is ADDED and not change.item.isprintable()):
-                raise UsageError(f"an item of `{change.field}` needs a name", None, f"specify the item to be {change.value.value}")
-        else:
-            _refuse_field(change, change.value, shown)
-            listing = FIELDS[change.field].listing
-            if listing and _key(listing, change.item) in removed_items:
-                raise UsageError(f"{shown} is changed, but `{change.item}` is removed", None, "keep one of the two changes")
-        first = seen.setdefault(_key(change.field, change.item), change)
-        if first is not change and (isinstance(change.value, Act) or not _same(first.value, change.value)):
+        _refuse_field(change, shown)
+        first = seen.setdefault(_key(change.field, change.item), change.value)
+        if not _same(first, change.value):
             raise UsageError(f"{shown} is changed twice", None, "keep one of the two changes")
 
 
-def _refuse_field(change: Change, value: Value | Absence, shown: str) -> None:
-    field = FIELDS.get(change.field)
+def _refuse_field(change: Change, shown: str) -> None:
+    field, value = FIELDS.get(change.field), change.value
     if field is None:
         if change.field in LISTINGS:
             raise UsageError(f"{shown} is a list, not a field", None, "specify the item to add or remove")
@@ -165,18 +138,9 @@ def _same(first: object, other: object) -> bool:
     return type(first) is type(other) and first == other
 
 
-def _edits(located: LocatedFile, change: Change, wanted: _TargetValues) -> list[Edit]:
-    if change.value is ADDED:
-        return _add_item_edits(located, change.field, change.item or "")
-    if change.value is REMOVED:
-        return _remove_item_edits(located, change.field, change.item or "")
-    assert not isinstance(change.value, Act), "both actions are handled above"
-    return _set_field_edits(located, change, change.value, wanted)
-
-
-def _set_field_edits(located: LocatedFile, change: Change, value: Value | Absence, wanted: _TargetValues) -> list[Edit]:
+def _set_field_edits(located: LocatedFile, change: Change, wanted: _TargetValues) -> list[Edit]:
     """Return the edits that give a field its value."""
-    listing = FIELDS[change.field].listing
+    listing, value = FIELDS[change.field].listing, change.value
     owner = located.root if listing is None else located.entry(listing, change.item or "").spot
     prefix = f"{listing}." if listing else ""
     locations = [location for location in fields_of(owner, prefix) if location.field == change.field]
@@ -234,32 +198,16 @@ def _insert_field_edits(located: LocatedFile, owner: Span, prefix: str, field: s
     return put(located, table, head, inserted)
 
 
-def _add_item_edits(located: LocatedFile, listing: str, item: str) -> list[Edit]:
-    written_list = located.list_of(listing)
+def _add_node_edits(located: LocatedFile, item: str) -> list[Edit]:
+    written_list = located.list_of(NODES)
     name = literal(item, plain=not located.json, json=located.json)
     if written_list is None:
         # A plain list counts as complete, but there may be other items.
-        return put(located, located.root, listing, {"partial": literal(True), "items": [{"name": name}]})
+        return put(located, located.root, NODES, {"partial": literal(True), "items": [{"name": name}]})
     for entry in written_list.entries:
-        if item_key(listing, entry.name) == item_key(listing, item):
-            located.refuse(
-                f"`{entry.name}` already exists in `{listing}`", entry.spot, "change its fields, or add an item with another name"
-            )
+        if item_key(NODES, entry.name) == item_key(NODES, item):
+            located.refuse(f"`{entry.name}` already exists in `{NODES}`", entry.spot, "change its fields, or add an item with another name")
     return into_list(located, written_list, {"name": name})
-
-
-def _remove_item_edits(located: LocatedFile, listing: str, item: str) -> list[Edit]:
-    entry = located.entry(listing, item)
-    written_list = located.list_of(listing)
-    assert written_list is not None, "an item is always in a list"
-    number = written_list.entries.index(entry)
-    edits = removed(located, written_list, number)
-    if len(written_list.entries) == 1:
-        return [*edits, *emptied(located, written_list)]
-    for later in written_list.entries[number + 1 :]:
-        if not later.named:
-            edits += put(located, later.spot, "name", literal(later.name, plain=not located.json, json=located.json), first=True)
-    return edits
 
 
 def _comparable(meaning: Meaning) -> Meaning:
@@ -271,26 +219,10 @@ def _comparable(meaning: Meaning) -> Meaning:
     return comparable
 
 
-def _expected(old: Meaning, changes: Sequence[Change]) -> Meaning:
+def _expected(old: Meaning, wanted: _TargetValues, new_nodes: Sequence[str]) -> Meaning:
     """Return the meaning that the file must have after the changes."""
-    expected = dict(old)
-    for change in changes:
-        if not isinstance(change.value, Act):
-            expected[_key(change.field, change.item)] = [change.value]
-        elif change.value is ADDED:
-            # A listing means its completeness, followed by the names of its items. A new list is not complete.
-            expected[change.field, None] = [*expected.get((change.field, None), [False]), change.item or ""]
-    for change in changes:
-        if change.value is REMOVED:
-            listing, item = _key(change.field, change.item)
-            expected = dict(_without_item(expected, listing, item))
+    expected = old | {key: [value] for key, value in wanted.items()}
+    if new_nodes:
+        # A listing means its completeness, followed by the names of its items. A new list is not complete.
+        expected[NODES, None] = [*old.get((NODES, None), [False]), *new_nodes]
     return expected
-
-
-def _without_item(old: Meaning, listing: str, key: str | None) -> Iterator[tuple[tuple[str, str | None], list[Value | Absence]]]:
-    for (field, item), values in old.items():
-        if field == listing:
-            is_complete, *names = values
-            yield (field, item), [is_complete, *(name for name in names if item_key(listing, str(name)) != key)]
-        elif item != key or not field.startswith(f"{listing}."):
-            yield (field, item), values

@@ -20,7 +20,7 @@ from supportable.facts.item_names import item_key
 from supportable.plan.model.changing import Current
 from supportable.plan.rewrite.deployment import LocatedFile, full_name, opened, tables_of
 from supportable.plan.rewrite.edits import put, replaced
-from supportable.plan.rewrite.offsets import Edit, comments, edited
+from supportable.plan.rewrite.offsets import Edit, comments
 from supportable.plan.rewrite.rewriting import BY_HAND, Change, rewritten
 from supportable.plan.rewrite.statements import Contents, Statement, contents_of, statements_of
 from supportable.plan.rewrite.values import in_flow, literal
@@ -46,7 +46,7 @@ def with_values(text: str, file: str, new: Values) -> str:
     for statement in statements_of(located, before):
         if any(_affects(slot, statement) for slot in changed):
             edits += _rewrite_statement(located, statement, wanted)
-    located = _with_missing_values(_apply_edits(located, edits), wanted)
+    located = _with_missing_values(located.with_edits(edits), wanted)
 
     after = contents_of(located)
     has_wanted_values = _has_values(after.values, wanted, changed)
@@ -128,7 +128,7 @@ def _with_missing_values(located: LocatedFile, wanted: Values) -> LocatedFile:
             slots = [(field, node) for node in nodes]
             value = _common_value(slots, wanted)
             if value is not None:
-                located = _apply_edits(located, _state_for_all_nodes(located, field, value))
+                located = located.with_edits(_state_for_all_nodes(located, field, value))
                 missing = [change for change in missing if (change.field, change.item) not in slots]
     if any(FIELDS[change.field].listing == NODES for change in missing):
         located = with_node_mappings(located)
@@ -159,9 +159,5 @@ def with_node_mappings(located: LocatedFile) -> LocatedFile:
         return located
     if nodes.text.isdigit():
         entries = [mapping(name) for name in contents_of(located).nodes]
-        return _apply_edits(located, [Edit(nodes.start, nodes.end, in_flow(entries, located.json))])
-    return _apply_edits(located, [Edit(node.start, node.end, mapping(node.text)) for node in nodes.below if node.kind == "scalar"])
-
-
-def _apply_edits(located: LocatedFile, edits: list[Edit]) -> LocatedFile:
-    return opened(edited(located.text, edits), located.file) if edits else located
+        return located.with_edits([Edit(nodes.start, nodes.end, in_flow(entries, located.json))])
+    return located.with_edits([Edit(node.start, node.end, mapping(node.text)) for node in nodes.below if node.kind == "scalar"])

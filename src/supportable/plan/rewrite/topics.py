@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import topic_called
-from supportable.plan.rewrite.deployment import List, LocatedFile, opened
-from supportable.plan.rewrite.edits import emptied, removed, replaced
+from supportable.plan.rewrite.deployment import LocatedFile, opened
+from supportable.plan.rewrite.edits import removed, replaced
 from supportable.plan.rewrite.offsets import Edit, Span, edited
 from supportable.plan.rewrite.values import literal
 from supportable.policy.engine.topics import unused
@@ -57,19 +57,11 @@ def _edit_uses(located: LocatedFile, key: Span, uses: Span, topic: str, value: V
         if old_value is None:
             continue
         if is_list and len(pairs) == 1 and value is unused(topic):
-            return _remove_entry(located, key, uses, position)
+            return removed(located.text, key, uses, position)
         if not is_bare_name:
             if edits := _replace_if_different(located, old_value, value):
                 return edits
     return []
-
-
-def _remove_entry(located: LocatedFile, key: Span, uses: Span, position: int) -> list[Edit]:
-    uses_list = List(key=key, value=uses, table=located.root, complete=True, entries=())
-    edits = removed(located, uses_list, position)
-    if len(uses.below) == 1:
-        return [*edits, *emptied(located, uses_list)]
-    return edits
 
 
 def _replace_if_different(located: LocatedFile, span: Span, value: Value | Absence) -> list[Edit]:
