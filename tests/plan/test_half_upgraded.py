@@ -202,7 +202,7 @@ def test_leapp_starts_from_the_last_minor_release_and_its_step_warns(plan):
     made = plan("app: other\ncluster: Pacemaker\nos: RHEL 8.4\nnodes: [a, b]", want="os=RHEL 9", in_place=True)
 
     assert titles(made) == ["Update a and b to RHEL 8.10", "Upgrade a and b to RHEL 9"]
-    assert ["unless one of its exceptions applies" in " ".join(step.warnings) for step in made.steps] == [False, True]
+    assert ["unless one of its exceptions applies" in " ".join(step.checklist.warnings) for step in made.steps] == [False, True]
 
 
 def test_a_step_warns_only_if_a_stated_upgrade_does_not_allow_its_mix(plan):

@@ -25,7 +25,7 @@ from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.search_space import YOU, Requirement
 from supportable.plan.search.steps import FEATURE_STAYS, Alternative, Blocked, Obstacle, Plan, Step, StepKind
 from supportable.timeline.words import state
-from supportable.verdict.judge import Finding, Verdict
+from supportable.verdict.judge import Verdict
 from supportable.verdict.words import answer, cited
 
 _LATER_MAX = 3
@@ -240,13 +240,10 @@ def _core_reason(plan: Plan) -> str:
     if plan.ways:
         reasons = [obstacle.why for blocked in plan.core for obstacle in blocked.obstacles]
         proviso = " without removing a feature" if FEATURE_STAYS in reasons else ""
-        return f"{_count_rules(plan.core)} cannot be met for less{proviso}{size}"
+        these = "this rule" if len(plan.core) == 1 else f"these {len(plan.core)} rules together"
+        return f"{these} cannot be met for less{proviso}{size}"
     these = f"these {len(plan.core)} rules cannot be met together" if len(plan.core) > 1 else "this rule cannot be met"
     return f"{these}, whatever is changed{size}"
-
-
-def _count_rules(core: Sequence[Blocked]) -> str:
-    return "this rule" if len(core) == 1 else f"these {len(core)} rules together"
 
 
 def _alternative(way: Alternative, first: Alternative) -> AlternativeLines:
@@ -273,7 +270,12 @@ def _step(step: Step, number: int) -> StepLines:
     is_question = is_check or step.kind is StepKind.FIRST
     has_sources = any(fact.sources for _, fact in step.old)
     shows_current_values = has_sources or not is_question
-    has_fallback = step.otherwise is not None and step.field not in LISTINGS
+    # Only a check has a price `otherwise`, and the check of a listing never has.
+    otherwise = ""
+    if step.otherwise is not None:
+        otherwise = f"otherwise it costs {_price_parts(step.otherwise)} more"
+    elif is_check and step.field not in LISTINGS:
+        otherwise = "otherwise plan again with the actual value"
     return StepLines(
         number=number,
         kind=step.kind,
@@ -282,9 +284,9 @@ def _step(step: Step, number: int) -> StepLines:
         must=_describe_expectation(step),
         how_to_find=collect(step.field) if is_question else "",
         cost="included in the step above" if step.kind is StepKind.CHOOSE else _price(step.price, step.cost),
-        otherwise=_describe_fallback(step) if is_check else "",
+        otherwise=otherwise,
         required_by=() if step.kind is StepKind.FIRST else tuple(map(requirement_lines_of, step.needed)),
-        fixable=is_check and has_fallback,
+        fixable=step.otherwise is not None,
     )
 
 
@@ -340,24 +342,11 @@ def _unmet_by_issuer(step: Step) -> str:
     return f"needed by {counted(asking.total(), 'unmet rule')}: {shares}"
 
 
-def _describe_fallback(step: Step) -> str:
-    if step.field in LISTINGS:
-        return ""
-    if step.otherwise is None:
-        return "otherwise plan again with the actual value"
-    return f"otherwise it costs {_price_parts(step.otherwise)} more"
-
-
 def _obstruction(blocked: Blocked, *, with_facts: bool) -> Obstruction:
     """Describe a blocking clause. Its facts are listed only if there is no plan; otherwise the steps show them."""
-    requirement = requirement_lines_of(blocked.requirement)
-    if not with_facts:
-        return Obstruction(requirement, ())
-    facts = []
-    for obstacle in blocked.obstacles:
-        if obstacle.why or not isinstance(obstacle.fact, Unknown):
-            facts.append(_describe_obstacle(obstacle))
-    return Obstruction(requirement, tuple(facts))
+    obstacles = blocked.obstacles if with_facts else ()
+    facts = [_describe_obstacle(obstacle) for obstacle in obstacles if obstacle.why or not isinstance(obstacle.fact, Unknown)]
+    return Obstruction(requirement_lines_of(blocked.requirement), tuple(facts))
 
 
 def _describe_obstacle(obstacle: Obstacle) -> str:
@@ -375,7 +364,7 @@ def _describe_obstacle(obstacle: Obstacle) -> str:
 DUTIES_HEADING = "During this work"
 
 
-def requirement_lines_of(requirement: Requirement | Finding) -> RequirementLines:
+def requirement_lines_of(requirement: Requirement) -> RequirementLines:
     """Return a clause, or a rule of the cost model, for display."""
     clause, pack = requirement.clause, requirement.pack
     if not clause.citation.document:

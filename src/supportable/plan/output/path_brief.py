@@ -14,7 +14,7 @@ from itertools import takewhile
 from supportable.evidence.names import issuer_name
 from supportable.facts.field_names import HYPERVISOR, SERVICE, SYSTEM
 from supportable.pages.words import day_in_words, joined, printable
-from supportable.plan.output.path_words import deadlines, work_words
+from supportable.plan.output.path_words import NUMBERS, deadlines, work_words
 from supportable.plan.output.words import inside, named
 from supportable.plan.path.path import EvaluatedState, Path, Stage, StageKind
 from supportable.plan.schedule.phases import MIGRATION_FIELDS
@@ -23,8 +23,6 @@ from supportable.upgrades.parts import State
 
 MACHINES = frozenset((SYSTEM, HYPERVISOR, SERVICE))
 """Fields that are usually changed by building new machines."""
-
-_AT_ONCE = {1: "one", 2: "two", 3: "three", 4: "four"}
 
 
 def order_of(path: Path, steps: Sequence[ScheduledStep], *, machine: bool, has_problems: bool) -> tuple[tuple[str, ...], str]:
@@ -41,13 +39,15 @@ def _stages_and_status(path: Path, steps: Sequence[ScheduledStep], *, machine: b
     if procedure_orders:
         opening = ["Follow the steps in the order above."] if len(steps) > 1 else []
         return (), " ".join(dict.fromkeys(opening + procedure_orders))
-    if path.blocked or _replaces_machines(path) or any(map(_is_on_new_cluster, steps)):
+    has_new_cluster = any(step.beside or (step.procedure and step.procedure.beside) for step in steps)
+    if path.blocked or _replaces_machines(path) or has_new_cluster:
         remark = _name_steps_before_migration(steps)
         remark += f"Build the new {'machine' if machine else 'cluster'} alongside the old one, then migrate."
         if has_problems and not path.start.met:
             remark += " The old one is not fully supported until then."
         return (), remark
-    return tuple(_stage_lines(path)), " ".join([_describe_status(path), *_deadline_lines(path)])
+    due = [f"Complete stage {_stage_number(path, deadline.step)} by {day_in_words(deadline.day)}." for deadline in deadlines(path)]
+    return tuple(_stage_lines(path)), " ".join([_describe_status(path), *due])
 
 
 def _replaces_machines(path: Path) -> bool:
@@ -56,10 +56,6 @@ def _replaces_machines(path: Path) -> bool:
     if not has_cutover and path.beside is None:
         return False
     return any(field in MACHINES for stage in path.stages for field, _, _ in stage.does)
-
-
-def _is_on_new_cluster(step: ScheduledStep) -> bool:
-    return step.beside or (step.procedure is not None and step.procedure.beside)
 
 
 def _name_steps_before_migration(steps: Sequence[ScheduledStep]) -> str:
@@ -78,7 +74,7 @@ def _order_by_procedure(step: ScheduledStep) -> str:
     if step.procedure is None:
         is_unknown = step.step.field == SYSTEM and not step.beside
         return "Ask the vendor whether the operating system can be changed one node at a time." if is_unknown else ""
-    stops_the_cluster = step.in_place and step.procedure.rolling is False
+    stops_the_cluster = step.in_place and step.stops_cluster
     return step.procedure.order or ("Stop the whole cluster for the upgrade." if stops_the_cluster else "")
 
 
@@ -94,7 +90,7 @@ def _where(stage: Stage) -> str:
         return ""
     if len(stage.nodes) == 1:
         return f"{joined(named(stage.nodes)) or 'One node'}: "
-    return f"{joined(named(stage.nodes)) or 'The nodes'}, {_AT_ONCE.get(stage.at_once, str(stage.at_once))} at a time: "
+    return f"{joined(named(stage.nodes)) or 'The nodes'}, {NUMBERS.get(stage.at_once, stage.at_once)} at a time: "
 
 
 def _describe_status(path: Path) -> str:
@@ -107,11 +103,6 @@ def _describe_status(path: Path) -> str:
         return "All rules are met once this is complete."
     last_step_below = max((step.number for step in path.below), default=0)
     return f"All rules are met once stage {_stage_number(path, last_step_below + 1)} is complete."
-
-
-def _deadline_lines(path: Path) -> Iterator[str]:
-    for deadline in deadlines(path):
-        yield f"Complete stage {_stage_number(path, deadline.step)} by {day_in_words(deadline.day)}."
 
 
 def _stage_number(path: Path, step_number: int) -> int:

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.pages.levels import target_words
-from supportable.pages.words import counted, day_in_words, printable, shortened
+from supportable.pages.words import counted, day_in_words, joined, printable, shortened
 from supportable.plan.model.changing import Current
 from supportable.plan.output.details import RequirementLines, requirement_lines_of, worst_of
 from supportable.plan.output.words import done_words, value_words
@@ -20,7 +20,7 @@ from supportable.plan.path.path import Block, EvaluatedState, IssuerLevels, Path
 from supportable.plan.path.tasks import RUN
 from supportable.plan.search.search_space import Requirement
 
-_NUMBERS = {1: "one", 2: "two", 3: "three", 4: "four"}
+NUMBERS = {1: "one", 2: "two", 3: "three", 4: "four"}
 
 UNMET_HEADING = "Rules not met during the rollout or after its deadlines"
 
@@ -49,20 +49,20 @@ class StateLines(NamedTuple):
 
     @property
     def says(self) -> str:
-        """The levels of all issuers, as one text."""
-        return "; ".join(text for text, _ in self.issuers)
+        """The levels of all issuers, and any last date, as one text."""
+        until = f" until {self.last}" if self.last else ""
+        return "; ".join(text for text, _ in self.issuers) + until
 
     def lines(self, when: str) -> list[str]:
         """Return the status at a moment that `when` names, and the rules that are not met then."""
         not_met = [f"not met: {', '.join(self.blocking)}"] if self.blocking else []
-        return [f"{when}: {self.says}{until(self)}", *not_met]
+        return [f"{when}: {self.says}", *not_met]
 
 
 class PathStepLines(NamedTuple):
     """The description of a step. `beside` lists what it resets; `same`: the status is unchanged."""
 
     number: int
-    kind: PathStepKind
     title: str
     beside: tuple[str, ...]
     during_outage: str
@@ -79,7 +79,6 @@ class StageLines(NamedTuple):
     """The description of a stage. `throughout` is its status, if that never changes during the stage."""
 
     number: int
-    kind: StageKind
     title: str
     does: tuple[str, ...]
     throughout: str
@@ -108,7 +107,7 @@ class PathPage(NamedTuple):
 def path_page(path: Path) -> PathPage:
     """Describe a rollout."""
     due = deadlines(path)
-    requirements = [unmet.requirement for state in _states(path) for unmet in state.blocking]
+    requirements = [unmet.requirement for state in path.states for unmet in state.blocking]
     for deadline in due:
         requirements += deadline.then
     if path.end.last is not None:
@@ -125,11 +124,6 @@ def path_page(path: Path) -> PathPage:
         clauses=tuple(clauses.values()),
         blocked=tuple((requirement_lines_of(block.rule), _describe_block(block)) for block in path.blocked),
     )
-
-
-def _states(path: Path) -> list[EvaluatedState]:
-    """Return the state at the start and after each step."""
-    return [path.start] + [step.after for step in path.steps]
 
 
 def _answer(path: Path) -> str:
@@ -163,20 +157,11 @@ def ranges(numbers: Sequence[int]) -> str:
             words.append(f"{run[0]} to {run[-1]}")
         else:
             words.extend(map(str, run))
-    return listed(words)
-
-
-def listed(words: Sequence[str]) -> str:
-    """Return words as a list.
-
-    >>> listed(["a", "b", "c"]), listed(["a"])
-    ('a, b and c', 'a')
-    """
-    return f"{', '.join(words[:-1])} and {words[-1]}" if len(words) > 1 else "".join(words)
+    return joined(words)
 
 
 def _names(items: Iterable[str]) -> str:
-    return listed([printable(item) for item in items])
+    return joined([printable(item) for item in items])
 
 
 def _notes(path: Path) -> Iterator[str]:
@@ -190,7 +175,7 @@ def _notes(path: Path) -> Iterator[str]:
     else:
         yield "a better order may exist; the search reached its limit"
     if path.detours:
-        yield f"{listed(path.detours)} {'passes' if len(path.detours) == 1 else 'pass'} through an intermediate value"
+        yield f"{joined(path.detours)} {'passes' if len(path.detours) == 1 else 'pass'} through an intermediate value"
     if path.beside is not None:
         every_action = [does for stage in path.beside.stages for does in _stage_actions(stage)]
         actions = "; ".join(dict.fromkeys(every_action))
@@ -202,7 +187,7 @@ def _unknown_facts_note(path: Path) -> str:
         return ""
     fields = list(dict.fromkeys(field for (field, _), _ in path.expected_facts))
     shown = shortened(fields, 6)
-    return f"the rollout relies on facts that are not known: {listed(shown)}; check them first"
+    return f"the rollout relies on facts that are not known: {joined(shown)}; check them first"
 
 
 def _state_lines(state: EvaluatedState) -> StateLines:
@@ -227,11 +212,6 @@ def state_at(levels: IssuerLevels) -> str:
     return levels.worst.word if levels.worst == levels.best else "undecided"
 
 
-def until(state: StateLines) -> str:
-    """Return the suffix " until DATE" for a status, or nothing if no end is known."""
-    return f" until {state.last}" if state.last else ""
-
-
 def clause_name(requirement: Requirement) -> str:
     """Return the id of a clause, or of a rule of the model."""
     clause = requirement.clause
@@ -245,7 +225,7 @@ def issuer_levels(levels_by_issuer: Iterable[IssuerLevels]) -> tuple[tuple[str, 
         if levels.worst is not None and levels.best is not None:
             word = levels.worst.word if levels.worst == levels.best else f"undecided ({levels.worst.word} to {levels.best.word})"
             grouped.setdefault((word, state_at(levels)), []).append(levels.issuer)
-    lines = tuple((f"{word} for {listed(names)}", state) for (word, state), names in grouped.items())
+    lines = tuple((f"{word} for {joined(names)}", state) for (word, state), names in grouped.items())
     return lines or (("no document applies", "silent"),)
 
 
@@ -257,13 +237,13 @@ def _stages(path: Path) -> Iterator[StageLines]:
             state = steps[-1].after
         throughout = ""
         if all(step.same for step in steps):
-            throughout = f"throughout: {state.says}{until(state)}"
+            throughout = f"throughout: {state.says}"
         does = tuple(_stage_actions(stage))
         is_single_task = stage.kind in (StageKind.WHOLE, StageKind.VALIDATE) and len(does) == 1
         if is_single_task:
-            yield StageLines(number, stage.kind, does[0], (), throughout, steps)
+            yield StageLines(number, does[0], (), throughout, steps)
         else:
-            yield StageLines(number, stage.kind, _title_stage(stage), does, throughout, steps)
+            yield StageLines(number, _title_stage(stage), does, throughout, steps)
 
 
 def _steps(stage: Stage, *, before: StateLines) -> Iterator[PathStepLines]:
@@ -278,7 +258,7 @@ def _steps(stage: Stage, *, before: StateLines) -> Iterator[PathStepLines]:
             if step.nodes and like != _names(step.nodes):
                 title = f"{_rejoin_text(step)}, changed like {like}"
                 beside = ()
-        yield PathStepLines(step.number, step.kind, title, beside, _outage(step), after, same=after == before)
+        yield PathStepLines(step.number, title, beside, _outage(step), after, same=after == before)
         before = after
 
 
@@ -292,7 +272,7 @@ def _outage(step: PathStep) -> str:
 def _title_stage(stage: Stage) -> str:
     nodes = _names(stage.nodes)
     if stage.kind is StageKind.ROLLING:
-        return f"Rolling change on {nodes}, {_NUMBERS.get(stage.at_once, str(stage.at_once))} at a time"
+        return f"Rolling change on {nodes}, {NUMBERS.get(stage.at_once, stage.at_once)} at a time"
     if stage.kind is StageKind.TOGETHER:
         # No order of single changes was allowed, or equally good.
         return f"All at once{' on ' + nodes if nodes else ''}: stop everything, or switch to new machines"
@@ -327,7 +307,7 @@ def _title(step: PathStep) -> str:
         return f"{nodes} leave{'s' if len(step.nodes) == 1 else ''} the cluster"
     if step.kind is PathStepKind.VALIDATE:
         kinds = [printable(change.item) for change in step.changes if change.field == RUN and change.item is not None]
-        return f"Validate the changes: {listed(kinds)}" if kinds else "Validate"
+        return f"Validate the changes: {joined(kinds)}" if kinds else "Validate"
     work = _work(step)
     if step.kind is PathStepKind.REJOIN:
         return _rejoin_text(step) + (f": {work}" if work else "")
@@ -370,7 +350,7 @@ def _describe_resets(step: PathStep) -> Iterator[str]:
         suffix = f" of {_names(items)}" if items and tuple(items) != step.nodes else ""
         yield f"set {field}{suffix} to {value_words(value)}"
     if open_fields:
-        yield f"also reset, to any value: {listed(list(open_fields))}"
+        yield f"also reset, to any value: {joined(list(open_fields))}"
 
 
 def deadlines(path: Path) -> tuple[Deadline, ...]:
@@ -379,7 +359,7 @@ def deadlines(path: Path) -> tuple[Deadline, ...]:
         return ()
     # For each date, the step that leaves the last state to expire on it.
     last_steps: dict[str, tuple[int, tuple[Requirement, ...]]] = {}
-    for step, before in enumerate(_states(path)[:-1], 1):
+    for step, before in enumerate(path.states[:-1], 1):
         if before.last is not None and before.last.day is not None:
             last_steps[before.last.day] = (step, before.last.then)
     end = path.end.last.day if path.end.last is not None else None
@@ -396,7 +376,7 @@ def deadlines(path: Path) -> tuple[Deadline, ...]:
 
 
 def _in_brackets(requirements: Iterable[Requirement]) -> str:
-    names = listed([clause_name(requirement) for requirement in requirements])
+    names = joined([clause_name(requirement) for requirement in requirements])
     return f" ({names})" if names else ""
 
 
@@ -410,4 +390,4 @@ def _describe_end(end: EvaluatedState, level: str) -> str:
 
 def _describe_block(block: Block) -> str:
     work = [f"{field} at {current_value_words(value)}" for field, value in block.by]
-    return f"broken by {listed(work)}" if work else "broken from the start"
+    return f"broken by {joined(work)}" if work else "broken from the start"

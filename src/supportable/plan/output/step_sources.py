@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from enum import Enum, auto
 
 from supportable.answer.answer import Answer
 from supportable.answer.stack_row import Layer
@@ -23,34 +22,19 @@ _LAYERS = {"workload.": Layer.APPLICATION, "cluster.": Layer.CLUSTER, "nodes.os.
 """The part of the stack that a field is about, by how its name begins."""
 
 
-class Gap(Enum):
-    """What no public document of the vendor confirms."""
-
-    PROCEDURE = auto()
-    PATH = auto()
-
-
-def find_gap(scheduled: ScheduledStep, procedure: Procedure | None, model: Model) -> Gap | None:
-    """Return what a step lacks a vendor's document for."""
+def ask_for_confirmation(
+    scheduled: ScheduledStep, procedure: Procedure | None, model: Model, after: Answer, *, has_instructions: bool
+) -> Checklist:
+    """Return the one note on what no public document of the vendor confirms: the procedure, or else the upgrade path."""
     move = model.moves.get(scheduled.step.field)
     is_upgrade = scheduled.program or scheduled.step.field == SERVICE or (move is not None and move.work in _UPGRADES)
     if is_upgrade and not (procedure is not None and procedure.source.vendor):
-        return Gap.PROCEDURE
-    return Gap.PATH if scheduled.path is not None and not scheduled.path.source.vendor else None
-
-
-def ask_for_confirmation(gap: Gap | None, scheduled: ScheduledStep, after: Answer, *, has_instructions: bool) -> Checklist:
-    """Return the one note on a weak source."""
-    if gap is None:
-        return Checklist()
-    vendor = printable(_name_vendor(scheduled, after))
-    if gap is Gap.PATH:
-        note = f"Confirm this upgrade path with {vendor}."
-    elif has_instructions:
-        note = f"Confirm this procedure with {vendor}."
+        request = "Confirm this procedure with" if has_instructions else "Get the procedure from"
+    elif scheduled.path is not None and not scheduled.path.source.vendor:
+        request = "Confirm this upgrade path with"
     else:
-        note = f"Get the procedure from {vendor}."
-    return Checklist(before=(note,))
+        return Checklist()
+    return Checklist(before=(f"{request} {printable(_name_vendor(scheduled, after))}.",))
 
 
 def _name_vendor(scheduled: ScheduledStep, after: Answer) -> str:

@@ -10,8 +10,6 @@ from supportable.pages.words import capitalised
 from supportable.policy.tables.procedures import Source
 from supportable.upgrades.checklist import Checklist
 
-_FOLLOW_GUIDE = "Follow the vendor's guide:"
-
 
 class PartName(StrEnum):
     """The label of a part of a step."""
@@ -66,8 +64,6 @@ class StepSummary(NamedTuple):
     """For a change of release, a sentence on whether it is made in place."""
     points: tuple[str, ...] = ()
     """The reason, warnings and instructions that `how` joins, in the order of the work."""
-    warnings: tuple[str, ...] = ()
-    """Those of the `points` that are warnings."""
     way_back: str = ""
     heading: str = ""
     """The title with its place and impact, as sentences."""
@@ -84,15 +80,7 @@ class StepSummary(NamedTuple):
     @property
     def instructions(self) -> str:
         """`how`, followed by the reference to the vendor's procedure."""
-        return f"{self.how} {_FOLLOW_GUIDE} {self.guide}" if self.guide else self.how
-
-    @property
-    def paragraphs(self) -> tuple[str, ...]:
-        """Each warning, and then the instructions."""
-        others = [point for point in self.points if point not in self.warnings]
-        if self.guide:
-            others += [_FOLLOW_GUIDE, self.guide]
-        return (*self.warnings, " ".join(others)) if others else self.warnings
+        return f"{self.how} Follow the vendor's guide: {self.guide}" if self.guide else self.how
 
     @property
     def consequences(self) -> str:

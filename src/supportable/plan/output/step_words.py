@@ -17,7 +17,7 @@ from supportable.plan.output import step_instructions as instructions
 from supportable.plan.output.impact import find_place, list_interruptions, write_heading
 from supportable.plan.output.start_words import name_unjudged_programs
 from supportable.plan.output.step_fixes import StepFixes
-from supportable.plan.output.step_sources import ask_for_confirmation, cite_step, find_gap, find_guide
+from supportable.plan.output.step_sources import ask_for_confirmation, cite_step, find_guide
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.step_titles import Machines, write_title
 from supportable.plan.schedule.advice import Advice
@@ -61,7 +61,6 @@ class StepWords:
 
         leading = _find_leading(scheduled, phase)
         procedure = scheduled.procedure or (leading.procedure if scheduled.step.field == SYSTEM else None)
-        gap = find_gap(scheduled, procedure, self._model)
         minimums = list(find_minimums(scheduled, phase, self._packs))
         source, cited = cite_step(scheduled, procedure, minimums)
 
@@ -69,7 +68,8 @@ class StepWords:
         # What to wait for between nodes is no procedure by itself.
         other_notes = tuple(note for note in scheduled.prerequisites if note.part is not Part.WAIT)
         has_work = bool(self._gather_stated(scheduled._replace(prerequisites=other_notes), needed=()).do)
-        confirmation = ask_for_confirmation(gap, scheduled, scheduled.after or phase[-1].after or self._before, has_instructions=has_work)
+        after = scheduled.after or phase[-1].after or self._before
+        confirmation = ask_for_confirmation(scheduled, procedure, self._model, after, has_instructions=has_work)
         checklist = instructions.join_checklists(
             instructions.list_other_ways(scheduled, leading, self._names),
             instructions.ask_about_pair(scheduled, has_unknown_application=self._has_unknown_application),
@@ -94,14 +94,13 @@ class StepWords:
             to_settle=(*confirmation.before, *_list_unmet(scheduled)),
             how=" ".join(points),
             points=points,
-            warnings=warnings,
             way_back=_describe_way_back(scheduled),
             takes=self._estimate(scheduled),
             after="" if scheduled.after is None else self.after(scheduled.after),
             conditions="" if scheduled.after is None else printable(scheduled.after.conditions_in_words),
             source=source,
             cited=cited,
-            documented=gap is None,
+            documented=not confirmation.before,
             impact="; ".join(interruption.label for interruption in interruptions),
             guide=find_guide(scheduled),
             shows_estimate=self._with_estimates,

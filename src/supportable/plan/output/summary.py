@@ -12,7 +12,6 @@ from collections.abc import Iterator, Sequence
 from itertools import count
 from typing import NamedTuple
 
-from supportable.answer.answer import Answer
 from supportable.answer.output.fault_words import describe_faults
 from supportable.answer.output.stack_words import RowText, describe_stack
 from supportable.answer.output.unchecked_words import list_unchecked
@@ -128,6 +127,7 @@ def summary_of(planned: Planned, *, on_a_page: bool = False) -> PlanSummary:
     order, on_the_way = _describe_rollout(planned, advice)
     not_covered = [printable(text) for text in result.not_covered if text not in result.newer]
     on_components = tuple(map(printable, ask_about_components(advice)))
+    unasked = [printable(assumption.text) for assumption in result.assumed if not assumption.ask]
     asks_nothing = waits_for_end_dates(advice) or planned.is_unclear
     return PlanSummary(
         name=printable(", ".join(filter(None, (plan.deployment.name, planned.instance)))),
@@ -144,7 +144,7 @@ def summary_of(planned: Planned, *, on_a_page: bool = False) -> PlanSummary:
         ask=(*not_covered, *on_components),
         on_components=on_components,
         questions=() if asks_nothing else list_open_questions(planned, advice),
-        assumptions=_list_assumptions(result),
+        assumptions=tuple(dict.fromkeys(unasked)),
         duties=tuple(_list_duties(planned, advice)),
         stack=tuple(describe_stack(advice.before)),
         start=describe_start(advice.before.stack, advice),
@@ -157,12 +157,11 @@ def summary_of(planned: Planned, *, on_a_page: bool = False) -> PlanSummary:
 
 def _describe_rollout(planned: Planned, advice: Advice) -> tuple[tuple[str, ...], str]:
     """Return a line for each stage of the rollout, and the remarks on it. Both are empty unless a rollout was computed."""
-    leading = advice.leading if planned.path is not None else None
-    if planned.path is None or leading is None:
+    if planned.path is None or advice.leading is None:
         return (), ""
     from supportable.plan.output.path_brief import order_of  # A plan without a rollout needs none of its many words.
 
-    return order_of(planned.path, leading.steps, machine=advice.machine, has_problems=bool(advice.before.findings))
+    return order_of(planned.path, advice.leading.steps, machine=advice.machine, has_problems=bool(advice.before.findings))
 
 
 def _list_limits(planned: Planned, advice: Advice) -> Iterator[str]:
@@ -192,11 +191,6 @@ def _describe_phases(phases: Sequence[Phase], planned: Planned, advice: Advice) 
             instead=describe_alternative(phase.instead),
             rebuilding=describe_alternative(phase.rebuilding),
         )
-
-
-def _list_assumptions(answer: Answer) -> tuple[str, ...]:
-    """Return the assumptions that are not also asked as questions."""
-    return tuple(dict.fromkeys(printable(assumption.text) for assumption in answer.assumed if not assumption.ask))
 
 
 def _list_duties(planned: Planned, advice: Advice) -> Iterator[str]:

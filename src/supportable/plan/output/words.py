@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from supportable.evidence.names import issuer_name, name_of
-from supportable.facts.fact import ABSENT, Absence, Value
+from supportable.facts.fact import ABSENT, Absence, Value, spell_value
 from supportable.facts.fields import FIELDS, Field
 from supportable.facts.item_names import is_only_counted, is_placeholder_name
-from supportable.pages.words import and_more, capitalised, printable, shortened
+from supportable.pages.words import and_more, capitalised, joined, printable, shortened
 from supportable.plan.search.baseline import ANOTHER, PLACEHOLDER_NODES
 from supportable.plan.search.steps import Step
 from supportable.verdict.deciding import OTHER_TEXTS
@@ -75,11 +75,7 @@ def value_words(value: Value | Absence) -> str:
     >>> value_words("7.3.0.1"), value_words(ABSENT)
     ('later than 7.3', 'none')
     """
-    if value is ABSENT:
-        return "none"
-    if isinstance(value, bool):
-        return str(value).lower()
-    text = str(value)
+    text = spell_value(value)
     if text.endswith(".0.1") and text != "0.0.1":
         return f"later than {text.removesuffix('.0.1')}"
     return {"0.0.1": "earlier than any named", "999999": "later than any named"}.get(text, printable(text))
@@ -123,8 +119,7 @@ def _bound(field: Field, good: Sequence[Value | Absence], bad: Sequence[Value | 
 def either(values: Iterable[Value | Absence]) -> str:
     """Return values as alternatives."""
     words = [value_words(value) for value in values]
-    words = shortened(words, _VALUES_MAX)
-    return words[0] if len(words) == 1 else f"{', '.join(words[:-1])} or {words[-1]}"
+    return joined(shortened(words, _VALUES_MAX), "or")
 
 
 def of(items: Sequence[str]) -> str:

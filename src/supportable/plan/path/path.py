@@ -155,6 +155,11 @@ class Path(NamedTuple):
         return tuple(step for step in self.steps if not step.after.met)
 
     @property
+    def states(self) -> list[EvaluatedState]:
+        """The state at the start and after each step."""
+        return [self.start, *(step.after for step in self.steps)]
+
+    @property
     def end(self) -> EvaluatedState:
         return self.steps[-1].after if self.stages else self.start
 
