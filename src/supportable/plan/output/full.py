@@ -9,7 +9,7 @@ from supportable.pages.words import and_more, wrap_lines
 from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, StepLines, details_of
 from supportable.plan.output.path_words import UNMET_HEADING, PathPage, StageLines, path_page
 from supportable.plan.output.summary import summary_of
-from supportable.plan.output.text import paragraphs
+from supportable.plan.output.text import paragraphs, wrap_each, wrap_list
 from supportable.plan.output.text import render as screen
 from supportable.plan.output.words import describe_duty
 from supportable.plan.schedule.planned import Planned
@@ -23,10 +23,10 @@ def render(planned: Planned, width: int = 80) -> str:
     sections: list[Iterable[str]] = [
         screen(planned, width, whole=True).splitlines(),
         _outcome(details, width),
-        _steps(details.first, width),
-        _steps(details.ways[0].steps, width) if details.ways else (),
+        [line for step in details.first for line in _step(step, width)],
+        [line for way in details.ways[:1] for step in way.steps for line in _step(step, width)],
         _result(details, width),
-        wrap_lines(caution, width) if caution else (),
+        wrap_lines(caution, width),
         _path(path_page(planned.path), width) if planned.path is not None else (),
         _duties(details, width),
         _other_alternatives(details, width),
@@ -39,11 +39,8 @@ def render(planned: Planned, width: int = 80) -> str:
 
 def _outcome(details: PlanDetails, width: int) -> Iterator[str]:
     yield "Details"
-    for text in details.now:
-        yield from wrap_lines(f"before: {text}", width, 0, 2)
-    yield from wrap_lines(details.answer, width, 0, 2)
-    if details.unknown_facts_note:
-        yield from wrap_lines(details.unknown_facts_note, width, 0, 2)
+    yield from wrap_each((f"before: {text}" for text in details.now), width)
+    yield from wrap_each((details.answer, details.unknown_facts_note), width)
 
 
 def _duties(details: PlanDetails, width: int) -> Iterator[str]:
@@ -55,11 +52,10 @@ def _duties(details: PlanDetails, width: int) -> Iterator[str]:
 
 def _core(details: PlanDetails, width: int) -> Iterator[str]:
     if details.core:
-        yield from wrap_lines(_capitalised(details.core_head), width, 0, 2)
+        yield from wrap_lines(sentence(details.core_head), width, 0, 2)
     for blocker in details.core:
-        yield from _requirement(blocker.requirement, 2, width)
-        for fact in blocker.facts:
-            yield from wrap_lines(f"- {fact}", width, 4, 6)
+        yield from _requirement(blocker.requirement, width)
+        yield from wrap_list(blocker.facts, width, 4)
 
 
 def _unread(details: PlanDetails, width: int) -> Iterator[str]:
@@ -67,10 +63,6 @@ def _unread(details: PlanDetails, width: int) -> Iterator[str]:
         yield "Not read"
     for file, reason in details.unread:
         yield from wrap_lines(f"{file}: {reason}", width, 2, 4)
-
-
-def _capitalised(text: str) -> str:
-    return text[:1].upper() + text[1:]
 
 
 def _result(details: PlanDetails, width: int) -> Iterator[str]:
@@ -82,16 +74,10 @@ def _result(details: PlanDetails, width: int) -> Iterator[str]:
     yield from wrap_lines(f"total cost: {first.cost}", width, 0, 2)
 
 
-def _steps(steps: Iterable[StepLines], width: int) -> Iterator[str]:
-    for step in steps:
-        yield from _step(step, width)
-
-
 def _step(step: StepLines, width: int) -> Iterator[str]:
     room = len(f"{step.number}. ")
     yield from wrap_lines(f"{step.number}. {step.title}", width, 0, room)
-    for text in step.remarks:
-        yield from wrap_lines(text, width, room, room + 2)
+    yield from wrap_each(step.remarks, width, room)
     for rule in step.required_by[:_REQUIREMENTS_MAX]:
         yield from wrap_lines(f"required by {rule.clause}: " + (f'"{rule.quote}"' if rule.quote else rule.says), width, room, room + 2)
     if len(step.required_by) > _REQUIREMENTS_MAX:
@@ -101,51 +87,39 @@ def _step(step: StepLines, width: int) -> Iterator[str]:
 
 
 def _path(path: PathPage, width: int) -> Iterator[str]:
-    for text in (sentence(path.answer), *path.notes, path.unknown_facts_note, *(deadline.text for deadline in path.deadlines), path.until):
-        if text:
-            yield from wrap_lines(text, width, 0, 2)
-    yield from _indented(path.start_lines, 0, width)
+    deadlines = [deadline.text for deadline in path.deadlines]
+    yield from wrap_each((sentence(path.answer), *path.notes, path.unknown_facts_note, *deadlines, path.until, *path.start_lines), width)
     for stage in path.stages:
         yield ""
         yield from _stage(stage, width)
     for rule, by in path.blocked:
-        yield from _requirement(rule, 2, width)
+        yield from _requirement(rule, width)
         yield from wrap_lines(by, width, 4, 6)
     if path.clauses:
         yield ""
         yield UNMET_HEADING
     for rule in path.clauses:
-        yield from _requirement(rule, 2, width)
+        yield from _requirement(rule, width)
 
 
 def _stage(stage: StageLines, width: int) -> Iterator[str]:
     yield from wrap_lines(f"Stage {stage.number}: {stage.title}" + (f": {stage.does[0]}" if len(stage.does) == 1 else ""), width, 0, 2)
-    for text in stage.does if len(stage.does) > 1 else ():
-        yield from wrap_lines(f"- {text}", width, 2, 4)
-    if stage.throughout:
-        yield from wrap_lines(stage.throughout, width, 2, 4)
+    if len(stage.does) > 1:
+        yield from wrap_list(stage.does, width)
+    yield from wrap_lines(stage.throughout, width, 2, 4)
     for step in stage.steps:
         yield from wrap_lines(f"step {step.number}: {step.title}", width, 2, 4)
-        for text in step.beside:
-            yield from wrap_lines(text, width, 4, 6)
-        yield from _indented(step.status_lines, 4, width)
-
-
-def _indented(texts: Iterable[str], room: int, width: int) -> Iterator[str]:
-    for text in texts:
-        yield from wrap_lines(text, width, room, room + 2)
+        yield from wrap_each((*step.beside, *step.status_lines), width, 4)
 
 
 def _other_alternatives(details: PlanDetails, width: int) -> Iterator[str]:
-    if details.others:
-        yield from wrap_lines(_capitalised(details.others), width, 0, 2)
+    yield from wrap_lines(sentence(details.others), width, 0, 2)
     for way in details.ways[1:]:
         for number, text in enumerate(way.differs):
             yield from wrap_lines(f"{' ' if number else '-'} {text}", width, 2, 6)
 
 
-def _requirement(rule: RequirementLines, room: int, width: int) -> Iterator[str]:
-    yield from wrap_lines(f"{rule.clause} ({rule.issuer})" if rule.issuer else rule.clause, width, room, room + 2)
-    yield from wrap_lines(f'"{rule.quote}"' if rule.quote else rule.says, width, room + 2, room + 3)
-    if rule.place:
-        yield from wrap_lines(rule.place, width, room + 2, room + 2)
+def _requirement(rule: RequirementLines, width: int) -> Iterator[str]:
+    yield from wrap_lines(f"{rule.clause} ({rule.issuer})" if rule.issuer else rule.clause, width, 2, 4)
+    yield from wrap_lines(f'"{rule.quote}"' if rule.quote else rule.says, width, 4, 5)
+    yield from wrap_lines(rule.place, width, 4, 4)

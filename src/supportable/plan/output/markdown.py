@@ -72,21 +72,16 @@ def _phases(summary: PlanSummary) -> Iterator[str]:
         if phase.title:
             yield from (f"### {prose(phase.title)}", "")
         for step in phase.steps:
-            yield f"{step.number}. [ ] {_introduce(step)}"
-            yield from _checklist(step)
+            yield from _checklist(f"{step.number}. [ ]", step)
         if phase.instead:
             yield from ("", f"{INSTEAD}:", "")
         for step in phase.instead:
-            yield f"- [ ] {step.label}. {_introduce(step)}"
-            yield from _checklist(step)
+            yield from _checklist(f"- [ ] {step.label}.", step)
         yield ""
 
 
-def _introduce(step: StepSummary) -> str:
-    return f"**{prose(step.heading)}** {prose(step.remarks)}".rstrip()
-
-
-def _checklist(step: StepSummary) -> Iterator[str]:
+def _checklist(mark: str, step: StepSummary) -> Iterator[str]:
+    yield f"{mark} **{prose(step.heading)}** {prose(step.remarks)}".rstrip()
     for part in step.parts:
         if part.name.has_tasks:
             yield f"    - **{part.name}**"
@@ -155,9 +150,9 @@ def _path(path: PathPage, caution: str) -> Iterator[str]:
 def _other_alternatives(details: PlanDetails) -> Iterator[str]:
     if details.others:
         yield f"{prose(sentence(details.others))}."
-    for number, way in enumerate(details.ways[1:]):
-        if not number:
-            yield ""
+    if len(details.ways) > 1:
+        yield ""
+    for way in details.ways[1:]:
         for at, text in enumerate(way.differs):
             yield f"{'  -' if at else '-'} {prose(text)}"
 

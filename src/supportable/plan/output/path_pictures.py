@@ -9,19 +9,20 @@ Positions are computed in thousandths of a per cent of the width, and returned a
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Iterator, Sequence
 from fractions import Fraction
-from typing import NamedTuple, TypeVar
+from itertools import groupby
+from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment
 from supportable.pages.pictures import percent, written
 from supportable.pages.words import printable
 from supportable.plan.model.changing import Current
-from supportable.plan.output.path_words import current_value_words, deadlines, state_at
-from supportable.plan.path.path import EvaluatedState, Path, StageKind
+from supportable.plan.output.path_words import deadlines, state_at
+from supportable.plan.output.words import value_words
+from supportable.plan.path.path import Path, StageKind
 from supportable.plan.path.tasks import RUN
 
-_Shown = TypeVar("_Shown")
 OUT = "out"
 PATTERNS = 8
 _STATES = ("full", "limited", "unsupported", "undecided", "silent")
@@ -30,6 +31,9 @@ _WIDTH_DIVISOR = 12
 
 _ROOM = {"letter": (3_500, 3_500), "out": (10_000, 4_000), "word": (34_000, 9_000), "number": (7_000, 2_600)}
 """The width that each label needs on a phone and on a wide screen, in thousandths of a per cent."""
+
+_Values = tuple[tuple[str, Current], ...]
+"""The fields of a cell with their values."""
 
 
 class Piece(NamedTuple):
@@ -99,18 +103,19 @@ def picture(path: Path) -> Picture | None:
     """Return the picture of a path; `None` where it has no step."""
     if not path.stages:
         return None
-    columns = (path.start, *(step.after for step in path.steps), path.end)
+    columns = (*path.states, path.end)
     edges, stage_edges = _edges(path)
-    legend = _Legend()
+    legend: dict[_Values, LegendEntry] = {}
     rows = []
-    for name, read_values in _list_rows(path):
-        entries = [legend.add(read_values(column.deployment)) for column in columns]
-        rows.append(Row(name, _pieces(entries, edges, _label_entry)))
+    for name, cells in _list_rows(path, [column.deployment for column in columns]):
+        labels = [_label_cell(values, legend) for values in cells]
+        rows.append(Row(name, _pieces(labels, edges, "letter")))
+    states_by_column = [{levels.issuer: state_at(levels) for levels in column.levels_by_issuer} for column in columns]
     level_rows = []
-    for levels in path.start.levels_by_issuer:
-        states = [_state(column, levels.issuer) for column in columns]
+    for issuer in states_by_column[0]:
+        states = [by_issuer.get(issuer, "silent") for by_issuer in states_by_column]
         if set(states) != {"silent"}:
-            level_rows.append(Row(levels.issuer, _pieces(states, edges, _label_state)))
+            level_rows.append(Row(issuer, _pieces([(state, state) for state in states], edges, "word")))
     dues = tuple(
         Due(day=deadline.day, step=deadline.step, at=written(edges[deadline.step]), after=edges[deadline.step] < 45_000)
         for deadline in deadlines(path)
@@ -123,7 +128,7 @@ def picture(path: Path) -> Picture | None:
         levels=tuple(level_rows),
         steps=tuple(_numbers(len(path.steps), edges)),
         dues=dues,
-        legend=tuple(legend.entries.values()),
+        legend=tuple(legend.values()),
         outs=outs,
     )
 
@@ -145,92 +150,56 @@ def _edges(path: Path) -> tuple[list[int], list[int]]:
     return edges, [edges[at] for at in stages]
 
 
-_ValueReader = Callable[[Deployment], Sequence[tuple[str, Current]] | None]
-"""Returns the field values of a row in a deployment, or `None` if its node is offline."""
-
-
-def _list_rows(path: Path) -> list[tuple[str, _ValueReader]]:
-    """Return the rows: one for deployment-wide changes, if any, and one per node if nodes change."""
+def _list_rows(path: Path, columns: Sequence[Deployment]) -> Iterator[tuple[str, list[_Values | None]]]:
+    """Yield the rows with their cells: one for deployment-wide changes, if any, and one per node if nodes change."""
     nodes = [item.name for item in path.start.deployment.nodes]
     changes = [change for step in path.steps for change in step.changes]
     direct_changes = [change for change in changes if change.own and change.field != RUN]
     node_fields = list(dict.fromkeys(change.field for change in direct_changes if change.item in nodes))
     other_slots = list(dict.fromkeys((change.field, change.item) for change in direct_changes if change.item not in nodes))
-    rows: list[tuple[str, _ValueReader]] = []
     if other_slots:
-        rows.append(
-            ("deployment", lambda deployment: [(_name_field(field, item), _value(deployment, field, item)) for field, item in other_slots])
-        )
+        yield "deployment", [tuple(_read_slot(column, field, item) for field, item in other_slots) for column in columns]
     if node_fields or any(step.out for step in path.steps):
-        rows += [(printable(node), _node_reader(node, node_fields)) for node in nodes]
-    return rows
+        for name in nodes:
+            yield printable(name), [_read_node(column, name, node_fields) for column in columns]
 
 
-def _name_field(field: str, item: str | None) -> str:
-    return field if item is None else f"{field} of {printable(item)}"
-
-
-def _value(deployment: Deployment, field: str, item: str | None) -> Current:
+def _read_slot(deployment: Deployment, field: str, item: str | None) -> tuple[str, Current]:
     if item is None:
-        return deployment.values.get(field)
-    return next((owner.values.get(field) for owner in deployment.listing(field.partition(".")[0]).items if owner.name == item), None)
+        return field, deployment.values.get(field)
+    values = (owner.values.get(field) for owner in deployment.listing(field.partition(".")[0]).items if owner.name == item)
+    return f"{field} of {printable(item)}", next(values, None)
 
 
-def _node_reader(name: str, fields: Sequence[str]) -> _ValueReader:
-    def read_values(deployment: Deployment) -> Sequence[tuple[str, Current]] | None:
-        node = next((item for item in deployment.nodes if item.name == name), None)
-        return None if node is None else [(field, node.values.get(field)) for field in fields]
-
-    return read_values
+def _read_node(deployment: Deployment, name: str, fields: Sequence[str]) -> _Values | None:
+    """Return the values of a node, or `None` if it is offline."""
+    node = next((item for item in deployment.nodes if item.name == name), None)
+    return None if node is None else tuple((field, node.values.get(field)) for field in fields)
 
 
-class _Legend:
-    """Gives each set of values a letter and a pattern, in the order in which they are first added."""
-
-    def __init__(self) -> None:
-        self.entries: dict[object, LegendEntry] = {}
-
-    def add(self, values: Sequence[tuple[str, Current]] | None) -> LegendEntry:
-        """Return the entry for the values of a cell. An offline node has `None`, and is not listed in the legend."""
-        if values is None:
-            return LegendEntry(OUT, OUT, ())
-        key = tuple(values)
-        if key not in self.entries:
-            number = len(self.entries)
-            words = tuple(f"{field} {'not known' if value is None else current_value_words(value)}" for field, value in values)
-            self.entries[key] = LegendEntry(f"runs-{number % PATTERNS}", _letters(number), words or ("unchanged",))
-        return self.entries[key]
+def _label_cell(values: _Values | None, legend: dict[_Values, LegendEntry]) -> tuple[str, str]:
+    """Return the pattern and the letter of a cell. New values get the next ones, and join the legend; an offline node does not."""
+    if values is None:
+        return OUT, OUT
+    if values not in legend:
+        number = len(legend)
+        words = tuple(f"{field} {'not known' if value is None else value_words(value)}" for field, value in values)
+        legend[values] = LegendEntry(f"runs-{number % PATTERNS}", _letters(number), words or ("unchanged",))
+    return legend[values].shows, legend[values].letter
 
 
 def _letters(number: int) -> str:
     return chr(ord("A") + number) if number < 26 else f"{chr(ord('A') + number % 26)}{number // 26}"
 
 
-def _label_entry(entry: LegendEntry) -> tuple[str, str, str]:
-    return entry.shows, entry.letter, OUT if entry.shows == OUT else "letter"
-
-
-def _label_state(state: str) -> tuple[str, str, str]:
-    return state, state, "word"
-
-
-def _state(column: EvaluatedState, issuer: str) -> str:
-    return next((state_at(levels) for levels in column.levels_by_issuer if levels.issuer == issuer), "silent")
-
-
-def _pieces(shown: Sequence[_Shown], edges: Sequence[int], describe: Callable[[_Shown], tuple[str, str, str]]) -> tuple[Piece, ...]:
-    """Merge equal adjacent columns into segments, labelled where the label fits.
-
-    `describe` returns what a cell shows, its label, and the kind of that label in `_ROOM`.
-    """
+def _pieces(cells: Sequence[tuple[str, str]], edges: Sequence[int], kind: str) -> tuple[Piece, ...]:
+    """Merge equal adjacent cells into segments. A cell is what it shows and its label, whose `kind` is one of `_ROOM`."""
     pieces: list[Piece] = []
-    begin = 0
-    for at in range(1, len(shown) + 1):
-        if at < len(shown) and shown[at] == shown[begin]:
-            continue
-        left, right = edges[begin], edges[at]
-        shows, word, kind = describe(shown[begin])
-        phone_room, wide_room = _ROOM[kind]
+    end = 0
+    for (shows, word), equal_cells in groupby(cells):
+        begin, end = end, end + len(list(equal_cells))
+        left, right = edges[begin], edges[end]
+        phone_room, wide_room = _ROOM[OUT if shows == OUT else kind]
         fits = word if right - left >= wide_room else ""
         pieces.append(
             Piece(
@@ -242,7 +211,6 @@ def _pieces(shown: Sequence[_Shown], edges: Sequence[int], describe: Callable[[_
                 middle=written((left + right) // 2),
             )
         )
-        begin = at
     return tuple(pieces)
 
 

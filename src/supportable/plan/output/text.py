@@ -26,21 +26,22 @@ def render(planned: Planned, width: int = 80, whole: bool = False) -> str:
     """Return the report. `whole` adds all instructions, the ways back, all assumptions and sources, and drops the pointers to `--full`."""
     summary = summary_of(planned)
     steps_come_first = bool(summary.phases) and not whole
+    outline = wrap_lines(OUTLINE, width, 0, 2) if summary.has_guides else []
     sections: list[Iterable[str]] = [
         [
             *_heading(summary, width),
             *(wrap_lines(summary.start, width, 0, 2) if steps_come_first else stack_paragraph(summary.stack, width)),
         ],
-        _remarks(summary.limits, width),
+        wrap_each(summary.limits, width),
         _answer(summary, width),
-        _remarks(summary.urgent, width),
+        wrap_each(summary.urgent, width),
         () if whole else _duties(summary, width),
         _phases(summary, width, whole=whole),
         _order(summary, width),
-        _remarks((*summary.notes, *(summary.offers if whole else summary.near_offers)), width),
+        wrap_each((*summary.notes, *(summary.offers if whole else summary.near_offers)), width),
         _ask_vendor(summary, width, with_components=whole or bool(summary.phases)),
         _questions(summary, width),
-        _sources_and_assumptions(summary, width) if whole else _closing(summary, width),
+        [*outline, *(_sources_and_assumptions(summary, width) if whole else _closing(summary, width))],
     ]
     return paragraphs(sections)
 
@@ -61,14 +62,13 @@ def _heading(summary: PlanSummary, width: int) -> Iterator[str]:
 
 
 def _answer(summary: PlanSummary, width: int) -> Iterator[str]:
-    yield from wrap_lines(summary.answer, width) if summary.answer else ()
+    yield from wrap_lines(summary.answer, width)
     for choice in summary.choices:
         yield from wrap_lines(f"{choice.meaning}:", width, 2, 2)
         yield f"    {choice.command}"  # On one line, so that it can be copied.
     for blocker in summary.obstacles:
         yield from wrap_lines(f"- {blocker.text}", width, 2, 4)
-        if blocker.why:
-            yield from wrap_lines(blocker.why, width, 4, 4)
+        yield from wrap_lines(blocker.why, width, 4, 4)
 
 
 def _phases(summary: PlanSummary, width: int, *, whole: bool) -> Iterator[str]:
@@ -76,8 +76,7 @@ def _phases(summary: PlanSummary, width: int, *, whole: bool) -> Iterator[str]:
     for number, phase in enumerate(summary.work):
         if number:
             yield ""
-        if phase.title:
-            yield from wrap_lines(phase.title, width, 0, 2)
+        yield from wrap_lines(phase.title, width, 0, 2)
         for step in phase.steps:
             yield from _step(shown[step.label], width)
         if phase.instead:
@@ -112,13 +111,14 @@ def _order(summary: PlanSummary, width: int) -> Iterator[str]:
         yield from wrap_lines(summary.on_the_way, width, 2, 2)
 
 
-def _remarks(texts: Iterable[str], width: int) -> Iterator[str]:
+def wrap_each(texts: Iterable[str], width: int, indent: int = 0) -> Iterator[str]:
+    """Yield the lines of some texts, each of which hangs by two columns. An empty text has none."""
     for text in texts:
-        yield from wrap_lines(text, width, 0, 2)
+        yield from wrap_lines(text, width, indent, indent + 2)
 
 
 def _duties(summary: PlanSummary, width: int) -> Iterator[str]:
-    yield from _remarks(summary.duties[:DUTIES_MAX], width)
+    yield from wrap_each(summary.duties[:DUTIES_MAX], width)
     if len(summary.duties) > DUTIES_MAX:
         yield f"`--full` lists {len(summary.duties) - DUTIES_MAX} more."
 
@@ -127,7 +127,7 @@ def _ask_vendor(summary: PlanSummary, width: int, *, with_components: bool) -> I
     """Yield the questions for vendors. Without steps, the stack above says what is known of each component."""
     if questions := [text for text in summary.ask if with_components or text not in summary.on_components]:
         yield ASK_VENDOR
-        yield from _listed(questions, width)
+        yield from wrap_list(questions, width)
 
 
 def _questions(summary: PlanSummary, width: int) -> Iterator[str]:
@@ -139,14 +139,12 @@ def _questions(summary: PlanSummary, width: int) -> Iterator[str]:
             yield from wrap_lines(printable(f"To find out: {question.how}"), width, 4, 4)
 
 
-def _listed(texts: Iterable[str], width: int) -> Iterator[str]:
-    for text in texts:
-        yield from wrap_lines(f"- {text}", width, 2, 4)
+def wrap_list(texts: Iterable[str], width: int, indent: int = 2) -> Iterator[str]:
+    """Yield the lines of a list with dashes."""
+    return wrap_each((f"- {text}" for text in texts), width, indent)
 
 
 def _closing(summary: PlanSummary, width: int) -> Iterator[str]:
-    if summary.has_guides:
-        yield from wrap_lines(OUTLINE, width, 0, 2)
     assumptions = counted(len(summary.assumptions), "assumption") if summary.assumptions else ""
     if summary.phases:
         path = "" if summary.on_the_way else ", and `--path` the rollout order"
@@ -156,10 +154,8 @@ def _closing(summary: PlanSummary, width: int) -> Iterator[str]:
 
 
 def _sources_and_assumptions(summary: PlanSummary, width: int) -> Iterator[str]:
-    if summary.has_guides:
-        yield from wrap_lines(OUTLINE, width, 0, 2)
     for step in (step for step in summary.all_steps if step.source):
         yield from wrap_lines(f"Sources for step {step.label}: {step.source}", width, 0, 2)
     if summary.assumptions:
         yield ASSUMPTIONS
-        yield from _listed(summary.assumptions, width)
+        yield from wrap_list(summary.assumptions, width)
