@@ -17,23 +17,28 @@ from supportable.answer.parts import OpenQuestion
 from supportable.evidence.names.applications import OF_A_RELEASE
 from supportable.evidence.output.formatting import shown
 from supportable.facts.dates import next_date
-from supportable.facts.fact import Fact
+from supportable.facts.fact import ABSENT, Absence, Fact, Value
 from supportable.pages.words import printable
-from supportable.plan.model.cost_model import Price
+from supportable.plan.model.changing import Current
 from supportable.plan.output.blockers import describe_hazard
-from supportable.plan.output.json_values import Json, requirement, value
-from supportable.plan.output.path_json import path_tree
+from supportable.plan.output.path_words import Deadline, deadlines
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import PhaseSummary, summary_of
+from supportable.plan.path.path import Block, EvaluatedState, Path, PathStep, Stage, StepChange
 from supportable.plan.schedule.advice import Phase
 from supportable.plan.schedule.offers import Offer
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.search.search_space import Requirement
 from supportable.plan.search.steps import Alternative, Blocked, Obstacle, Step
+from supportable.policy.engine.clauses import Level
+from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Verdict
-from supportable.verdict.words import answer_for_programs
+from supportable.verdict.words import answer_for_programs, cited
 
 SCHEMA = "supportable/plan/1"
+
+Json = dict[str, object]
 
 
 def render(planned: Planned) -> str:
@@ -57,11 +62,11 @@ def render(planned: Planned) -> str:
         "now": _verdicts(plan.now),
         "first": [_step(step) for step in plan.first],
         "ways": [_alternative(way) for way in plan.ways],
-        "minding": [requirement(duty) for duty in plan.duties],
+        "minding": [_requirement(duty) for duty in plan.duties],
         "core": [_blocked(blocker) for blocker in plan.core],
         "core_smallest": plan.core_smallest,
         "advice": _advice(planned),
-        "path": path_tree(planned.path) if planned.path is not None else None,
+        "path": _path(planned.path) if planned.path is not None else None,
         "read": [{"file": printable(file), "reader": reader} for file, reader in planned.read],
         "unread": [{"file": printable(unread.file), "reason": printable(unread.reason)} for unread in planned.unread],
     }
@@ -112,22 +117,18 @@ def _phase(phase: Phase, summary: PhaseSummary) -> Json:
     return {
         "by": phase.by,
         "at_latest": phase.at_latest.day if phase.at_latest is not None else None,
-        "steps": _scheduled_steps(phase.steps, summary.steps),
-        "instead": _scheduled_steps(phase.instead, summary.instead),
-        "rebuilding": _scheduled_steps(phase.rebuilding, summary.rebuilding),
+        "steps": list(map(_scheduled_step, phase.steps, summary.steps)),
+        "instead": list(map(_scheduled_step, phase.instead, summary.instead)),
+        "rebuilding": list(map(_scheduled_step, phase.rebuilding, summary.rebuilding)),
         "after": _status(phase.after),
     }
-
-
-def _scheduled_steps(steps: Sequence[ScheduledStep], summaries: Sequence[StepSummary]) -> list[Json]:
-    return [_scheduled_step(step, summary) for step, summary in zip(steps, summaries, strict=True)]
 
 
 def _scheduled_step(scheduled: ScheduledStep, step_summary: StepSummary) -> Json:
     change = {
         "field": scheduled.step.field,
         "items": list(map(printable, scheduled.nodes)),
-        "values": list(map(value, scheduled.step.values)),
+        "values": list(map(_value, scheduled.step.values)),
     }
     if scheduled.program and scheduled.step.field in OF_A_RELEASE:
         # `workload.release` would be taken for that of the main application.
@@ -189,13 +190,13 @@ def _step(step: Step) -> Json:
         "field": step.field,
         "items": list(map(printable, step.items)),
         "now": [_current_fact(item, fact) for item, fact in step.old],
-        "values": list(map(value, step.values)),
+        "values": list(map(_value, step.values)),
         "unusual": step.unusual,
         "does": step.does,
         "cost": step.cost,
         "price": step.price._asdict(),
-        "otherwise": _price(step.otherwise),
-        "asked_by": [requirement(needed) for needed in step.needed],
+        "otherwise": step.otherwise._asdict() if step.otherwise is not None else None,
+        "asked_by": [_requirement(needed) for needed in step.needed],
     }
 
 
@@ -203,12 +204,8 @@ def _current_fact(item: str | None, fact: Fact) -> Json:
     return {"item": item and printable(item), "value": shown(fact), "sources": [str(source) for source in fact.sources]}
 
 
-def _price(price: Price | None) -> Json | None:
-    return price._asdict() if price is not None else None
-
-
 def _blocked(blocked: Blocked) -> Json:
-    return {**requirement(blocked.requirement), "facts": [_obstacle(fact) for fact in blocked.obstacles]}
+    return {**_requirement(blocked.requirement), "facts": [_obstacle(fact) for fact in blocked.obstacles]}
 
 
 def _obstacle(obstacle: Obstacle) -> Json:
@@ -217,6 +214,110 @@ def _obstacle(obstacle: Obstacle) -> Json:
         "items": list(map(printable, obstacle.items)),
         "value": shown(obstacle.fact),
         "fixed": obstacle.why or None,
-        "could_be": list(map(value, obstacle.could_be)),
-        "released_later": [{"value": value(later), "day": day} for later, day in obstacle.later],
+        "could_be": list(map(_value, obstacle.could_be)),
+        "released_later": [{"value": _value(later), "day": day} for later, day in obstacle.later],
     }
+
+
+def _path(path: Path) -> Json:
+    """In a rollout, null means known to be absent; unknown values are omitted."""
+    last = path.end.last
+    until = last.day if last is not None and path.stages else None
+    return {
+        "best": path.best,
+        "below": len(path.below),
+        "interruptions": path.cost.interruptions,
+        "steps": len(path.steps),
+        "detours": list(path.detours),
+        "looks": [_expected_fact(slot, expected) for slot, expected in path.expected_facts],
+        "start": _state(path.start),
+        "stages": [_stage(stage) for stage in path.stages],
+        "deadlines": [_deadline(deadline) for deadline in deadlines(path)],
+        "until": until,
+        "blocked": [_block(block) for block in path.blocked],
+        "beside": _path(path.beside) if path.beside is not None else None,
+    }
+
+
+def _expected_fact(slot: FactRef, expected: Value | Absence) -> Json:
+    field, item = slot
+    return {"field": field, "item": item and printable(item), "value": _value(expected)}
+
+
+def _deadline(deadline: Deadline) -> Json:
+    return {"day": deadline.day, "do": deadline.step, "because": [_requirement(cause) for cause in deadline.then]}
+
+
+def _block(block: Block) -> Json:
+    work: list[Json] = [{"field": field, **_if_known("value", target)} for field, target in block.by]
+    return {**_requirement(block.rule), "by": work}
+
+
+def _state(state: EvaluatedState) -> Json:
+    issuers = [{"issuer": levels.issuer, "worst": _word(levels.worst), "best": _word(levels.best)} for levels in state.levels_by_issuer]
+    return {
+        "met": state.met,
+        "issuers": issuers,
+        "in_the_way": [{**_requirement(unmet.requirement), "fails": unmet.fails} for unmet in state.blocking],
+        "last": state.last.day if state.last is not None else None,
+    }
+
+
+def _word(level: Level | None) -> str | None:
+    return None if level is None else level.word
+
+
+def _stage(stage: Stage) -> Json:
+    return {
+        "kind": stage.kind,
+        "does": [{"field": field, "does": does, **_if_known("value", target)} for field, does, target in stage.does],
+        "nodes": list(map(printable, stage.nodes)),
+        "at_once": stage.at_once,
+        "steps": [_rollout_step(step) for step in stage.steps],
+    }
+
+
+def _rollout_step(step: PathStep) -> Json:
+    return {
+        "number": step.number,
+        "kind": step.kind,
+        "nodes": list(map(printable, step.nodes)),
+        "changes": [_change(change) for change in step.changes],
+        "out": list(map(printable, step.out)),
+        "after": _state(step.after),
+    }
+
+
+def _change(step_change: StepChange) -> Json:
+    item = step_change.item and printable(step_change.item)
+    return {
+        "field": step_change.field,
+        "item": item,
+        **_if_known("old", step_change.old),
+        **_if_known("new", step_change.new),
+        "own": step_change.own,
+        "detour": step_change.detour,
+    }
+
+
+def _if_known(key: str, current: Current) -> Json:
+    return {} if current is None else {key: _value(current)}
+
+
+def _requirement(rule: Requirement) -> Json:
+    """Return a clause with its quotation and location, or a rule of the cost model."""
+    if not rule.clause.citation.document:
+        return {"rule": rule.clause.id, "says": rule.clause.says}
+    place = cited(rule.clause, rule.pack)
+    return {
+        "issuer": rule.pack.issuer,
+        "clause": rule.clause.id,
+        "says": printable(rule.clause.says),
+        "quote": place.quote,
+        "place": place.place,
+    }
+
+
+def _value(held: Value | Absence) -> object:
+    """Return a value, or null if it is known to be absent."""
+    return None if held is ABSENT else held
