@@ -15,7 +15,7 @@ from supportable.plan import make
 from supportable.plan.make import Request
 from supportable.plan.output import text
 from supportable.plan.output.summary import summary_of
-from supportable.plan.schedule.lasting import GAIN_DAYS
+from supportable.plan.schedule.longest import GAIN_DAYS
 from supportable.policy.question import PolicyQuery
 from supportable.policy.tables.defaults import AS_REQUIRED, defaults
 

@@ -14,7 +14,7 @@ from supportable.facts.truth import Truth
 from supportable.plan.search import maxsat
 from supportable.plan.search.alternatives import others, work_of
 from supportable.plan.search.conflicts import core_of
-from supportable.plan.search.lower_bounds import NEVER
+from supportable.plan.search.lower_bounds import NEVER, State
 from supportable.plan.search.search import Planner
 from supportable.plan.search.search_space import NO_POLICY_APPLIES
 from supportable.policy.engine.evaluate import evaluate
@@ -143,14 +143,24 @@ def test_the_cheapest_choice_matches_exhaustive_search(everything, way):
             assert broken_rules(every.space, after) <= broken_rules(every.space, every.space.deployment), seed
 
 
+def bound_at_start(planner, numbers):
+    """Return the search's lower bound on the cost of meeting some unmet requirements, before any choice."""
+    state, total = State({}, frozenset(), frozenset()), 0
+    for number in numbers:
+        bound = planner._bound_for(number, state)
+        total = min(NEVER, total + bound.cost)
+        planner._claim(bound, state.used)
+    return total
+
+
 def test_a_bound_never_exceeds_what_a_choice_costs(everything):
     """The lower bound for the unmet requirements, singly and together, never exceeds the cost of a choice that meets them."""
     for seed, every in enumerate(everything):
         now = every.planner.unmet_after({})
         for number in now:
             alone = min((cost for cost, _, left in every.choices if number not in left), default=NEVER)
-            assert every.planner.bound([number]) <= alone, seed
-        assert every.planner.bound(now) <= every.cheapest, seed
+            assert bound_at_start(every.planner, [number]) <= alone, seed
+        assert bound_at_start(every.planner, now) <= every.cheapest, seed
 
 
 def test_the_core_is_a_smallest_set_that_cannot_be_met_for_less(everything):

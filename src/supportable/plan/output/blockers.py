@@ -20,7 +20,7 @@ from supportable.plan.output.step_instructions import OMITTED_PAIR
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.hazards import Hazard
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.search.steps import ALLOWED, KEPT, Blocked, Obstacle
+from supportable.plan.search.obstacles import ALLOWED, KEPT, Blocked, Obstacle
 from supportable.upgrades.releases import UPDATES_OF
 
 

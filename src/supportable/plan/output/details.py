@@ -22,8 +22,9 @@ from supportable.pages.words import and_more, counted, day_in_words, printable
 from supportable.plan.model.cost_model import Model, Price
 from supportable.plan.output.words import done_words, either, expected_values, item_names, named, of, value_words
 from supportable.plan.schedule.planned import Planned
+from supportable.plan.search.obstacles import FEATURE_STAYS, Blocked, Obstacle
 from supportable.plan.search.search_space import YOU, Requirement
-from supportable.plan.search.steps import FEATURE_STAYS, Alternative, Blocked, Obstacle, Plan, Step, StepKind
+from supportable.plan.search.steps import Alternative, Plan, Step, StepKind
 from supportable.timeline.words import state
 from supportable.verdict.judge import Verdict
 from supportable.verdict.words import answer, cited

@@ -29,8 +29,9 @@ from supportable.plan.schedule.advice import Phase
 from supportable.plan.schedule.offers import Offer
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.search.obstacles import Blocked, Obstacle
 from supportable.plan.search.search_space import Requirement
-from supportable.plan.search.steps import Alternative, Blocked, Obstacle, Step
+from supportable.plan.search.steps import Alternative, Step
 from supportable.policy.engine.clauses import Level
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Verdict

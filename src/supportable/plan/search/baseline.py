@@ -37,12 +37,11 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.fields import FIELDS
 from supportable.facts.rolling_upgrades import list_stated_layers
-from supportable.facts.scopes import fits
+from supportable.facts.scopes import atoms_of, fits
 from supportable.plan.model.cost_model import Model
 from supportable.plan.model.exceptions import SearchExceptions
 from supportable.plan.model.option_values import Allowed
 from supportable.plan.model.successors import on_successor, with_newest_software
-from supportable.plan.search.assumed_slots import SETTINGS as SETTINGS
 from supportable.plan.search.assumed_slots import (
     DefaultSlots,
     find_default_slots,
@@ -52,8 +51,10 @@ from supportable.plan.search.assumed_slots import (
     kind_of_node,
 )
 from supportable.plan.search.excused_requirements import find_unknown_and_lifted, needs_more_nodes, reads_reset_fact
-from supportable.plan.search.fixed_values import find_fixed_values
 from supportable.plan.search.search_space import Requirement, Requirements
+from supportable.policy.engine.clauses import Clause
+from supportable.policy.engine.fixes import Fix
+from supportable.policy.tables.causes import find_cause
 from supportable.upgrades.releases import is_later
 from supportable.upgrades.unfinished import differ_in, find_unfinished_upgrade
 from supportable.verdict.judge import judge
@@ -228,7 +229,7 @@ def exceptions_of(baseline: Baseline, requirement_set: Requirements) -> SearchEx
         usual={**of_successor.usual, **usual},
         doubted=find_doubted_slots(deployment, baseline.doubted, requirement_set),
         supposed=_find_supposed_values(baseline, hidden_failures),
-        fixed=find_fixed_values((*baseline.failures, *_failures_on_oldest_release(baseline)), deployment),
+        fixed=_find_fixed_values((*baseline.failures, *_failures_on_oldest_release(baseline)), deployment),
     )
 
 
@@ -280,3 +281,25 @@ def _find_supposed_values(baseline: Baseline, hidden_failures: Iterable[Requirem
             tried = failure.fails_in.node_views()[0]
             supposed |= {field: value for field, value in tried.items() if field in missing}
     return supposed
+
+
+def _find_fixed_values(failures: Iterable[Failure], deployment: Deployment) -> dict[str, tuple[Value | Absence, ...]]:
+    """Return the values that the fixes offer for each field, the preferred one first, so that a plan sets what `check` advises."""
+    offered: dict[str, list[Value | Absence]] = {}
+    for failure in failures:
+        for fix in _list_possible_fixes(failure.judged.clause, deployment):
+            for field, values in fix.effects.sets:
+                offered.setdefault(field, []).extend(values)
+    return {field: tuple(dict.fromkeys(values)) for field, values in offered.items()}
+
+
+def _list_possible_fixes(clause: Clause, deployment: Deployment) -> Iterator[Fix]:
+    """Yield today's fix, and those for other releases, because the same plan may upgrade."""
+    nodes = deployment.node_views()
+    if causes := [cause for node in nodes if (cause := find_cause(clause, node))]:
+        yield from (cause.reword(clause).choose_fix(nodes) for cause in causes)
+        return
+    yield clause.choose_fix(nodes)
+    for when, fix in clause.fix_for:
+        if any(atom.field in (SYSTEM, RELEASE) for atom in atoms_of(when)):
+            yield fix

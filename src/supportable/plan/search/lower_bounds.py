@@ -5,7 +5,7 @@ Costs are added only if they concern different slots, so the bound never exceeds
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from supportable.plan.model.changing import Current
@@ -37,7 +37,7 @@ class State:
 
     __slots__ = ("held", "reset", "settled", "used")
 
-    def __init__(self, held: dict[FactRef, Current], settled: frozenset[FactRef], reset: frozenset[FactRef]) -> None:
+    def __init__(self, held: Mapping[FactRef, Current], settled: frozenset[FactRef], reset: frozenset[FactRef]) -> None:
         self.held, self.settled, self.reset = held, settled, reset
         self.used: dict[FactRef, int] = {}
 

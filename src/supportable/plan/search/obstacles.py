@@ -40,36 +40,19 @@ class Blocked(NamedTuple):
     obstacles: tuple[Obstacle, ...]
 
 
-class _Situation(NamedTuple):
-    """What the slots of one obstacle have in common."""
-
-    field: str
-    why: str
-    could_be: tuple[Value | Absence, ...]
-    current: Current
-
-
 def explain_blocked(space: SearchSpace, requirement: Requirement) -> Blocked:
     """Return a requirement with its obstacles. Items in the same situation share one."""
     fields = [field for field in requirement.fields if field not in LISTINGS]
-    slots_by_situation: dict[_Situation, list[FactRef]] = {}
+    by_situation: dict[object, Obstacle] = {}
     for slot in space.slots_of(fields):
-        field, _ = slot
-        could_be = tuple(option.value for option in space.options(slot))
-        situation = _Situation(field, _why_fixed(space, slot), could_be, space.current_value(slot))
-        slots_by_situation.setdefault(situation, []).append(slot)
-    obstacles = tuple(
-        Obstacle(
-            field=situation.field,
-            items=owners_of(slots),
-            fact=space.fact(slots[0]),
-            why=situation.why,
-            could_be=situation.could_be,
-            later=_list_unreleased(space.model, situation.field, situation.current),
-        )
-        for situation, slots in slots_by_situation.items()
-    )
-    return Blocked(requirement, obstacles)
+        field, current = slot[0], space.current_value(slot)
+        why, could_be = _why_fixed(space, slot), tuple(option.value for option in space.options(slot))
+        situation = (field, why, could_be, current)
+        if situation not in by_situation:
+            by_situation[situation] = Obstacle(field, (), space.fact(slot), why, could_be, _list_unreleased(space.model, field, current))
+        shared = by_situation[situation]
+        by_situation[situation] = shared._replace(items=shared.items + owners_of([slot]))
+    return Blocked(requirement, tuple(by_situation.values()))
 
 
 def _list_unreleased(model: Model, field: str, current: Current) -> tuple[tuple[Value, str], ...]:

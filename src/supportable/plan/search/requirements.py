@@ -102,11 +102,6 @@ class _Index:
                 self.applicability_tests.add(clause._replace(requires=None), pack)
 
 
-@per_catalogue
-def _compiled_rules(rules: tuple[Rule, ...]) -> Compiled:
-    return compile_pack(_pack_of(rules))
-
-
 class Requirements:
     """The relevant packs, with the requirements that can keep a deployment below a level.
 
@@ -130,7 +125,14 @@ class Requirements:
         """For each field or listing, the positions in `packs_and_rules` of the packs that read it."""
         self.offers = [_find_offers(compiled.pack) for compiled in self.packs]
         """For each pack, the positions of its clauses that offer extended support."""
-        self._start_caches()
+
+        self._equivalence_keys: dict[tuple[str, Value | Absence], object] = {}
+        self._values: dict[str, tuple[Value | Absence, ...]] = {}
+        self._options: dict[object, tuple[Option, ...]] = {}
+        self._model_of_options: Model | None = None
+        self._unmet: dict[tuple[int, bytes], list[tuple[int, int]]] = {}
+        self.fitting: dict[object, frozenset[Current]] = {}
+        """The cache of `Goals` for which values satisfy a condition. It depends only on the packs."""
 
     def _number_requirements(self, pack_indexes: Sequence[_Index], rules_index: _Index) -> None:
         """Put the requirements of the packs and then the model's rules into one list, and record what they test."""
@@ -147,21 +149,14 @@ class Requirements:
         self.rule_numbers = frozenset(number for _, number in self.by_rule)
 
     def _index_issuers(self, pack_indexes: Sequence[_Index]) -> None:
-        """List the vendors, and the conditions under which the policy of each applies."""
+        """List the vendors, and where the policy of each applies: wherever any requirement does, even one that cannot lower the level."""
         issuers = dict.fromkeys(index.pack.issuer for index in pack_indexes)
         self.issuers = tuple(issuer for issuer in issuers if issuer != YOU)
         self.applicability: dict[str, list[tuple[Condition, Pack]]] = {issuer: [] for issuer in issuers}
         for index in pack_indexes:
-            self._add_applicability(index)
-
-    def _start_caches(self) -> None:
-        self._equivalence_keys: dict[tuple[str, Value | Absence], object] = {}
-        self._values: dict[str, tuple[Value | Absence, ...]] = {}
-        self._options: dict[object, tuple[Option, ...]] = {}
-        self._model_of_options: Model | None = None
-        self._unmet: dict[tuple[int, bytes], list[tuple[int, int]]] = {}
-        self.fitting: dict[object, frozenset[Current]] = {}
-        """The cache of `Goals` for which values satisfy a condition. It depends only on the packs."""
+            pack = index.pack
+            self.applicability[pack.issuer] += [(clause.applies, pack) for clause in pack.clauses if clause.kind == "requirement"]
+            self._add_field_tests(index.applicability_tests)
 
     def _collect_named_values(self, indexes: Iterable[_Index]) -> dict[str, frozenset[Value | Absence]]:
         """Return the values of each field that the requirements so far name, and the limits of the packs."""
@@ -185,12 +180,6 @@ class Requirements:
         for field, atoms in tests.atoms.items():
             self._atoms.setdefault(field, {}).update(atoms)
         self.compared.update(tests.compared)
-
-    def _add_applicability(self, index: _Index) -> None:
-        """Record when the issuer's policy applies: wherever any requirement does, even one that cannot lower the level."""
-        pack = index.pack
-        self.applicability[pack.issuer] += [(clause.applies, pack) for clause in pack.clauses if clause.kind == "requirement"]
-        self._add_field_tests(index.applicability_tests)
 
     @property
     def fields(self) -> tuple[str, ...]:
@@ -314,32 +303,27 @@ def _nearest_numbers(pack: Pack) -> Iterator[tuple[str, Value]]:
             yield condition.field, int(condition.bound) + offsets.get(condition.operator, 0)
 
 
-def _pack_of(rules: Sequence[Rule]) -> Pack:
+@per_catalogue
+def _compiled_rules(rules: tuple[Rule, ...]) -> Compiled:
     """Return the rules of a cost model as a pack, so that they run like any other."""
-    nowhere = Citation("", "", "")
-    clauses = (
-        Clause(
-            id=rule.id,
-            kind="requirement",
-            applies=rule.applies,
-            requires=rule.requires,
-            caps=None,
-            says=rule.why,
-            why="",
-            citation=nowhere,
-            confidence="full",
-            place=Place(""),
-        )
-        for rule in rules
-    )
-    return Pack(
-        id="rules",
-        issuer="",
-        subject="",
-        revision="",
-        tiers=(Tier(id="", label="", level=Level.UNSUPPORTED, why=""),),
-        documents=(),
-        clauses=tuple(clauses),
+    tiers = (Tier(id="", label="", level=Level.UNSUPPORTED, why=""),)
+    clauses = tuple(clause_of(rule, caps=None) for rule in rules)
+    return compile_pack(Pack(id="rules", issuer="", subject="", revision="", tiers=tiers, documents=(), clauses=clauses))
+
+
+def clause_of(rule: Rule, *, caps: str | None) -> Clause:
+    """Return a rule that no document states as a requirement."""
+    return Clause(
+        id=rule.id,
+        kind="requirement",
+        applies=rule.applies,
+        requires=rule.requires,
+        caps=caps,
+        says=rule.why,
+        why="",
+        citation=Citation("", "", ""),
+        confidence="full",
+        place=Place(""),
     )
 
 

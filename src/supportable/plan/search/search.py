@@ -64,7 +64,7 @@ class _Node(NamedTuple):
     the evaluation of the parent.
     """
 
-    held: dict[FactRef, Current]
+    held: Choice
     settled: frozenset[FactRef]
     direct_changes: tuple[FactRef, ...]
     cost: int
@@ -146,7 +146,7 @@ class Planner:
                 if evaluation is None or node.cost + evaluation.bound >= below:
                     continue
                 if not evaluation.blocking:
-                    return SearchResult(choice=_choice_of(node), cost=node.cost, proven=greed == 1, at_least=node.cost, looked_at=looked_at)
+                    return SearchResult(choice=node.held, cost=node.cost, proven=greed == 1, at_least=node.cost, looked_at=looked_at)
                 estimate = node.cost + greed * evaluation.bound
                 if estimate > rank and queue and queue[0][0] < estimate:
                     # The evaluation has raised the node's rank above that of the next one, so it must wait again.
@@ -160,16 +160,6 @@ class Planner:
                     child_rank = max(rank, child.cost) if greed == 1 else rank
                     heappush(queue, (child_rank, -len(child.settled), -pushed, child, None))
         return SearchResult(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=looked_at)
-
-    def bound(self, numbers: Sequence[int]) -> int:
-        """Return a lower bound on the cost of meeting these requirements, all of which are unmet."""
-        state = State({}, frozenset(), frozenset())
-        total = 0
-        for number in numbers:
-            bound = self._bound_for(number, state)
-            total = min(NEVER, total + bound.cost)
-            self._claim(bound, state.used)
-        return total
 
     def cost(self, choice: Choice) -> int:
         """Return the cost of a choice of values."""
@@ -192,7 +182,7 @@ class Planner:
 
     def unmet_after(self, choice: Choice) -> list[int]:
         """Return the requirements that are unmet after a choice."""
-        return self._unmet(dict(choice), self.direct_changes(choice))
+        return self._unmet(choice, self.direct_changes(choice))
 
     def first(self) -> tuple[FactRef, ...]:
         """Return the identifying slots that are unknown and that unmet requirements read. They must be known before planning."""
@@ -393,10 +383,6 @@ def select_requirements(numbers: list[int], only: Collection[int] | None) -> lis
     if only is None:
         return numbers
     return [number for number in numbers if number in only or number == NO_POLICY_APPLIES]
-
-
-def _choice_of(node: _Node) -> Choice:
-    return {slot: value for slot, value in node.held.items() if value is not None}
 
 
 def _apply_changes(values: Mapping[str, Value | Absence], new: Mapping[str, Current]) -> Mapping[str, Value | Absence]:

@@ -21,12 +21,7 @@ from supportable.plan.model.cost_model import Model, Move, Price
 from supportable.plan.model.releases import choose_new_minors
 from supportable.plan.search.alternatives import others
 from supportable.plan.search.conflicts import core_of
-from supportable.plan.search.obstacles import ALLOWED as ALLOWED
-from supportable.plan.search.obstacles import FEATURE_STAYS as FEATURE_STAYS
-from supportable.plan.search.obstacles import KEPT as KEPT
-from supportable.plan.search.obstacles import Blocked as Blocked
-from supportable.plan.search.obstacles import Obstacle as Obstacle
-from supportable.plan.search.obstacles import explain_blocked
+from supportable.plan.search.obstacles import Blocked, explain_blocked
 from supportable.plan.search.search import NODES_MAX, Choice, Planner, SearchResult
 from supportable.plan.search.search_space import NO_POLICY_APPLIES, Requirement
 from supportable.plan.search.simplify import simplified
@@ -65,12 +60,12 @@ class Step(NamedTuple):
     items: tuple[str, ...]
     old: tuple[tuple[str | None, Fact], ...]
     values: tuple[Value | Absence, ...]
-    other_values: tuple[Value | Absence, ...]
-    does: str
-    price: Price
-    cost: int
-    otherwise: Price | None
-    needed: tuple[Requirement, ...]
+    does: str = ""
+    price: Price = Price()
+    cost: int = 0
+    needed: tuple[Requirement, ...] = ()
+    other_values: tuple[Value | Absence, ...] = ()
+    otherwise: Price | None = None
     unusual: bool = False
 
     @property
@@ -104,48 +99,30 @@ class Plan(NamedTuple):
     level: Level
     issuers: tuple[str, ...]
     now: tuple[Verdict, ...]
-    met: bool
-    ways: tuple[Alternative, ...]
-    proven: bool
-    all_listed: bool
-    at_least: int
-    core: tuple[Blocked, ...]
-    core_smallest: bool
+    met: bool = False
+    ways: tuple[Alternative, ...] = ()
+    proven: bool = True
+    all_listed: bool = True
+    at_least: int = 0
+    core: tuple[Blocked, ...] = ()
+    core_smallest: bool = True
     first: tuple[Step, ...] = ()
     duties: tuple[Requirement, ...] = ()
 
 
 def plan_of(
-    planner: Planner,
-    packs: Sequence[Compiled],
-    found: SearchResult | None = None,
-    *,
-    first: Sequence[str] = (),
-    must_ask: bool = False,
-    reasons: bool = True,
+    planner: Planner, packs: Sequence[Compiled], found: SearchResult, *, first: Sequence[str], must_ask: bool, reasons: bool
 ) -> Plan:
-    """Return the plan for a planner's space. `packs` are used for the verdicts before and after.
+    """Return the plan for what a search has `found`. `packs` are used for the verdicts before and after.
 
-    `found` is the search result, if already known. `first` are fields that must be known before planning, unless something fails.
+    `first` are fields that must be known before planning, unless something fails.
     With `must_ask`, they are asked for even then.
     Without `reasons`, neither alternatives nor the reason against a cheaper plan are searched for.
     """
     space = planner.space
     level, named = space.requirement_set.level, space.requirement_set.named
     now = judge_for(space.deployment, packs, named)
-    plan = Plan(
-        deployment=space.deployment,
-        level=level,
-        issuers=named,
-        now=now,
-        met=False,
-        ways=(),
-        proven=True,
-        all_listed=True,
-        at_least=0,
-        core=(),
-        core_smallest=True,
-    )
+    plan = Plan(space.deployment, level, issuers=named, now=now)
     blocking = planner.unmet_after({})
     has_unmet_requirement = any(number != NO_POLICY_APPLIES for number in blocking)
     if first and (must_ask or not has_unmet_requirement):
@@ -158,7 +135,7 @@ def plan_of(
     unknown = tuple(_list_first_steps(planner, planner.first()))
     if unknown:
         return plan._replace(proven=False, all_listed=False, first=unknown)
-    return _with_search_result(plan, planner, packs, found or planner.cheapest(), reasons=reasons)
+    return _with_search_result(plan, planner, packs, found, reasons=reasons)
 
 
 def _with_search_result(plan: Plan, planner: Planner, packs: Sequence[Compiled], found: SearchResult, *, reasons: bool) -> Plan:
@@ -220,10 +197,7 @@ def _find_duties_in_pack(compiled: Compiled, deployment: Deployment) -> Iterator
 
 def judge_for(deployment: Deployment, packs: Sequence[Compiled], named: Sequence[str]) -> tuple[Verdict, ...]:
     """Return the verdicts of the `named` issuers, or of all."""
-    verdicts = judge(deployment, packs)
-    if not named:
-        return tuple(verdicts)
-    return tuple(verdict for verdict in verdicts if verdict.issuer in named)
+    return tuple(verdict for verdict in judge(deployment, packs) if not named or verdict.issuer in named)
 
 
 def alternative_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], named: Sequence[str]) -> Alternative:
@@ -247,19 +221,8 @@ def _list_first_steps(planner: Planner, slots_asked: Iterable[FactRef]) -> Itera
     for field, slots in group_by_field(slots_asked).items():
         needed = tuple(requirement for requirement in blocking if field in requirement.fields)
         price = space.model.check_price.times(len(slots))
-        yield Step(
-            kind=StepKind.FIRST,
-            field=field,
-            items=owners_of(slots),
-            old=_facts_by_owner(planner, slots),
-            values=(),
-            other_values=(),
-            does="",
-            price=price,
-            cost=space.model.cost(price),
-            otherwise=None,
-            needed=needed,
-        )
+        old = _facts_by_owner(planner, slots)
+        yield Step(StepKind.FIRST, field, owners_of(slots), old, values=(), price=price, cost=space.model.cost(price), needed=needed)
 
 
 class _Work(NamedTuple):
@@ -323,11 +286,9 @@ def _make_step(planner: Planner, choice: Choice, work: _Work, slots: Sequence[Fa
         items=owners_of(slots),
         old=_facts_by_owner(planner, slots),
         values=work.values,
-        other_values=(),
         does=move.does if move is not None else "",
         price=price,
         cost=space.model.cost(price),
-        otherwise=None,
         needed=tuple(space.requirements(planner.unmet_after(without_step))),
     )
     if work.kind is not StepKind.CHECK:

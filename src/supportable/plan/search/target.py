@@ -8,15 +8,15 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from supportable.errors import Place
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import All, Always, Any, Condition, Every, Is, Order
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
-from supportable.facts.truth import Truth
+from supportable.facts.truth import TRUE
 from supportable.pages.words import joined
-from supportable.plan.search.search_space import YOU
-from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier
+from supportable.plan.model.cost_model import Rule
+from supportable.plan.search.requirements import YOU, clause_of
+from supportable.policy.engine.clauses import Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import Compiled, compile_pack
 from supportable.upgrades.releases import find_end_of_updates
 
@@ -29,9 +29,12 @@ def wanted(values: Mapping[str, tuple[Value | Absence, ...]], alike: tuple[Condi
         Tier(id="wanted", label="as wanted", level=Level.FULL, why=""),
         Tier(id="not", label="not as wanted", level=Level.UNSUPPORTED, why=""),
     )
-    clauses = tuple(_clause(field, allowed) for field, allowed in values.items())
+    rules = [_state_wish(field, allowed) for field, allowed in values.items()]
     for number, condition in enumerate(alike, 1):
-        clauses += (_require(f"unfinished-upgrade-{number}", condition, "The nodes must end on one release, and none goes back."),)
+        rules.append(
+            Rule(f"unfinished-upgrade-{number}", Always(TRUE), condition, "The nodes must end on one release, and none goes back.")
+        )
+    clauses = tuple(clause_of(rule, caps="not") for rule in rules)
     return compile_pack(Pack(id=YOU, issuer=YOU, subject="", revision="", tiers=tiers, documents=(), clauses=clauses))
 
 
@@ -40,7 +43,7 @@ def is_wish(clause: Clause) -> bool:
     return clause.id.startswith(_WISH)
 
 
-def _clause(field: str, values: tuple[Value | Absence, ...]) -> Clause:
+def _state_wish(field: str, values: tuple[Value | Absence, ...]) -> Rule:
     listing = FIELDS[field].listing
     test: Condition = Is(field, values)
     for release in values:
@@ -48,19 +51,4 @@ def _clause(field: str, values: tuple[Value | Absence, ...]) -> Clause:
             test = Any((test, All((Order(field, "at_least", release), Order(field, "below", end)))))
     condition = test if listing is None else Every(listing, test)
     says = f"You requested: {FIELDS[field].meaning.partition(';')[0]}: {joined([name_of(field, value) for value in values], 'or')}."
-    return _require(_WISH + field, condition, says)
-
-
-def _require(name: str, condition: Condition, says: str) -> Clause:
-    return Clause(
-        id=name,
-        kind="requirement",
-        applies=Always(Truth.TRUE),
-        requires=condition,
-        caps="not",
-        says=says,
-        why="",
-        citation=Citation("", "", ""),
-        confidence="full",
-        place=Place(""),
-    )
+    return Rule(_WISH + field, Always(TRUE), condition, says)

@@ -9,7 +9,7 @@ from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.field_names import MINOR
 from supportable.plan.schedule.advice import Order
 from supportable.plan.schedule.partial_work import slots_of
-from supportable.plan.search.steps import KEPT
+from supportable.plan.search.obstacles import KEPT
 from supportable.plan.stages.targets import Targets
 from supportable.upgrades.releases import UPDATES_OF
 from supportable.upgrades.successors import is_in_support, successors_of

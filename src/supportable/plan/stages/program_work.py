@@ -246,7 +246,7 @@ def _choose_target(judged: DatedProgram, limits: Limits) -> str:
 
 def _make_plain_step(program: Program, name: str, need: _Need, *, field: str, value: Value | Absence) -> ScheduledStep:
     """Return the step to the release of this name, without a procedure."""
-    step = Step(StepKind.CHANGE, field, (), (), (value,), (), does="", price=Price(), cost=0, otherwise=None, needed=())
+    step = Step(StepKind.CHANGE, field, items=(), old=(), values=(value,))
     change = ProgramChange(program, program._replace(name=name, version=""), " ".join(need.reasons), is_alone=True)
     return ScheduledStep(step, (), None, Price(), per_node=False, procedure=None, beside=False, settings=(), program=change)
 
