@@ -19,7 +19,8 @@ from supportable.facts.deployment import Deployment, Item, Listing, deployment_o
 from supportable.facts.fact import Known, Value
 from supportable.facts.truth import Truth
 from supportable.plan.model.cost_model import Model, Move, Price, Work
-from supportable.plan.path.tasks import Choice, Records, Task, Tasks
+from supportable.plan.path.tasks import Records, Task, Tasks
+from supportable.plan.search.search import Choice
 from supportable.plan.search.search_space import Requirements, SearchSpace, changed
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import compile_pack, listings_of

@@ -32,6 +32,7 @@ from supportable.policy.engine.clauses import Level, select
 from supportable.policy.engine.compile import compile_pack
 from supportable.policy.question import PolicyQuery
 from supportable.upgrades.outdated import outdated_by_upgrade
+from supportable.verdict.pack_history import PackDays
 
 pytestmark = pytest.mark.quick
 
@@ -44,7 +45,7 @@ COMING_RULE = rule(FENCING, True, caps="some", dates=Dates(since="2029-01-01"))
 def finder(*rules, level=Level.FULL, certain=False, documents=()):
     pack = judgements.pack("acme", (LIFE_CYCLE, *rules), documents)._replace(matrices=(Matrix("ends", (SYSTEM,), ROWS, UNKNOWN),))
     today = compile_pack(select(pack, (), DAY, DAY))
-    return ExpiryFinder(Requirements([today], level), [pack], DAY, DAY, certain)
+    return ExpiryFinder(Requirements([today], level), [PackDays(pack, today, None, DAY)], DAY, certain)
 
 
 def running(*releases, **values):

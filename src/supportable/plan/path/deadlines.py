@@ -21,8 +21,8 @@ from supportable.facts.field_names import HYPERVISOR_VERSION, RELEASE, SYSTEM
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
 from supportable.plan.search.search_space import Requirement, Requirements
-from supportable.policy.engine.clauses import Pack, fields_read, matrices_read, select
-from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, NOT_APPLICABLE, Listings, Outcomes, compile_pack, listings_of
+from supportable.policy.engine.clauses import Pack, fields_read, matrices_read
+from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, NOT_APPLICABLE, Listings, Outcomes, listings_of
 from supportable.policy.tables.products import minor_release_rules, release_fields
 from supportable.verdict.pack_history import PackDays
 
@@ -49,15 +49,9 @@ class ExpiryFinder:
     With `certain`, only a definite failure counts, not a requirement that becomes unknown.
     """
 
-    def __init__(
-        self, requirement_set: Requirements, whole: Iterable[Pack | PackDays], as_of: str, known: str, certain: bool = False
-    ) -> None:
+    def __init__(self, requirement_set: Requirements, packs: Iterable[PackDays], as_of: str, certain: bool = False) -> None:
         self.requirement_set, self.as_of, self.certain = requirement_set, as_of, certain
         pack_ids = {compiled.pack.id for compiled in requirement_set.packs}
-        packs = (
-            pack if isinstance(pack, PackDays) else PackDays(pack, compile_pack(select(pack, (), as_of, known)), None, known)
-            for pack in whole
-        )
         self._packs = [pack for pack in packs if pack.whole.id in pack_ids]
         self._change_dates: list[_ChangeDates] = []
         for pack in self._packs:

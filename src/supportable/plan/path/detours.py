@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.changing import Current, changed
+from supportable.plan.model.changing import Current
 from supportable.plan.model.cost_model import reaches
 from supportable.plan.path.tasks import Effects, Task, Tasks
 from supportable.policy.engine.compile import listings_of
@@ -126,8 +126,7 @@ def _options(tasks: Tasks, field: str, slots: list[FactRef]) -> Iterable[dict[Fa
 
 def _unmet_count(tasks: Tasks, effects: Mapping[FactRef, Current]) -> int:
     """Count the unmet requirements with these slot values. A broken compatibility rule counts as 1000."""
-    chosen = {slot: value for slot, value in effects.items() if value is not None}
-    deployment = changed(tasks.base, chosen, [slot for slot, value in effects.items() if value is None])
+    deployment = tasks.base_with(effects)
     numbers = tasks.space.blocking(deployment.values, listings_of(deployment))
     return sum(1000 if number in tasks.rules else 1 for number in numbers)
 
@@ -159,7 +158,6 @@ def _list_passing_tasks(tasks: Tasks, number: int) -> Iterable[Task]:
             nodes=names,
             stations=tuple(stations),
             takes_out=takes_out,
-            runs=False,
             passing=True,
             overtaken_by=frozenset(reset_by[field]),
         )

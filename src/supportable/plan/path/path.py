@@ -17,11 +17,12 @@ from typing import NamedTuple
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Value
 from supportable.plan.model.changing import Current
-from supportable.plan.path.actions import Action, Cost, after_work, run_of
+from supportable.plan.path.actions import Action, Cost, RolloutOptions, after_work, run_of
 from supportable.plan.path.deadlines import LastDay, LastDayOf
-from supportable.plan.path.routes import Routed, beside_of, route_of
+from supportable.plan.path.routes import Routed, route_of
 from supportable.plan.path.simulation import Simulation
-from supportable.plan.path.tasks import RUN, Choice, Effects, NodeState, Point, Records, Task, Tasks
+from supportable.plan.path.tasks import RUN, Effects, NodeState, Point, Records, Task, Tasks
+from supportable.plan.search.search import Choice
 from supportable.plan.search.search_space import NO_POLICY_APPLIES, Requirement, SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import CODE_FALSE, listings_of
@@ -174,29 +175,26 @@ def path_to(space: SearchSpace, choice: Choice, out_at_once: int | None = None, 
     path = _path(routed, days, out_at_once)
     if not path.cost.below:
         return path
-    beside = beside_of(routed, path.cost.below)
-    return path if beside is None else path._replace(beside=_path(beside, days, out_at_once))
+    # A cutover to a second set of machines may have fewer steps below the level.
+    beside = routed.search.best(RolloutOptions(beside=True), path.cost.below)
+    return path if beside.actions is None else path._replace(beside=_path(routed._replace(route=beside), days, out_at_once))
 
 
 def _path(routed: Routed, days: LastDayOf | None, out_at_once: int | None) -> Path:
     tasks, simulation, route = routed.tasks, routed.search.simulation, routed.route
     replay = _Replay(tasks, simulation, days, out_at_once)
-    start, level, expected_facts = replay.here(), tasks.space.requirement_set.level, tuple(tasks.expected_facts.items())
-    if route.actions is None:
-        blocked = tuple(_block(tasks, simulation, number, action) for number, action in route.broken)
-        return Path(
-            level=level, start=start, expected_facts=expected_facts, stages=(), cost=Cost(), best=route.best, detours=(), blocked=blocked
-        )
-    stages = tuple(replay.stages(route.actions))
+    start = replay.here()
+    stages = tuple(replay.stages(route.actions or ()))
+    broken = route.broken if route.actions is None else ()
     return Path(
-        level=level,
+        level=tasks.space.requirement_set.level,
         start=start,
-        expected_facts=expected_facts,
+        expected_facts=tuple(tasks.expected_facts.items()),
         stages=stages,
         cost=replay.cost,
         best=route.best,
         detours=routed.detours,
-        blocked=(),
+        blocked=tuple(_block(tasks, simulation, number, action) for number, action in broken),
     )
 
 
@@ -286,7 +284,10 @@ class _Replay:
     def _single_step(self, action: Action) -> PathStep:
         """Carry out an action on the whole deployment, or on all its nodes at once."""
         after = self.simulation.after(self._point(), action)
-        changes = list(self._changes_of(action) if action.whole or action.together else self._validation_changes(self.records))
+        changes = [] if action.whole or action.together else list(self._validation_changes(self.records))
+        for number, station in action.whole:
+            task = self.tasks.whole[number]
+            changes += self._list_changes(task, self.tasks.effects(task, station, None), station)
         nodes: list[str] = []
         for part in action.parts if action.together else ():
             assert part.new is not None
@@ -370,13 +371,6 @@ class _Replay:
         return PathStep(number=self.cost.steps, kind=kind, nodes=nodes, changes=changes, out=self.out, after=after)
 
     # What a step sets.
-
-    def _changes_of(self, action: Action) -> tuple[StepChange, ...]:
-        changes: list[StepChange] = []
-        for number, station in action.whole:
-            task = self.tasks.whole[number]
-            changes += self._list_changes(task, self.tasks.effects(task, station, None), station)
-        return tuple(changes)
 
     def _node_changes(self, name: str, old: tuple[int, ...], new: tuple[int, ...]) -> Iterable[StepChange]:
         for task, before, after in zip(self.tasks.on_nodes, old, new, strict=True):

@@ -50,12 +50,6 @@ def route_of(tasks: Tasks) -> Routed:
     return _with_detours(routed) if routed.route.cost.below else routed
 
 
-def beside_of(routed: Routed, below: int) -> Routed | None:
-    """Return a route with a cutover to a second set of machines, if it has fewer steps below the level."""
-    route = routed.search.best(RolloutOptions(beside=True), below)
-    return None if route.actions is None else routed._replace(route=route)
-
-
 def _with_restored_values(routed: Routed) -> Routed:
     """Restore reset fields to their old values where unmet clauses need it, in as few fields as possible."""
     tasks = routed.tasks
@@ -85,8 +79,7 @@ def _with_pilots(routed: Routed) -> Routed:
 def _with_detours(routed: Routed) -> Routed:
     direct = routed.tasks
     for variant in detours_of(direct, _relevant_fields(routed))[:DETOURS_MAX]:
-        tasks = Tasks(direct.space, direct.choice)
-        tasks.take(variant)
+        tasks = Tasks(direct.space, direct.choice, variant)
         search = Search(tasks)
         route = search.best(RolloutOptions(), routed.route.cost.below, DETOUR_MAX)
         if route.actions is not None:

@@ -16,17 +16,17 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.facts.deployment import Deployment, Item
-from supportable.facts.fact import ABSENT, Absence, Absent, Known, Value
+from supportable.facts.deployment import Deployment, item_of
+from supportable.facts.fact import ABSENT, Absence, Value, fact_for
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import Current, changed
 from supportable.plan.model.cost_model import Move
+from supportable.plan.search.search import Choice
 from supportable.plan.search.search_space import Requirements, SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Listings, listings_of
 from supportable.verdict.deciding import FactRef
 
-Choice = Mapping[FactRef, Value | Absence]
 Effects = Mapping[FactRef, Current]
 
 CHANGE, RUN = "changes.change", "changes.validated_by"
@@ -58,10 +58,6 @@ class Task(NamedTuple):
     passing: bool = False
     overtaken_by: frozenset[int] = frozenset()
     after: frozenset[int] = frozenset()
-
-    @property
-    def on_nodes(self) -> bool:
-        return bool(self.nodes)
 
     @property
     def aim(self) -> int:
@@ -102,7 +98,8 @@ class Tasks:
     `rules` are the numbers of the cost model's compatibility rules, which no intermediate deployment may break.
     """
 
-    def __init__(self, space: SearchSpace, choice: Choice) -> None:
+    def __init__(self, space: SearchSpace, choice: Choice, variant: tuple[Task, ...] = ()) -> None:
+        """A `variant` of the tasks, such as one with detours, replaces those that lead directly to the choice."""
         self.space = space
         self.choice = dict(choice)
         self.expected_facts = {slot: value for slot, value in choice.items() if self._is_only_checked(slot)}
@@ -111,7 +108,7 @@ class Tasks:
         self.full_requirement_set = requirement_set
         if requirement_set.level is not Level.FULL:
             self.full_requirement_set = Requirements(requirement_set.packs, Level.FULL, requirement_set.named, space.model.rules)
-        self.rules = frozenset(number for _, number in requirement_set.by_rule)
+        self.rules = requirement_set.rule_numbers
         self.recording = CHANGE in requirement_set.fields
         self.run = _first_value_of(space.model.moves.get(RUN))
         self._violations: dict[object, Violations] = {}
@@ -119,29 +116,20 @@ class Tasks:
         self._node_values_cache: dict[object, Mapping[str, Value | Absence]] = {}
         self.judged = 0
         self.watched: set[int] | None = None
-        self.take(tuple(self._make_tasks()))
 
-    def take(self, units: tuple[Task, ...]) -> None:
-        """Replace the tasks, for example with a variant that has detours."""
-        self.units = units
-        self.whole = [task for task in units if not task.on_nodes]
-        self.on_nodes = [task for task in units if task.on_nodes]
+        self.units = variant or tuple(self._make_tasks())
+        self.whole = [task for task in self.units if not task.nodes]
+        self.on_nodes = [task for task in self.units if task.nodes]
         self.groups = self._group_nodes()
-        self._violations.clear()
-        self._whole_values_cache.clear()
-        self._node_values_cache.clear()
         none = (0,) * len(self.on_nodes)
         nodes = tuple((NodeState(number, none), len(names)) for number, names in enumerate(self.groups))
         self.start = Point((0,) * len(self.whole), nodes, Records())
-
-    def _current_value(self, slot: FactRef) -> Current:
-        return self.space.current_value(slot)
 
     # The tasks.
 
     def _is_only_checked(self, slot: FactRef) -> bool:
         """Whether a slot is unknown, and is changed neither directly nor by a reset."""
-        if self._current_value(slot) is not None:
+        if self.space.current_value(slot) is not None:
             return False
         field, _ = slot
         return field in LISTINGS or not (self.space.is_set_by_plan(slot) or self._is_reset(slot))
@@ -167,14 +155,14 @@ class Tasks:
     def _has_own_work(self, slot: FactRef) -> bool:
         """Whether a slot gets its value by work of its own, and not by a check or a reset."""
         field, _ = slot
-        if field in LISTINGS or (self._current_value(slot) is None and not self.space.is_set_by_plan(slot)):
+        if field in LISTINGS or (self.space.current_value(slot) is None and not self.space.is_set_by_plan(slot)):
             return False
         return not self._is_reset(slot)
 
     def _make_tasks(self) -> Iterable[Task]:
         by_task: dict[tuple[str, object], list[FactRef]] = {}
         for slot, value in self.choice.items():
-            if self._has_own_work(slot) and self._current_value(slot) != value:
+            if self._has_own_work(slot) and self.space.current_value(slot) != value:
                 field, _ = slot
                 # Outside the nodes, one task covers all items that get the same value.
                 shared_value = None if FIELDS[field].listing == "nodes" else value
@@ -220,7 +208,7 @@ class Tasks:
 
     def base_value(self, slot: FactRef) -> Current:
         """Return a slot's initial value, including the values expected from checks."""
-        return self.expected_facts[slot] if slot in self.expected_facts else self._current_value(slot)
+        return self.expected_facts[slot] if slot in self.expected_facts else self.space.current_value(slot)
 
     def reset_by(self, slot: FactRef) -> dict[FactRef, Current]:
         """Return the slots that changing a slot resets, with their chosen values or `None`."""
@@ -233,16 +221,12 @@ class Tasks:
                 values[other] = self.choice.get(other)
         return values
 
-    @property
-    def _relevant_fields(self) -> frozenset[str]:
-        return frozenset(self.full_requirement_set.fields) | {field for field, _ in self.choice}
-
     # Node groups, and the values of each deployment.
 
     def _group_nodes(self) -> tuple[tuple[str, ...], ...]:
         """Group the names of nodes that no clause distinguishes, now or after any task."""
-        known_fields = (field for field in self._relevant_fields if field in FIELDS)
-        fields = [field for field in known_fields if FIELDS[field].listing == "nodes"]
+        relevant = {*self.full_requirement_set.fields, *(field for field, _ in self.choice)}
+        fields = [field for field in relevant if field in FIELDS and FIELDS[field].listing == "nodes"]
         grouped: dict[object, list[str]] = {}
         for item in self.base.nodes:
             distinctions = []
@@ -272,7 +256,7 @@ class Tasks:
         done = [(task, station) for task, station in progress if station]
         done.sort(key=lambda entry: (not entry[0].passing, entry[0].number))
         for task, station in done:
-            yield self.effects(task, station, name if task.on_nodes else None)
+            yield self.effects(task, station, name if task.nodes else None)
 
     def _node_values(self, state: NodeState, whole: tuple[int, ...]) -> Mapping[str, Value | Absence]:
         key = (state, whole)
@@ -359,25 +343,20 @@ class Tasks:
             for effects in self._effects_in_order(whole, stations, name):
                 new_values.update({(field, item): value for (field, item), value in effects.items() if item == name})
         # During a rollout, a node keeps its own release until its turn.
-        on_nodes = self._base_with({(field, item): value for (field, item), value in new_values.items() if item in nodes})
-        resulting = self._base_with(new_values).with_nodes(node for node in on_nodes.nodes if node.name not in offline)
+        on_nodes = self.base_with({(field, item): value for (field, item), value in new_values.items() if item in nodes})
+        resulting = self.base_with(new_values).with_nodes(node for node in on_nodes.nodes if node.name not in offline)
         if records == Records():
             return resulting
         changes = resulting.listing("changes")
-        return resulting.with_listing("changes", changes._replace(items=(*changes.items, *changed_items(self.recorded(records)))))
+        items = list(changes.items)
+        for name, values in self.recorded(records):
+            items.append(item_of(name, {field: fact_for(value) for field, value in values.items()}))
+        return resulting.with_listing("changes", changes._replace(items=tuple(items)))
 
-    def _base_with(self, new_values: Mapping[FactRef, Current]) -> Deployment:
+    def base_with(self, new_values: Mapping[FactRef, Current]) -> Deployment:
+        """Return the initial deployment with other values, where `None` is unknown."""
         chosen = {slot: value for slot, value in new_values.items() if value is not None}
         return changed(self.base, chosen, [slot for slot in new_values if slot not in chosen])
-
-
-def changed_items(found: Iterable[tuple[str, Mapping[str, Value | Absence]]]) -> tuple[Item, ...]:
-    """Return items with these values and no sources."""
-    items = []
-    for name, values in found:
-        facts = {field: Absent() if value is ABSENT else Known(value) for field, value in values.items()}
-        items.append(Item(name, facts, dict(values)))
-    return tuple(items)
 
 
 def _first_value_of(move: Move | None) -> Value | None:
