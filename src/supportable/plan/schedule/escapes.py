@@ -1,4 +1,7 @@
-"""Finds the migrations that cure nothing, and only lead to where a failing rule does not apply."""
+"""Keeps a plan from escaping a rule instead of meeting it: by other software, by another setting than the fix, or without a feature.
+
+A *slot* is a field with the node or item that it is about. A result's `choice` gives slots their new values; 0 turns a feature off.
+"""
 
 from __future__ import annotations
 
@@ -7,25 +10,29 @@ from collections.abc import Collection
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.conditions import Always, Same
 from supportable.facts.field_names import HYPERVISOR, SERVICE
+from supportable.facts.fields import FIELDS
 from supportable.plan.schedule.migration import ARCHITECTURE, MIGRATION_FIELDS
-from supportable.plan.schedule.target_search import TargetResult
+from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
 from supportable.plan.search.requirements import Requirement
+from supportable.plan.search.search_space import CHECKED, SearchSpace
 from supportable.policy.engine.compile import CODE_TRUE, listings_of
 from supportable.verdict.deciding import FactRef
 
+CORRECTIONS = ("setting", "cluster-setting", "offline-setting")
+"""The kinds of work that are preferred to the loss of a feature, on any number of nodes."""
+
 
 def find_escapes(result: TargetResult) -> tuple[FactRef, ...]:
-    """Return the slots of the software that a plan replaces although it is not the problem."""
+    """Return the slots of the software that a plan replaces although it is not the problem, only so that a rule no longer applies."""
     space = result.planner.space
     replaced = result.changed_fields.intersection((*MIGRATION_FIELDS, HYPERVISOR)).difference(space.allow)
     return space.slots_of(field for field in sorted(replaced) if _only_escapes(field, result))
 
 
 def _only_escapes(field: str, result: TargetResult) -> bool:
-    planner = result.planner
-    resets = planner.space.model.moves[field].resets
-    others = {slot: value for slot, value in result.choice.items() if slot[0] not in (field, *resets)}
-    rules = planner.space.requirements(planner.unmet_after(others))
+    space = result.planner.space
+    resets = space.model.moves[field].resets
+    rules = result.list_unmet_without(space.slots_of((field, *resets)))
     # The fields that each rule requires, of the rules that would fail without this migration.
     faults = [set(fields_required(rule.clause, rule.pack)) for rule in rules]
     if field == HYPERVISOR:
@@ -63,3 +70,91 @@ def _accepted_fields(result: TargetResult) -> set[str]:
             if clause.kind == "requirement" and code == CODE_TRUE:
                 accepted.update(fields_required(clause, compiled.pack))
     return accepted
+
+
+def follow_fixes(search: TargetSearch, result: TargetResult) -> TargetResult:
+    """Prefer the settings that the fixes name to cheaper ones with which the rules merely no longer fail. Later searches do so too."""
+    excluded, following = search.excluded, result
+    while others := [field for field in following.changed_fields if _replaces_a_fix(field, following)]:
+        slots = following.planner.space.slots_of(others)
+        search.excluded = search.excluded | {(slot, CHECKED) for slot in slots}
+        following = search.cheapest(opened=result.opened)
+    more_work = following.changed_fields - result.changed_fields
+    if following.exists and more_work.issubset(result.planner.space.exceptions.fixed):
+        return following
+    # The user's options, or another rule, stand against the fix.
+    search.excluded = excluded
+    return result
+
+
+def _replaces_a_fix(field: str, result: TargetResult) -> bool:
+    """Return whether a setting is changed only for rules whose fixes set other fields."""
+    space = result.planner.space
+    move, fixed = space.move(field), space.exceptions.fixed
+    if not fixed or field in fixed or field in space.allow:
+        return False
+    if move is None or field in PLATFORMS:
+        return False
+    rules = result.list_unmet_without(space.slots_of([field]))
+    offered = [dict(rule.clause.effects.sets) for rule in rules]
+    if move.later:
+        # The rule's general fix sets it, but the fix for this system's cause does not.
+        return any(field in fields for fields in offered)
+    return bool(offered) and all(fields and field not in fields for fields in offered)
+
+
+def keep_features(search: TargetSearch, result: TargetResult) -> TargetResult:
+    """Return a plan that keeps each feature whose rules can be met by settings.
+
+    A SLES cluster with SBD has too short a `stonith-watchdog-timeout`. Removing SBD would make the rules on it no longer apply, and often
+    costs fewer points. The plan should say "Raise stonith-watchdog-timeout to 24 seconds" instead. So the search is run again without the
+    option to remove SBD, and its result is taken if it needs only settings.
+
+    Those features stay in `search.excluded`, so that later searches keep them too.
+    """
+    for slot in list(result.choice):
+        features = _find_features_at_stake(slot, result)
+        if not features:
+            continue
+        excluded_before = search.excluded
+        # To exclude `CHECKED` for a slot takes away all its options, so the feature stays as it is.
+        search.excluded = excluded_before | {(feature, CHECKED) for feature in features}
+        with_features = search.cheapest(opened=result.opened)
+        if with_features.exists and _adds_only_settings(with_features, result):
+            result = with_features
+        else:
+            search.excluded = excluded_before
+    return result
+
+
+def _adds_only_settings(plan: TargetResult, compared_to: TargetResult) -> bool:
+    further_fields = plan.changed_fields - compared_to.changed_fields
+    further_moves = [plan.planner.space.move(field) for field in further_fields]
+    return all(move is not None and move.work in CORRECTIONS for move in further_moves)
+
+
+def _find_features_at_stake(slot: FactRef, result: TargetResult) -> list[FactRef]:
+    """If a plan turns this feature off only so that some rules no longer apply, return all features that make them apply.
+
+    They are kept together, or the next search could evade the same rules by turning off another of them.
+    """
+    space = result.planner.space
+    is_turned_off = result.choice.get(slot) == 0
+    if not is_turned_off or not _is_used_feature(slot, space):
+        return []
+    evaded_rules = result.list_unmet_without([slot])
+    # A rule says "where A, B is required". Its `fields` are those of both parts.
+    required_fields = {field for rule in evaded_rules for field in fields_required(rule.clause, rule.pack)}
+    feature_field, _ = slot
+    if feature_field in required_fields:
+        return []  # A rule forbids the feature itself, so turning it off is the fix.
+    condition_fields = {field for rule in evaded_rules for field in rule.fields} - required_fields
+    return [other for other in space.slots_of(condition_fields) if _is_used_feature(other, space)]
+
+
+def _is_used_feature(slot: FactRef, space: SearchSpace) -> bool:
+    value = space.current_value(slot)
+    field, _ = slot
+    is_feature = field in FIELDS and FIELDS[field].feature
+    is_in_use = isinstance(value, int) and value > 0
+    return is_feature and is_in_use and space.is_change(slot)

@@ -6,7 +6,7 @@ cheapest values that meet both. Clauses on which a document is silent may be `op
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
@@ -92,6 +92,11 @@ class TargetResult(NamedTuple):
     def answer(self, answers: ResultEvaluator) -> Answer:
         """Return the answer for the result of the plan."""
         return answers.answer_for(result_of(answers.read, self.planner, self.choice))
+
+    def list_unmet_without(self, slots: Collection[FactRef]) -> list[Requirement]:
+        """Return the requirements that would be unmet if the plan left these slots alone."""
+        other_changes = {slot: value for slot, value in self.choice.items() if slot not in slots}
+        return self.planner.space.requirements(self.planner.unmet_after(other_changes))
 
     def conflict(self) -> list[Requirement]:
         """If it is proven that there is no plan, return a smallest set of requirements that cannot all be met."""
@@ -264,8 +269,7 @@ def _changes_design_needlessly(result: TargetResult) -> bool:
     space = result.planner.space
     if TOPOLOGY not in result.changed_fields or TOPOLOGY in space.allow:
         return False
-    other_changes = {slot: value for slot, value in result.choice.items() if slot != _TOPOLOGY_SLOT}
-    rules = space.requirements(result.planner.unmet_after(other_changes))
+    rules = result.list_unmet_without([_TOPOLOGY_SLOT])
     return bool(rules) and not any(_objects_to_design(rule) for rule in rules)
 
 

@@ -6,15 +6,11 @@ combination: only an explicit prohibition blocks a plan.
 
 from __future__ import annotations
 
-from typing import NamedTuple
-
 from supportable.answer.answer import Answer
 from supportable.facts.conditions import Count
 from supportable.facts.field_names import MINOR
 from supportable.plan.schedule.after import ResultEvaluator
-from supportable.plan.schedule.escapes import find_escapes
-from supportable.plan.schedule.features import keep_features
-from supportable.plan.schedule.following_fixes import follow_fixes
+from supportable.plan.schedule.escapes import find_escapes, follow_fixes, keep_features
 from supportable.plan.schedule.minor_updates import prefer_newest_minor
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
 from supportable.plan.search.requirements import may_be_silent
@@ -31,18 +27,12 @@ PLATFORMS_MAX = 4
 """The most plans with other platforms that are compared."""
 
 
-class _Candidate(NamedTuple):
-    result: TargetResult
-    is_less_covered: bool
-    """Whether the documents leave more questions open after the plan than before it."""
-
-
 def plan_for_today(search: TargetSearch, answers: ResultEvaluator, before: Answer) -> TargetResult:
     """Return the cheapest plan for today, preferring one that leaves no more questions uncovered than `before`.
 
     Later searches avoid the platforms that were rejected for that reason.
     """
-    candidates: list[_Candidate] = []
+    candidates: list[TargetResult] = []
     for _ in range(PLATFORMS_MAX):
         result = _cheapest_cure(search)
         if not result.exists:
@@ -55,13 +45,16 @@ def plan_for_today(search: TargetSearch, answers: ResultEvaluator, before: Answe
         # A single candidate needs no answer for comparison.
         has_rivals = bool(new_platforms or candidates)
         is_less_covered = has_rivals and len(result.answer(answers).not_covered) > len(before.not_covered)
-        candidates.append(_Candidate(result, is_less_covered))
-        if not (is_less_covered and new_platforms):
+        if not is_less_covered:
+            candidates = [result]
+            break
+        candidates.append(result)
+        if not new_platforms:
             break
         search.excluded |= new_platforms
     if not candidates:
         return result
-    best = min(candidates, key=lambda candidate: (candidate.is_less_covered, candidate.result.cost)).result
+    best = min(candidates, key=lambda candidate: candidate.cost)
     search.excluded -= set(best.choice.items())
     if not search.terms.has_own_prices:
         best = follow_fixes(search, best)
