@@ -23,6 +23,13 @@ from supportable.policy.tables.procedures import NumberedReleases, Release, numb
 UPDATES_OF = {"workload.service_pack": RELEASE, "workload.cumulative_update": RELEASE, "nodes.os.service_pack": SYSTEM, MINOR: SYSTEM}
 """Maps each update field to its release field."""
 
+RELEASE_SPECIFIC = frozenset(
+    f"{prefix}.{what}"
+    for prefix in ("workload", "nodes.os")
+    for what in ("service_pack", "cumulative_update", "update_rollup", "minor_release", "build", "version")
+)
+"""Fields whose numbers are meaningful only within one release."""
+
 
 def releases_for(field: str, known: Known) -> NumberedReleases | None:
     """Return the releases of the product that has its version in a field of this deployment and node."""

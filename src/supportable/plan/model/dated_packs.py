@@ -7,7 +7,6 @@ from pathlib import Path
 
 from supportable.facts.deployment import Deployment
 from supportable.policy.cache import Cache
-from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import compiled_with_topics, with_topics
 from supportable.policy.folders.pack_files import pack_folders
@@ -35,16 +34,14 @@ class PacksByDay:
         for place, compiled in enumerate(self.today):
             if issuers is None or compiled.pack.issuer in issuers:
                 if place not in self._dated:
-                    written = self._narrowed(self._cache.whole(self._folders[place]))
+                    whole = self._cache.whole(self._folders[place])
+                    (written,) = narrowed([whole], [doc.id for doc in whole.documents if doc.id in self.question.documents])
                     self._dated[place] = PackDays(with_topics(written, self._topics), self._opened(place), None, self.question.known)
                 yield self._dated[place]
 
     def on(self, day: str, issuers: Collection[str] | None = None) -> list[Compiled]:
         """Return the packs of these issuers, or of all, as in effect on a date."""
         return [pack.base if day == self.question.as_of else pack.on(day) for pack in self.dated(issuers)]
-
-    def _narrowed(self, pack: Pack) -> Pack:
-        return narrowed([pack], [doc.id for doc in pack.documents if doc.id in self.question.documents])[0]
 
     def _opened(self, place: int) -> Compiled:
         if self.today[place].skipped is None:

@@ -6,12 +6,12 @@ Invalid entries are reported and skipped. An entry for a kind of work or a field
 
 from __future__ import annotations
 
-from supportable.facts.fact import Absence, Value
+from supportable.evidence.names import understand
+from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, date_of, known_keys, near, required_scalar
-from supportable.files.yaml_nodes import Node, Scalar, Table
+from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.plan.model.cost_model import LOOK, UNUSUAL, Model, Move, Price, Rule, Work
-from supportable.plan.model.named_values import with_identifiers
 from supportable.policy.parsing.parse_entries import is_field
 from supportable.policy.parsing.parse_moves import MOVE_KEYS, field_list, parse_move, parse_rule_condition, parse_value_list, yes_of
 from supportable.policy.tables.moves import resets_itself
@@ -41,7 +41,9 @@ def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
     name = required_scalar(tree, "model", problems, "write `model: NAME`")
     work = {**under.work, **_parse_work(tree, problems)}
     moves, given = _parse_moves_and_given(tree, under, work, problems)
-    _check_cycles(tree, moves, problems)
+    for key, _ in _pairs(tree, "fields", problems):
+        if resets_itself(key.text, moves):
+            problems.add(f"the `resets` of `{key.text}` form a cycle", key.place, "remove one of the `resets`")
     new_rules = _parse_rules(tree, problems)
     new_ids = {rule.id for rule in new_rules}
     kept_rules = [rule for rule in under.rules if rule.id not in new_ids]
@@ -103,14 +105,8 @@ def _parse_usual_values(tree: Table, problems: Problems) -> dict[str, tuple[Valu
     usual = {}
     for key, node in _pairs(tree, "usual", problems):
         if is_field(key.text, key.place, problems):
-            usual[key.text] = parse_value_list(key.text, with_identifiers(node, key.text), f"`usual` for `{key.text}`", problems)
+            usual[key.text] = parse_value_list(key.text, _with_identifiers(node, key.text), f"`usual` for `{key.text}`", problems)
     return usual
-
-
-def _check_cycles(tree: Table, moves: dict[str, Move], problems: Problems) -> None:
-    for key, _ in _pairs(tree, "fields", problems):
-        if resets_itself(key.text, moves):
-            problems.add(f"the `resets` of `{key.text}` form a cycle", key.place, "remove one of the `resets`")
 
 
 def _parse_rules(tree: Table, problems: Problems) -> list[Rule]:
@@ -125,8 +121,8 @@ def _parse_rules(tree: Table, problems: Problems) -> list[Rule]:
         if if_node is None or then_node is None:
             problems.add("`if` or `then` is missing", node.place, "write conditions as in a pack")
             continue
-        applies = parse_rule_condition(key.text, with_identifiers(if_node), problems)
-        requires = parse_rule_condition(key.text, with_identifiers(then_node), problems)
+        applies = parse_rule_condition(key.text, _with_identifiers(if_node), problems)
+        requires = parse_rule_condition(key.text, _with_identifiers(then_node), problems)
         before = ""
         before_node = node.get("before")
         if before_node is not None:
@@ -179,7 +175,7 @@ def _parse_field_move(key: Scalar, node: Node, work: dict[str, Work], problems: 
         problems.add(f"the entry for `{key.text}` must be a mapping", node.place, "write `{work: ...}`")
         return None
     known_keys(node, MOVE_KEYS, problems)
-    pairs = [(name, with_identifiers(value, key.text) if name.text == "to" else value) for name, value in node.pairs]
+    pairs = [(name, _with_identifiers(value, key.text) if name.text == "to" else value) for name, value in node.pairs]
     return parse_move(key, node._replace(pairs=pairs), work, problems)
 
 
@@ -192,3 +188,22 @@ def _pairs(tree: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node
         problems.add(f"`{key}` must be a mapping", node.place, "write one `NAME: ...` per line below it")
         return []
     return node.pairs
+
+
+def _with_identifiers(node: Node, field: str | None = None) -> Node:
+    """Return the tree with identifiers such as `rhel-9` in place of names such as `RHEL 9`. `field` is the one that its values belong to.
+
+    Unrecognised text is left for the parser to report.
+    """
+    match node:
+        case Table(pairs, place):
+            return Table([(key, _with_identifiers(value, key.text if key.text in FIELDS else field)) for key, value in pairs], place)
+        case Items(items, place):
+            return Items([_with_identifiers(item, field) for item in items], place)
+        case Scalar(text, place) if field is not None and FIELDS[field].values and text not in (*FIELDS[field].values, "none"):
+            value = understand(text, field=field).fields.get(field)
+            if value is None:
+                return node
+            return Scalar("none" if value is ABSENT else str(value), place, node.quoted)
+        case _:
+            return node

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from supportable.answer.life_cycle.minor_fixes import find_newest_minors
 from supportable.evidence.names.keys import label
 from supportable.facts.builds import CUMULATIVE_UPDATE, builds_by_release
-from supportable.facts.conditions import All, Always, Any, Condition, Every, Is, Not, Order, Row
+from supportable.facts.conditions import All, Always, Any, Condition, Every, Is, Not, Order
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import MINOR, RELEASE, SYSTEM
@@ -116,13 +116,9 @@ def _forbid_unreleased(packs: Iterable[Pack]) -> Iterator[Rule]:
             for table in pack.matrices:
                 if table.id not in matrices_read(clause):
                     continue
-                rows = [_condition_of(row) for row in table.rows if row.listed and not row.over]
-                if rows:
-                    yield _forbid(table.id, Any(tuple(rows)), table.columns)
-
-
-def _condition_of(row: Row) -> Condition:
-    return All(tuple(cell for cell in row.cells if cell is not None))
+                rows = [row for row in table.rows if row.listed and not row.over]
+                if conditions := tuple(All(tuple(cell for cell in row.cells if cell is not None)) for row in rows):
+                    yield _forbid(table.id, Any(conditions), table.columns)
 
 
 def _tie_versions_to_products(products: tuple[NumberedReleases, ...]) -> Iterator[Rule]:

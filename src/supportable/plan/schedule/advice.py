@@ -11,13 +11,15 @@ from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.caveats import EndedFixes
+from supportable.answer.recommendation import BUILD_LEAD_DAYS, UPGRADE_LEAD_DAYS
 from supportable.answer.status import NOT_SUPPORTED
 from supportable.facts.dates import add_days, next_date
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import RELEASE, SYSTEM_SERVICE_PACK
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import implies_cluster, is_machine, is_single_server
+from supportable.plan.model.estimates import HOURS_A_DAY
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import Deadline, deadline_of, earliest, first_deadline
 from supportable.plan.schedule.hazards import Hazard, find_hazards
@@ -26,7 +28,6 @@ from supportable.plan.schedule.offers import Offer, offers_of
 from supportable.plan.schedule.partial_work import slots_of
 from supportable.plan.schedule.route import NO_ROUTE, ON_NEW_MACHINES, Route
 from supportable.plan.schedule.scheduled_step import ScheduledStep
-from supportable.plan.schedule.short_time import ShortTime, estimate_finish
 from supportable.plan.schedule.target_search import TargetResult
 from supportable.plan.schedule.timetable import IMMINENT_DAYS as IMMINENT_DAYS
 from supportable.plan.schedule.timetable import Phase as Phase
@@ -39,6 +40,17 @@ from supportable.upgrades.releases import is_later
 
 OFFER_DAYS_MIN = 30
 """Extended support that ends within fewer days buys no time."""
+
+
+class ShortTime(NamedTuple):
+    """The first deadline that the work is likely to miss, and the day on which all late work may be finished."""
+
+    deadline: Deadline
+    finished: str
+
+    def needs(self, offer: Offer) -> bool:
+        """Return whether an offer is still to be bought, for a product whose support ends before the work is finished."""
+        return not offer.bought and (offer.ends or "") < self.finished
 
 
 class Advice(NamedTuple):
@@ -159,7 +171,7 @@ def find_short_time(phases: Sequence[Phase], answers: ResultEvaluator) -> ShortT
     late = []
     for count, phase in enumerate(phases, 1):
         deadline = Deadline(phase.ends or phase.by, phase.because) if phase.by else phase.at_latest
-        finished = estimate_finish(_steps_of(phases[:count]), node_count=len(answers.known.nodes), start=answers.as_of)
+        finished = _estimate_finish(_steps_of(phases[:count]), node_count=len(answers.known.nodes), start=answers.as_of)
         if deadline is not None and deadline.day < finished:
             late.append(ShortTime(deadline, finished))
     return ShortTime(late[0].deadline, late[-1].finished) if late else None
@@ -286,3 +298,17 @@ def as_advised(way: Alternative, advice: Advice) -> Alternative:
 
 def _steps_of(phases: Sequence[Phase]) -> list[ScheduledStep]:
     return [done for phase in phases for done in phase.steps]
+
+
+def _estimate_finish(steps: Sequence[ScheduledStep], *, node_count: int, start: str) -> str:
+    """Return the day on which some steps can be finished, one after the other."""
+    hours = lead_days = 0
+    for done in steps:
+        times = (len(done.step.items) or node_count) if done.per_node else 1
+        hours += done.price.effort * times
+        if done.builds:
+            lead_days = BUILD_LEAD_DAYS
+        elif done.hosts or done.step.field in (*MIGRATION_FIELDS, SYSTEM_SERVICE_PACK):
+            lead_days = max(lead_days, UPGRADE_LEAD_DAYS)
+    working_days = hours // HOURS_A_DAY
+    return add_days(start, lead_days + working_days * 7 // 5)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.facts.fact import ABSENT
+from supportable.facts.fact import ABSENT, Known
 from supportable.facts.field_names import (
     MINOR,
     RELEASE,
@@ -22,8 +22,6 @@ from supportable.plan.schedule.migration import (
     is_for_new_system,
     migrates_application,
 )
-from supportable.plan.schedule.node_groups import move_together
-from supportable.plan.schedule.node_states import main_field_of
 from supportable.plan.schedule.partial_work import new_value, new_values
 from supportable.plan.schedule.schedule import Schedule
 from supportable.plan.schedule.scheduled_step import ScheduledStep
@@ -31,6 +29,7 @@ from supportable.plan.search.steps import Step
 from supportable.upgrades.catching_up import find_catch_up_among
 from supportable.upgrades.parts import Hop, Method
 from supportable.upgrades.releases import UPDATES_OF, is_later, releases_between
+from supportable.upgrades.routes import changed_field
 from supportable.upgrades.way import can_skip_short_term
 
 
@@ -186,7 +185,7 @@ def _upgrade_system_for(schedule: Schedule, release_step: Step, phase: Sequence[
 def _update_application(schedule: Schedule, release_step: Step, phase: Sequence[Step]) -> Iterator[ScheduledStep]:
     """Install the updates with which the way to a release begins. Without them, the present release may run on no later system."""
     for hop in schedule.way_of(release_step, phase).through:
-        is_update = UPDATES_OF.get(main_field_of(hop.change)) == RELEASE
+        is_update = UPDATES_OF.get(changed_field(hop.change)) == RELEASE
         if not is_update or not _runs_after(schedule, hop, release_step):
             return
         yield schedule.on_the_way(hop, release_step)
@@ -211,3 +210,40 @@ def _runs_after(schedule: Schedule, hop: Hop, step: Step) -> bool:
     trial = schedule.fork()
     trial.on_the_way(hop, step)
     return trial.runs_on_system()
+
+
+def move_together(steps: Sequence[Step], *, new_cluster: bool = False) -> list[Step]:
+    """Return one step for all nodes of a product, the oldest first. The search has a step for each old release.
+
+    A `new_cluster` also replaces the nodes of other products.
+    """
+    merged: list[Step] = []
+    for step in steps:
+        for place, other in enumerate(merged):
+            if step.field not in RELEASES_OF_A_NODE or (step.field, step.values) != (other.field, other.values):
+                continue
+            if _is_older(step, other):
+                merged[place] = _join(step, other)
+                break
+            if _is_older(other, step) or (new_cluster and step.field == SYSTEM):
+                merged[place] = _join(other, step)
+                break
+        else:
+            merged.append(step)
+    return merged
+
+
+def _is_older(step: Step, other: Step) -> bool:
+    (_, own), (_, others) = step.old[0], other.old[0]
+    return isinstance(own, Known) and isinstance(others, Known) and is_later(step.field, own.value, others.value)
+
+
+def _join(first: Step, second: Step) -> Step:
+    needed = {rule.number: rule for rule in (*first.needed, *second.needed)}
+    return first._replace(
+        items=first.items + second.items,
+        old=first.old + second.old,
+        price=first.price.plus(second.price),
+        cost=first.cost + second.cost,
+        needed=tuple(needed.values()),
+    )

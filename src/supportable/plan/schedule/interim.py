@@ -18,7 +18,6 @@ from supportable.pages.words import joined, printable
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.carrying_out import fork_after
 from supportable.plan.schedule.due_dates import Deadline, end_of_replaced
-from supportable.plan.schedule.node_states import main_field_of
 from supportable.plan.schedule.partial_work import new_value, new_values
 from supportable.plan.schedule.route import main_field, with_its_updates
 from supportable.plan.schedule.schedule import Schedule
@@ -27,6 +26,7 @@ from supportable.plan.search.steps import Step
 from supportable.upgrades.pairs import Pair
 from supportable.upgrades.parts import Hop, Method, Prerequisite
 from supportable.upgrades.releases import UPDATES_OF, is_later, releases_between
+from supportable.upgrades.routes import changed_field
 
 WORTH_DAYS = 365
 """A rolling upgrade or an update is offered if it postpones the migration by at least this many days."""
@@ -134,12 +134,12 @@ def upgrades_of_check(schedule: Schedule, replaced: Sequence[Step]) -> tuple[Sch
     goals: list[Known] = [dict(target.facts) for target in targets]
     goals += [new_values([step]) for step in wanted if step.field in (RELEASE, SYSTEM)]
     # The application goes first, because `check` tries it on the present system.
-    goals.sort(key=lambda goal: main_field_of(goal) != RELEASE)
+    goals.sort(key=lambda goal: changed_field(goal) != RELEASE)
     upgrades = []
     for goal in goals:
         # A goal lists its own release first, and then the releases of other products that must be there before it.
         for field, release in reversed(list(goal.items())):
-            step = steps.get(field, steps[main_field_of(goal)])
+            step = steps.get(field, steps[changed_field(goal)])
             comes_with_its_release = UPDATES_OF.get(field) in goal
             if comes_with_its_release or not is_later(field, schedule.facts(step.items).get(field), release):
                 continue

@@ -13,6 +13,7 @@ from supportable.answer.next_step import NOTICE_DAYS
 from supportable.answer.stack_row import RowStatus
 from supportable.facts.dates import add_days, next_date
 from supportable.facts.fact import Absence, Value
+from supportable.facts.field_names import EDITION
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.longest import LongestSearch, count_upgrades, find_silent_clauses, replaced_fields
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
@@ -23,8 +24,6 @@ from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import UPDATES_OF, releases_for
 from supportable.upgrades.releases import is_later as is_later_release
 from supportable.upgrades.successors import is_in_support, successors_of
-
-_EDITION = "workload.edition"
 
 COST_FACTOR_MAX = 1.25
 """A much longer-lasting plan is preferred if it costs at most this multiple of the cheapest, to avoid migrating twice."""
@@ -143,13 +142,13 @@ class _LastingSearch:
     def best(self, longer: Sequence[str]) -> TargetResult:
         """Return the best plan. An upgrade could bring another edition at no cost, but does so only if no setting will do."""
         best = self._cheapest_lasting(longer)
-        slot = (_EDITION, None)
+        slot = (EDITION, None)
         edition = best.planner.space.current_value(slot)
         changes_edition = edition is not None and best.choice.get(slot, edition) != edition
         if not changes_edition or slot not in best.planner.reset_slots(best.choice):
             return best
         fixed = self.search.fixed_platforms
-        self.search.fixed_platforms = (*fixed, _EDITION)
+        self.search.fixed_platforms = (*fixed, EDITION)
         same_edition = self._cheapest_lasting(longer)
         self.search.fixed_platforms = fixed
         release_slots = [(field, owner) for field, owner in best.choice if field in MIGRATION_FIELDS]

@@ -41,7 +41,8 @@ def find_minimums(done: ScheduledStep, phase: Sequence[ScheduledStep], packs: It
                 continue
             current_rows = [row for row in table.rows if not row.over]
             rows = [row for row in current_rows if _fits_apart_from(field, row, facts)]
-            if not any(_has_cell_for(changed_fields, row) for row in rows):
+            tested_fields = {cell.field for row in rows for cell in row.cells if cell is not None}
+            if changed_fields.isdisjoint(tested_fields):
                 continue
             version = _find_lowest(rows, table.columns.index(field))
             if version is not None:
@@ -64,10 +65,6 @@ def _list_version_columns(pack: Pack) -> list[tuple[Clause, Matrix, str]]:
 def _fits_apart_from(field: str, row: Row, facts: Known) -> bool:
     cells = [cell for cell in row.cells if cell is not None]
     return all(fits(cell, facts) for cell in cells if cell.field != field)
-
-
-def _has_cell_for(fields: set[str], row: Row) -> bool:
-    return any(cell is not None and cell.field in fields for cell in row.cells)
 
 
 def _find_lowest(rows: Sequence[Row], column: int) -> Value | None:

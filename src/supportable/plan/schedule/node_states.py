@@ -20,10 +20,10 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.scopes import Known
 from supportable.facts.single_server import is_machine
-from supportable.plan.model.exceptions import RELEASE_SPECIFIC
 from supportable.plan.schedule.some_nodes import on_some_nodes
 from supportable.upgrades.catching_up import find_lag, list_members
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import RELEASE_SPECIFIC, UPDATES_OF
+from supportable.upgrades.routes import changed_field
 from supportable.upgrades.way import view_after
 
 
@@ -58,7 +58,7 @@ class NodeStates(NamedTuple):
     def list_lacking(self, change: Known, items: Sequence[str]) -> tuple[str, ...]:
         """Return those of a step's nodes that have not yet reached a change on its way."""
         start = self.views_of(items)[0]
-        if not items and main_field_of(change) in RELEASES_OF_A_NODE:
+        if not items and changed_field(change) in RELEASES_OF_A_NODE:
             # A step for the application names no nodes, but its way may lead through an update of their operating system.
             items = list(self.views)
         return tuple(name for name in items if not _has_reached(self.views.get(name, {}), change, start))
@@ -106,14 +106,9 @@ def states_before_plan(deployment: Deployment, known: Deployment) -> NodeStates:
     return NodeStates(views, at_start, node_count, assumed_fields)
 
 
-def main_field_of(change: Known) -> str:
-    """Return the field that a hop changes. Its other fields only come with that one."""
-    return next(iter(change))
-
-
 def _has_reached(node: Known, change: Known, start: Known) -> bool:
     """Return whether a node has the release or update to which a change leads from a start, or a later one."""
-    field = main_field_of(change)
+    field = changed_field(change)
     release_field = UPDATES_OF.get(field, field)
     target = view_after(start, change)
     has_same_values = all(node.get(level) == target.get(level) for level in (release_field, field))

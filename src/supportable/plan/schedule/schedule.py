@@ -17,7 +17,6 @@ from supportable.facts.field_names import (
     SYSTEM,
 )
 from supportable.facts.scopes import Known, fits
-from supportable.plan.model.exceptions import RELEASE_SPECIFIC
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.companions import is_left_open, is_relied_on, list_changed_along, list_chosen_with
 from supportable.plan.schedule.hop_steps import is_reached, price_of, slots_on_nodes, steps_for_hop
@@ -34,7 +33,7 @@ from supportable.upgrades.outdated import carries_over
 from supportable.upgrades.pairs import Pair, look_up_pair
 from supportable.upgrades.parts import Hop, Method, Way
 from supportable.upgrades.prerequisites import without_migration_notes
-from supportable.upgrades.releases import UPDATES_OF, release_name, releases_for
+from supportable.upgrades.releases import RELEASE_SPECIFIC, UPDATES_OF, release_name, releases_for
 from supportable.upgrades.way import view_after, way_between
 
 __all__ = ["Schedule", "ScheduledStep"]

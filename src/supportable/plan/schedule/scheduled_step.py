@@ -21,7 +21,6 @@ from supportable.facts.field_names import (
 from supportable.facts.programs import Presence, Program
 from supportable.facts.scopes import Known
 from supportable.plan.model.cost_model import Price
-from supportable.plan.model.exceptions import RELEASE_SPECIFIC
 from supportable.plan.schedule.migration import (
     MIGRATION_FIELDS,
 )
@@ -29,6 +28,7 @@ from supportable.plan.search.steps import Step
 from supportable.policy.tables.procedures import Procedure, Setting, UpgradePath, numbered_releases
 from supportable.upgrades.pairs import Pair
 from supportable.upgrades.parts import Prerequisite
+from supportable.upgrades.releases import RELEASE_SPECIFIC
 
 
 class ProgramChange(NamedTuple):

@@ -15,7 +15,6 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import HYPERVISOR, NODE_RELEASE, RELEASE, SERVICE, SYSTEM, TOPOLOGY
 from supportable.plan.model.changing import changed
 from supportable.plan.model.cost_model import Model
-from supportable.plan.model.exceptions import SearchExceptions
 from supportable.plan.model.future_rules import is_later, later_packs
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.in_place import list_unreachable
@@ -26,6 +25,7 @@ from supportable.plan.search.conflicts import core_of
 from supportable.plan.search.requirements import may_be_silent
 from supportable.plan.search.search import NODES_MAX, Choice, Planner, SearchResult
 from supportable.plan.search.search_space import CHECKED, Requirement, Requirements, SearchSpace
+from supportable.plan.search.slots import SearchExceptions
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Compiled, Outcomes
 from supportable.policy.tables.procedures import host_fields

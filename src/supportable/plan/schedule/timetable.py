@@ -15,13 +15,12 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import MINOR, RELEASE, SYSTEM, TOPOLOGY
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.alternatives import alternative_in_place, alternative_on_new_cluster
-from supportable.plan.schedule.carrying_out import carry_out, go_to_first_stop
+from supportable.plan.schedule.carrying_out import carry_out, go_to_first_stop, move_together
 from supportable.plan.schedule.due_dates import Deadline, end_of_replaced, first_deadline
 from supportable.plan.schedule.interim import can_update, minor_update, postponing_update
 from supportable.plan.schedule.longest import GAIN_DAYS
 from supportable.plan.schedule.migration import MIGRATION_FIELDS, has_step_for
 from supportable.plan.schedule.minor_updates import find_due_update
-from supportable.plan.schedule.node_groups import move_together
 from supportable.plan.schedule.offers import Offer
 from supportable.plan.schedule.phases import DueWork, phases_of
 from supportable.plan.schedule.postponing import with_postponed, work_that_can_wait

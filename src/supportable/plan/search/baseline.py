@@ -39,7 +39,6 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.rolling_upgrades import list_stated_layers
 from supportable.facts.scopes import atoms_of, fits
 from supportable.plan.model.cost_model import Model
-from supportable.plan.model.exceptions import SearchExceptions
 from supportable.plan.model.option_values import Allowed
 from supportable.plan.model.successors import on_successor, with_newest_software
 from supportable.plan.search.assumed_slots import (
@@ -52,6 +51,7 @@ from supportable.plan.search.assumed_slots import (
 )
 from supportable.plan.search.excused_requirements import find_unknown_and_lifted, needs_more_nodes, reads_reset_fact
 from supportable.plan.search.search_space import Requirement, Requirements
+from supportable.plan.search.slots import SearchExceptions
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.tables.causes import find_cause

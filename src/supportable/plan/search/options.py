@@ -14,11 +14,10 @@ from supportable.facts.field_names import RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.plan.model.changing import Current
 from supportable.plan.model.cost_model import family, reaches, steps
-from supportable.plan.model.exceptions import RELEASE_SPECIFIC
 from supportable.plan.search.requirements import Option, Requirement, is_number_of_topic
 from supportable.plan.search.slots import Slots
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases
-from supportable.upgrades.releases import is_later, is_update, release_of
+from supportable.upgrades.releases import RELEASE_SPECIFIC, is_later, is_update, release_of
 from supportable.verdict.deciding import FactRef
 
 CHECKED = "looked at"

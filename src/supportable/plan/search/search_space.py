@@ -15,10 +15,9 @@ from supportable.facts.field_names import RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import Current, changed
 from supportable.plan.model.cost_model import Model, Move
-from supportable.plan.model.exceptions import SearchExceptions
 from supportable.plan.search.options import CHECKED, OptionFinder
 from supportable.plan.search.requirements import YOU, Atom, Option, Requirement, Requirements, is_number_of_topic
-from supportable.plan.search.slots import Slots
+from supportable.plan.search.slots import SearchExceptions, Slots
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, Listings, Outcomes, listings_of
 from supportable.verdict.deciding import FactRef
 

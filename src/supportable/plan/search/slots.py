@@ -7,18 +7,37 @@ A field of the whole deployment has the owner `None`. A listing has a slot too: 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from types import MappingProxyType
+from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Fact, Known, Value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import Current
 from supportable.plan.model.cost_model import Model, Move, Price, family
-from supportable.plan.model.exceptions import SearchExceptions
 from supportable.plan.search.requirements import Requirements
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases
 from supportable.upgrades.releases import later_releases, releases_for
 from supportable.upgrades.successors import releases_to_avoid
 from supportable.verdict.deciding import FactRef
+
+
+class SearchExceptions(NamedTuple):
+    """Exceptions to the normal search.
+
+    `open`: requirements that may stay unknown, because no change can answer what a document leaves open. `lifted`: requirements waived
+    by extended support. `usual`: slots with an assumed value, and the other usual values that they may take at no cost. `doubted`:
+    unknown slots that the plan sets to one of these values instead of checking them.
+    """
+
+    open: frozenset[int] = frozenset()
+    lifted: frozenset[int] = frozenset()
+    usual: Mapping[FactRef, tuple[Value | Absence, ...]] = MappingProxyType({})
+    doubted: Mapping[FactRef, tuple[Value | Absence, ...]] = MappingProxyType({})
+    supposed: Mapping[str, Value | Absence] = MappingProxyType({})
+    """Unknown fields, each with the value with which the answer found a failure. Hoping for another value does not resolve that."""
+    fixed: Mapping[str, tuple[Value | Absence, ...]] = MappingProxyType({})
+    """The values that the fixes of the failed rules offer. A plan changes these fields to no others."""
 
 
 class Slots:

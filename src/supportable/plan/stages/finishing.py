@@ -28,6 +28,7 @@ from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.catching_up import CatchUp, find_catch_up, find_catch_up_among, list_members
 from supportable.upgrades.pairs import Pair
 from supportable.upgrades.releases import UPDATES_OF, is_later
+from supportable.upgrades.routes import changed_field
 from supportable.upgrades.successors import longest_lasting
 from supportable.upgrades.way import can_skip_short_term
 
@@ -77,7 +78,7 @@ def _is_on_the_way(change: Known, newest: Known, request: Request) -> bool:
 def _schedule(begun: CatchUp, scope: Scope) -> Finishing | None:
     """Return the steps with which the nodes catch up; `None` if a plan cannot make this change."""
     space, answers = scope.search.planner(None, frozenset()).space, scope.answers
-    main_field = next(iter(begun.change))
+    main_field = changed_field(begun.change)
     if space.move(main_field) is None:
         return None
     choice = {}
@@ -125,7 +126,7 @@ def _is_safe(phase: Phase, begun: CatchUp, scope: Scope) -> bool:
 
 def _is_detour(phase: Phase, begun: CatchUp, members: Mapping[str, Known], as_of: str) -> bool:
     """Return whether the newest node has an update or a short-term release that is itself out of date, and that the others can skip."""
-    main_field = next(iter(begun.change))
+    main_field = changed_field(begun.change)
     is_out_of_date = any(main_field in failure.judged.required for failure in phase.steps[-1].failures)
     if not is_out_of_date:
         return False
