@@ -22,7 +22,6 @@ from supportable.facts.short_term import long_term_only
 from supportable.instances import rank_instances
 from supportable.plan.instances import find_unfit_systems
 from supportable.plan.model.loading import load_model as load_model
-from supportable.plan.model.option_values import Allowed as Allowed
 from supportable.plan.model.option_values import field_named as field_named
 from supportable.plan.model.option_values import values_by_field as values_by_field
 from supportable.plan.output.formats import FORMATS as FORMATS

@@ -9,7 +9,6 @@ from collections.abc import Callable, Iterator, Sequence
 
 from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
-from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.programs.main_instance import with_most_urgent_instance
 from supportable.answer.status import SUPPORTED
 from supportable.evidence.names.applications import read_application
@@ -41,7 +40,7 @@ from supportable.plan.stages.start import answer_with_warnings
 def plan_with_programs(shared: SharedWork, plan_main: PlanMain, known: Deployment, *, among_many: bool) -> Planned:
     """Return the plan for a system that has programs."""
     request, limits = shared.request, shared.request.limits.without_programs()
-    whole = with_most_urgent_instance(known, assessment_of(_judge(shared, known)).normalised.context_for)
+    whole = with_most_urgent_instance(known, assessment_of(shared.judge(known)).normalised.context_for)
     answers = shared.answers_on(shared.question.as_of, whole, involved=shared.issuers, brief=among_many)
     answers.documents = shared.question.documents
 
@@ -55,14 +54,9 @@ def plan_with_programs(shared: SharedWork, plan_main: PlanMain, known: Deploymen
     if among_many or shared.question.documents:
         before, warnings = answers.answer_for(whole), tuple[str, ...]()
     else:
-        before, warnings = answer_with_warnings(_judge(shared, whole), shared.asides)
+        before, warnings = answer_with_warnings(shared.judge(whole), shared.asides)
     advice = planned.advice._replace(before=before)
     return planned._replace(advice=advice, warnings=warnings, limits=request.limits, restrictions=tuple(request.limits.fields_by_option))
-
-
-def _judge(shared: SharedWork, deployment: Deployment) -> Judgement:
-    as_of, known = shared.question.as_of, shared.question.known
-    return make_judgement(deployment, shared.selected_packs, as_of=as_of, known=known, waivers=shared.waivers_on(as_of))
 
 
 def _avoid_unfit_systems(planned: Planned, plan_allowing: Callable[[Allowed], Planned]) -> Planned:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from copy import copy
 from functools import partial
 from typing import Self
 
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
+from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.recommendation import YEARS
 from supportable.errors import unknown_word
 from supportable.evidence.waiver import Waiver
@@ -64,7 +65,10 @@ class SharedWork:
         self.model = with_topic_moves(
             with_releases(model, (compiled.pack for compiled in self.packs.today)), topics, (pack.whole for pack in self.packs.dated())
         )
-        _check_issuers(request.issuers, {compiled.pack.issuer for compiled in self.packs.today})
+        known_issuers = {compiled.pack.issuer for compiled in self.packs.today}
+        for issuer in request.issuers:
+            if issuer not in known_issuers:
+                raise unknown_word(issuer, sorted(known_issuers), "vendor")
         self.selected_packs = [compiled for compiled in self.packs.today if not request.issuers or compiled.pack.issuer in request.issuers]
         self.issuers = tuple(dict.fromkeys(compiled.pack.issuer for compiled in self.selected_packs))
         self.requirement_sets: dict[object, RequirementsByDate] = {}
@@ -95,6 +99,11 @@ class SharedWork:
         then = self.question if day == self.question.as_of else self.question._replace(as_of=day, now="")
         return status_of(self._waivers, [compiled.pack for compiled in self.packs.on(day)], self._name, then)
 
+    def judge(self, deployment: Deployment) -> Judgement:
+        """Judge a deployment on the date of the plan."""
+        as_of, known = self.question.as_of, self.question.known
+        return make_judgement(deployment, self.selected_packs, as_of=as_of, known=known, waivers=self.waivers_on(as_of))
+
     def shared_on(self, day: str, *, brief: bool) -> SharedAnswers:
         """Return the cache of answers for a day."""
         return self._shared.setdefault((day, brief), SharedAnswers(brief=brief))
@@ -116,9 +125,3 @@ class SharedWork:
                 available=self.selected_packs,
             )
         return self._answering[key](deployment)
-
-
-def _check_issuers(named: Iterable[str], known: Iterable[str]) -> None:
-    for issuer in named:
-        if issuer not in known:
-            raise unknown_word(issuer, sorted(known), "vendor")

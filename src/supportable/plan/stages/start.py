@@ -8,7 +8,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
 from supportable.answer.details import add_details
-from supportable.answer.judgement import Judgement, make_judgement
+from supportable.answer.judgement import Judgement
 from supportable.answer.make import answer_of, with_asides
 from supportable.answer.output.notes import describe_remedies, list_notes
 from supportable.answer.steps.decide import decide
@@ -47,9 +47,7 @@ def find_start(shared: SharedWork, known: Deployment, answer: Answer | None, *, 
     """Judge a deployment on the date of the plan."""
     request, question = shared.request, shared.question
     model = without_false_resets(without_guessed_numbers(shared.model, known), known)
-    waivers = shared.waivers_on(question.as_of)
-    with_topics = with_unused(known, shared.topics)
-    judgement = make_judgement(with_topics, shared.selected_packs, as_of=question.as_of, known=question.known, waivers=waivers)
+    judgement = shared.judge(with_unused(known, shared.topics))
     memory = shared.shared_on(question.as_of, brief=among_many).memory
     baseline = baseline_of(judgement, model, request.want, request.certain, memory=memory)
     model = with_origins_reset(model, known, {field for failure in baseline.failures for field in failure.judged.fields})
