@@ -13,10 +13,8 @@ from supportable.answer.coverage.completeness import Gap
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
-from supportable.change.effect import effect_of
-from supportable.change.ends import end_of
 from supportable.change.parts import Change, Effect, End, Permission, Replacement, Result, Ruling, Shift, strictest
-from supportable.change.result import result_of
+from supportable.change.result import effect_of, end_of, result_of
 from supportable.facts.field_names import CLOUD, MINOR
 from supportable.policy.engine.compile import CODE_UNKNOWN
 

@@ -26,7 +26,7 @@ from supportable.facts.field_names import (
     TOPOLOGY,
     VIRTUAL,
 )
-from supportable.facts.fields import FIELDS, THIRD_PARTY, family_of
+from supportable.facts.fields import FIELDS, THIRD_PARTY
 from supportable.facts.named_components import Found
 from supportable.facts.node_releases import with_own_version
 from supportable.facts.restating import restate
@@ -52,11 +52,6 @@ def node_views(deployment: Deployment) -> list[Values]:
 def differing_fields(facts: Facts, node: Facts) -> set[str]:
     """Return the fields in which a node does not have these values yet."""
     return {field for field, value in facts.items() if node.get(field) != value}
-
-
-def is_another_system(old: Facts, new: Facts) -> bool:
-    """Return whether two operating systems are known to be different products, and not releases of one."""
-    return SYSTEM in old and family_of(old[SYSTEM]) != family_of(new[SYSTEM])
 
 
 def is_another_platform(node: Facts, facts: Facts) -> bool:

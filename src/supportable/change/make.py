@@ -11,13 +11,11 @@ from supportable.answer.judgement import Judgement
 from supportable.answer.stack_row import Layer
 from supportable.change import json, text, words
 from supportable.change.checker import Checker, PacksFor
-from supportable.change.effect import effect_of
-from supportable.change.ends import end_of
 from supportable.change.in_place import cite_procedures, rule_on_each
 from supportable.change.mixed import mixed_cluster
 from supportable.change.parts import Comparison, Effect, strictest
 from supportable.change.platforms import replacements_for
-from supportable.change.result import result_of
+from supportable.change.result import effect_of, end_of, result_of
 from supportable.change.sequence import make_changes
 from supportable.change.upgrade import Upgrade
 from supportable.errors import UsageError

@@ -53,7 +53,8 @@ def _by_rules(upgrade: Upgrade, other_problems: Sequence[Problem], checker: Chec
     for problem in not_among(halfway.answer.findings, other_problems):
         if problem.clause in ended:
             continue
-        if mixed_field in problem.fields or not _is_mixed_already(upgrade.before, problem):
+        was_mixed_already = any(differ_in(upgrade.before, field) for field in problem.fields)
+        if mixed_field in problem.fields or not was_mixed_already:
             reasons[problem.text] = Reason(problem.text, problem.document, problem.address, problem.rule)
     if reasons:
         return Ruling(Permission.FORBIDDEN, tuple(reasons.values()))
@@ -74,11 +75,6 @@ def _find_permission(upgrade: Upgrade, mixed_field: str, halfway: Checked) -> Ru
     # A rule that asks for equal nodes passes here only by its exception. Its sentence would read as a ban, so the procedure is cited.
     conditions = [halfway.reason_of(rule) for rule in passed if rule.provided]
     return Ruling(Permission.ALLOWED, (cited("Only for as long as the rolling upgrade takes.", procedure.source), *conditions))
-
-
-def _is_mixed_already(before: Deployment, problem: Problem) -> bool:
-    """Return whether the nodes differ in a fact of a problem even without the upgrade."""
-    return any(differ_in(before, field) for field in problem.fields)
 
 
 def _by_procedure(upgrade: Upgrade) -> Ruling:

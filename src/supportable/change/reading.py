@@ -12,7 +12,6 @@ from collections.abc import Sequence, Set
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.change.applying import node_views
 from supportable.change.checker import Checker
-from supportable.change.meanings import as_meant
 from supportable.change.parts import Change, Facts
 from supportable.change.purchases import read_purchase
 from supportable.errors import DeploymentFileError, UsageError, nearest
@@ -26,13 +25,15 @@ from supportable.facts.component_tables import products
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Absence, Absent, Known, Value
-from supportable.facts.field_names import HYPERVISOR, PRODUCT, SYSTEM, VIRTUAL
+from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, SYSTEM, VIRTUAL
 from supportable.facts.fields import FIELDS, THIRD_PARTY, UNKNOWN_KEY
 from supportable.facts.named_components import Found, named
 from supportable.facts.restating import restate
 from supportable.facts.updating import stated_fields
 from supportable.plan.model.program_limits import find_named_programs
 from supportable.policy.tables.platform_values import platform_values
+from supportable.policy.tables.procedures import Release
+from supportable.upgrades.releases import is_later, releases_for
 
 _FORMS_HINT = (
     'name one product and its release, such as `--change "PRODUCT 2025"`, or write FIELD=VALUE (`supportable facts --fields WORD`)'
@@ -73,7 +74,7 @@ def read_name(words: str, deployment: Deployment, today: str) -> Change:
     """Return the change that the name of a product or release means for a system; raise `UsageError` if it is not understood."""
     present = node_views(deployment)[0]
     change = _make_change(words, _read_product_name(words, present, _list_settled_fields(deployment)), present)
-    return as_meant(change, present, today)
+    return _as_meant(change, present, today)
 
 
 def _make_change(words: str, written: WrittenValue | Found, present: Values) -> Change:
@@ -118,8 +119,6 @@ def _read_field_value(value: str, field: str, present: Values) -> WrittenValue:
 
 def _read_file_key(value: str, key: str, text: str) -> WrittenValue:
     """Read a value for another key of a deployment file, such as `nodes.os`."""
-    if not value.strip():
-        raise _not_understood(text, "write a value after `=`")
     deployment = _read_as_file(value, key, text)
     values = node_views(deployment)[0]
     stated = stated_fields(deployment)
@@ -218,3 +217,53 @@ def _not_understood(text: str, hint: str | None, *, form_hint: str = "") -> Usag
     if not hint:
         hint, form_hint = _FORMS_HINT, _HINT_IN_A_FORM
     return UsageError(f"the change `{text}` was not recognised", hint=hint, form_hint=form_hint)
+
+
+def _as_meant(change: Change, node: Facts, today: str) -> Change:
+    """Return a change that was given by name, as somebody who runs this node means it: which layer it replaces, by which release."""
+    if _may_be_guest(node):
+        change = _for_guests(change)
+    if HYPERVISOR not in change.facts:
+        return change
+    is_host_upgrade = node.get(HYPERVISOR) == change.facts[HYPERVISOR] and HYPERVISOR_VERSION in node
+    if node.get(CLOUD, ABSENT) is not ABSENT and not is_host_upgrade:
+        # The nodes leave their cloud, even one that is built on this hypervisor.
+        change = change._replace(facts={CLOUD: ABSENT, **change.facts})
+    if HYPERVISOR_VERSION not in change.facts:
+        return change
+    return _with_minor_release(change, str(node[HYPERVISOR_VERSION]) if is_host_upgrade else None, today)
+
+
+def _may_be_guest(node: Facts) -> bool:
+    runs_hypervisor = any(node.get(field) in FIELDS[HYPERVISOR].values for field in (PRODUCT, SYSTEM) if node.get(field) != "other")
+    return bool(node.get(VIRTUAL, not runs_hypervisor))
+
+
+def _for_guests(change: Change) -> Change:
+    """Take the name of a host's operating system as the platform of virtual nodes, and not as their own system."""
+    system = change.facts.get(SYSTEM)
+    if system is None:
+        return change
+    if system in FIELDS[HYPERVISOR].values:
+        return change._replace(facts={HYPERVISOR: system}, meaning="as the platform")
+    for release in _releases_of_hypervisor(change):
+        if release.name.casefold() == change.words.casefold():
+            return change._replace(facts={HYPERVISOR: change.facts[HYPERVISOR], HYPERVISOR_VERSION: release.value})
+    return change
+
+
+def _releases_of_hypervisor(change: Change) -> tuple[Release, ...]:
+    numbered = releases_for(HYPERVISOR_VERSION, change.facts)
+    return numbered.releases if numbered is not None else ()
+
+
+def _with_minor_release(change: Change, installed: str | None, today: str) -> Change:
+    """Take a major release as its newest minor release, and never as a step back from one of its updates."""
+    prefix = f"{change.facts[HYPERVISOR_VERSION]}."
+    releases = _releases_of_hypervisor(change)
+    minor = [release for release in releases if str(release.value).startswith(prefix) and release.out <= today]
+    if len(minor) > 1 and is_later(HYPERVISOR_VERSION, installed, minor[-1].value):
+        return change._replace(facts={**change.facts, HYPERVISOR_VERSION: minor[-1].value}, meaning=f"taken as {minor[-1].name}")
+    if installed is not None and installed.startswith(prefix):
+        return change._replace(facts={**change.facts, HYPERVISOR_VERSION: installed})
+    return change

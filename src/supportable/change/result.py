@@ -1,14 +1,22 @@
-"""Compares the systems before and after a change, whatever the way between them."""
+"""Compares the systems before and after a change, and decides its effect, and so its exit code. No other module does.
+
+The *result* is the changed system, whatever the way there. The *effect* also counts the way.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from supportable.answer.problem import Problem
 from supportable.answer.problems.comparing import find_new_or_worse, not_among
-from supportable.answer.stack_row import RowStatus
+from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.change.applying import differing_fields, node_views
-from supportable.change.checker import Checked
-from supportable.change.parts import Effect, End, Result, Shift
+from supportable.change.checker import Checked, Checker
+from supportable.change.parts import Change, Effect, End, Permission, Replacement, Result, Ruling, Shift
+from supportable.facts.dates import add_days
+from supportable.facts.fact import ABSENT
+from supportable.facts.field_names import CLOUD, EXTENDED_RELEASES
 from supportable.policy.engine.compile import CODE_UNKNOWN
 
 _RANKS = {NOT_SUPPORTED: 0, LIMITED: 1, OPEN: 2, NOT_COVERED: 2, SUPPORTED: 3}
@@ -75,3 +83,63 @@ def _changed_fields(before: Checked, after: Checked) -> set[str]:
     for old, new in zip(node_views(before.judgement.deployment), node_views(after.judgement.deployment), strict=False):
         fields |= differing_fields(new, old) | differing_fields(old, new)
     return fields
+
+
+def end_of(before: Checked, after: Checked, checker: Checker) -> End:
+    """Return the first end of support after a change, and how it moves. An end that is not known is neither later nor earlier.
+
+    Extended support that was bought counts: where it lifts the first end, the end after that is compared.
+    """
+    if after.answer.until is None or after.answer.status == NOT_SUPPORTED:
+        return End()
+    extended = _with_extended_support(after, checker)
+    old = _with_extended_support(before, checker) or before
+    new = extended or after
+    end = End(new.answer.until, extended=extended.answer if extended else None)
+    if old.answer.until is None or old.answer.until == end.day:
+        return end
+    if end.day is not None and end.day < old.answer.until:
+        # An old product without a known end may have ended even earlier.
+        return end if _unknown_ends(old, in_place_of=new) else end._replace(shift=Shift.EARLIER)
+    unknown = _unknown_ends(new, in_place_of=old)
+    # Extended support lasts longer than what it extends, even if its own end is not known.
+    is_later = not unknown or (extended is not None and old.answer.until == after.answer.until)
+    return end._replace(shift=Shift.LATER if is_later else Shift.NONE, unknown=unknown)
+
+
+def _with_extended_support(system: Checked, checker: Checker) -> Checked | None:
+    """Return the system on the day after the first end, if a purchase lifts that end. Today's rules have no offer that begins later."""
+    deployment, today = system.judgement.deployment, system.answer
+    node = node_views(deployment)[0]
+    if today.until is None or all(node.get(field, ABSENT) is ABSENT for field in EXTENDED_RELEASES):
+        return None
+    then = checker.on(add_days(today.until, 1)).check(deployment)
+    is_lifted = then.answer.status == today.status and not not_among(then.answer.findings, today.findings)
+    return then if is_lifted and then.answer.bought else None
+
+
+def _unknown_ends(system: Checked, *, in_place_of: Checked) -> tuple[str, ...]:
+    """Return the products without a known end that stand where the other system has its first end. A supported cloud has no end."""
+    layers = {row.layer for row in in_place_of.answer.stack if row.until == in_place_of.answer.until}
+    is_in_cloud = node_views(system.judgement.deployment)[0].get(CLOUD, ABSENT) is not ABSENT
+    products = []
+    for row in system.answer.stack:
+        is_endless = is_in_cloud and row.layer is Layer.PLATFORM and row.status is RowStatus.SUPPORTED
+        if row.layer in layers and row.layer is not Layer.COMPONENT and row.until is None and not is_endless:
+            products.append(row.product)
+    return tuple(products)
+
+
+def effect_of(changes: Sequence[Change], result: Result, in_place: Ruling | None, replacements: Sequence[Replacement]) -> Effect:
+    """Return the effect of the changes. The way can only lower that of the result.
+
+    A result that needs another way is not worse, but neither may it pass: scripts upgrade in place after the exit code 0.
+    """
+    if result.effect is Effect.WORSE:
+        return Effect.WORSE
+    if in_place is not None and in_place.permission is Permission.FORBIDDEN:
+        can_go_around = in_place.has_other_way and not any(change.must_be_in_place for change in changes)
+        return Effect.UNKNOWN if can_go_around else Effect.WORSE
+    if (in_place is not None and (in_place.objects or in_place.is_second_hand)) or replacements:
+        return Effect.UNKNOWN
+    return result.effect

@@ -5,16 +5,20 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.change.applying import changed
+from supportable.answer.programs.main_program import with_named_programs
+from supportable.answer.programs.placing import place_applications
+from supportable.change.applying import changed, node_views
 from supportable.change.checker import Checker
 from supportable.change.parts import Change
 from supportable.change.platforms import left_behind
-from supportable.change.programs import change_programs
 from supportable.change.reading import read_change
 from supportable.change.upgrade import Upgrade, upgrades_of
 from supportable.errors import UsageError
+from supportable.evidence.names.applications import OF_A_RELEASE, name_application, read_application
 from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
+from supportable.facts.single_server import assume_single_server
+from supportable.plan.model.program_limits import find_named_programs
 from supportable.policy.tables.moves import fields_reset_by
 from supportable.policy.tables.platform_values import PlatformValue
 
@@ -36,7 +40,7 @@ def make_changes(deployment: Deployment, texts: Sequence[str], checker: Checker)
     for words in texts:
         change = read_change(words, deployment, checker)
         if change.program:
-            deployment, of_programs = change_programs(deployment, change)
+            deployment, of_programs = _change_programs(deployment, change)
             upgrades += of_programs
             change = change._replace(facts={field: value for field, value in change.facts.items() if FIELDS[field].listing})
         before = deployment
@@ -47,3 +51,23 @@ def make_changes(deployment: Deployment, texts: Sequence[str], checker: Checker)
         changes.append(change)
         upgrades += upgrades_of(before, deployment, change)
     return ChangesMade(deployment, changes, upgrades, all_left)
+
+
+def _change_programs(deployment: Deployment, change: Change) -> tuple[Deployment, list[Upgrade]]:
+    """Return the deployment with the new release of the programs that a change names, and the upgrades of those that have rules.
+
+    Beside a PostgreSQL cluster, "MariaDB 11.4" replaces MariaDB 10.11.
+    """
+    deployment = with_named_programs(deployment)
+    programs = find_named_programs(change.program, deployment)
+    own = change._replace(facts={field: value for field, value in change.facts.items() if field in OF_A_RELEASE})
+    names = dict.fromkeys(programs, change.program)
+    upgrades = []
+    for program in programs:
+        if read_application(program.full_name):
+            before = assume_single_server(next(place_applications([program], deployment.without(OF_A_RELEASE))).alone)
+            after = changed(before, own)
+            names[program] = name_application(node_views(after)[0])
+            upgrades += upgrades_of(before, after, own)
+    renamed = (program._replace(name=names[program], version="") if program in names else program for program in deployment.programs)
+    return deployment.with_programs(renamed), upgrades

@@ -145,12 +145,8 @@ def _may_run_today(release: NamedRelease, successors: Sequence[NamedRelease], te
 def _choose_target(wanted: Sequence[NamedRelease], text: str) -> NamedRelease:
     """Return the release on which the move ends: 2022 in "upgrade to 2019 and then to 2022"."""
     asked_for = [release for release in wanted if is_asked_for(release, text)] or wanted
-    latest = [release for release in asked_for if not _has_later(release, asked_for)]
+    latest = [release for release in asked_for if not any(other.follows(release) for other in asked_for)]
     return _find_most_exact(latest or asked_for)
-
-
-def _has_later(release: NamedRelease, others: Iterable[NamedRelease]) -> bool:
-    return any(other.follows(release) for other in others)
 
 
 def _find_most_exact(releases: Iterable[NamedRelease]) -> NamedRelease:

@@ -31,6 +31,9 @@ def render(comparison: Comparison, judgement: Judgement, width: int = 80, colour
     new = after._replace(findings=comparison.new_problems)
     # What is bought ahead is judged on a later day.
     details = after._replace(unchecked_items=(comparison.result.end.extended or after).unchecked_items).details
+    instructions = []
+    for title, reasons in instruction_sections(comparison):
+        instructions += _listed(printable(title), [reason.text or reason.document for reason in reasons], width)
     sections = (
         _state("Before", before, (), width, paint),
         _state("After", after, details, width, paint),
@@ -41,7 +44,7 @@ def render(comparison: Comparison, judgement: Judgement, width: int = 80, colour
         _listed("Not covered", after.not_covered, width),
         _listed("Questions that decide it", [question.text for question in after.questions if after.status == OPEN], width),
         list(_rulings(comparison, width)),
-        list(_instructions(comparison, width)),
+        instructions,
         _wrapped(end_of_support(comparison), width, 0),
         indented([closing(after)], width),
     )
@@ -63,11 +66,6 @@ def _rulings(comparison: Comparison, width: int) -> Iterator[str]:
             yield from _wrapped(f"Fix: {reason.fix}", width, 4) if reason.fix else ()
 
 
-def _instructions(comparison: Comparison, width: int) -> Iterator[str]:
-    for title, lines in instruction_sections(comparison):
-        yield from _listed(printable(title), [line.text or line.document for line in lines], width)
-
-
 def _listed(title: str, texts: Sequence[str], width: int) -> list[str]:
     return _titled(title, [line for text in dict.fromkeys(texts) for line in _wrapped(f"- {text}", width, 2)])
 
@@ -77,4 +75,4 @@ def _titled(title: str, lines: list[str]) -> list[str]:
 
 
 def _wrapped(text: str, width: int, indent: int) -> list[str]:
-    return list(wrap_lines(printable(text), width, indent, indent + 2)) if text else []
+    return wrap_lines(printable(text), width, indent, indent + 2)

@@ -8,13 +8,14 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from supportable.answer.life_cycle.general_fixes import oldest_first
-from supportable.change.applying import differing_fields, is_another_system, node_views
+from supportable.change.applying import differing_fields, node_views
 from supportable.change.parts import Change
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import (
     CLOUD,
+    EDITION,
     HYPERVISOR,
     HYPERVISOR_VERSION,
     LAYER_OF_APPLICATION,
@@ -24,15 +25,13 @@ from supportable.facts.field_names import (
     SERVICE,
     SYSTEM,
 )
-from supportable.facts.fields import FIELDS
+from supportable.facts.fields import FIELDS, family_of
 from supportable.policy.tables.procedures import upgrade_paths
 from supportable.upgrades.checklist import Outline, list_notes_for_last_hop, make_outline
 from supportable.upgrades.parts import Method, Prerequisite, Way
 from supportable.upgrades.prerequisites import without_migration_notes
 from supportable.upgrades.releases import is_later, release_name
 from supportable.upgrades.way import way_between
-
-EDITION = "workload.edition"
 
 
 class Part(NamedTuple):
@@ -108,7 +107,7 @@ class Upgrade(NamedTuple):
     def replaces_product(self) -> bool:
         """Whether another product takes the place of the old one."""
         if self.field == SYSTEM:
-            return is_another_system(self.old, self.new)
+            return SYSTEM in self.old and family_of(self.old[SYSTEM]) != family_of(self.new[SYSTEM])
         return self.field == self.part.product
 
     @property
