@@ -9,8 +9,7 @@ from supportable.plan import make
 from supportable.plan.output.short_steps import shorten_steps
 from supportable.plan.output.summary import summary_of
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, Part
-from supportable.upgrades.checklist import LEFT_TO_THE_GUIDE, make_checklist
-from supportable.upgrades.cutover import without_cutover
+from supportable.upgrades.checklist import LEFT_TO_THE_GUIDE, make_checklist, without_cutover
 
 
 def letters(text):

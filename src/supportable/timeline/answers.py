@@ -69,11 +69,6 @@ class OverTime:
             return self.periods
         return self._make_periods(self.scope.as_of)
 
-    @property
-    def now(self) -> Period | None:
-        """The period that contains "now", if it is in the requested range."""
-        return next((period for period in self.periods if period.has(self.scope.as_of)), None)
-
     def answers_during(self, periods: Sequence[Period]) -> list[tuple[str | None, Answer]]:
         """Return the answer from each date on which it can change. A row of the stack can change while the period stays the same."""
         first, last = periods[0].first, periods[-1].last

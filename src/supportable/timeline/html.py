@@ -13,7 +13,7 @@ from supportable.evidence.output.formatting import summarise_files_read
 from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
 from supportable.pages.words import day_in_words
-from supportable.timeline.answers import OverTime, Period
+from supportable.timeline.answers import OverTime
 from supportable.timeline.period_text import FOOTNOTE, describe_dates, describe_periods
 from supportable.timeline.pictures import LANES, picture
 from supportable.timeline.stack_bars import stack_bars
@@ -30,7 +30,8 @@ def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
     timeline, today = whole.strict, whole.scope.as_of
     periods = whole.periods if past else whole.coming
     first_shown = periods[0].first if periods else None
-    earlier = [period for period in whole.periods if _begins_before(period, first_shown)]
+    # A period without a first day begins before all others.
+    earlier = [period for period in whole.periods if (period.first or "") < (first_shown or "")]
     bars = stack_bars(whole, periods) if periods else None
     # The chart has one lane for each level. Its label is in the middle.
     lane_labels = [(word, f"{(100 * number + 50) / len(LANES):.3f}%") for number, word in enumerate(LANES)]
@@ -56,11 +57,6 @@ def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
         reports=(),
         styles=("timeline/style.css.jinja",),
     )
-
-
-def _begins_before(period: Period, day: str | None) -> bool:
-    """Return whether a period begins before a day. `None` is earlier than all dates."""
-    return (period.first or "") < (day or "")
 
 
 def _tone_of(state_name: str) -> str:

@@ -11,7 +11,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from supportable.policy.engine.fixes import Impact
-from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, NoteKind, Part, Procedure, Source
+from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, NoteKind, Part, Procedure, Source, join_instructions
 from supportable.upgrades.parts import BACK_UP, BACK_UP_MACHINE, Prerequisite, State, Way
 
 UNDESCRIBED_WORK = "Make this change on the node."
@@ -24,6 +24,11 @@ LEFT_TO_THE_GUIDE = {
     Part.RETIRE: "Keep the old system stopped, with its disks, until the new one works. Take its removal from the vendor's guide.",
 }
 """Stands for a part that the work needs, and that no pack has for this system."""
+
+Work = tuple[Procedure | None, tuple[Prerequisite, ...]]
+"""What the packs say about one step: its procedure, and the lines of its notes."""
+
+_AT_CUTOVER = (Part.DATA_LOSS, *PARTS_OF_A_MOVE)
 
 
 class Checklist(NamedTuple):
@@ -117,3 +122,35 @@ def make_outline(procedure: Procedure | None, prerequisites: Sequence[Prerequisi
     sections = tuple((title, tuple(dict.fromkeys(lines))) for title, lines in parts.items() if lines)
     sources = dict.fromkeys(entry.source for entry in (procedure, *prerequisites) if entry is not None)
     return Outline(sections, tuple(sources))
+
+
+def without_cutover(work: Work) -> Work:
+    """Return the work of a step that only prepares the new cluster."""
+    procedure, notes = work
+    if procedure is not None:
+        steps = tuple(step for step in procedure.steps if step.part not in _AT_CUTOVER)
+        procedure = procedure._replace(steps=steps, how=join_instructions(steps))
+    return procedure, tuple(note for note in notes if note.part not in _AT_CUTOVER)
+
+
+def with_cutover(work: Work, others: Sequence[Work]) -> Work:
+    """Return the work of the step that moves the service, with all that the other steps say about that, each line once.
+
+    RHEL 7 with PostgreSQL 12 on GFS2 takes two steps: one builds a cluster on RHEL 9, the next migrates to PostgreSQL 17. The note on
+    unmounting GFS2 matches the first. But the old cluster serves until the second, so that is where the note belongs.
+    """
+    procedure, notes = work
+    said = {step.says for step in procedure.steps} if procedure else set()
+    said.update(note.says for note in notes)
+    by_text = {line.says: line for other in others for line in _list_cutover(other) if line.says not in said}
+    return procedure, (*notes, *by_text.values())
+
+
+def _list_cutover(work: Work) -> Iterator[Prerequisite]:
+    procedure, notes = work
+    if procedure is not None:
+        for step in procedure.steps:
+            kind = NoteKind.WARNING if step.part is Part.DATA_LOSS else NoteKind.PREREQUISITE
+            if step.part in _AT_CUTOVER:
+                yield Prerequisite(step.says, procedure.source, kind=kind, part=step.part, beside=True)
+    yield from (note for note in notes if note.part in _AT_CUTOVER)

@@ -1,18 +1,48 @@
-"""Checks the packs' notes on a procedure against the facts of the nodes."""
+"""Fits a procedure and the packs' notes on it to the facts of the nodes, and checks the notes against them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Condition, Order
 from supportable.facts.scopes import Known, atoms_of, fits, truth_for
-from supportable.facts.truth import FALSE
-from supportable.policy.tables.procedures import Note, NoteKind, Part, procedure_notes
-from supportable.upgrades.instructions import Situation, fit_instruction
+from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, any_of
+from supportable.policy.tables.procedures import Instruction, Note, NoteKind, Part, Procedure, join_instructions, procedure_notes
 from supportable.upgrades.parts import Prerequisite, State
 from supportable.upgrades.releases import release_name
+
+
+class Situation(NamedTuple):
+    """What decides the words of an instruction, besides the values of the nodes."""
+
+    assumed: Collection[str] = ()
+    """The fields whose values nobody stated. They neither rule an instruction out nor confirm it."""
+    is_resumed: bool = False
+    """Whether some nodes have the new release already."""
+
+
+def fit_procedure(procedure: Procedure, nodes: Sequence[Known], situation: Situation) -> Procedure:
+    """Return a procedure with the instructions for these nodes."""
+    steps = tuple(fitted for step in procedure.steps if (fitted := _fit_instruction(step, nodes, situation)))
+    return procedure._replace(steps=steps, how=join_instructions(steps))
+
+
+def _fit_instruction(step: Instruction, nodes: Sequence[Known], situation: Situation) -> Instruction | None:
+    """Return an instruction with the conditions that the facts leave open in its text; `None` if they rule it out on every node."""
+    applies = any_of([_decide(step, node, situation.assumed) for node in nodes]) if step.when else TRUE
+    if applies is FALSE:
+        return None
+    says = step.on_condition(step.if_resumed if situation.is_resumed else "", step.if_unknown if applies is UNKNOWN else "")
+    return Instruction(says, step.part)
+
+
+def _decide(step: Instruction, node: Known, assumed: Collection[str]) -> Truth:
+    stated = {field: value for field, value in node.items() if field not in assumed}
+    truths = (truth_for(condition, stated) for condition in step.when)
+    return next((truth for truth in truths if truth is not UNKNOWN), UNKNOWN)
 
 
 def prerequisites_of(
@@ -37,7 +67,7 @@ def _list_lines(note: Note, nodes: Sequence[Known], situation: Situation) -> Ite
     """Yield the instructions of a note that concern these nodes."""
     state, found = _check(note, nodes)
     for step in note.steps:
-        fitted = fit_instruction(step, nodes, situation)
+        fitted = _fit_instruction(step, nodes, situation)
         if fitted is None:
             continue
         kind = NoteKind.WARNING if step.part in (Part.WARNING, Part.DATA_LOSS) else note.kind

@@ -18,9 +18,8 @@ from supportable.facts.field_names import RELEASE, SYSTEM
 from supportable.facts.scopes import Known, fits
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.procedures import Procedure, procedures, upgrade_paths
-from supportable.upgrades.instructions import Situation, fit_procedure
 from supportable.upgrades.parts import Hop, Prerequisite, State, Way
-from supportable.upgrades.prerequisites import prerequisites_of
+from supportable.upgrades.prerequisites import Situation, fit_procedure, prerequisites_of
 from supportable.upgrades.releases import UPDATES_OF, is_later, is_next, releases_between
 from supportable.upgrades.routes import changed_field, find_detour, find_route
 from supportable.upgrades.routes import view_after as view_after

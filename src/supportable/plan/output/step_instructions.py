@@ -19,8 +19,7 @@ from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, Part
 from supportable.upgrades.catching_up import describe_replacing
-from supportable.upgrades.checklist import Checklist, list_needed_parts
-from supportable.upgrades.cutover import with_cutover, without_cutover
+from supportable.upgrades.checklist import Checklist, list_needed_parts, with_cutover, without_cutover
 from supportable.upgrades.pairs import Pair
 from supportable.upgrades.parts import BACK_UP, BACK_UP_MACHINE, REINSTALL
 
