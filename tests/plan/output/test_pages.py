@@ -136,15 +136,16 @@ def test_every_step_and_clause_appears_in_every_format(name, form):
         *(fact for blocker in page.core for fact in blocker.facts),
         *(blocker.requirement.clause for blocker in page.core),
     ]
-    assert bool(page.first) is (name == "what-runs")
+    first = () if page.has_plan else page.steps
+    assert bool(first) is (name == "what-runs")
     assert bool(page.duties) is (name not in ("no-way", "what-runs"))
     mentioned += [duty.clause for duty in page.duties]
-    mentioned += [text for step in page.first for text in (step.title, step.must)]
-    for step in page.ways[0].steps if page.ways else ():
+    mentioned += [text for step in first for text in (step.title, step.must)]
+    for step in page.steps if page.has_plan else ():
         alone = path is None or form != "mermaid" or step.kind == "look"
         mentioned += [step.title, *(rule.clause for rule in step.required_by)] if alone else []
-    for way in page.ways[1:]:
-        mentioned += way.differs
+    for differences in page.alternatives:
+        mentioned += differences
     if path is not None:
         walked = path_page(path)
         mentioned += [
@@ -158,7 +159,7 @@ def test_every_step_and_clause_appears_in_every_format(name, form):
         for stage in walked.stages:
             mentioned += [*stage.does, stage.title, stage.throughout]
             mentioned += [text for step in stage.steps for text in (step.title, *step.beside)]
-    if form == "mermaid" and page.ways:
+    if form == "mermaid" and page.has_plan:
         mentioned.remove(page.answer)
     for text in mentioned:
         assert normalised(text).lower() in seen, text

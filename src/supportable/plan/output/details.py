@@ -70,15 +70,6 @@ class StepLines(NamedTuple):
         return [text for text in (*self.now, self.must, how_to_find, self.otherwise, self.costs) if text]
 
 
-class AlternativeLines(NamedTuple):
-    """An alternative for display. `differs` lists the steps that the first one lacks."""
-
-    cost: str
-    steps: tuple[StepLines, ...]
-    after: tuple[str, ...]
-    differs: tuple[str, ...]
-
-
 class Obstruction(NamedTuple):
     """A clause from the smallest set that cannot all be met, and the facts that block it."""
 
@@ -105,8 +96,13 @@ class PlanDetails(NamedTuple):
     now: tuple[str, ...]
     answer: str
     changes: tuple[str, ...]
-    first: tuple[StepLines, ...]
-    ways: tuple[AlternativeLines, ...]
+    has_plan: bool
+    steps: tuple[StepLines, ...]
+    """The steps of the plan or, without one, what to find out first."""
+    after: tuple[str, ...]
+    cost: str
+    alternatives: tuple[tuple[str, ...], ...]
+    """For each other plan with the same cost, the steps that this one lacks."""
     unknown_facts_note: str
     duties: tuple[RequirementLines, ...]
     others: str
@@ -118,7 +114,7 @@ class PlanDetails(NamedTuple):
     @property
     def core_head(self) -> str:
         """The reason together with its heading, for formats that have no separate one."""
-        return f"why there is no {'cheaper ' if self.ways else ''}plan: {self.core_reason}"
+        return f"why there is no {'cheaper ' if self.has_plan else ''}plan: {self.core_reason}"
 
 
 def details_of(planned: Planned) -> PlanDetails:
@@ -126,8 +122,9 @@ def details_of(planned: Planned) -> PlanDetails:
     plan, model = planned.plan, planned.model
     suffix = f" for {', '.join(plan.issuers)}" if plan.issuers else ""
     as_of, known = day_in_words(planned.as_of), day_in_words(planned.known)
-    steps = plan.ways[0].steps if plan.ways else ()
-    verdicts_after = plan.ways[0].verdicts if plan.ways else plan.now
+    way = plan.ways[0] if plan.ways else None
+    steps = way.steps if way else plan.first
+    verdicts_after = way.verdicts if way else plan.now
     if planned.unread_words:
         outcome = printable(f"no steps, because this was not understood: {'; '.join(planned.unread_words)}")
     elif planned.choices:
@@ -141,8 +138,11 @@ def details_of(planned: Planned) -> PlanDetails:
         now=_level_lines(plan.now),
         answer=outcome,
         changes=tuple(_title(step) for step in steps if step.kind is StepKind.CHANGE),
-        first=tuple(_step(step, number) for number, step in enumerate(plan.first, 1)),
-        ways=tuple(_alternative(way, plan.ways[0]) for way in plan.ways),
+        has_plan=way is not None,
+        steps=tuple(_step(step, number) for number, step in enumerate(steps, 1)),
+        after=_level_lines(verdicts_after),
+        cost=_price(way.price, way.cost) if way else "",
+        alternatives=tuple(_list_differences(other, plan.ways[0]) for other in plan.ways[1:]),
         unknown_facts_note=_unknown_facts_note(steps),
         duties=tuple(requirement_lines_of(duty) for duty in plan.duties),
         others=_alternatives_note(plan),
@@ -247,14 +247,8 @@ def _core_reason(plan: Plan) -> str:
     return f"{these}, whatever is changed{size}"
 
 
-def _alternative(way: Alternative, first: Alternative) -> AlternativeLines:
-    differs = tuple(_title(step) for step in way.steps if not _contains_step(first, step))
-    return AlternativeLines(
-        cost=_price(way.price, way.cost),
-        steps=tuple(_step(step, number) for number, step in enumerate(way.steps, 1)),
-        after=_level_lines(way.verdicts),
-        differs=differs,
-    )
+def _list_differences(way: Alternative, first: Alternative) -> tuple[str, ...]:
+    return tuple(_title(step) for step in way.steps if not _contains_step(first, step))
 
 
 def _contains_step(way: Alternative, step: Step) -> bool:

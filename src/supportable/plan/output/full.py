@@ -23,9 +23,8 @@ def render(planned: Planned, width: int = 80) -> str:
     sections: list[Iterable[str]] = [
         screen(planned, width, whole=True).splitlines(),
         _outcome(details, width),
-        [line for step in details.first for line in _step(step, width)],
-        [line for way in details.ways[:1] for step in way.steps for line in _step(step, width)],
-        _result(details, width),
+        [line for step in details.steps for line in _step(step, width)],
+        _result(details, width) if details.has_plan else (),
         wrap_lines(caution, width),
         _path(path_page(planned.path), width) if planned.path is not None else (),
         _duties(details, width),
@@ -66,12 +65,9 @@ def _unread(details: PlanDetails, width: int) -> Iterator[str]:
 
 
 def _result(details: PlanDetails, width: int) -> Iterator[str]:
-    if not details.ways:
-        return
-    first = details.ways[0]
-    for text in first.after or ("no document applies",):
+    for text in details.after or ("no document applies",):
         yield from wrap_lines(f"after: {text}", width, 0, 2)
-    yield from wrap_lines(f"total cost: {first.cost}", width, 0, 2)
+    yield from wrap_lines(f"total cost: {details.cost}", width, 0, 2)
 
 
 def _step(step: StepLines, width: int) -> Iterator[str]:
@@ -114,8 +110,8 @@ def _stage(stage: StageLines, width: int) -> Iterator[str]:
 
 def _other_alternatives(details: PlanDetails, width: int) -> Iterator[str]:
     yield from wrap_lines(sentence(details.others), width, 0, 2)
-    for way in details.ways[1:]:
-        for number, text in enumerate(way.differs):
+    for differences in details.alternatives:
+        for number, text in enumerate(differences):
             yield from wrap_lines(f"{' ' if number else '-'} {text}", width, 2, 6)
 
 

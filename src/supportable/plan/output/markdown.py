@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from supportable.pages.html import sentence
-from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, StepLines, details_of
+from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, details_of
 from supportable.plan.output.path_words import UNMET_HEADING, PathPage, path_page
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import ASK_VENDOR, INSTEAD, OUTLINE, QUESTIONS, PlanSummary, summary_of
@@ -33,7 +33,7 @@ def render(planned: Planned, *, full: bool = False) -> str:
         "Steps and the rules that require them": reasons if full else (),
         "Rollout, step by step": _path(path_page(planned.path), summary.rollout_caution) if planned.path is not None else (),
         "Alternatives": _other_alternatives(details) if full else (),
-        "Why there is no cheaper plan" if details.ways else "Why there is no plan": _core(details) if full else (),
+        "Why there is no cheaper plan" if details.has_plan else "Why there is no plan": _core(details) if full else (),
         "Not read": [f"- {code(file)}: {prose(reason)}" for file, reason in details.unread],
     }
     lines = [f"# {prose(details.name)}", "", f"**{prose(summary.headline)}**", ""]
@@ -96,10 +96,10 @@ def _levels_by_issuer(details: PlanDetails) -> Iterator[str]:
     if not details.levels_by_issuer:
         yield "No document applies to this deployment."
         return
-    yield "| Vendor | Before | After |" if details.ways else "| Vendor | Now |"
-    yield "| --- | --- | --- |" if details.ways else "| --- | --- |"
+    yield "| Vendor | Before | After |" if details.has_plan else "| Vendor | Now |"
+    yield "| --- | --- | --- |" if details.has_plan else "| --- | --- |"
     for levels in details.levels_by_issuer:
-        yield f"| {_cell(levels.issuer)} | {_cell(levels.now)} |" + (f" {_cell(levels.after)} |" if details.ways else "")
+        yield f"| {_cell(levels.issuer)} | {_cell(levels.now)} |" + (f" {_cell(levels.after)} |" if details.has_plan else "")
 
 
 def _cell(text: str) -> str:
@@ -107,21 +107,13 @@ def _cell(text: str) -> str:
 
 
 def _steps(details: PlanDetails) -> Iterator[str]:
-    for step in details.first:
-        yield from _step(step)
-    if not details.ways:
-        return
-    for step in details.ways[0].steps:
-        yield from _step(step)
-    yield ""
-    yield f"Total cost: {prose(details.ways[0].cost)}."
-
-
-def _step(step: StepLines) -> Iterator[str]:
-    yield f"{step.number}. **{prose(step.title)}**"
-    yield from _bullets(step.remarks, 4)
-    for rule in step.required_by:
-        yield f"    - required by {_requirement(rule)}"
+    for step in details.steps:
+        yield f"{step.number}. **{prose(step.title)}**"
+        yield from _bullets(step.remarks, 4)
+        for rule in step.required_by:
+            yield f"    - required by {_requirement(rule)}"
+    if details.has_plan:
+        yield from ("", f"Total cost: {prose(details.cost)}.")
 
 
 def _path(path: PathPage, caution: str) -> Iterator[str]:
@@ -150,10 +142,10 @@ def _path(path: PathPage, caution: str) -> Iterator[str]:
 def _other_alternatives(details: PlanDetails) -> Iterator[str]:
     if details.others:
         yield f"{prose(sentence(details.others))}."
-    if len(details.ways) > 1:
+    if details.alternatives:
         yield ""
-    for way in details.ways[1:]:
-        for at, text in enumerate(way.differs):
+    for differences in details.alternatives:
+        for at, text in enumerate(differences):
             yield f"{'  -' if at else '-'} {prose(text)}"
 
 

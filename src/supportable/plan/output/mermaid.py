@@ -29,11 +29,11 @@ def render(planned: Planned) -> str:
 def _lines(details: PlanDetails, path: PathPage | None, later: Sequence[PhaseSummary]) -> Iterator[str]:
     now = [f"{levels.issuer}: {levels.now}" for levels in details.levels_by_issuer] or ["no document applies"]
     yield f"now[{label([details.name, details.target, *now])}]:::{worst_of(levels.now_state for levels in details.levels_by_issuer)}"
-    if details.ways:
+    if details.has_plan:
         yield from _chain(details, path, later)
     else:
         before = "now"
-        for step in details.first:
+        for step in details.steps:
             yield f"step{step.number}{{{{{label(_step(step))}}}}}"
             yield f"{before} --> step{step.number}"
             before = f"step{step.number}"
@@ -44,8 +44,7 @@ def _lines(details: PlanDetails, path: PathPage | None, later: Sequence[PhaseSum
 
 def _chain(details: PlanDetails, path: PathPage | None, later: Sequence[PhaseSummary]) -> Iterator[str]:
     """Yield the steps in order; for a rollout, the checks and then the stages."""
-    first = details.ways[0]
-    steps = [step for step in first.steps if path is None or step.kind is StepKind.CHECK]
+    steps = [step for step in details.steps if path is None or step.kind is StepKind.CHECK]
     before, arrow = "now", "-->"
     along = [*(f"step{step.number}" for step in steps), "begin" if path is not None else "after"]
     for step, then in zip(steps, along[1:], strict=True):
@@ -70,7 +69,7 @@ def _chain(details: PlanDetails, path: PathPage | None, later: Sequence[PhaseSum
     after = after or ["no document applies"]
     ended = [path.until] if path is not None and path.until and not later else []
     state = worst_of(levels.after_state for levels in details.levels_by_issuer)
-    yield f"after([{label([*after, *ended, f'total cost: {first.cost}'])}]):::{state}"
+    yield f"after([{label([*after, *ended, f'total cost: {details.cost}'])}]):::{state}"
     yield f"{before} {arrow} after"
     if any(step.kind is StepKind.CHECK and not step.fixable for step in steps):
         yield f"again([{label(['plan again with the actual value'])}])"
@@ -78,8 +77,8 @@ def _chain(details: PlanDetails, path: PathPage | None, later: Sequence[PhaseSum
         duties = [f"{describe_duty(duty.says, duty.issuer)} ({duty.clause})" for duty in details.duties]
         yield f"minding[{label([DUTIES_HEADING, *duties])}]"
         yield "after -.- minding"
-    for number, way in enumerate(details.ways[1:], 2):
-        yield f"way{number}[{label(['an alternative at the same cost', *way.differs])}]"
+    for number, differences in enumerate(details.alternatives, 2):
+        yield f"way{number}[{label(['an alternative at the same cost', *differences])}]"
         yield f"now -.-> way{number} -.-> after"
 
 
@@ -129,7 +128,7 @@ def _core(details: PlanDetails) -> Iterator[str]:
     if not details.core:
         return
     yield f"why[{label([details.core_head])}]"
-    yield f"{'after' if details.ways else 'answer'} -.- why"
+    yield f"{'after' if details.has_plan else 'answer'} -.- why"
     for number, blocker in enumerate(details.core, 1):
         yield f"core{number}[{label([*_requirement(blocker.requirement), *blocker.facts])}]"
         yield f"why -.- core{number}"
