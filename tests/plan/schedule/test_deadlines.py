@@ -42,10 +42,10 @@ LIFE_CYCLE = judgements.clause("life", requires=Every(NODES, InMatrix("ends")), 
 COMING_RULE = rule(FENCING, True, caps="some", dates=Dates(since="2029-01-01"))
 
 
-def finder(*rules, level=Level.FULL, certain=False, documents=()):
+def finder(*rules, level=Level.FULL, documents=()):
     pack = judgements.pack("acme", (LIFE_CYCLE, *rules), documents)._replace(matrices=(Matrix("ends", (SYSTEM,), ROWS, UNKNOWN),))
     today = compile_pack(select(pack, (), DAY, DAY))
-    return ExpiryFinder(Requirements([today], level), [PackDays(pack, today, None, DAY)], DAY, certain)
+    return ExpiryFinder(Requirements([today], level), [PackDays(pack, today, None, DAY)], DAY)
 
 
 def running(*releases, **values):
@@ -70,10 +70,9 @@ def test_the_last_day_of_releases(releases, day):
 
 
 COMING_RULES = {
-    "it will fail": (COMING_RULE, {FENCING: False}, {"certain": True}, True),
+    "it will fail": (COMING_RULE, {FENCING: False}, {}, True),
     "it will pass": (COMING_RULE, {FENCING: True}, {}, False),
-    "it will wait for a fact": (COMING_RULE, {}, {}, True),
-    "which is not certain": (COMING_RULE, {}, {"certain": True}, False),
+    "it will only wait for a fact": (COMING_RULE, {}, {}, False),
     "it leaves the level that is wanted": (COMING_RULE, {FENCING: False}, {"level": Level.LIMITED}, False),
     "it only recommends": (COMING_RULE._replace(kind="recommendation"), {FENCING: False}, {}, False),
     "it is for other systems": (COMING_RULE._replace(applies=having(SERVICE, "mscs")), {FENCING: False}, {}, False),
@@ -89,12 +88,12 @@ def test_a_result_holds_until_the_day_before_a_new_rule(coming, values, options,
 
 
 def test_one_finder_keeps_different_questions_apart():
-    days, system = finder(COMING_RULE), running("rhel-8")
+    days, system = finder(COMING_RULE), running("rhel-8", **{FENCING: False})
 
     assert days.last(system).day == "2028-06-30"
     assert days.last(system, only=[FENCING]).day == days.last(system, unnamed=[SYSTEM]).day == "2028-12-31"
     assert days.last(system, only=[]).day is None
-    assert days.last(running("rhel-9")).day == "2028-12-31"
+    assert days.last(running("rhel-9", **{FENCING: False})).day == "2028-12-31"
     assert days.last(running("rhel-9", **{FENCING: True})).day == "2030-06-30"
 
 

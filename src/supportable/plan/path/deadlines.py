@@ -22,7 +22,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
 from supportable.plan.search.search_space import Requirement, Requirements
 from supportable.policy.engine.clauses import Pack, fields_read, matrices_read
-from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, NOT_APPLICABLE, Listings, Outcomes, listings_of
+from supportable.policy.engine.compile import CODE_FALSE, NOT_APPLICABLE, Listings, Outcomes, listings_of
 from supportable.policy.tables.products import minor_release_rules, release_fields
 from supportable.verdict.pack_history import PackDays
 
@@ -46,11 +46,11 @@ LastDayOf = Callable[[Deployment], LastDay]
 class ExpiryFinder:
     """Finds when deployments drop below the level of one `Requirements`.
 
-    With `certain`, only a definite failure counts, not a requirement that becomes unknown.
+    Only a definite failure counts, not a requirement that becomes unknown.
     """
 
-    def __init__(self, requirement_set: Requirements, packs: Iterable[PackDays], as_of: str, certain: bool = False) -> None:
-        self.requirement_set, self.as_of, self.certain = requirement_set, as_of, certain
+    def __init__(self, requirement_set: Requirements, packs: Iterable[PackDays], as_of: str) -> None:
+        self.requirement_set, self.as_of = requirement_set, as_of
         pack_ids = {compiled.pack.id for compiled in requirement_set.packs}
         self._packs = [pack for pack in packs if pack.whole.id in pack_ids]
         self._change_dates: list[_ChangeDates] = []
@@ -97,20 +97,15 @@ class ExpiryFinder:
         return LastDay(None)
 
     def _list_newly_unmet(self, dated: PackDays, day: str, today: Outcomes, then: Outcomes) -> Iterator[Requirement]:
-        """Yield the requirements that fail on a date but not today, or that become unknown."""
+        """Yield the requirements that fail on a date but not today."""
         before, pack = dated.on(self.as_of).pack, dated.on(day).pack
         if before.clauses is pack.clauses and today.outcomes == then.outcomes:
             return
         codes_today = zip(before.clauses, today.outcomes, strict=True)
-        unmet_today = {clause.id: code for clause, code in codes_today if code in (CODE_FALSE, CODE_UNKNOWN)}
+        failing_today = {clause.id for clause, code in codes_today if code == CODE_FALSE}
         for position, (clause, code) in enumerate(zip(pack.clauses, then.outcomes, strict=True)):
-            if code == CODE_FALSE:
-                is_worse = unmet_today.get(clause.id) != CODE_FALSE
-            elif code == CODE_UNKNOWN:
-                is_worse = not self.certain and clause.id not in unmet_today
-            else:
-                continue
-            if not is_worse or clause.kind != "requirement" or clause.id in minor_release_rules():
+            is_new_failure = code == CODE_FALSE and clause.id not in failing_today
+            if not is_new_failure or clause.kind != "requirement" or clause.id in minor_release_rules():
                 continue
             level_if_unmet = pack.tier(clause.caps or "").level
             if level_if_unmet < self.requirement_set.level:

@@ -85,7 +85,7 @@ def apply_limits(shared: SharedWork, start: Start, *, in_place: bool, joining: t
         refuse_disputes(start.judgement, search.requirement_set.fields)
 
     if key not in shared.days:
-        shared.days[key] = ExpiryFinder(search.requirement_set, shared.packs.dated(involved), question.as_of, certain=True)
+        shared.days[key] = ExpiryFinder(search.requirement_set, shared.packs.dated(involved), question.as_of)
     answers.documents, answers.days = question.documents, shared.days[key]
     until = _find_last_day(shared, answers)
     # `check` has no answer for single documents, and a fleet shares its answers.
