@@ -39,7 +39,6 @@ class Price(NamedTuple):
         return Price(*(points * number for points in self))
 
     def per_item(self, number: int) -> Price:
-        """Return the price per item."""
         return Price(*(round(points / number) for points in self))
 
 

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
-from itertools import groupby
+from itertools import accumulate, groupby
 from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment
@@ -143,10 +143,8 @@ def _edges(path: Path) -> tuple[list[int], list[int]]:
         stages.append(len(widths))
     widths.append(widths[0])
     stages.append(len(widths))
-    whole, before, edges = sum(widths), Fraction(0), [0]
-    for width in widths:
-        before += width
-        edges.append(percent(before, whole))
+    whole = sum(widths)
+    edges = [percent(before, whole) for before in accumulate(widths, initial=Fraction(0))]
     return edges, [edges[at] for at in stages]
 
 

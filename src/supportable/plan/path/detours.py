@@ -17,6 +17,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import Current
 from supportable.plan.model.cost_model import reaches
 from supportable.plan.path.tasks import Effects, Task, Tasks
+from supportable.plan.search.slots import group_by_field
 from supportable.policy.engine.compile import listings_of
 from supportable.verdict.deciding import FactRef
 
@@ -94,10 +95,7 @@ def _is_between(tasks: Tasks, slot: FactRef, value: Value | Absence, aim: Curren
 
 def _stop_at(tasks: Tasks, task: Task, slots: list[FactRef], value: Value | Absence) -> _Stop:
     """Return the stop that gives a task's slots this value, and the best values to the slots that they reset."""
-    reset_slots: dict[str, list[FactRef]] = {}
-    for slot in slots:
-        for field, item in tasks.reset_by(slot):
-            reset_slots.setdefault(field, []).append((field, item))
+    reset_slots = group_by_field(other for slot in slots for other in tasks.reset_by(slot))
     effects: dict[FactRef, Current] = dict.fromkeys(slots, value)
     for field, others in reset_slots.items():
         variants = [{**effects, **option} for option in _options(tasks, field, others)]

@@ -81,7 +81,6 @@ class TargetResult(NamedTuple):
 
     @property
     def cost(self) -> int:
-        """The cost of the plan."""
         return self.found.cost
 
     @property

@@ -11,6 +11,7 @@ The order in which variables and clauses are added decides between plans of equa
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
+from contextlib import closing
 from importlib.util import find_spec
 from itertools import combinations
 from typing import Any as Anything
@@ -39,9 +40,8 @@ def installed() -> bool:
 
 def cheapest(planner: Planner, below: int = NEVER, only: Collection[int] | None = None, *, priced: bool = True) -> SearchResult:
     """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts. Unless `priced`, all is free."""
-    formula = _Formula(planner, priced=priced)
     rounds = 0
-    try:
+    with closing(_Formula(planner, priced=priced)) as formula:
         while True:
             rounds += 1
             choice = formula.cheapest()
@@ -51,8 +51,6 @@ def cheapest(planner: Planner, below: int = NEVER, only: Collection[int] | None 
             if not unmet:
                 return SearchResult(choice=choice, cost=formula.cost, proven=True, at_least=formula.cost, looked_at=rounds)
             formula.add(unmet)
-    finally:
-        formula.close()
 
 
 def others(planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Choice, ...], bool]:
@@ -60,8 +58,7 @@ def others(planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Cho
     assert first.choice is not None
     first_work = work_of(planner, first.choice)
     plans = {first_work: first.choice}
-    formula = _Formula(planner)
-    try:
+    with closing(_Formula(planner)) as formula:
         formula.leave_out(first_work)
         while len(plans) <= limit:
             choice = formula.cheapest()
@@ -75,8 +72,6 @@ def others(planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Cho
             plans.setdefault(work, choice)
             formula.leave_out(work)
         return tuple(plans.values())[1:], False
-    finally:
-        formula.close()
 
 
 class _State(NamedTuple):
