@@ -29,8 +29,7 @@ from supportable.plan.output.formats import render as render
 from supportable.plan.schedule.ended_targets import without_ended
 from supportable.plan.schedule.in_place import find_barriers
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.stages.finishing import Finishing, begin_with, finish_upgrade
-from supportable.plan.stages.first_cures import change_edition_first, change_settings_first
+from supportable.plan.stages.finishing import Finishing, begin_with, change_edition_first, change_settings_first, finish_upgrade
 from supportable.plan.stages.horizon import find_nearer_horizon
 from supportable.plan.stages.kept_updates import drop_alternatives_through_kept, exclude_ways_through_kept, find_kept_obstacles
 from supportable.plan.stages.order import check_each_state, put_in_order

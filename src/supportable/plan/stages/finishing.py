@@ -3,6 +3,8 @@
 If three Hyper-V nodes have Windows Server 2016, 2016 and 2019, the first two *catch up*: they go to 2019. These steps need no search,
 because the newest node shows the target and the vendor's procedure says how to get there. `finish_upgrade` finds them. The rest is the
 ordinary plan for their result, and `begin_with` joins both parts.
+
+A cure that must not wait for an upgrade, such as another edition, comes first in the same way.
 """
 
 from __future__ import annotations
@@ -10,20 +12,23 @@ from __future__ import annotations
 from collections.abc import Container, Mapping
 from typing import NamedTuple
 
+from supportable.answer.answer import Answer
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.answer.assuming.oldest_node import only_nodes, with_oldest_version
 from supportable.facts.builds import CUMULATIVE_UPDATE
-from supportable.facts.field_names import MINOR, RELEASE, SYSTEM, VIRTUAL
+from supportable.facts.field_names import EDITION, MINOR, RELEASE, SYSTEM, VIRTUAL
 from supportable.facts.scopes import Known
 from supportable.plan.schedule.advice import Advice, Order, Phase, advice_of, list_offers, schedule_at_once
 from supportable.plan.schedule.hazards import is_new_failure
 from supportable.plan.schedule.limits import admits
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.search.search import Planner
+from supportable.plan.schedule.today import plan_for_today
+from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import Alternative, Plan, alternative_of, judge_for, list_duties
 from supportable.plan.stages.report import order_rollout
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.scope import Scope
+from supportable.plan.stages.targets import Targets
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.catching_up import CatchUp, find_catch_up, find_catch_up_among, list_members
 from supportable.upgrades.pairs import Pair
@@ -31,6 +36,10 @@ from supportable.upgrades.releases import UPDATES_OF, is_later
 from supportable.upgrades.routes import changed_field
 from supportable.upgrades.successors import longest_lasting
 from supportable.upgrades.way import can_skip_short_term
+
+_EDITION = (EDITION, None)
+_SETTINGS = ("setting", "cluster-setting", "fencing")
+"""The kinds of work that are small, and leave the cluster running."""
 
 
 class Finishing(NamedTuple):
@@ -135,6 +144,50 @@ def _is_detour(phase: Phase, begun: CatchUp, members: Mapping[str, Known], as_of
     newest_node = members[begun.done[0]]
     target = longest_lasting(main_field, newest_node, as_of)
     return target is not None and can_skip_short_term(begun.change, members.values(), dict(target.facts))
+
+
+def change_edition_first(targets: Targets) -> Finishing | None:
+    """Return the step to the edition that cures a problem on today's release, if the plan would bring it only with a later one.
+
+    The search gets another edition at no cost with the next release, and would upgrade today although the release is in support.
+    """
+    scope, today, lasting = targets.scope, targets.today, targets.lasting
+    if _EDITION not in today.planner.direct_changes(today.choice) or RELEASE in today.changed_fields:
+        return None
+    if RELEASE not in lasting.changed_fields or lasting.choice.get(_EDITION) != today.choice[_EDITION]:
+        return None
+    return _schedule_cure({_EDITION: today.choice[_EDITION]}, today.planner, scope)
+
+
+def change_settings_first(finishing: Finishing) -> Finishing | None:
+    """Return the settings that cure a problem, such as a missing vote, before a node is taken out to finish an upgrade."""
+    scope = finishing.scope
+    if not scope.before.findings or not finishing.phase.after.findings:
+        return None
+    today = plan_for_today(scope.search, scope.answers, scope.before)
+    moves = today.planner.space.model.moves
+    settings = {}
+    for slot in today.planner.direct_changes(today.choice):
+        field, _ = slot
+        if field in moves and moves[field].work in _SETTINGS:
+            settings[slot] = today.choice[slot]
+    if not settings:
+        return None
+    cure = _schedule_cure(settings, today.planner, scope)
+    # The settings must cure a problem, and bring no new one.
+    if cure and _list_failing_rules(cure.phase.after) < _list_failing_rules(scope.before):
+        return cure
+    return None
+
+
+def _list_failing_rules(answer: Answer) -> set[str]:
+    return {problem.clause for problem in answer.findings}
+
+
+def _schedule_cure(choice: Choice, planner: Planner, scope: Scope) -> Finishing | None:
+    way = alternative_of(planner, choice, scope.answers.packs, scope.search.terms.issuers)
+    phase = schedule_at_once(way, planner, scope.answers)
+    return Finishing(scope, planner, way, phase) if phase else None
 
 
 def begin_with(finishing: Finishing, rest: Planned, request: Request) -> Planned:
