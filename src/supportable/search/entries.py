@@ -19,7 +19,8 @@ from supportable.facts.conditions import Is, Matrix, Order, Row, walk
 from supportable.facts.dates import Dates
 from supportable.facts.fields import FIELDS
 from supportable.pages.words import day_in_words
-from supportable.policy.engine.clauses import CASE_CONDITIONS, Clause, Pack, matrices_read
+from supportable.policy.engine.case_conditions import CASE_CONDITIONS
+from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 from supportable.policy.engine.documents import Document
 from supportable.search.query import name_term
 from supportable.search.scope import NONE, SCOPE_FIELDS, features_of, is_specific, scope_in_words, scope_of, values_of

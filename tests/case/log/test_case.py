@@ -23,7 +23,7 @@ from supportable.case.rehearsal.exploration import explore
 from supportable.case.stores.store import Removal
 from supportable.errors import CaseError, SupportableError, UsageError
 from supportable.facts.truth import TRUE
-from supportable.policy.engine.clauses import CASE_CONDITIONS
+from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 
 pytestmark = pytest.mark.quick
 

@@ -26,7 +26,8 @@ from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.third_party import components_of
 from supportable.facts.truth import FALSE, TRUE
 from supportable.instances import keep_worst_instance
-from supportable.policy.engine.clauses import CASE_CONDITIONS, Clause, Pack
+from supportable.policy.engine.case_conditions import CASE_CONDITIONS
+from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import Finding, Verdict, judge

@@ -22,7 +22,8 @@ from supportable.case.duties.actions import ACTS, CUSTOMER, HELP, PROVIDER, REPR
 from supportable.case.duties.rules import OPPOSITES, STAGES, DutyStatus, State
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of
-from supportable.policy.engine.clauses import BINDING_MODALITIES, CASE_CONDITIONS, Clause
+from supportable.policy.engine.case_conditions import CASE_CONDITIONS
+from supportable.policy.engine.clauses import BINDING_MODALITIES, Clause
 
 AGAINST, NOT_SHOWN, NOT_PROVIDED, NOT_MET = "against the policy", "not shown to be allowed", "not provided for", "not met"
 NOT_RECORDED = "not recorded"

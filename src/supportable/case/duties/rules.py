@@ -20,7 +20,8 @@ from typing import NamedTuple
 from supportable.case.duties.actions import CUSTOMER, REMOVAL_REQUESTS, REPRODUCTION_REQUESTS, WORK_TOGETHER, refers_to_vendor
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of, negate, truth_of
-from supportable.policy.engine.clauses import CASE_CONDITIONS, Clause
+from supportable.policy.engine.case_conditions import CASE_CONDITIONS
+from supportable.policy.engine.clauses import Clause
 
 RELATED = ("yes", "no", "unknown")
 ATTRIBUTIONS = ("unrelated", "unknown", "suspected", "shown")

@@ -26,7 +26,7 @@ from supportable.case.letters.reply_phrases import CONDITION, COOPERATION, ON_WH
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.timeline import DatedEvent
 from supportable.facts.truth import TRUE
-from supportable.policy.engine.clauses import CASE_CONDITIONS
+from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 
 MAX_WORDS = 200
 _LIMITS = (

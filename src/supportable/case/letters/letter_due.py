@@ -27,7 +27,7 @@ from supportable.case.log.timeline import DatedEvent, effective_events
 from supportable.case.short_texts import one_line
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE
-from supportable.policy.engine.clauses import CASE_CONDITIONS
+from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 
 OBJECTION, QUESTIONS = "objection", "questions"
 KINDS = (OBJECTION, *KINDS_OF_DEMAND, QUESTIONS, DECLINE, ENGAGE, RETURN)

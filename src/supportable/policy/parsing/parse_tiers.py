@@ -7,15 +7,8 @@ from __future__ import annotations
 
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Table
-from supportable.policy.engine.clauses import (
-    CASE_CONDITIONS,
-    MODALITIES,
-    PARTIES,
-    Basis,
-    Level,
-    Meaning,
-    Tier,
-)
+from supportable.policy.engine.case_conditions import CASE_CONDITIONS
+from supportable.policy.engine.clauses import MODALITIES, PARTIES, Basis, Level, Meaning, Tier
 from supportable.policy.parsing.parse_values import (
     choice_of,
     tables_of,
