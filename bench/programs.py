@@ -1,4 +1,4 @@
-"""Measure what lists of programs cost in a fleet: `python bench/programs.py [--machines N] [--rounds N] [export cell five large]`.
+"""Measure what lists of programs cost in a fleet: `python bench/programs.py [--machines N] [--rounds N] [export cell five large report]`.
 
 The inventories are drawn from a fixed seed. Each machine has one of a few operating systems and databases, some common programs in
 releases that are current or have ended, and many that have no dates. Hardly two machines have the same list. Every figure is a ratio of
@@ -20,8 +20,10 @@ from runs import ROOT, Cost, Run, cost, in_turns, megabytes, milliseconds, ratio
 
 from fleet_answers import DAY
 
-WORK = ("export", "cell", "five", "large")
+WORK = ("export", "cell", "five", "large", "report")
 IN_EXPORT, IN_CELL = 150, 25
+IN_REPORT, LISTED = 3, 5_000
+"""The programs of a machine in the report, and the most machines that its statement lists."""
 
 
 class Platform(NamedTuple):
@@ -125,8 +127,8 @@ def report(title: str, costs: Sequence[Cost], base: Sequence[Cost], goal: float)
 def measure(folder: Path, work: Sequence[str], count: int, rounds: int) -> None:
     """Print the ratios for these kinds of work."""
 
-    def fleet(command: str, inventory: str) -> Run:
-        return Run(ROOT / "src", folder, ("fleet", command, inventory, *DAY))
+    def fleet(command: str, inventory: str, *options: str) -> Run:
+        return Run(ROOT / "src", folder, ("fleet", command, inventory, *DAY, *options))
 
     def compare(title: str, run: Run, base: Run, goal: float) -> None:
         pairs = [(cost(run), cost(base)) for _ in range(rounds)]
@@ -150,6 +152,10 @@ def measure(folder: Path, work: Sequence[str], count: int, rounds: int) -> None:
     if "large" in work:
         large = fleet("check", save_export(folder, 10 * count, IN_EXPORT))
         report(f"an export of {10 * count} machines, against {count}", [cost(large)], [cost(export)], 11)
+    if "report" in work:
+        sheets = [save_sheet(folder, machines, IN_REPORT) for machines in (LISTED, LISTED // 10)]
+        large, small = (fleet("check", sheet, "--report", f"{sheet}.html") for sheet in sheets)
+        report(f"the HTML report of {LISTED} machines, against {LISTED // 10}", [cost(large)], [cost(small)], 11)
 
 
 def main() -> None:

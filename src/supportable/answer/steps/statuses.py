@@ -188,4 +188,4 @@ def _withdraw_yes(row: StackRow) -> StackRow:
     """Return the row as not checked, because the rules that passed were written for other releases. A failure stays."""
     if row.status not in (RowStatus.SUPPORTED, RowStatus.OPEN):
         return row
-    return row._replace(status=RowStatus.NOT_CHECKED, by=None, until=None, clauses=(), issuer="")
+    return row._replace(status=RowStatus.NOT_CHECKED, by=None, until=None, clauses=(), issuer="", next_end="", dates_page="")
