@@ -66,7 +66,7 @@ def _add_plan(system: SheetRow, plan: ConfigurationPlan, nodes: Sequence[str], t
         fixes = [*on_hosts, *_describe_tasks(plan.own_work, nodes), *early_ends]
         if plan.leaves_problem and system.row.group in URGENT:
             # The steps may be years away, and be about another product.
-            fixes += ["No steps were planned for the rest.", *plan.obstacles, *system.fixes]
+            fixes += ["No steps were planned for the rest.", *(plan.obstacles or system.fixes)]
             deadline = min(deadline_task.by or today, system.deadline or today)
             return system._replace(deadline=deadline, fixes=fixes, checklist=checklist)
         return system._replace(deadline=deadline_task.by or today, fixes=fixes, checklist=checklist)

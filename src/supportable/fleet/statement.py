@@ -27,7 +27,9 @@ from supportable.pages.numbers import many, number
 from supportable.report.system_rows import write_headline
 
 YEAR_DAYS = 365
-COUNTING = "The summary counts each system once, under its first end; a cluster is one system. The statement counts its rows."
+COUNTING = (
+    "The summary counts each system once, under its first end; a cluster is one system. The statement has a row for each of its products."
+)
 
 FindAccepted = Callable[[str, Answer], Mapping[str, str]]
 """Takes the name and the answer of a system, and returns its `ListedSystem.accepted`."""

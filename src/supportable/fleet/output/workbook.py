@@ -162,6 +162,8 @@ def _write(sheets: Sheets, as_of: str, path: Path) -> None:
         _add_statement(book, statement)
         summary = list(_list_summary(sheets.listed, statement, f"{title}: {headline}"))
         _add_sheet(book, "Summary", _COLUMNS_OF_SUMMARY, summary, len(summary))
+        for sheet in book.worksheets[1:]:
+            sheet.oddHeader.left.text = f"{sheet.title}: {title[0].lower()}{title[1:]}"
         _save_without_times(book, path)
     except BaseException:
         for sheet in book.worksheets:
