@@ -98,6 +98,14 @@ def text_column(array: Any) -> Any:
     return pc.if_else(pc.equal(texts, ""), None, texts)
 
 
+def texts_if_any(array: Any) -> Any:
+    """Like `text_column`, but a column that holds no text, such as one of lists, counts as empty."""
+    try:
+        return text_column(array)
+    except pyarrow.ArrowException:
+        return pyarrow.nulls(len(array), pyarrow.string())
+
+
 def cell_type(array: Any) -> Any:
     """Return the Arrow type of a column's cells, whether or not it is in dictionary encoding."""
     return array.type.value_type if pyarrow.types.is_dictionary(array.type) else array.type
@@ -114,11 +122,6 @@ def concatenated(array: Any, beside: Any, separator: str = " ") -> Any:
     return pc.coalesce(pc.binary_join_element_wise(first, second, separator), first)
 
 
-def whole_numbers(array: Any) -> Any:
-    """Return a column as text in which `8.0` is `8`."""
-    return pc.replace_substring_regex(text_column(array), WHOLE_WITH_POINT.pattern, r"\1")
-
-
 def texts_or(array: Any, other: Any) -> Any:
     """Return the text of a column, falling back to another where it is empty."""
     return pc.coalesce(text_column(array), text_column(other))
@@ -133,7 +136,9 @@ def list_texts(column: Column, table: Any) -> Any:
         return array
     versions = table.column(column.version_column)
     if column.minor_column is not None:
-        versions = concatenated(whole_numbers(versions), whole_numbers(table.column(column.minor_column)), ".")
+        parts = map(text_column, (versions, table.column(column.minor_column)))
+        major, minor = (pc.replace_substring_regex(part, WHOLE_WITH_POINT.pattern, r"\1") for part in parts)  # `8.0` is `8`.
+        versions = concatenated(major, minor, ".")
     return concatenated(array, versions)
 
 
@@ -240,7 +245,7 @@ def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tal
     If `texts` is given, the codes stand for its strings.
     """
     differ = (highest != UNKNOWN) & (lowest != highest)
-    tally.disagree(field, int(differ.sum()))
+    tally.disagreements[field] += int(differ.sum())
     if keys is not None and field in FIELDS and FIELDS[field].kind != "text":
         tally.dispute(field, keys.filter(differ).to_pylist())
     codes = numpy.where(differ, UNKNOWN, highest)

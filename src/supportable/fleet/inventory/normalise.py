@@ -82,9 +82,8 @@ class Fleet(MappedRows):
         self.tally.deployments += len(keys)
         self.tally.without_release += len(keys)
         shown = joined(shortened(keys, _LINES_SHOWN))
-        self.tally.unread_parts.insert(
-            0, f"Counted as Unknown: {shown}, which could not be used. Check the names, delimiters and quotes there."
-        )
+        sentence = f"Counted as Unknown: {shown}, which could not be used. Check the names, delimiters and quotes there."
+        self.tally.unread_parts.insert(0, sentence)
         blank: dict[str, object] = {absent_column(field): False for field in self.builder.may_be_absent}
         blank |= {complete_column(listing): False for listing in self.mapping.listings}
         if self.mapping.owner:

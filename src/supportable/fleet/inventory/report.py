@@ -162,7 +162,7 @@ class Tally:
         self._duplicates = 0
         self.lists_in_doubt = 0
         self._duplicate_keys: list[DuplicateKey] = []
-        self._disagreements: Counter[str] = Counter()
+        self.disagreements: Counter[str] = Counter()
         self.disputed: dict[str, frozenset[str]] = {}
         """For each key, its entries of `|doubts`, such as the fields with conflicting or unrecognised values."""
         self._shared_mark_sets: dict[frozenset[str], frozenset[str]] = {}
@@ -181,6 +181,8 @@ class Tally:
 
     def set_aside(self, place: Place, reason: str, kind: str | None = None, rows: int = 1, *, lost: bool = True) -> None:
         """Record a skipped row; rows with the same `kind` are counted together. Titles, totals and empty rows are not `lost`."""
+        if not rows:
+            return
         self._reasons[kind or reason] += rows
         self.lost |= lost
         if len(self._skipped_rows) < EXAMPLES_AT_MOST:
@@ -249,9 +251,8 @@ class Tally:
             )
         for column, table in self.nameless_versions.items():
             line = f"{key_text(column)}: {{names: {table}, of: PRODUCT}}"
-            yield Advised(
-                f"Not checked: the column `{column}` has versions of an unnamed product.", f"Add `{line}` to the mapping's columns."
-            )
+            advice = f"Add `{line}` to the mapping's columns."
+            yield Advised(f"Not checked: the column `{column}` has versions of an unnamed product.", advice)
         if self.ignored_columns:
             yield f"Not checked, because the mapping says `ignored`: {joined([f'`{name}`' for name in self.ignored_columns])}."
         for (column, text), _ in self.unchecked.most_common(1):
@@ -279,10 +280,6 @@ class Tally:
         self._duplicates += 1
         if len(self._duplicate_keys) < EXAMPLES_AT_MOST:
             self._duplicate_keys.append(DuplicateKey(key, rows, item))
-
-    def disagree(self, field: str, times: int) -> None:
-        if times:
-            self._disagreements[field] += times
 
     def dispute(self, field: str, keys: Iterable[str]) -> None:
         """Record the deployments that have conflicting or unrecognised values for a field."""
@@ -319,7 +316,7 @@ class Tally:
             names_not_listed=self._not_listed,
             duplicates=self._duplicates,
             duplicate_keys=tuple(duplicate_keys),
-            disagreements=_most_frequent_first(self._disagreements - self._count_instance_fields()),
+            disagreements=_most_frequent_first(self.disagreements - self._count_instance_fields()),
             lists_in_doubt=self.lists_in_doubt,
             columns_not_mapped=self.not_mapped,
             files_ignored=self._files_ignored,

@@ -11,13 +11,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
+from functools import reduce
 from typing import Any
 
 from supportable.errors import Place
 from supportable.facts.field_names import PRODUCT
 from supportable.facts.fields import fold
-from supportable.fleet.inventory.cells import any_filled, count_texts, is_among, non_empty, text_column
+from supportable.fleet.inventory.cells import any_filled, count_texts, is_among, non_empty, text_column, texts_if_any
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.model import ROW_INDEX, ROW_NUMBER, InventoryMapping
 from supportable.fleet.inventory.report import Tally
@@ -96,7 +96,9 @@ def without_totals(table: Any, naming: Sequence[str], place: Place, tally: Tally
     rows = rows_without_text(table, naming)
     if not len(rows):
         return table
-    rows = rows[_has_label(table.take(rows))]
+    # Only rows with a label or a separator remain, so that numbered systems are not examined one by one.
+    labels = [pc.match_substring_regex(texts_if_any(column), NO_ROW) for column in table.take(rows).columns]
+    rows = rows[reduce(pc.or_kleene, labels).fill_null(False).to_numpy(zero_copy_only=False)]
     for row, cells in zip(rows.tolist(), table.take(rows).to_pylist(), strict=True):
         if label := _label_of(cells, naming):
             kept[row] = False
@@ -124,15 +126,6 @@ def rows_without_text(table: Any, naming: Sequence[str]) -> Any:
         is_filler = pc.match_substring_regex(texts, _FILLER_IN_NAME_COLUMN if name in naming else _FILLER).fill_null(True)
         rows = rows[is_filler.to_numpy(zero_copy_only=False)]
     return rows
-
-
-def _has_label(table: Any) -> Any:
-    """Return a mask of the rows with a label or a separator in any cell, so that numbered systems are not examined one by one."""
-    labelled = numpy.zeros(table.num_rows, bool)
-    for column in table.columns:
-        with suppress(pyarrow.ArrowException):
-            labelled |= pc.match_substring_regex(text_column(column), NO_ROW).fill_null(False).to_numpy(zero_copy_only=False)
-    return labelled
 
 
 def has_no_text(cells: Iterable[str | None]) -> bool:
@@ -169,13 +162,10 @@ def record_keyless_rows(table: Any, mapping: InventoryMapping, place: Place, tal
         is_count &= any_filled(table, [mapping.machine])
     key_columns = " and ".join(f"`{name}`" for name in mapping.key)
     no_key = f"no key in {key_columns}"
-    for reason, rows, lost in (
-        ("an empty row", is_empty, False),
-        (no_key, is_count, True),
-        ("a row with neither a key nor a node, such as a title or a total", ~is_empty & ~is_node, False),
-    ):
-        if rows.any():
-            tally.set_aside(place, reason, rows=int(rows.sum()), lost=lost)
+    is_title = ~is_empty & ~is_node
+    tally.set_aside(place, "an empty row", rows=int(is_empty.sum()), lost=False)
+    tally.set_aside(place, no_key, rows=int(is_count.sum()))
+    tally.set_aside(place, "a row with neither a key nor a node, such as a title or a total", rows=int(is_title.sum()), lost=False)
     tally.lose_rows(place, no_key, table.column(ROW_INDEX).filter(is_node & ~is_count).to_pylist())
 
 

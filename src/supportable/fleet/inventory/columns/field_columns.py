@@ -163,17 +163,16 @@ def _propose_fact(profile: ColumnProfile, *, is_numbered: bool) -> Proposal | No
 
 def indicates_virtual(profile: ColumnProfile) -> bool:
     """Whether most values mean virtual or physical, as opposed to yes, no or a hypervisor."""
-    is_value_of_virtual = _make_field_test(VIRTUAL)
-    is_yes_or_no = _make_field_test("cluster.failback")  # It stands for any yes-or-no field.
+    return try_field(profile, VIRTUAL, _says_virtual_or_physical).share > _MOST
 
-    def says_virtual_or_physical(text: str) -> bool:
-        if not is_value_of_virtual(text) or is_yes_or_no(text):
-            return False
-        meaning = load_names()["hypervisors"].meaning(text) or {}
-        names_a_hypervisor = isinstance(meaning.get("nodes.hypervisor"), str)
-        return not names_a_hypervisor
 
-    return try_field(profile, VIRTUAL, says_virtual_or_physical).share > _MOST
+def _says_virtual_or_physical(text: str) -> bool:
+    # `cluster.failback` stands for any yes-or-no field.
+    if not _is_value_of(VIRTUAL, text) or _is_value_of("cluster.failback", text):
+        return False
+    meaning = load_names()["hypervisors"].meaning(text) or {}
+    names_a_hypervisor = isinstance(meaning.get(HYPERVISOR), str)
+    return not names_a_hypervisor
 
 
 # Reading the header.
@@ -233,7 +232,7 @@ def _find_field_by_translation(header: str) -> str | None:
 
 def try_field(profile: ColumnProfile, field: str, is_known: _ValueTest | None = None) -> Proposal:
     """Test the frequent values of a column, each weighted by its number of rows. By default, any spelling of a field's value passes."""
-    is_known = is_known or _make_field_test(field)
+    is_known = is_known or partial(_is_value_of, field)
     stated_rows = 0
     unrecognised = []
     for text, rows in profile.values:
@@ -247,15 +246,11 @@ def try_field(profile: ColumnProfile, field: str, is_known: _ValueTest | None = 
     return Proposal(field, share=share, unrecognised=tuple(unrecognised))
 
 
-def _make_field_test(field: str) -> _ValueTest:
-    """Return a test for a value of the field, in its canonical or an everyday spelling."""
+def _is_value_of(field: str, text: str) -> bool:
+    """Whether a text is a value of the field, in its canonical or an everyday spelling."""
     # A date may be in either order: "12/31/2026" or "31/12/2026".
     column = Column("", (field,), dates="dmy")
-
-    def is_value(text: str) -> bool:
-        return own_value(FIELDS[field], text, "mdy") is not None or bool(column.meaning(text))
-
-    return is_value
+    return own_value(FIELDS[field], text, "mdy") is not None or bool(column.meaning(text))
 
 
 def _is_only_platform(text: str) -> bool:
@@ -288,8 +283,8 @@ def _list_table_candidates(profile: ColumnProfile, *, is_numbered: bool) -> Iter
 
 def _is_in_table(table: NamesTable, text: str) -> bool:
     """Whether a text, as a whole, gives one of the table's main fields."""
-    meaning = table.meaning(text, whole=True)
-    return meaning is not None and any(field in meaning for field in table.targets[:2] or table.fields)
+    meaning = table.meaning(text, whole=True) or {}
+    return bool(meaning) and not meaning.keys().isdisjoint(table.targets[:2] or table.fields)
 
 
 def _is_header_of_table(header: str, table: NamesTable) -> bool:

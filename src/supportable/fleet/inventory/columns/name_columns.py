@@ -138,10 +138,8 @@ def extra_readings(
     unused = [profile.name for profile in profiles]
     headers = [*unused, *(name for names in roles.values() for name in names)]
     # The cells of these are not taken for software: a machine may be named after its database.
-    with_other_role: set[str] = set()
-    for role, names in roles.items():
-        if role not in (*RELEASES, "product version", "notes", "program"):
-            with_other_role.update(names)
+    other_roles = roles.keys() - {*RELEASES, "product version", "notes", "program"}
+    with_other_role = {name for role in other_roles for name in roles[role]}
     for profile in profiles:
         if is_about_other_thing(profile.name):
             continue
@@ -309,9 +307,9 @@ def major_and_minor_columns(headers: Sequence[str]) -> list[tuple[str, str]]:
     >>> major_and_minor_columns(["os.major", "os.minor", "Agent Minor Version"])
     [('os.major', 'os.minor')]
     """
-    minors = {subject_of(name, "minor"): name for name in headers}
+    minors = {subject_of(name, "minor"): name for name in headers if subject_of(name, "minor") is not None}
     majors = {name: subject_of(name, "major") for name in headers if not is_about_other_thing(name)}
-    return [(name, minors[subject]) for name, subject in majors.items() if subject is not None and subject in minors]
+    return [(name, minors[subject]) for name, subject in majors.items() if subject in minors]
 
 
 def _version_only_readings(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> Iterator[Reading]:

@@ -35,9 +35,8 @@ def find_program_column(roles: Mapping[str, Sequence[str]], rows: Sequence[Row])
     # Of `Name` and `DisplayName`, the one with more different cells has the programs.
     for name in sorted(dict.fromkeys(candidates), key=lambda name: -len({row[name] for row in rows})):
         host = next((column for column in roles.get("machine", ()) if column != name), None)
-        if host is not None and (found := _judge_column(name, host, roles, rows)):
-            return found
-        if host is None and (found := _guess_host_column(name, roles, rows)):
+        found = _guess_host_column(name, roles, rows) if host is None else _judge_column(name, host, roles, rows)
+        if found:
             return found
     return None
 

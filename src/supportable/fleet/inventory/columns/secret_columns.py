@@ -133,8 +133,8 @@ class SecretCells:
             return True
         if any(header in (rule.column, rule.number_column) for rule in self._mapping.complete):
             return True
-        translated = [column for column in self._mapping.columns if column.name == header and not column.plain]
-        return any(column.meaning(text) is not None for column in translated)
+        columns = [column for column in self._mapping.columns if column.name == header]
+        return any(column.meaning(text) is not None for column in columns if not column.plain)
 
 
 def describe_secrets(headers: Sequence[str], mapping: InventoryMapping) -> Iterator[str]:

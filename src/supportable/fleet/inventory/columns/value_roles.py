@@ -121,7 +121,7 @@ def _give_columns_to_programs(roles: dict[str, list[str]], filled: Mapping[str, 
 
 def _share_of_names(profile: ColumnProfile, role: str) -> float:
     """Return the share of a column's distinct texts that are names in the table of a role."""
-    return _share(profile, lambda text: _is_name_in_table(text, role))
+    return _share(profile, lambda text: _is_name_in_table(role, text))
 
 
 def _lists_platforms(profile: ColumnProfile) -> bool:
@@ -181,7 +181,7 @@ def _repeats_header_words(subject: str, role: str, columns: Sequence[str]) -> bo
     return re.fullmatch(f"({any_word})+", subject) is not None
 
 
-def _is_name_in_table(text: str, role: str) -> bool:
+def _is_name_in_table(role: str, text: str) -> bool:
     """Whether a text consists only of a name in the table of a role, or the name of a family of releases."""
     if text[0].isdigit() or len(text) > _LETTERS_AT_MOST or not any(map(str.isalpha, text)):
         return False

@@ -59,8 +59,9 @@ _REASONS = {
 
 
 class _Format(NamedTuple):
-    """The layout of a file: its encoding, header and unique column names."""
+    """The layout of a file, or of the sheet that was saved as CSV at `path`: its encoding, header and unique column names."""
 
+    path: Path
     encoding: Encoding
     header: Header
     names: list[str]
@@ -200,15 +201,10 @@ class CsvFile(Source):
         """The sheet that is read, if the file is a workbook."""
         return save_sheet(self.path, self._stated_sheet, self._workspace.folder) if self.path.suffix.lower() in KINDS else None
 
-    @property
-    def _text_file(self) -> Path:
-        """The text file to read: the file itself, or the workbook sheet saved as CSV."""
-        return self._saved_sheet.path if self._saved_sheet else self.path
-
     @cached_property
     def _format(self) -> _Format:
         """The encoding, delimiter and header, as the start of the file shows them."""
-        path = self._text_file
+        path = self._saved_sheet.path if self._saved_sheet else self.path
         with explain_errors(self.place, "the file cannot be read"):
             encoding = UTF_8 if self._saved_sheet else encoding_of(path, self._stated_encoding)
             with opened_text(path, encoding) as file:
@@ -228,12 +224,12 @@ class CsvFile(Source):
         elif header.above:
             self._notes.append(f"the header is on line {header.above + 1}; the lines above it were ignored")
         is_unreadable = any(record.wrong and record.line == header.above + 1 for record in first)
-        return _Format(encoding, header, unique_names(header.names), is_unreadable)
+        return _Format(path, encoding, header, unique_names(header.names), is_unreadable)
 
     @cached_property
     def _readable_file(self) -> _ReadableFile:
         """The file for DuckDB to read: the original, or a cleaned copy."""
-        path, form = self._text_file, self._format
+        path, form = self._format.path, self._format
         through, folder = form.header.through, self._workspace.folder
         with explain_errors(self.place, "the file cannot be read"):
             if form.encoding.codec == UTF_8.codec and is_plain(path) and not has_later_secrets(path, form.encoding, form.header):

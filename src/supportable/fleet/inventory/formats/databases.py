@@ -97,10 +97,9 @@ class SqliteTable(_Table):
 
     def __init__(self, path: Path, table: str) -> None:
         super().__init__(table, Place(f"{path}#{table}"))
+        address = f"file:{quote(str(path.resolve()))}?mode=ro"
         # DuckDB fetches rows from its own threads, one at a time.
-        self._connection = sqlite3.connect(
-            f"file:{quote(str(path.resolve()))}?mode=ro", uri=True, isolation_level=None, check_same_thread=False
-        )
+        self._connection = sqlite3.connect(address, uri=True, isolation_level=None, check_same_thread=False)
         try:
             self._connection.execute("BEGIN")
             self._refuse_if_missing("SELECT name FROM sqlite_master WHERE type IN ('table', 'view') ORDER BY 1")

@@ -27,9 +27,8 @@ def interruptible(connection: Any) -> Any:
 @contextmanager
 def cancel_queries_on_interrupt() -> Iterator[None]:
     """Cancel all queries on Ctrl-C, unless the calling program handles or ignores the signal itself."""
-    may_handle_signal = (
-        threading.current_thread() is threading.main_thread() and signal.getsignal(signal.SIGINT) is signal.default_int_handler
-    )
+    is_main_thread = threading.current_thread() is threading.main_thread()
+    may_handle_signal = is_main_thread and signal.getsignal(signal.SIGINT) is signal.default_int_handler
     if may_handle_signal:
         signal.signal(signal.SIGINT, _interrupt)
     try:

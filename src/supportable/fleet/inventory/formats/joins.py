@@ -83,11 +83,9 @@ class Joined(Source):
             yield pyarrow.RecordBatch.from_arrays([columns[name] for name in names], names=list(names))
 
     def number_rows(self, tally: Tally) -> Iterator[int]:
-        """Yield the lines of the main table."""
         return self.source.number_rows(tally)
 
     def describe_missing_header(self) -> str | None:
-        """Return the words for a main table that has no header."""
         return self.source.describe_missing_header()
 
     def list_joined_rows(self) -> dict[str, dict[str, str | None]]:

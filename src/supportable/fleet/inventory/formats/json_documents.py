@@ -52,7 +52,6 @@ def as_lines(path: Path, encoding: Encoding, folder: Path, key: str | None, key_
     is_surely_document = first.strip() in ("{", "[")
     # A single line that is broken has no row either, and gets the same message as an indented document.
     is_one_object = first.startswith("{") and "\n" not in text.strip()
-    document = None
     try:
         # Decimal numbers stay as they were written, because release 8.10 is not 8.1.
         document = json.loads(text, parse_float=str)
@@ -60,6 +59,7 @@ def as_lines(path: Path, encoding: Encoding, folder: Path, key: str | None, key_
         if is_surely_document or is_one_object:
             where = place._replace(line=getattr(error, "lineno", None))
             raise InventoryError(f"the file is not valid JSON: {first_line(error)}", where, "export it again") from None
+        return path, None
     if document is None:
         return path, None
     lists = _find_lists(document)

@@ -14,7 +14,7 @@ from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.name_columns import RELEASES, has_release
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
-from supportable.fleet.inventory.formats.numbered_titles import counts_from_start, find_series, is_default_title
+from supportable.fleet.inventory.formats.numbered_titles import find_series, is_default_title
 from supportable.fleet.inventory.mapping.cell_values import is_numbered_name
 
 _NUMBER = re.compile(r"\d+")
@@ -46,8 +46,8 @@ class FirstRow:
     """The first full row of a table, with the rows below it."""
 
     def __init__(self, cells: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
-        # Exports that were joined together repeat their header, perhaps with quotes and a byte order mark.
-        other_rows = [row for row in rows if [cell.strip('"\ufeff') for cell in row[: len(cells)]] != list(cells)]
+        # Exports that were joined together repeat their header.
+        other_rows = [row for row in rows if not _repeats(row, cells)]
         self._columns = []
         for place, cell in enumerate(cells):
             below = [row[place] for row in other_rows if place < len(row)]
@@ -106,10 +106,16 @@ class FirstRow:
         others = [column for column in columns if not column.has_releases(whole=True)]
         if len(others) == len(columns):
             return False  # `web1,web2` may be the nodes of a cluster.
-        if counts_from_start(series):
-            return True
+        numbers = list(series.values())
+        if numbers[0] <= 1 and numbers == list(range(numbers[0], numbers[0] + len(numbers))):
+            return True  # It counts 1, 2, 3 or 0, 1, 2 and so on.
         # `Zorbix 4,Zorbix 5` may be two releases, but no word names both a machine and its release.
         return any(column.below and not column.has_top_shaped_like_values() for column in others)
+
+
+def _repeats(row: Sequence[str], first_row: Sequence[str]) -> bool:
+    """Whether a row begins with the cells of the first row, apart from quotes and a byte order mark."""
+    return [cell.strip('"\ufeff') for cell in row[: len(first_row)]] == list(first_row)
 
 
 def _resembles_values(column: _Column) -> bool:

@@ -31,9 +31,3 @@ def find_series(cells: Sequence[str]) -> list[dict[int, int]]:
         if numbered := _NUMBERED.fullmatch(cell):
             by_stem.setdefault(numbered["stem"], {})[place] = int(numbered["number"])
     return [series for series in by_stem.values() if len(set(series.values())) == len(series) > 1]
-
-
-def counts_from_start(series: dict[int, int]) -> bool:
-    """Whether a series is 1, 2, 3 or 0, 1, 2 and so on."""
-    numbers = list(series.values())
-    return numbers[0] <= 1 and numbers == list(range(numbers[0], numbers[0] + len(numbers)))

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import glob
 from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import AbstractContextManager
 from functools import cached_property
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -54,7 +55,7 @@ class RawBatch(NamedTuple):
 ChooseColumns = Callable[[Sequence[str]], list[str]]
 
 
-class Inventory:
+class Inventory(AbstractContextManager["Inventory"]):
     """All sources of one inventory; use it in a `with` block."""
 
     def __init__(
@@ -138,12 +139,8 @@ class Inventory:
         deciding = [*mapping._replace(labels=(), columns=main_columns).columns_read(), *joining]
         if mapping.without_key == "above":
             deciding += self.all_columns()  # An uneven row is read last, and would join the wrong cluster.
-        self.expect_columns([*mapping.columns_read(), *joining], deciding)
-
-    def expect_columns(self, mapped: Collection[str], deciding: Collection[str]) -> None:
-        """Tell CSV files and sheets which columns a mapping reads, and which an uneven row must have."""
         for source in self.sources:
-            source.expect_columns(mapped, deciding)
+            source.expect_columns([*mapping.columns_read(), *joining], deciding)
 
     @cached_property
     def missing_headers(self) -> dict[Place, str]:
@@ -159,9 +156,6 @@ class Inventory:
         for source in self.sources:
             source.close()
         self.workspace.close()
-
-    def __enter__(self) -> Inventory:
-        return self
 
     def __exit__(self, *_: object) -> None:
         self.close()

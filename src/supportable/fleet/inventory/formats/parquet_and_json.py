@@ -199,7 +199,8 @@ def _report_broken_line(line: str, place: Place, lists: Collection[str], tally: 
     except (ValueError, RecursionError) as error:
         tally.lose_line(place, f"a line that is not JSON: {first_line(error)}", kind="a line that is not JSON")
         return
-    wrong = [name for name in lists if isinstance(row, dict) and not _is_list_of_objects_or_none(row.get(name))]
+    cells = row if isinstance(row, dict) else {}
+    wrong = [name for name in lists if not _is_list_of_objects_or_none(cells.get(name))]
     tally.lose_line(place, f"`{wrong[0]}` is not a list of objects" if wrong else "a line that is not a JSON object")
 
 
@@ -211,7 +212,8 @@ def _is_list_of_objects_or_none(value: object) -> bool:
 
 def json_query(names: Sequence[str], lists: dict[str, tuple[str, ...]]) -> tuple[str, list[str]]:
     """Return the SQL that takes keys out of the lines in `block`, lists as lists of structs, and the checks that a line must pass."""
-    paths = [literal(_json_pointer(name.removeprefix(AS_TEXT))) for name in names]
+    # In an RFC 6901 pointer to a key, no character is a wildcard.
+    paths = [literal("/" + name.removeprefix(AS_TEXT).replace("~", "~0").replace("/", "~1")) for name in names]
     selected, checks = [], []
     for number, (name, path) in enumerate(zip(names, paths, strict=True), 1):
         if name in lists:
@@ -222,11 +224,6 @@ def json_query(names: Sequence[str], lists: dict[str, tuple[str, ...]]) -> tuple
     # One call takes all keys: each call keeps its own parsed copy of the lines, and hundreds of copies exceed the memory limit.
     extracted = f"SELECT line, json_extract_string(line, [{', '.join(paths)}]) AS cells FROM block"  # noqa: S608 - quoted
     return f"SELECT {', '.join(selected)} FROM ({extracted})", checks  # noqa: S608
-
-
-def _json_pointer(key: str) -> str:
-    """Return the RFC 6901 pointer to a key, in which no character is a wildcard."""
-    return "/" + key.replace("~", "~0").replace("/", "~1")
 
 
 def json_is_list(text: str) -> str:

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterator, Sequence
-from contextlib import suppress
 from itertools import count
 from typing import Any
 
 from supportable.errors import Place
-from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.cells import texts_if_any
 from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.report import Tally
 
@@ -54,10 +53,7 @@ def read_rows(source: Source, names: Sequence[str]) -> Iterator[dict[str, str | 
     present = [name for name in names if name in source.columns()]
     empty_row = dict.fromkeys(names)
     for batch in source.batches(present, {}, Tally()) if present else ():
-        columns = [[None] * batch.num_rows for _ in present]
-        for place, column in enumerate(batch.columns):
-            with suppress(pyarrow.ArrowException):
-                columns[place] = text_column(column).to_pylist()
+        columns = [texts_if_any(column).to_pylist() for column in batch.columns]
         yield from (empty_row | dict(zip(present, row, strict=True)) for row in zip(*columns, strict=True))
 
 

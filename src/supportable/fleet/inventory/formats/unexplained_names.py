@@ -40,28 +40,27 @@ class UnexplainedNames:
         machines = table.column(self._row_name) if has_machines else pyarrow.nulls(table.num_rows)
         machines = text_column(machines.filter(is_unknown)).fill_null("").to_pylist()
         for column in self._columns.intersection(table.schema.names):
-            texts = self._read_names(table, column)
+            texts = text_column(table.column(column))
+            if self._mapping.without_key == "above" and column in self._mapping.key:
+                texts = pc.fill_null_forward(texts)
             self._understood_shapes[column].update(_list_shapes(texts.filter(is_understood).unique()).unique().to_pylist())
             unknown = texts.filter(is_unknown)
             for text, shape, machine in zip(unknown.to_pylist(), _list_shapes(unknown).to_pylist(), machines, strict=True):
                 if text:
                     self._machines[column, text, shape].add(machine)
 
-    def _read_names(self, table: Any, column: str) -> Any:
-        texts = text_column(table.column(column))
-        is_filled_down = self._mapping.without_key == "above" and column in self._mapping.key
-        return pc.fill_null_forward(texts) if is_filled_down else texts
-
     def list_placeholders(self, is_harmless: Callable[[str], bool], show_machine: Callable[[str], str]) -> dict[str, dict[str, str]]:
         """Return by column what is shown instead of each unexplained name. Different names stay different, or their systems would merge."""
         spellings: dict[tuple[str, str], list[str]] = defaultdict(list)
         machines: dict[tuple[str, str], set[str]] = defaultdict(set)
         for (column, text, shape), of_name in self._machines.items():
-            if shape not in self._understood_shapes[column] and not is_harmless(text) and not self._is_ordinary_fact(column, text):
-                # Letter case does not split a cluster.
-                name = column, text.lower() if column == self._mapping.key[-1] else text
-                spellings[name].append(text)
-                machines[name].update(map(show_machine, filter(None, of_name)))
+            if shape in self._understood_shapes[column] or is_harmless(text):
+                continue
+            if column in self._free_texts and show_cell(text) == text:
+                continue  # It is no name, but a fact in ordinary words, such as the vendor of the hardware.
+            name = column, text.lower() if column == self._mapping.key[-1] else text  # Letter case does not split a cluster.
+            spellings[name].append(text)
+            machines[name].update(map(show_machine, filter(None, of_name)))
         placeholders: dict[str, dict[str, str]] = {}
         uses: Counter[tuple[str, str]] = Counter()
         for (column, text), of_name in machines.items():
@@ -70,14 +69,9 @@ class UnexplainedNames:
             shown = f"cluster of {min(of_name)}" if of_name and column == self._mapping.key[-1] else NOT_SHOWN
             uses[column, shown.lower()] += 1
             number = uses[column, shown.lower()]
-            placeholders.setdefault(column, {}).update(
-                dict.fromkeys(spellings[column, text], shown if number == 1 else f"{shown} ({number})")
-            )
+            numbered = shown if number == 1 else f"{shown} ({number})"
+            placeholders.setdefault(column, {}).update(dict.fromkeys(spellings[column, text], numbered))
         return placeholders
-
-    def _is_ordinary_fact(self, column: str, text: str) -> bool:
-        """Whether a cell is no name, but a fact in ordinary words, such as the vendor of the hardware."""
-        return column in self._free_texts and show_cell(text) == text
 
 
 def _list_shapes(texts: Any) -> Any:

@@ -11,7 +11,7 @@ import csv
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from datetime import date, datetime, timedelta
+from datetime import datetime
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -58,7 +58,10 @@ class _LoadedSheet(NamedTuple):
 
 def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
     """Save one sheet as CSV in `folder`: the named sheet, or else the first of `sheets_to_choose_from`."""
-    sheets, titles = _load(path, name)
+    with _open_workbook(path) as book:
+        titles = list(_list_worksheets(book))
+        wanted = titles if name is None else {name}.intersection(book.sheet_names)
+        sheets = {title: _load_sheet(book, title) for title in wanted}
     if name is not None and name not in sheets:
         raise InventoryError(f"sheet `{name}` not found", Place(str(path)), near(name, titles, f"available sheets: {', '.join(titles)}"))
     filled = _widest_first(sheets)
@@ -90,7 +93,8 @@ def _find_rounded_columns(rows: Sequence[list[Any]]) -> frozenset[int]:
 
 def sheets_to_choose_from(path: Path) -> list[str]:
     """Return the sheets that have a header and rows, widest first. Of an RVTools export, return only its list of machines."""
-    return _widest_first(_load(path, None)[0])
+    with _open_workbook(path) as book:
+        return _widest_first({title: _load_sheet(book, title) for title in _list_worksheets(book)})
 
 
 def list_hidden_sheets(path: Path) -> list[str]:
@@ -120,16 +124,6 @@ def _widest_first(sheets: Mapping[str, _LoadedSheet]) -> list[str]:
     titles.sort(key=lambda title: -sheets[title].cells.width)
     rvtools_machines = [title for title in titles if title.endswith("vInfo")]
     return rvtools_machines or titles
-
-
-def _load(path: Path, name: str | None) -> tuple[dict[str, _LoadedSheet], list[str]]:
-    """Return the named sheet, or else all of them, hidden or not, by title. Also return the titles of all sheets."""
-    with _open_workbook(path) as book:
-        titles = list(_list_worksheets(book))
-        wanted = titles
-        if name is not None:
-            wanted = [name] if name in book.sheet_names else []
-        return {title: _load_sheet(book, title) for title in wanted}, titles
 
 
 @contextmanager
@@ -228,6 +222,4 @@ def cell_text(cell: Any) -> str:
         return cell.date().isoformat()
     if isinstance(cell, datetime):
         return cell.isoformat(" ", "seconds")
-    if isinstance(cell, date | timedelta):
-        return str(cell)
     return "\n".join(" ".join(line.split()) for line in str(cell).splitlines() if line.strip())

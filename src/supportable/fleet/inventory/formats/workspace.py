@@ -8,7 +8,7 @@ from __future__ import annotations
 import tempfile
 import zlib
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -24,7 +24,7 @@ MEMORY_MB = 256
 BATCH_ROWS = 32_768
 
 
-class Workspace:
+class Workspace(AbstractContextManager["Workspace"]):
     """The libraries, a temporary folder and a connection; use it in a `with` block."""
 
     def __init__(self) -> None:
@@ -50,12 +50,8 @@ class Workspace:
         return interruptible(connection)
 
     def close(self) -> None:
-        """Close the connection and delete the folder."""
         self.connection.close()
         self._folder.cleanup()
-
-    def __enter__(self) -> Workspace:
-        return self
 
     def __exit__(self, *_: object) -> None:
         self.close()

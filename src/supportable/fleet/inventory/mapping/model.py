@@ -30,7 +30,6 @@ from supportable.fleet.inventory.mapping.cell_values import (
     CellValue,
     Meaning,
     has_releases,
-    is_placeholder,
     names_only_application,
     read_cell,
     truth_of,
@@ -217,37 +216,33 @@ class Column(NamedTuple):
         # A column that passes over unknown names may begin with a program that has only dates.
         if self.ignore_others and self.lists_programs and not self._read_name(first).whole:
             others.insert(0, first)
-        return ListedCell(cell, first, self._list_beside(others, cell.facts or {}))
+        return ListedCell(cell, first, self.list_beside(others, cell.facts or {}))
 
-    def list_all(self, text: str, main: Meaning) -> list[str]:
-        """Return the programs of a cell, in a row whose `main` application is in another column."""
-        return self._list_beside([name for name in self.split(text) if not is_placeholder(name)], main)
-
-    def _list_beside(self, others: list[str], main: Meaning) -> list[str]:
+    def list_beside(self, others: list[str], main: Meaning) -> list[str]:
+        """Return those of these names that count as programs beside the `main` application."""
         names: list[str] = []
         for name in others:
             facts = self._read_name(name).whole
             if facts and RELEASE in facts:
                 # These names are read again without the mapping, so its own words and bare versions are spelled out.
                 names.append(name if read_application(name) else name_application(facts))
-            elif not self.has_own_meaning(name) and self._counts_as_program(name, main):
+            elif not self.has_own_meaning(name) and not self._can_go_unmentioned(name, main):
                 names.append(with_subject(self.of, name))
         return names
-
-    def _counts_as_program(self, name: str, main: Meaning) -> bool:
-        """Whether a name that gives no release of a pack is kept."""
-        if self._read_name(name).facts == NOTHING:
-            return False  # A driver or an update, or a name that an extra column passes over.
-        if has_dates(Program(name, Source(self.name))):
-            return True
-        return not self.ignore_others and not self._can_go_unmentioned(name, main)
 
     def _can_go_unmentioned(self, name: str, main: Meaning) -> bool:
         """Whether a further program can go unmentioned: software without end dates, such as `DNS`.
 
         A role of the operating system, such as `IIS 10`, is mentioned, because it depends on which system the machine runs.
         """
-        facts = self._read_name(name).whole
+        cell = self._read_name(name)
+        if cell.facts == NOTHING:
+            return True  # A driver or an update, or a name that an extra column passes over.
+        if has_dates(Program(name, Source(self.name))):
+            return False
+        if self.ignore_others:
+            return True
+        facts = cell.whole
         if not facts or is_system_role(name):
             return False
         if PRODUCT not in facts:

@@ -20,14 +20,7 @@ from supportable.facts.fields import fold
 from supportable.files.yaml_checks import Problems, known_keys, near
 from supportable.files.yaml_nodes import Node, Scalar, Table
 from supportable.fleet.inventory.mapping.cell_values import Meaning, read_cell
-from supportable.fleet.inventory.mapping.model import (
-    CLUSTER_SIGNS,
-    Column,
-    Completeness,
-    InventoryMapping,
-    NamesTable,
-    listing_of,
-)
+from supportable.fleet.inventory.mapping.model import CLUSTER_SIGNS, Column, Completeness, InventoryMapping, NamesTable, listing_of
 from supportable.fleet.inventory.mapping.parse_columns import complete_columns, is_ignored, parse_columns
 from supportable.fleet.inventory.mapping.parse_fields import MAPPED_LISTINGS, TRUTHS, parse_allowed_fields, parse_field, parse_value
 from supportable.fleet.inventory.mapping.parse_layout import parse_csv, parse_dates, parse_join, parse_key, parse_members
@@ -107,9 +100,8 @@ def _parse_name_tables(tree: Table, built_in: Mapping[str, NamesTable], problems
                 # An everyday product name. An empty entry is an unanswered question and stays unknown.
                 parsed = table.meaning(facts.text, whole=True)
                 if parsed is None:
-                    problems.add(
-                        f"`{facts.text}` was not recognised or is ambiguous", facts.place, "write the full name, or `{FIELD: VALUE}`"
-                    )
+                    hint = "write the full name, or `{FIELD: VALUE}`"
+                    problems.add(f"`{facts.text}` was not recognised or is ambiguous", facts.place, hint)
                 entries[fold(name.text)] = parsed or {}
         tables[key.text] = table._replace(entries={**table.entries, **entries})
     return tables
@@ -182,16 +174,14 @@ def _check_together(mapping: InventoryMapping, problems: Problems) -> None:
         problems.add("`instance` applies only to rows that describe a machine", mapping.place, hint)
     for field in mapping.everywhere:
         if listing_of(field) not in (None, *mapping.listings):
-            problems.add(
-                f"`everywhere` sets `{field}`, but no column maps to {listing_of(field)}", mapping.place, "map one, or remove this"
-            )
+            hint = "map one, or remove this"
+            problems.add(f"`everywhere` sets `{field}`, but no column maps to {listing_of(field)}", mapping.place, hint)
     listings_by_item = {column.listing for column in mapping.columns if column.item is not None}
     lists = [list_column.listing for list_column in mapping.lists]
     for list_column in mapping.lists:
         if lists.count(list_column.listing) > 1 or list_column.listing in listings_by_item:
-            problems.add(
-                f"the {list_column.listing} are mapped in two ways", list_column.place, "keep one `each` for a list, or columns with `item`"
-            )
+            hint = "keep one `each` for a list, or columns with `item`"
+            problems.add(f"the {list_column.listing} are mapped in two ways", list_column.place, hint)
     for complete in mapping.complete:
         if complete.listing not in {*listings_by_item, *lists, *(["nodes"] if mapping.rows == "node" else [])}:
             hint = f"map a column to `{complete.listing}.name`, or remove this"
@@ -208,8 +198,10 @@ def _parse_everywhere(tree: Table, tables: Mapping[str, NamesTable], problems: P
             continue
         text = node.text if isinstance(node, Scalar) else "none"
         # An everyday name may set the other fields of its table too, as `RHEL 8.6` also sets the minor release.
-        targets = [table.targets for table in tables.values() if field.name in table.targets[:2]]
-        companions = [name for fields in targets for name in fields if name != "nodes.virtual"]
+        companions = []
+        for table in tables.values():
+            if field.name in table.targets[:2]:
+                companions += [name for name in table.targets if name != "nodes.virtual"]
         parsed = read_cell(text, field.name, (field.name, *companions)).whole or {}
         value = parsed[field.name] if field.name in parsed else parse_value(field, node, problems)
         if value is not None:

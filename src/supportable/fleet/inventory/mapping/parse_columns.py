@@ -119,9 +119,8 @@ def _parse_column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], pro
     if isinstance(node, Scalar):
         node = Table([(Scalar("field", node.place), node)], node.place)
     if not isinstance(node, Table):
-        problems.add(
-            f"the column `{key.text}` must be a field or a mapping", node.place, "write `COLUMN: FIELD`, or `COLUMN: {names: TABLE}`"
-        )
+        hint = "write `COLUMN: FIELD`, or `COLUMN: {names: TABLE}`"
+        problems.add(f"the column `{key.text}` must be a field or a mapping", node.place, hint)
         return None
     known_keys(node, COLUMN_KEYS, problems)
     field, names = node.get("field"), node.get("names")
@@ -211,9 +210,8 @@ def _parse_item(node: Table, problems: Problems) -> int | None:
         return EVERY_ITEM
     if text.isascii() and text.isdigit() and 1 <= int(text[:9]) <= ITEMS_AT_MOST:
         return int(text)
-    problems.add(
-        f"`item` is not a number from 1 to {ITEMS_AT_MOST}", written.place, "write `item: 1` for the first node, `item: all` for each"
-    )
+    hint = "write `item: 1` for the first node, `item: all` for each"
+    problems.add(f"`item` is not a number from 1 to {ITEMS_AT_MOST}", written.place, hint)
     return None
 
 
@@ -232,9 +230,8 @@ def _copy_for_application(column: Column, node: Table, problems: Problems, *, is
     """
     field = APPLICATION_EXTENDED_SUPPORT
     if column.fields != (SYSTEM_EXTENDED_SUPPORT,) or is_nested:
-        problems.add(
-            f"`also` applies only to a column of `{SYSTEM_EXTENDED_SUPPORT}` or operating systems, outside `each`", node.place, "remove it"
-        )
+        message = f"`also` applies only to a column of `{SYSTEM_EXTENDED_SUPPORT}` or operating systems, outside `each`"
+        problems.add(message, node.place, "remove it")
         return []
     if word_at(node, "also", problems, (field,)) != field:
         return []

@@ -74,7 +74,9 @@ def may_name_host_clusters(column: str, machine: str | None, headers: Sequence[s
     has_guests = spellings(machine or "")[-1] in ("vm", "vmname", "virtualmachine", "guest")
     names = {row.get(column) or "" for row in rows}
     is_named_after_hosts = re.search(expression("parts", "cluster of hosts"), " ".join(names).lower()) is not None
-    return has_hosts or has_guests or is_named_after_hosts or column in possible_host_clusters(headers)
+    if has_hosts or has_guests or is_named_after_hosts:
+        return True
+    return column in possible_host_clusters(headers)
 
 
 def _has_guest_columns(headers: Sequence[str]) -> bool:

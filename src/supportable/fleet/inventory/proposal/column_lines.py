@@ -55,8 +55,10 @@ def lines_of_readings(readings: Mapping[str, Reading], roles: Mapping[str, Seque
         if reading.minor is not None:
             settings["with"] = f"[{settings['with']}, {key_text(reading.minor)}]"
         options = "".join(f", {word}: {other}" for word, other in settings.items())
+        comment = f"read as releases of {reading.more['of']}" if "of" in reading.more else ""
         if reading.is_installed:
             options += ", installed: true"
+            comment = "programs without end dates are only counted"
         if reading.also:
             options += f", also: [{', '.join(reading.also)}]"
         if reading.column in (*roles.get("hardware", ()), *roles.get("notes", ())):
@@ -67,9 +69,6 @@ def lines_of_readings(readings: Mapping[str, Reading], roles: Mapping[str, Seque
             options += _write_unknown_option(unrecognised)
         if row_kind == "deployment" and listing_of(table_of(role).fields[0]):
             options += ", item: all"
-        comment = f"read as releases of {reading.more['of']}" if "of" in reading.more else ""
-        if reading.is_installed:
-            comment = "programs without end dates are only counted"
         lines[reading.column] = Line(f"{{names: {table}{options}}}", table, unrecognised, comment)
     return lines
 
@@ -145,10 +144,14 @@ def lines_of_presence(profiles: Sequence[ColumnProfile]) -> dict[str, Line]:
         if rows > most_rows:
             texts = {fold(text): text for text, _ in profile.values}.values()
             present = ", ".join(f"{quoted(text)}: {product}" for text in texts if _shows_presence(text))
-            unknown = ", ".join(quoted(text) for text in texts if truth_of(text) is False or is_placeholder(text) or text == _NOT_COUNTED)
+            unknown = ", ".join(quoted(text) for text in texts if _is_no_or_blank(text))
             best = {profile.name: Line(f"{{field: {PRODUCT}, values: {{{present}}}, unknown: [{unknown}]}}")}
             most_rows = rows
     return best
+
+
+def _is_no_or_blank(text: str) -> bool:
+    return truth_of(text) is False or is_placeholder(text) or text == _NOT_COUNTED
 
 
 def _shows_presence(text: str) -> bool:

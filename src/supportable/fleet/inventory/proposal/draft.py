@@ -117,8 +117,8 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[Row], *, hos
 
     # Further columns that name releases, such as a second database.
     unused = draft.free
-    if _is_export_of_hypervisor(draft.profiles):
-        # Its other columns describe the hosts.
+    if tool_of(draft.headers).hypervisor:
+        # The other columns of a hypervisor's export describe the hosts.
         of_guests = {name for role in (*RELEASES, "notes") for name in roles.get(role, ())}
         unused = [profile for profile in unused if profile.name in of_guests]
     for role, reading in extra_readings(unused, roles, rows):
@@ -140,7 +140,7 @@ def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[Row]) -> Mappin
     headers = [profile.name for profile in profiles]
     # Most columns of a hypervisor's export describe the hosts, such as their cluster and management version.
     proposals = {}
-    for profile in () if _is_export_of_hypervisor(profiles) else profiles:
+    for profile in () if tool_of(headers).hypervisor else profiles:
         # The publisher `VMware, Inc.` of a program is not the hypervisor.
         if not profile.describes_programs and (proposal := proposal_of(profile)):
             proposals[profile.name] = proposal
@@ -184,10 +184,6 @@ def _find_installed_column(profiles: Sequence[ColumnProfile], roles: Mapping[str
     return next(iter((*marked, *in_one_cell)), None)
 
 
-def _is_export_of_hypervisor(profiles: Sequence[ColumnProfile]) -> bool:
-    return bool(tool_of([profile.name for profile in profiles]).hypervisor)
-
-
 def _choose_labels(roles: Mapping[str, Sequence[str]], key: KeyProposal, rows: Sequence[Row]) -> list[str]:
     """Return the columns by which reports group systems. The first counts as the owner, so the environment is never the only one."""
 
@@ -212,7 +208,8 @@ def _detect_numbered_nodes(
     roles: dict[str, list[str]], others: dict[str, Proposal]
 ) -> tuple[dict[str, list[str]], dict[str, Proposal], bool]:
     """Return the adjusted roles and proposals, and whether a row has several nodes, under headers such as `Node 1` and `Node 2`."""
-    numbered = {name: proposal for name, proposal in others.items() if proposal.item is not None and proposal.listing == "nodes"}
+    of_nodes = {name: proposal for name, proposal in others.items() if proposal.listing == "nodes"}
+    numbered = {name: proposal for name, proposal in of_nodes.items() if proposal.item is not None}
     numbers = {proposal.item for proposal in numbered.values()}
     if len(numbers) > 1:
         roles = without_columns(roles, numbered)
@@ -306,5 +303,8 @@ def _identifies_rows(profile: ColumnProfile, fullest: int) -> bool:
 def _holds_integers(name: str, profiles: Sequence[ColumnProfile]) -> bool:
     """Whether most cells of a column are integers. An odd cell is reported later and does not disqualify the column."""
     values = next(profile.values for profile in profiles if profile.name == name)
-    integers = sum(rows for text, rows in values if text.isdigit() or WHOLE_WITH_POINT.match(text))
+    integers = 0
+    for text, rows in values:
+        if text.isdigit() or WHOLE_WITH_POINT.match(text):
+            integers += rows
     return 2 * integers > sum(rows for _, rows in values)

@@ -8,7 +8,7 @@ Only the first rows are sampled, so rare values can be missed.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import chain, islice
@@ -96,8 +96,9 @@ def propose_mapping(inventory: Inventory, *, shows_cells: bool = True) -> str:
     profiles = profile_columns(inventory)
     if not any(profile.filled for profile in profiles):
         raise _explain_missing_rows(inventory)
-    rows = _sample_rows(inventory, profiles)
-    programs = find_program_column(roles_from_profiles(profiles), rows)
+    roles = roles_from_profiles(profiles)
+    rows = _sample_rows(inventory, profiles, roles)
+    programs = find_program_column(roles, rows)
     choose = partial(_choose_shown, inventory) if shows_cells else lambda _: hide_cell
     if programs is None:
         return _write_proposal(inventory, profiles, rows, choose)
@@ -148,7 +149,7 @@ def machines_with_releases(inventory: Inventory) -> tuple[int, int]:
     """Count the sampled machines for which a proposed mapping would find a release, and the rows that only repeat one of them."""
     profiles = profile_columns(inventory)
     roles = roles_from_profiles(profiles)
-    rows = _sample_rows(inventory, profiles)
+    rows = _sample_rows(inventory, profiles, roles)
     distinct = rows
     if roles.get("machine"):
         # A sheet of disks or network cards has several rows for a machine. Its instances and applications each count.
@@ -158,9 +159,8 @@ def machines_with_releases(inventory: Inventory) -> tuple[int, int]:
     return max((reading.releases for reading in readings.values()), default=0), len(rows) - len(distinct)
 
 
-def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile]) -> list[dict[str, str | None]]:
+def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]]) -> Sequence[Row]:
     """Return the first rows of the columns that may have a role or hold versions."""
-    roles = roles_from_profiles(profiles)
     wanted = [column for columns in roles.values() for column in columns]
     filled = [profile.name for profile in profiles if profile.values]
     wanted += version_columns(filled)

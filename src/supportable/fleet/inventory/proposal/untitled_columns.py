@@ -5,9 +5,10 @@ Without a title, nothing shows that a column is unimportant: one with `yes` and 
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Sequence
 
 from supportable.errors import InventoryError
+from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.mapping.cell_values import is_placeholder
 from supportable.fleet.inventory.mapping.model import InventoryMapping
@@ -24,19 +25,16 @@ def refuse_untitled_columns(inventory: Inventory, mapping: InventoryMapping) -> 
             continue
         names = list(source.columns())
         rows = rows_of(inventory, names, ROWS_SAMPLED)
-        unread = []
-        for name in names:
-            texts = set(filter(None, (row[name] for row in rows)))
-            if not _is_read(name, texts, mapping):
-                unread.append(name)
+        unread = [name for name in names if not _is_read(name, rows, mapping)]
         if unread:
             message = f"{inventory.missing_headers[source.place]}, and it is not clear what is in {joined(shortened(unread, _SHOWN))}"
             hint = "add a first line with a title for each column, such as `Server`, `Cluster` or `Notes`, and save the file as UTF-8"
             raise InventoryError(message, source.place, hint)
 
 
-def _is_read(name: str, texts: Collection[str], mapping: InventoryMapping) -> bool:
+def _is_read(name: str, rows: Sequence[Row], mapping: InventoryMapping) -> bool:
     """Whether none of a column's texts would be dropped without a word to the user."""
+    texts = set(filter(None, (row[name] for row in rows)))
     if name not in mapping.columns_read():
         return not texts
     # These columns pass over what they do not understand. Any other reports it.

@@ -208,9 +208,8 @@ def _everywhere_lines(lines: Iterable[Line], hypervisor: str | None, *, lacks_so
         offered = ", ".join([*certain, *(f"{field}: {value}" for field, (value, _) in questions.items())])
         yaml_lines.append(f"# everywhere: {{{offered}}}   # keep only the facts that apply to the whole fleet")
     if certain:
-        yaml_lines.append(
-            f"everywhere: {{{', '.join(certain)}}}   # this is a {hypervisor} export; delete this line if you enable the one above"
-        )
+        comment = f"this is a {hypervisor} export; delete this line if you enable the one above"
+        yaml_lines.append(f"everywhere: {{{', '.join(certain)}}}   # {comment}")
     return yaml_lines
 
 

@@ -26,14 +26,12 @@ from supportable.fleet.rows import KEY, disputed_mark, mark_versions
 def find_shared_keys(fleet: MappedRows) -> Any:
     """Return the keys that occur in more than one row, reading only the key columns."""
 
-    def keys() -> Iterator[Any]:
-        for raw in fleet.inventory.batches(list(fleet.mapping.key), {}, Tally()):
-            yield pyarrow.RecordBatch.from_arrays([fleet.keys(raw)], names=["k"])
-
+    batches = fleet.inventory.batches(list(fleet.mapping.key), {}, Tally())
+    keys = (pyarrow.RecordBatch.from_arrays([fleet.keys(raw)], names=["k"]) for raw in batches)
     connection = fleet.inventory.workspace.connection
     with explain_errors(Place(str(fleet.inventory.where)), "the keys cannot be compared"):
         query = "SELECT k FROM keys_read WHERE k IS NOT NULL GROUP BY k HAVING count(*) > 1"
-        with registered_batches(connection, "keys_read", pyarrow.schema([("k", pyarrow.string())]), keys()):
+        with registered_batches(connection, "keys_read", pyarrow.schema([("k", pyarrow.string())]), keys):
             return connection.sql(query).to_arrow_table().column(0).combine_chunks()
 
 
@@ -58,9 +56,8 @@ def _merge_deployment(fleet: MappedRows, rows: list[dict[str, Any]]) -> dict[str
         rows = clear_side_rows(rows, fleet.programs)
         rows = _merge_only_node(fleet, rows)
     merged, disagreements = merge_rows(rows)
-    for field in disagreements:
-        fleet.tally.disagree(field, 1)
-        fleet.tally.dispute(field, [merged[KEY]])
+    fleet.tally.disagreements.update(disagreements)
+    fleet.tally.add_marks(disagreements, [merged[KEY]])
     if RELEASE in disagreements:
         is_one_machine = len(merged.get(NODES) or ()) == 1
         by_machine = [rows] if is_one_machine else [[row] for row in rows]
@@ -81,9 +78,6 @@ def _merge_only_node(fleet: MappedRows, rows: list[dict[str, Any]]) -> list[dict
     if len(systems) < 2 or NAME_OF_ITEM in disagreements:
         return rows
     del node[KEY]
-    for field in disagreements:
-        fleet.tally.disagree(field, 1)
-        fleet.tally.dispute(field, [key])
-    for system in systems:
-        fleet.tally.dispute(disputed_mark(SYSTEM, system), [key])
+    fleet.tally.disagreements.update(disagreements)
+    fleet.tally.add_marks([*disagreements, *(disputed_mark(SYSTEM, system) for system in systems)], [key])
     return [{**row, NODES: [node]} for row in rows]

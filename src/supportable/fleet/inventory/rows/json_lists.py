@@ -21,13 +21,10 @@ def parse_json_lists(raw: RawBatch, keys: Any, name: str, members: tuple[str, ..
     if not is_text(cell_type(table.column(name))):
         return table, keys
 
-    connection = inventory.workspace.connection
-    connection.register("texts", pyarrow.table({"cell": text_column(table.column(name))}))
+    texts = inventory.workspace.connection.from_arrow(pyarrow.table({"cell": text_column(table.column(name))}))
     validity = f"cell IS NULL OR CASE WHEN json_valid(cell) THEN {json_is_list('cell')} ELSE false END"
-    query = f"SELECT {validity}, CASE WHEN {validity} THEN {json_list('cell', members)} END FROM texts"  # noqa: S608 - no user text
-    is_valid, lists = (column.combine_chunks() for column in connection.sql(query).to_arrow_table().columns)
-    connection.unregister("texts")
-
+    parsed = texts.project(f"{validity}, CASE WHEN {validity} THEN {json_list('cell', members)} END").to_arrow_table()
+    is_valid, lists = (column.combine_chunks() for column in parsed.columns)
     broken = table.column(ROW_INDEX).filter(~is_valid.to_numpy(zero_copy_only=False))
     tally.lose_rows(raw.place, f"`{name}` is not a list of objects", broken.to_pylist())
     return table.set_column(table.schema.get_field_index(name), name, lists).filter(is_valid), keys.filter(is_valid)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from supportable.fleet.inventory.cells import is_among, text_column
+from supportable.fleet.inventory.cells import is_among, text_column, texts_if_any
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.workspace import registered_batches
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
@@ -63,14 +63,10 @@ class ClusterSpellings:
     def _read_names(self, inventory: Inventory, schema: Any) -> Iterator[Any]:
         columns = list(dict.fromkeys([self._column, *self._owner_columns]))
         for raw in inventory.batches(columns, {}, Tally()):
-            try:
-                names = text_column(raw.columns.column(self._column))
-                folded = self._fold_names(raw.columns, names)
-            except pyarrow.ArrowException:
-                return  # reading the rows reports a column that holds no text
-            yield pyarrow.RecordBatch.from_arrays([folded, names], schema=schema)
+            names = texts_if_any(raw.columns.column(self._column))  # Reading the rows reports a column that holds no text.
+            yield pyarrow.RecordBatch.from_arrays([self._fold_names(raw.columns, names), names], schema=schema)
 
     def _fold_names(self, table: Any, names: Any) -> Any:
         """Return for each row what is equal for all spellings of its cluster: the owner, and the name in lower case."""
-        owners = [text_column(table.column(name)).fill_null("") for name in self._owner_columns]
+        owners = [texts_if_any(table.column(name)).fill_null("") for name in self._owner_columns]
         return pc.binary_join_element_wise(*owners, pc.utf8_lower(names), _SEPARATOR)

@@ -19,16 +19,7 @@ from typing import Any
 from supportable.errors import InventoryError, Place
 from supportable.facts.field_names import HYPERVISOR, SYSTEM
 from supportable.facts.fields import FIELDS, fold, topics_in
-from supportable.fleet.inventory.cells import (
-    VALUES_FROM,
-    Cells,
-    FieldCoder,
-    filled_from,
-    merged,
-    only_where,
-    stored_as_text,
-    text_column,
-)
+from supportable.fleet.inventory.cells import VALUES_FROM, Cells, FieldCoder, filled_from, merged, only_where, stored_as_text, text_column
 from supportable.fleet.inventory.columns.secret_columns import SecretCells, describe_secrets
 from supportable.fleet.inventory.formats.joins import count_unmatched
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells
@@ -37,12 +28,7 @@ from supportable.fleet.inventory.formats.workbooks import ROUNDED
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST
 from supportable.fleet.inventory.mapping.column_names import column_called
-from supportable.fleet.inventory.mapping.model import (
-    ROW_INDEX,
-    Column,
-    InventoryMapping,
-    label_column,
-)
+from supportable.fleet.inventory.mapping.model import ROW_INDEX, Column, InventoryMapping, label_column
 from supportable.fleet.inventory.proposal.summary import describe_proposal
 from supportable.fleet.inventory.report import ALONE, INSTANCES, InventoryReport, Tally
 from supportable.fleet.inventory.row_kinds import record_keyless_rows, without_headers, without_rows_left_out, without_totals
@@ -130,8 +116,6 @@ class MappedRows:
                 self._idle_hosts.note_guests(raw.columns, self.mapping.join)
             if not len(keys):
                 continue
-            if not isinstance(keys, pyarrow.Array):
-                keys = keys.combine_chunks()
             # The columns for the search must lose the same rows as the mapped ones.
             searched = batch.chosen
             if len(keys) < batch.columns.num_rows and searched.num_columns:

@@ -67,7 +67,8 @@ class ClusterOf:
         read = Tally()
         with open_inventory(str(Path(self._members.place.file).parent / self._members.file)) as inventory:
             names = [self._members.node, self._members.cluster]
-            inventory.expect_columns(names, names)
+            for source in inventory.sources:
+                source.expect_columns(names, names)
             for batch in inventory.batches(names, {}, read):
                 machines, clusters = (text_column(column).to_pylist() for column in batch.columns.columns)
                 for machine, cluster in zip(machines, clusters, strict=True):

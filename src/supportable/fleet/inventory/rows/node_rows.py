@@ -103,7 +103,7 @@ class NodeRows:
             field: merged_runs(field, cells[field], starts, tally, run_keys) for field in [*self._labels, *self._cluster_fields]
         }
 
-        is_node = _get_column(table, "x")
+        is_node = table["x"].to_numpy()
         node_rows = numpy.flatnonzero(is_node)
         node_fields = {*self._node_fields, *OF_CLUSTER}  # `OF_CLUSTER` has the fields that `versions.move` adds.
         node_cells = {field: cells[field].take(node_rows) for field in cells if field in node_fields}
@@ -131,14 +131,14 @@ class NodeRows:
     def _find_complete(self, table: Any, starts: Any, node_counts: Any) -> Any:
         """Return a mask of the deployments whose nodes are known to be all listed."""
         rule, tally = self.fleet.mapping.completeness_of(NODES), self.fleet.tally
-        complete = merged_runs("whether all nodes are listed", Cells(_get_column(table, "whole")), starts, tally).codes == YES
+        complete = merged_runs("whether all nodes are listed", Cells(table["whole"].to_numpy()), starts, tally).codes == YES
         if rule.always:
             complete &= node_counts > 0  # An empty list may just be unknown.
         if tally.lost and not rule.despite_lost_rows:
             # A row that could not be read may be a node of any deployment.
             tally.lists_in_doubt += int(complete.sum())
             complete = numpy.zeros(len(starts), bool)
-        count_codes = merged_runs("the number of nodes", Cells(_get_column(table, "number")), starts, tally).codes
+        count_codes = merged_runs("the number of nodes", Cells(table["number"].to_numpy()), starts, tally).codes
         if (count_codes != UNKNOWN).any():
             # A stated number of nodes that matches counts even if rows were lost. The code of a number is that number plus `VALUES_FROM`.
             complete = complete | (node_counts == count_codes - VALUES_FROM)
@@ -147,9 +147,9 @@ class NodeRows:
     def _decode_field(self, table: Any, field: str) -> Cells:
         number = self._fields.index(field)
         if stored_as_text(field):
-            absent = _get_column(table, f"a{number}").astype(bool) if field in self.fleet.builder.may_be_absent else None
+            absent = table[f"a{number}"].to_numpy() if field in self.fleet.builder.may_be_absent else None
             return Cells(None, table.column(f"t{number}").combine_chunks(), absent)
-        return Cells(_get_column(table, f"c{number}").astype("int64"))
+        return Cells(table[f"c{number}"].to_numpy().astype("int64"))
 
     def _merge_repeated_nodes(self, row_cells: dict[str, Cells], runs: Any, run_keys: Any) -> tuple[dict[str, Cells], Any]:
         """Merge the rows that name the same node of a deployment. Return each node's cells and run, in order of first appearance.
@@ -218,7 +218,3 @@ def find_run_starts(keys: Any) -> Any:
     """Return the positions at which the runs of equal keys begin in a sorted column."""
     ends = pc.run_end_encode(keys).run_ends.to_numpy()
     return numpy.append(0, ends)[:-1]
-
-
-def _get_column(table: Any, name: str) -> Any:
-    return table.column(name).combine_chunks().to_numpy(zero_copy_only=False)

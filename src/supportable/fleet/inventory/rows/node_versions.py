@@ -39,11 +39,8 @@ class NodeVersions:
         for field, beside in _NOT_SHARED.items():
             if field in cells and beside in cells:
                 self._differing_runs[field] |= self._find_gaps(field, beside)
-
-    @property
-    def differ(self) -> bool:
+        self.differ = any(runs.any() for runs in self._differing_runs.values())
         """Whether the rows of any deployment differ."""
-        return any(runs.any() for runs in self._differing_runs.values())
 
     def move(self, runs: Any, machines: Any) -> dict[str, Cells]:
         """Return the changed cells of the cluster and its nodes. Differing values that cannot move stay, and so become unknown."""

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from supportable.fleet.advised import Advised
-from supportable.fleet.inventory.cells import count_texts, is_among, text_column
+from supportable.fleet.inventory.cells import count_texts, is_among, texts_if_any
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
@@ -35,10 +35,7 @@ class RetiredRows:
         """Count the retired rows of a batch, given the key (the cluster or machine) of each row."""
         is_retired = pyarrow.repeat(False, len(keys))
         for name in self.counts.keys() & cells.schema.names:
-            try:
-                statuses = text_column(cells.column(name))
-            except pyarrow.ArrowException:
-                continue  # The column holds no text.
+            statuses = texts_if_any(cells.column(name))
             words = {word: rows for word, rows in count_texts(statuses).items() if means_retired(word)}
             self.counts[name].update(words)
             is_retired = pc.or_(is_retired, is_among(statuses, words))

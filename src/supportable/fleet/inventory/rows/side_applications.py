@@ -65,11 +65,10 @@ def clear_side_rows(rows: Sequence[dict[str, Any]], programs: ProgramMarks) -> l
     side = {product for product, rank in ranks.items() if rank < max(ranks.values())}
     cleared = []
     for row in rows:
-        if row.get(PRODUCT) not in side:
-            cleared.append(row)
-            continue
-        programs.add(_list_programs(row, programs.column), [row[KEY]])
-        cleared.append({column: value for column, value in row.items() if not describes_application(column)})
+        if row.get(PRODUCT) in side:
+            programs.add(_list_programs(row, programs.column), [row[KEY]])
+            row = {column: value for column, value in row.items() if not describes_application(column)}
+        cleared.append(row)
     return cleared
 
 

@@ -37,7 +37,7 @@ from supportable.fleet.inventory.cells import (
     text_column,
 )
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.inventory.mapping.cell_values import NOTHING, CellValue, is_numbered_name
+from supportable.fleet.inventory.mapping.cell_values import NOTHING, CellValue, is_numbered_name, is_placeholder
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import Column, ListedCell
@@ -70,12 +70,10 @@ class Translator:
         self._read = lru_cache(_REMEMBERED_AT_MOST)(column.read_list)
 
     def translate(self, array: Any, place: Place) -> Translated:
-        """Translate a column of one batch."""
         _check_type(cell_type(array), self.column, place)
         translated = Translated(cells={}, doubts=[], roles=[], programs=[])
         if self.column.plain and not pyarrow.types.is_decimal(array.type):
-            translated.cells[self.column.fields[0]] = self._take_verbatim(array)
-            return translated
+            return translated._replace(cells={self.column.fields[0]: self._take_verbatim(array)})
 
         encoded = encoded_column(array)
         texts = distinct_texts(encoded.dictionary)
@@ -91,7 +89,8 @@ class Translator:
 
     def translate_side_cell(self, cell: SideCell) -> Translated:
         """Return the programs and roles of a cell, which all run beside the application of another column."""
-        names = self.column.list_all(cell.text, cell.main)
+        stated = [name for name in self.column.split(cell.text) if not is_placeholder(name)]
+        names = self.column.list_beside(stated, cell.main)
         programs = self._show_programs(names, cell.text, len(cell.rows))
         self._count_other_software(self._read(cell.text), len(cell.rows))
         return Translated({}, doubts=[], roles=[(role, cell.rows) for role in self._list_roles(names)], programs=[(programs, cell.rows)])
@@ -99,7 +98,7 @@ class Translator:
     def _encode(self, field: str, values: list[Value | Absence | None]) -> Cells:
         if not stored_as_text(field):
             return Cells(numpy.array([UNKNOWN if value is None else self._codes[field].code(value) for value in values], numpy.int64))
-        texts = pyarrow.array([None if value is None or value is ABSENT else str(value) for value in values], pyarrow.string())
+        texts = pyarrow.array([None if value in (None, ABSENT) else str(value) for value in values], pyarrow.string())
         if field in FIELDS and FIELDS[field].kind == "text":
             texts = map_texts(texts, redact_with_accounts)
         return Cells(None, texts, numpy.array([value is ABSENT for value in values]))
@@ -113,8 +112,9 @@ class Translator:
             names = [reading.main, *reading.further] if _reads_as_other(cell) else reading.further
             translated.roles.extend((role, rows) for role in self._list_roles(names))
         programs = self._show_programs(reading.further, text, len(rows))
-        if self._is_unknown_program(cell):
-            # Its name is kept like that of any other program.
+        has_no_product = cell.facts is None or cell.facts.get(PRODUCT) == OTHER
+        if self.column.main_field == PRODUCT and has_no_product and cell.has_unread and not cell.choices:
+            # `Acme 7`, or `Tomcat 9`, which reads as the product `other`, has no rules. It is kept like any other program.
             programs += self._show_programs([main], text, len(rows))
             if cell.facts is None:
                 translated.doubts.append((PRODUCT, rows))
@@ -122,11 +122,6 @@ class Translator:
             translated.doubts.extend((mark, rows) for mark in self._mark_main(main, text, cell, len(rows)))
         if programs:
             translated.programs.append((programs, rows))
-
-    def _is_unknown_program(self, cell: CellValue) -> bool:
-        """Whether a cell of applications names none that has rules: `Acme 7`, or `Tomcat 9`, which reads as the product `other`."""
-        has_no_product = cell.facts is None or cell.facts.get(PRODUCT) == OTHER
-        return self.column.main_field == PRODUCT and has_no_product and cell.has_unread and not cell.choices
 
     def _list_roles(self, names: list[str]) -> list[str]:
         """Return the roles of an operating system, such as `IIS 10`, so that `foreign_roles.py` can doubt them on Linux.
@@ -224,7 +219,7 @@ def _list_doubted_fields(column: Column, cell: CellValue) -> set[str]:
 
 def _says_more_than_facts(reading: ListedCell) -> bool:
     cell = reading.cell
-    return bool(cell.whole is None or cell.assumption or reading.further) or _reads_as_other(cell)
+    return any((cell.whole is None, cell.assumption, reading.further, _reads_as_other(cell)))
 
 
 def _reads_as_other(cell: CellValue) -> bool:
