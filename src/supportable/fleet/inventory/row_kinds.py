@@ -49,7 +49,7 @@ _LABELS = (
     rf".+ ({_SUMS})[{_SPACE}:=\d]*$",  # "Berlin subtotal"
 )
 _LABEL = rf"[-=*#(\s]*({'|'.join(_LABELS)})"
-_SEPARATOR_LINE = r"[-=_*#~.\s]+$"
+_SEPARATOR_LINE = r"[-=_*#~`.\s]+$"  # Also the fence that ends a table in Markdown.
 NO_ROW = rf"(?i)^({_LABEL}|{_SEPARATOR_LINE})"
 """Matches the start of a total, footer or separator line. DuckDB, Arrow and Python interpret the expression identically."""
 _FILLER_IN_NAME_COLUMN = rf"{NO_ROW}|^\d+([-./,]\d+){{0,2}}$"

@@ -106,6 +106,14 @@ def test_non_data_rows_are_counted_and_ignored(clean, tmp_path):
     assert sum(count for _, count in report.reasons) == 6
 
 
+@pytest.mark.parametrize(("opening", "closing"), [("```", "```"), ("```csv", "```"), ("~~~csv", "~~~")])
+def test_a_markdown_fence_is_no_system(clean, tmp_path, opening, closing):
+    """A table that was copied from a wiki or a chat keeps its fence."""
+    (tmp_path / "a.csv").write_text(f"{opening}\r\n{text([HEADER, *ROWS])}{closing}\r\n", encoding="utf-8", newline="")
+
+    assert read(tmp_path / "a.csv")[0] == clean
+
+
 def test_a_cluster_may_be_called_total(tmp_path):
     """A row whose key looks like a totals label is a cluster if it names a node."""
     (tmp_path / "a.csv").write_text(text([HEADER, ["Contoso", "Total", "t1", "RHEL 9.4", "", "", ""]]), encoding="utf-8")
