@@ -22,13 +22,13 @@ from supportable.answer.parts import (
     Precedence,
     Rule,
     Understood,
+    UpdateLevel,
     list_requirements,
     list_situations,
 )
 from supportable.answer.problem import Problem, depends_on_purchase, group_alike, needs_action
 from supportable.answer.stack_row import StackRow
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, ONE_SYSTEM, RULES, SUPPORTED, VERDICT, ReplyKind, Status, Subject
-from supportable.answer.updates import UpdateLevel
 from supportable.policy.tables.choices import Choice
 
 OTHER_RULES = "other rules apply otherwise"

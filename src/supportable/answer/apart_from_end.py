@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 
 from supportable.answer.assessment import Assessment, assess
 from supportable.answer.deciding_documents import find_objection, find_table
@@ -34,18 +34,16 @@ def decide_apart_from_end(assessment: Assessment) -> PartialResult | None:
     # A table of releases is about an application, which this system may not have.
     has_application = PRODUCT in apart.context.known.values
     ended_programs = [program for program in assessment.programs if any(failure.judged.gives_end_date for failure in program.failures)]
+    ends = list_ends(assessment)
+    final_ends = {end.text for end in ends if not any(map(end.is_earlier_phase_of, ends))}
     return PartialResult(
         status=status,
         objection=find_objection(problems, failures),
         table=find_table(rules, assumed, apart.context.known) if has_application else None,
         assumed=assumed,
         questions=list_questions(apart, status, (), None) if status == OPEN else (),
-        ended_releases=_count_ended_releases(list_ends(assessment)) + len(ended_programs),
+        ended_releases=len(final_ends) + len(ended_programs),
     )
-
-
-def _count_ended_releases(ends: Sequence[Problem]) -> int:
-    return len({end.text for end in ends if not any(map(end.is_earlier_phase_of, ends))})
 
 
 def assess_apart_from_end(assessment: Assessment) -> Assessment:

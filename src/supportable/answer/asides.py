@@ -10,10 +10,9 @@ support has ended.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import NamedTuple
 
 from supportable.answer.assessment import assess
-from supportable.answer.caveats import Outsiders, Whereabouts
+from supportable.answer.caveats import Outsiders
 from supportable.answer.decision import Decision, Guess
 from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.life_cycle.disputed_releases import name_disputed_systems
@@ -36,12 +35,6 @@ from supportable.pages.words import joined
 
 _OF_RELEASE = ("workload.edition", "workload.service_pack", "workload.cumulative_update")
 _CONFIRM = "Ask whoever wrote it, or look on a node"
-
-
-class _OutsideRelease(NamedTuple):
-    field: str
-    release: str
-    whereabouts: Whereabouts
 
 
 def add_asides(decision: Decision, asides: Asides, deployment: Deployment, context_for: ContextFor) -> Decision:
@@ -144,31 +137,24 @@ def _name_products(values: Mapping[str, Value | Absence]) -> str:
     return " on ".join(filter(None, (" with ".join(software), system)))
 
 
-def _list_outside_releases(outsiders: Sequence[Observation], deployment: Deployment) -> dict[_OutsideRelease, list[str]]:
-    """Return the releases of the other servers, each with the machines that are named."""
-    of_other_servers = Whereabouts.OUTSIDE if deployment.node_list.complete else Whereabouts.SAME_LISTING
-    machines: dict[_OutsideRelease, list[str]] = {}
-    for entry in outsiders:
-        if entry.field not in (RELEASE, SYSTEM):
-            continue
-        names = machines.setdefault(_OutsideRelease(entry.field, str(entry.value), of_other_servers), [])
-        if entry.item and entry.item not in names:
-            names.append(entry.item)
-    return machines
-
-
 def _find_ended_outsiders(
     outsiders: Sequence[Observation], deployment: Deployment, context_for: ContextFor, as_of: str
 ) -> Iterator[Outsiders]:
     """Yield each release outside the cluster whose life cycle has ended."""
-    for (field, release, whereabouts), machines in _list_outside_releases(outsiders, deployment).items():
+    machines: dict[tuple[str, str], list[str]] = {}
+    for entry in outsiders:
+        if entry.field in (RELEASE, SYSTEM):
+            names = machines.setdefault((entry.field, str(entry.value)), [])
+            if entry.item and entry.item not in names:
+                names.append(entry.item)
+    for (field, release), names in machines.items():
         alone = _assemble_alone(field, release)
         clauses = [clause for compiled in context_for(alone).packs for clause in compiled.pack.clauses]
         life_cycles = {clause.id for clause in clauses if clause.life_cycle}
         problems = decide(assess(alone, context_for), as_of=as_of).findings
         ends = [problem for problem in problems if problem.clause in life_cycles]
         if ends:
-            yield Outsiders(tuple(machines), name_of(field, release), ends[0], whereabouts)
+            yield Outsiders(tuple(names), name_of(field, release), ends[0], are_outside=deployment.node_list.complete)
 
 
 def _assemble_alone(field: str, release: str) -> Deployment:

@@ -105,21 +105,14 @@ class OpenRelease(NamedTuple):
     """How to run that command."""
 
 
-class Whereabouts(Enum):
-    """Where a release is that the status does not cover."""
-
-    OUTSIDE = auto()
-    SAME_LISTING = auto()
-    """The members are not known, so its servers are only known to be listed with them."""
-
-
 class Outsiders(NamedTuple):
     """Servers outside the cluster, and the end of support of their release."""
 
     servers: tuple[str, ...]
     release: str
     problem: Problem
-    whereabouts: Whereabouts
+    are_outside: bool
+    """False if the members are not known, so that these servers are only known to be listed with them."""
 
 
 class InvalidWaiver(NamedTuple):

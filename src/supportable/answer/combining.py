@@ -174,17 +174,14 @@ def _join(decisions: Sequence[Decision]) -> Decision:
         unchecked=_unite(decision.unchecked for decision in decisions),
         lost=_unite(decision.lost for decision in decisions),
         doubts=_unite(decision.doubts for decision in decisions),
-        caveats=_join_caveats([decision.caveats for decision in decisions]),
+        caveats=decisions[0].caveats._replace(
+            bought=_unite(decision.caveats.bought for decision in decisions),
+            bought_ahead=_unite(decision.caveats.bought_ahead for decision in decisions),
+            ended_fixes=_unite(decision.caveats.ended_fixes for decision in decisions),
+        ),
         words=_join_words([decision.words for decision in decisions]),
         details=_join_details([decision.details for decision in decisions]),
     )
-
-
-def _join_caveats(parts: Sequence[Caveats]) -> Caveats:
-    bought = _unite(part.bought for part in parts)
-    bought_ahead = _unite(part.bought_ahead for part in parts)
-    ended_fixes = _unite(part.ended_fixes for part in parts)
-    return parts[0]._replace(bought=bought, bought_ahead=bought_ahead, ended_fixes=ended_fixes)
 
 
 def _join_words(parts: Sequence[TypedWords]) -> TypedWords:
@@ -202,17 +199,14 @@ def _join_words(parts: Sequence[TypedWords]) -> TypedWords:
 def _join_details(parts: Sequence[Details]) -> Details:
     third_party = {note.text: note for part in parts for note in part.third_party}
     traps = {says: fault for part in parts for says, fault in part.traps.items()}
-    contradictions = _unite(part.contradictions for part in parts)
-    silent = _unite(part.silent for part in parts)
-    looked_for = _unite(part.looked_for for part in parts)
     return parts[0]._replace(
         third_party=tuple(third_party.values()),
         advice=_unite(part.advice for part in parts),
         not_judged=_unite(part.not_judged for part in parts),
         traps=dict(list(traps.items())[:TRAPS_MAX]),
-        contradictions=contradictions,
-        silent=silent,
-        looked_for=looked_for,
+        contradictions=_unite(part.contradictions for part in parts),
+        silent=_unite(part.silent for part in parts),
+        looked_for=_unite(part.looked_for for part in parts),
     )
 
 

@@ -22,8 +22,7 @@ from supportable.policy.tables.required_questions import required_questions
 
 def cite(rule: ClauseOutcome) -> Cited:
     """Return the document of a rule."""
-    document = rule.pack.document(rule.clause.citation.document)
-    return Cited(rule.pack.issuer, document.id, document.title)
+    return Cited(rule.pack.issuer, rule.document.id, rule.document.title)
 
 
 def find_objection(problems: Sequence[Problem], failures: Sequence[Failure]) -> Objection | None:

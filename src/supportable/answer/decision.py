@@ -21,11 +21,11 @@ from supportable.answer.parts import (
     PassedCheck,
     Precedence,
     Understood,
+    UpdateLevel,
 )
 from supportable.answer.problem import Problem, depends_on_purchase, needs_action
 from supportable.answer.stack_row import StackRow
 from supportable.answer.status import ONE_SYSTEM, OPEN, SUPPORTED, Status, Subject
-from supportable.answer.updates import UpdateLevel
 from supportable.evidence.names.newer import NewerRelease
 from supportable.facts.fact import Loss, Unsettled
 from supportable.facts.field_names import PRODUCT

@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from supportable.answer.assessment import Assessment
 from supportable.answer.assuming.traps import find_traps
-from supportable.answer.caveats import EndKind, InvalidWaiver
+from supportable.answer.caveats import ClusterState, EndKind, InvalidWaiver
 from supportable.answer.coverage.completeness import passed_checks_of
 from supportable.answer.coverage.other_systems import what_runs
 from supportable.answer.decision import Decision, Details
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.judgement import Judgement
 from supportable.answer.life_cycle.end_dates import EndDate
-from supportable.answer.notes.cluster_state import find_cluster_states
 from supportable.answer.notes.evidence import evidence_notes
 from supportable.answer.notes.not_judged import collected_files, find_confirmations, not_judged, reads_of, written_by_the_user
 from supportable.answer.notes.precedence import find_contradictions
@@ -25,10 +24,13 @@ from supportable.answer.stack_row import StackRow
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
+from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import EXTENDED_RELEASES, RELEASE, WITNESS
 from supportable.facts.programs import Presence
 from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Level
+
+_VERSION = "nodes.cluster_stack_version"
 
 
 def add_details(decision: Decision, assessment: Assessment, judgement: Judgement) -> Decision:
@@ -149,3 +151,19 @@ def _name_values(field: str, deployment: Deployment) -> str:
     """Return the values that a field has on the nodes; empty if its label says it all."""
     values = dict.fromkeys(node[field] for node in deployment.node_views() if field in node)
     return joined([name_of(field, value) for value in values if value is not True])
+
+
+def find_cluster_states(stated: Deployment) -> Iterator[ClusterState]:
+    """Yield the states that no rule objects to, but that an administrator who reads "supported" should know of."""
+    values = stated.values
+    if values.get("cluster.maintenance_mode") is True:
+        yield ClusterState.IN_MAINTENANCE
+    has_other_way = values.get("cluster.no_quorum_policy") == "ignore" or values.get("cluster.quorum_devices", 0) not in (0, ABSENT)
+    # Cluster software without a messaging stack has no such option.
+    lacks_option = values.get("cluster.stack", ABSENT) is not ABSENT and values.get("cluster.two_node") is ABSENT
+    if lacks_option and len(stated.nodes) == 2 and not has_other_way:
+        yield ClusterState.PAIR_NEEDS_BOTH
+    # Some sources give the package's release after the version, and others do not.
+    versions = {str(node.values[_VERSION]).partition("-")[0] for node in stated.nodes if _VERSION in node.values}
+    if len(versions) > 1:
+        yield ClusterState.MIXED_VERSIONS

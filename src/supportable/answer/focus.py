@@ -20,7 +20,6 @@ from supportable.answer.evaluation.questions import IDENTITY, is_known
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.judgement import Judgement
 from supportable.answer.notes.hints import open_question
-from supportable.answer.notes.later_sources import later_sources
 from supportable.answer.notes.not_judged import Reads, reads_of
 from supportable.answer.parts import OpenQuestion
 from supportable.answer.problems.findings import Failure, failures, problem_of
@@ -271,3 +270,25 @@ def _decide_status(rules: Sequence[FocusedRule], *, is_open: bool, is_covered: b
     if not is_covered or any(rule.outcome == UNDECIDED for rule in rules):
         return NOT_COVERED
     return SUPPORTED
+
+
+def later_sources(answer: Answer, outcomes: Sequence[ClauseOutcome], as_of: str) -> tuple[str, ...]:
+    """Return the title and date of each document that decides the status and was published after `as_of`, the latest first.
+
+    The rule of that day may have been another.
+    """
+    if answer.findings:
+        failed = {problem.clause for problem in answer.findings}
+        deciding = [judged for judged in outcomes if judged.clause.id in failed]
+    elif answer.status == SUPPORTED:
+        deciding = [judged for judged in outcomes if judged.code == CODE_TRUE and judged.clause.kind == "requirement"]
+    else:
+        return ()
+    later = set()
+    for judged in deciding:
+        document = judged.document
+        published = document.published or document.not_before or ""
+        # A life cycle states its own dates, so a later text tells what held before.
+        if published > as_of and not judged.clause.life_cycle:
+            later.add((published, document.title))
+    return tuple(f"{title} ({published})" for published, title in sorted(later, reverse=True))

@@ -53,16 +53,13 @@ def complete_decision(decision: Decision, assessment: Assessment, judgement: Jud
     decision = add_details(decision, assessment, judgement)
     decision = add_outlook(decision, assessment, judgement)
     if decision.status is Status.LIMITED:
-        decision = decision._replace(apart_from_limits=_decide_apart_from_limits(assessment, judgement, asides))
+        # Imported lazily for fast startup: few systems have limited support.
+        from supportable.answer.apart_from_limits import assess_apart_from_limits
+
+        apart = assess_apart_from_limits(assessment, judgement.in_effect)
+        without_limits = with_asides(decide(apart, as_of=judgement.as_of), asides, judgement.in_effect, apart.normalised.context_for)
+        decision = decision._replace(apart_from_limits=without_limits)
     return with_asides(decision, asides, judgement.in_effect, assessment.normalised.context_for)
-
-
-def _decide_apart_from_limits(assessment: Assessment, judgement: Judgement, asides: Asides) -> Decision:
-    # Imported lazily for fast startup: few systems have limited support.
-    from supportable.answer.apart_from_limits import assess_apart_from_limits
-
-    apart = assess_apart_from_limits(assessment, judgement.in_effect)
-    return with_asides(decide(apart, as_of=judgement.as_of), asides, judgement.in_effect, apart.normalised.context_for)
 
 
 def with_asides(decision: Decision, asides: Asides, deployment: Deployment, context_for: ContextFor) -> Decision:

@@ -258,3 +258,21 @@ def list_requirements(assumed: Iterable[Assumption]) -> tuple[str, ...]:
 def list_situations(assumed: Iterable[Assumption]) -> tuple[str, ...]:
     """Return the assumptions that are often wrong, and that only decide which rules apply."""
     return tuple(dict.fromkeys(entry.text for entry in assumed if entry.ask and not entry.if_so))
+
+
+class Update(NamedTuple):
+    """An update of the application; a part that is not known is `None`."""
+
+    name: str | None
+    build: str | None
+    released: str | None
+
+
+class UpdateLevel(NamedTuple):
+    """The installed update, the newest one of its `branch` that was known on the day `as_of`, and both in words."""
+
+    installed: Update
+    newest: Update
+    branch: str | None
+    as_of: str
+    text: str

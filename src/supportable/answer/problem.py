@@ -101,6 +101,11 @@ class Problem(NamedTuple):
         return f"Full support for {release}" if release != text and self.status == LIMITED and not self.unless else release
 
     @property
+    def text_with_unless(self) -> str:
+        """The text without its full stop, followed by the purchase that would lift it."""
+        return self.text.rstrip(".") + (f", unless {self.unless}" if self.unless else "")
+
+    @property
     def about_the_source(self) -> str:
         """How far the rule can be trusted: its `source_note`, and whether it was tested."""
         testing = "was tested" if self.tested else "was not tested"

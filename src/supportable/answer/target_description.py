@@ -53,10 +53,9 @@ def describe_target(
     prerequisites = [needed for way in ways for needed in way.prerequisites]
     purchases = [needed.purchase for needed in prerequisites if needed.purchase]
     is_confirmed = method not in IN_PLACE or all(is_way_confirmed(nodes[0], way) for way in ways)
-    until = None if trial.until == NO_DATE else trial.until
     return Target(
         release=proposal.main.successor.name,
-        until=until,
+        until=None if trial.until == NO_DATE else trial.until,
         method=method,
         facts=tuple(proposal.facts.items()),
         through=tuple(dict.fromkeys(stops)),

@@ -100,11 +100,7 @@ class Trial(NamedTuple):
         A present failure already has a fix for this cluster; the fix for the later release would not fit it.
         """
         present, new_facts = self.before.failures, self.proposal.facts
-        new = []
-        for conflict in self.conflicts:
-            if not any(conflict.repeats(old, new_facts) for old in present):
-                new.append(conflict)
-        return new
+        return [conflict for conflict in self.conflicts if not any(conflict.repeats(old, new_facts) for old in present)]
 
 
 class Trials:

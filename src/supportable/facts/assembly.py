@@ -28,6 +28,7 @@ from supportable.facts.fact import (
     Unknown,
     Unsettled,
     Value,
+    fact_for,
     is_unknown_value,
     spell_value,
 )
@@ -57,6 +58,10 @@ class _DraftListing:
             self.names[key] = name
             self.facts[key] = {}
 
+    def finish(self, listing: str) -> Listing:
+        """Return the listing with the facts of its items."""
+        return _make_listing(listing, tuple(item_of(name, self.facts[key]) for key, name in self.names.items()), self.lists)
+
 
 def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
     """Build a deployment from observations, in the given order.
@@ -77,15 +82,17 @@ def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
     named, unattributed = attributed([entry for entry in entries if isinstance(entry, Observation)], listed, collected)
     named, listed = drop_address_nodes(named, listed)
 
-    facts = _merge_own_facts(named)
+    facts = facts_by_field(observation for observation in named if observation.item is None)
     drafts = _draft_listings(named, listed)
     if any(map(is_unknown_value, entries)):
         # An unrecognised value is assigned to its node in the same way as a fact.
-        on_nodes, on_no_node = attributed(list(_select_values(entries)), listed, collected)
+        values: list[Observation | Unsettled] = [entry for entry in entries if isinstance(entry, Observation) or is_unknown_value(entry)]
+        on_nodes, on_no_node = attributed(values, listed, collected)
         _record_unrecognised(drafts[NODES].facts, on_nodes, on_no_node)
     _add_derived_facts(facts, drafts)
 
-    deployment = deployment_of(name, facts, _finish_listings(drafts), tuple(unattributed))
+    listings = {listing: draft.finish(listing) for listing, draft in drafts.items() if draft.names or draft.lists}
+    deployment = deployment_of(name, facts, listings, tuple(unattributed))
     deployment = deployment.with_accepted(list_accepted(entries)).with_unchecked(_list_names(entries, UNCLEAR))
     return deployment._replace(
         words=(*_list_interpretations(entries), *_list_unknown_releases(entries, deployment)),
@@ -105,13 +112,6 @@ def _drop_overruled_inferences(entries: list[_Entry]) -> list[_Entry]:
     return entries
 
 
-def _select_values(entries: Sequence[_Entry]) -> Iterable[Observation | Unsettled]:
-    """Yield the entries that give a value for a field, whether it was recognised or not."""
-    for entry in entries:
-        if isinstance(entry, Observation) or is_unknown_value(entry):
-            yield entry
-
-
 def _rename_hosts_to_nodes(entries: list[_Entry], collected: Sequence[Collected]) -> list[_Entry]:
     """Replace a bundle's host name with its node's name in the cluster, where the two differ."""
     for bundle in collected:
@@ -120,12 +120,11 @@ def _rename_hosts_to_nodes(entries: list[_Entry], collected: Sequence[Collected]
     return entries
 
 
-def _merge_own_facts(observations: Sequence[Observation]) -> dict[str, Fact]:
-    """Return one fact for each observed field of the deployment itself."""
+def facts_by_field(observations: Iterable[Observation]) -> dict[str, Fact]:
+    """Return one fact for each field of these observations, which are all about the same item."""
     by_field: dict[str, list[Observation]] = {}
     for observation in observations:
-        if observation.item is None:
-            by_field.setdefault(observation.field, []).append(observation)
+        by_field.setdefault(observation.field, []).append(observation)
     return {field: fact_of(of_field) for field, of_field in by_field.items()}
 
 
@@ -167,16 +166,6 @@ def _add_derived_facts(facts: dict[str, Fact], drafts: Mapping[str, _DraftListin
             change["changes.validated_by"] = validation
 
 
-def _finish_listings(drafts: Mapping[str, _DraftListing]) -> dict[str, Listing]:
-    """Return the listings of which anything is known."""
-    listings = {}
-    for listing, draft in drafts.items():
-        if draft.names or draft.lists:
-            items = [item_of(name, draft.facts[key]) for key, name in draft.names.items()]
-            listings[listing] = _make_listing(listing, tuple(items), draft.lists)
-    return listings
-
-
 def _list_interpretations(entries: Sequence[_Entry]) -> Iterable[Interpretation]:
     """Return each typed phrase once. A repeated one has the source of its first use, and the position of its last."""
     distinct = {(entry.words, entry.text, entry.field): entry for entry in reversed(entries) if isinstance(entry, Interpretation)}
@@ -195,10 +184,9 @@ def _list_programs(entries: Sequence[_Entry]) -> tuple[Program, ...]:
 def _gather_unsettled(entries: Sequence[_Entry], collected: Sequence[Collected]) -> tuple[Unsettled, ...]:
     """Return each unsettled record once, without secrets. Unrecognised values are left out, because they became unknown facts."""
     records = [record for report in collected for record in report.unsettled]
-    for entry in entries:
-        if type(entry) is Unsettled and not is_unknown_value(entry):
-            records.append(entry)
-    return tuple(dict.fromkeys(map(_redact_record, records)))
+    records += [entry for entry in entries if type(entry) is Unsettled and not is_unknown_value(entry)]
+    redacted = (record._replace(reason=redact_with_accounts(record.reason), words=redact_with_accounts(record.words)) for record in records)
+    return tuple(dict.fromkeys(redacted))
 
 
 def list_accepted(entries: Iterable[object]) -> list[str]:
@@ -212,10 +200,6 @@ def _list_names(entries: Iterable[object], key: str) -> list[str]:
         if type(entry) is Listed and entry.listing == key:
             names += entry.names
     return names
-
-
-def _redact_record(record: Unsettled) -> Unsettled:
-    return record._replace(reason=redact_with_accounts(record.reason), words=redact_with_accounts(record.words))
 
 
 def _list_unknown_releases(entries: Iterable[object], deployment: Deployment) -> Iterable[Interpretation]:
@@ -274,8 +258,8 @@ def fact_of(observations: Sequence[Observation]) -> Fact:
     """Merge one or more observations of the same field and item into a fact."""
     name = observations[0].field
     if len(observations) == 1:
-        value, source = observations[0].value, observations[0].source
-        return Absent((source,)) if value is ABSENT else Known(_redact_value(name, value), (source,))
+        value, source = _redact_value(name, observations[0].value), observations[0].source
+        return Absent((source,)) if value is ABSENT else Known(value, (source,))
     if FIELDS[name].defaulted:
         # "Not set" in one source does not contradict the effective value in another.
         with_value = [observation for observation in observations if observation.value is not ABSENT]
@@ -284,13 +268,13 @@ def fact_of(observations: Sequence[Observation]) -> Fact:
         observations = _without_bases(observations)
     first_by_value: dict[object, Observation] = {}
     for observation in observations:
-        first_by_value.setdefault(_comparison_key(name, observation.value), observation)
+        version = version_key(observation.value) if FIELDS[name].kind == "version" and isinstance(observation.value, str) else None
+        first_by_value.setdefault(version or observation.value, observation)
     sources = tuple(dict.fromkeys(observation.source for observation in observations))
     if len(first_by_value) > 1:
-        reported = [(_spell_redacted(name, first.value), first.source) for first in first_by_value.values()]
+        reported = [(spell_value(_redact_value(name, first.value)), first.source) for first in first_by_value.values()]
         return Unknown(describe_dispute(reported), sources)
-    value = observations[0].value
-    return Absent(sources) if value is ABSENT else Known(_redact_value(name, value), sources)
+    return fact_for(_redact_value(name, observations[0].value), *sources)
 
 
 def _without_bases(observations: Sequence[Observation]) -> list[Observation]:
@@ -305,16 +289,5 @@ def _without_bases(observations: Sequence[Observation]) -> list[Observation]:
     return [observation for observation in observations if observation.value not in bases]
 
 
-def _comparison_key(name: str, value: Value | Absence) -> object:
-    if FIELDS[name].kind == "version" and isinstance(value, str):
-        return version_key(value) or value
-    return value
-
-
-def _spell_redacted(name: str, value: Value | Absence) -> str:
-    return spell_value(value if value is ABSENT else _redact_value(name, value))
-
-
-def _redact_value(name: str, value: Value | Absence) -> Value:
-    assert value is not ABSENT
+def _redact_value(name: str, value: Value | Absence) -> Value | Absence:
     return redact_with_accounts(value) if isinstance(value, str) and FIELDS[name].kind == "text" else value

@@ -6,6 +6,7 @@ This module only compares dates. The policy's re-validation table decides which 
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from supportable.facts.dates import days_between
 from supportable.facts.fact import Fact, Known, Unknown
 
 MADE_ON = {"cluster.validation": "cluster.validated_on", "hardware.catalog_listing": "hardware.catalog_checked_on"}
@@ -23,14 +24,12 @@ class Age(NamedTuple):
 
 def ages(facts: Mapping[str, Fact], as_of: str) -> tuple[Age, ...]:
     """Return the age of each attestation on a date. The age is negative if the attestation was made later."""
-    from datetime import date
 
     attested = []
     for field, dated in MADE_ON.items():
         fact, made_on = facts.get(field), facts.get(dated)
         if isinstance(fact, Known) and isinstance(made_on, Known):
-            days = (date.fromisoformat(as_of) - date.fromisoformat(str(made_on.value))).days
-            attested.append(Age(field=field, value=str(fact.value), made_on=str(made_on.value), days=days))
+            attested.append(Age(field, str(fact.value), str(made_on.value), days_between(str(made_on.value), as_of)))
     return tuple(attested)
 
 

@@ -82,6 +82,10 @@ class ReleaseBuilds(NamedTuple):
             return None
         return next((build for build in reversed(alike) if build.numbers <= numbers), alike[0])
 
+    def released_by(self, day: str) -> list[Build]:
+        """Return the builds that were out on a day. One without a date counts from the date of the table."""
+        return [build for build in self.builds if (build.out or self.as_of) <= day]
+
     def level(self, field: str, build: Build) -> int | None:
         """Return one of the `LEVELS` of an entry."""
         if field not in self.levels or not build.update:

@@ -8,6 +8,7 @@ A condition tests the facts of a deployment or, under `Every` and `Some`, of one
 
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
+from operator import ge, gt, le, lt
 from typing import NamedTuple
 
 from supportable.facts.catalogue import per_catalogue
@@ -126,7 +127,8 @@ class InMatrix(NamedTuple):
 Condition = Always | Is | Order | Present | All | Any | Not | Every | Some | Same | Count | InMatrix
 _WITH_PARTS = frozenset({All, Any, Not, Every, Some})
 
-OPERATORS = ("at_least", "at_most", "above", "below")
+_COMPARISONS = {"at_least": ge, "at_most": le, "above": gt, "below": lt}
+OPERATORS = tuple(_COMPARISONS)
 PARITIES = ("even", "odd")
 """Indexed by the remainder modulo 2."""
 
@@ -202,13 +204,7 @@ class Matrix(NamedTuple):
 
 def compare(operator: str, left: object, right: object) -> bool:
     """Apply an ordering operator to two order keys of one kind."""
-    if operator == "at_least":
-        return bool(left >= right)  # type: ignore[operator]
-    if operator == "at_most":
-        return bool(left <= right)  # type: ignore[operator]
-    if operator == "above":
-        return bool(left > right)  # type: ignore[operator]
-    return bool(left < right)  # type: ignore[operator]
+    return bool(_COMPARISONS[operator](left, right))  # type: ignore[arg-type]
 
 
 def count_holds(operator: str, bound: int, number: int, complete: bool) -> Truth:

@@ -15,12 +15,10 @@ UNTIL = "contracts.until"
 def with_active_contracts(deployment: Deployment, as_of: str) -> Deployment:
     """Return the deployment without the contracts that ended before `as_of`."""
     contracts = deployment.listing(CONTRACTS)
-    if not contracts.items:
-        return deployment
-    lasting = tuple(contract for contract in contracts.items if as_of == NO_DATE or not _ended(contract, as_of))
-    if len(lasting) == len(contracts.items):
-        return deployment
     ended = tuple(contract for contract in contracts.items if _ended(contract, as_of))
+    if not ended or as_of == NO_DATE:
+        return deployment
+    lasting = tuple(contract for contract in contracts.items if not _ended(contract, as_of))
     return deployment.with_listing(CONTRACTS, contracts._replace(items=lasting, ended=ended))
 
 

@@ -18,11 +18,10 @@ from supportable.facts.catalogue import BUILT_IN
 from supportable.facts.conditions import Condition, Is, Present
 from supportable.facts.fact import ABSENT, DISAGREE, Absence, Absent, Fact, Known, Source, Unknown, Value
 from supportable.facts.field_names import IN_PROGRESS, ROLLING
-from supportable.facts.fields import FIELDS, TOPICS, USES, Field
+from supportable.facts.fields import FIELDS, TOPICS, USES
 from supportable.facts.node_releases import NODES_AGREE, add_agreed_levels
 from supportable.facts.rolling_upgrades import follows_nodes, list_differing_layers, name_layers
 from supportable.facts.rule_index import RuleIndex
-from supportable.facts.scopes import fits
 from supportable.facts.shared_names import displaced_names
 from supportable.facts.topic_fields import (
     BY_TOPIC,
@@ -33,6 +32,7 @@ from supportable.facts.topic_fields import (
     definitions,
     described,
     is_open,
+    meets,
     with_reason,
 )
 from supportable.facts.vocabulary import own_vocabularies, per_catalogue, ranked
@@ -109,15 +109,12 @@ def _link_topics_of_one_name() -> list[Rule]:
     own_topics = [topic for vocabulary in own_vocabularies() for topic in vocabulary.topics if topic.name not in BUILT_IN.topics]
     links = []
     for own in own_topics:
-        for built_in in _find_built_in_topics(own.meaning):
-            if TOPICS[own.name].kind == built_in.kind == "boolean" and built_in.name not in displaced_names():
+        topic_id = USES + "-".join(own.meaning.lower().split())
+        for built_in in BUILT_IN.topics.values():
+            has_its_name = built_in.name == topic_id or built_in.meaning.lower() == own.meaning.lower()
+            if has_its_name and TOPICS[own.name].kind == built_in.kind == "boolean" and built_in.name not in displaced_names():
                 links += [_link(own.name, built_in.name), _link(built_in.name, own.name)]
     return links
-
-
-def _find_built_in_topics(name: str) -> list[Field]:
-    topic_id = USES + "-".join(name.lower().split())
-    return [topic for topic in BUILT_IN.topics.values() if topic.name == topic_id or topic.meaning.lower() == name.lower()]
 
 
 def _link(topic: str, source: str) -> Rule:
@@ -125,10 +122,9 @@ def _link(topic: str, source: str) -> Rule:
 
 
 @per_catalogue
-def _list_rules_with_inputs(usual: bool) -> list[tuple[Rule, frozenset[str]]]:
-    """Return the rules in use, each with the fields that it tests."""
-    in_use = [rule for rule in rules() if _is_in_use(rule, usual=usual)]
-    return [(rule, frozenset(field for field, _ in rule.when)) for rule in in_use]
+def _list_rules_with_inputs() -> list[tuple[Rule, frozenset[str]]]:
+    """Return the rules that hold by definition, each with the fields that it tests."""
+    return [(rule, frozenset(field for field, _ in rule.when)) for rule in rules() if not rule.usual]
 
 
 def _is_in_use(rule: Rule, usual: bool) -> bool:
@@ -148,13 +144,13 @@ def topics_from(fields: Iterable[str]) -> list[str]:
     return sorted(present & TOPICS.keys())
 
 
-def to_fixed_point(apply: Callable[[Rule], bool], present: set[str], *, usual: bool = False) -> bool:
+def to_fixed_point(apply: Callable[[Rule], bool], present: set[str]) -> bool:
     """Apply the rules repeatedly until nothing changes; return whether anything was added.
 
     `apply` returns whether a rule added a fact. `present` holds the fields that have a value, which lets most rules be skipped.
     The fields of the added facts are added to it.
     """
-    entries = _list_rules_with_inputs(usual)
+    entries = _list_rules_with_inputs()
     step = 0  # Counts the turns of all rules, through all rounds.
     added_at: dict[str, int] = {}  # The step at which each field last got a value.
     again = True
@@ -204,15 +200,14 @@ def list_signs_of_layers() -> list[Rule]:
 
 def _list_upgraded_layers(whole: Facts, nodes: Sequence[Facts]) -> Iterator[object]:
     """Yield what a rolling upgrade is changing: a layer is the operating system or the application."""
-    yield from list_differing_layers(_known_values(whole), [_known_values(node) for node in nodes])
+    own_values, *node_values = [
+        {field: fact.value for field, fact in facts.items() if isinstance(fact, Known)} for facts in (whole, *nodes)
+    ]
+    yield from list_differing_layers(own_values, node_values)
     for rule in list_signs_of_layers():
         signs = [(field, test) for field, test in rule.when if field != ROLLING]
-        if all(any(_holds(test, field, facts) for facts in (whole, *nodes)) for field, test in signs):
+        if all(any(meets(facts, field, test) for facts in (whole, *nodes)) for field, test in signs):
             yield rule.value
-
-
-def _known_values(facts: Facts) -> dict[str, Value]:
-    return {field: fact.value for field, fact in facts.items() if isinstance(fact, Known)}
 
 
 def _apply_rules(whole: Facts, nodes: Sequence[Facts], *, usual: bool) -> bool:
@@ -300,11 +295,6 @@ def _derive_quotient(fields: Quotient, facts: Facts, why: str) -> Fact | None:
     return None if quotient is None else Known(quotient, tuple(sources))
 
 
-def _holds(test: Condition, field: str, facts: Mapping[str, Fact]) -> bool:
-    fact = facts.get(field)
-    return isinstance(fact, (Known, Absent)) and fits(test, {field: fact.value if isinstance(fact, Known) else ABSENT})
-
-
 @per_catalogue
 def rules_by_field() -> Mapping[str, Sequence[Rule]]:
     """Return the rules that set each field, by rank."""
@@ -344,10 +334,10 @@ def _dispute_clashes(node: Facts) -> bool:
         first, second = clash
         if first.field not in node or second.field not in node:
             continue
-        if not all(_holds(test, test.field, node) for test in clash):
+        if not all(meets(node, test.field, test) for test in clash):
             continue
         # A host is a physical machine, and the hypervisor is what it runs.
-        if _holds(IS_HOST, IS_HOST.field, node):
+        if meets(node, IS_HOST.field, IS_HOST):
             continue
         details = "; ".join(described(test.field, node[test.field]) for test in clash)
         sources = tuple(dict.fromkeys((*node[first.field].sources, *node[second.field].sources)))

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absent, Observation, Source
-from supportable.facts.field_names import SERVICE
+from supportable.facts.field_names import SERVICE, WITNESS
 
 
 class FaultKind(Enum):
@@ -29,7 +29,6 @@ class Fault(NamedTuple):
 
 
 _PLACE = "status of "
-_WITNESS = "cluster.witness.kind"
 
 
 def observe_fault(kind: FaultKind, name: str, source: Source) -> Observation:
@@ -46,7 +45,7 @@ def find_faults(deployment: Deployment) -> tuple[Fault, ...]:
         faults.append(Fault(FaultKind.NO_QUORUM))
     kinds = [FaultKind.OFFLINE_NODE, FaultKind.FAILED_DEVICE]
     # The resource of a witness that was given up may be left behind.
-    if not isinstance(deployment.fact(_WITNESS), Absent):
+    if not isinstance(deployment.fact(WITNESS), Absent):
         kinds.append(FaultKind.FAILED_WITNESS)
     for kind in kinds:
         if deployment.values.get(kind.value) is True:
@@ -60,7 +59,7 @@ def forget_faults(old: Deployment, new: Deployment) -> Deployment:
     """Drop the old faults if the new evidence has a status, which always shows the quorum, or on Windows the witness."""
     if FaultKind.NO_QUORUM.value in new.facts:
         outdated = (FaultKind.OFFLINE_NODE.value, FaultKind.FAILED_DEVICE.value)
-    elif _WITNESS in new.facts and SERVICE in new.facts:
+    elif WITNESS in new.facts and SERVICE in new.facts:
         outdated = (FaultKind.OFFLINE_NODE.value, FaultKind.FAILED_WITNESS.value)
     else:
         return old

@@ -73,17 +73,13 @@ def tell_apart(entries: Sequence[_Record]) -> Sequence[_Record]:
     told: list[Any] = []
     for entry in entries:
         record: Any = namesakes.mark(entry)
-        if not namesakes.is_unclear(_get_node(record)):
+        # The `item` of a finding without a field is always a machine.
+        node = getattr(record, "item", None) if getattr(record, "field", NODES).startswith(NODES) else None
+        if not namesakes.is_unclear(node or ""):
             told.append(record)
         elif getattr(record, "field", "") != NODES:  # Otherwise it only says that there is such a node.
             told.append(record._replace(item=THIS_MACHINE))
     return told
-
-
-def _get_node(record: object) -> str:
-    """Return the node that a finding of any kind is about. The `item` of one without a field is always a machine."""
-    is_about_node = getattr(record, "field", NODES).startswith(NODES)
-    return (getattr(record, "item", None) or "") if is_about_node else ""
 
 
 def _list_names(entries: Iterable[object]) -> list[Sequence[str]]:

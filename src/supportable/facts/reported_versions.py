@@ -122,15 +122,10 @@ def _without_contradicted(node: Item, new: Deployment) -> Item:
             continue
         if node.values.get(node_field) == new.values[field]:
             continue
-        if field == RELEASE and _has_release_from_nodes(new):
-            continue
+        if field == RELEASE and is_derived(RELEASE, new.facts[RELEASE]) and new.nodes_by_release():
+            continue  # The new nodes state their own release, and the cluster's is only derived.
         outdated += [field, *list_finer_fields(field)]
     return node.without([ON_NODE[field] for field in outdated if field in ON_NODE])
-
-
-def _has_release_from_nodes(deployment: Deployment) -> bool:
-    """Return whether nodes state their own release, and the cluster's is only derived."""
-    return is_derived(RELEASE, deployment.facts[RELEASE]) and bool(deployment.nodes_by_release())
 
 
 def _move_to_nodes(deployment: Deployment, names: Collection[str]) -> Deployment:
@@ -160,8 +155,5 @@ def _move_to_nodes(deployment: Deployment, names: Collection[str]) -> Deployment
 def _cite_own_report(fact: Known, node: Item, deployment: Deployment) -> Known:
     """Return the fact with only the sources that were collected on this node, if it has such sources."""
     reports = [report for report in deployment.collected if item_key(NODES, report.machine) == item_key(NODES, node.name)]
-    own_sources = []
-    for source in fact.sources:
-        if any(report.holds(source.file) for report in reports):
-            own_sources.append(source)
-    return fact._replace(sources=tuple(own_sources) or fact.sources)
+    own_sources = tuple(source for source in fact.sources if any(report.holds(source.file) for report in reports))
+    return fact._replace(sources=own_sources or fact.sources)

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.derived import is_derived, rules_by_field
-from supportable.facts.fact import Absence, Fact, Known, Unknown, Value
+from supportable.facts.fact import Absence, Known, Unknown, Value
 from supportable.facts.field_names import (
     HYPERVISOR,
     HYPERVISOR_VERSION,
@@ -162,7 +162,8 @@ def make_room(old: Deployment, new: Deployment) -> Deployment:
 
     kept = {field: fact for field, fact in old.facts.items() if field not in outdated}
     cleared = old.with_own_facts(kept).with_nodes(nodes).keeping(lambda field, fact: not is_derived(field, fact))
-    sources = _find_release(new).sources
+    # The release is named for the cluster, or else on the first node.
+    sources = (new.fact(RELEASE) if RELEASE in new.values or not new.nodes else new.nodes[0].fact(NODE_RELEASE)).sources
     return cleared.with_facts({field: Known(str(product), sources) for field, product in of_cluster.owner.items()})
 
 
@@ -171,13 +172,6 @@ def _list_owners(deployment: Deployment, values: Stated, node: Item | None = Non
     facts = {SERVICE: deployment.fact(SERVICE), HYPERVISOR: node.fact(HYPERVISOR) if node else None}
     disputed = [field for field, fact in facts.items() if isinstance(fact, Unknown) and fact.disputed]
     return {**values, **dict.fromkeys(disputed, "")}
-
-
-def _find_release(deployment: Deployment) -> Fact:
-    """Return the fact that names the application's release, for the cluster or else on the first node."""
-    if RELEASE in deployment.values or not deployment.nodes:
-        return deployment.fact(RELEASE)
-    return deployment.nodes[0].fact(NODE_RELEASE)
 
 
 def find_foreign_releases(deployment: Deployment) -> set[Value | Absence]:

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from enum import Enum
 from typing import NamedTuple
 
-from supportable.facts.conditions import Is, Order, Present
+from supportable.facts.conditions import Condition, Is, Order, Present
 from supportable.facts.fact import ABSENT, DISAGREE, Absence, Absent, Fact, Known, Source, Unknown, Value, spell_value
 from supportable.facts.fields import FIELDS, USES
 from supportable.facts.scopes import fits
@@ -126,7 +126,7 @@ class Owners(NamedTuple):
 
     def meeting(self, test: Test) -> list[Facts]:
         """Return the facts in which a condition on one field holds."""
-        return [facts for facts in self.of(test.field) if _meets(facts.get(test.field), test)]
+        return [facts for facts in self.of(test.field) if meets(facts, test.field, test)]
 
     def have(self, settings: Settings) -> bool:
         """Return whether each value is the deployment's or some node's."""
@@ -208,8 +208,10 @@ def is_used(fact: Fact) -> bool:
     return isinstance(fact, Known) and fact.value is not False
 
 
-def _meets(fact: Fact | None, test: Test) -> bool:
-    return isinstance(fact, (Known, Absent)) and fits(test, {test.field: fact.value if isinstance(fact, Known) else ABSENT})
+def meets(facts: Mapping[str, Fact], field: str, test: Condition) -> bool:
+    """Return whether a condition on one field is known to hold."""
+    fact = facts.get(field)
+    return isinstance(fact, (Known, Absent)) and fits(test, {field: fact.value if isinstance(fact, Known) else ABSENT})
 
 
 def is_open(fact: Fact | None) -> bool:

@@ -118,7 +118,11 @@ def latest(pack: str) -> Vocabulary | None:
 @per_catalogue
 def table(key: str) -> tuple[Any, ...]:
     """Return one table's entries from all vocabularies, with user packs first and the base pack last."""
-    user_packs = {vocabulary.pack: vocabulary for vocabulary in added_vocabularies() if not _only_adds_dates(vocabulary)}
+    user_packs = {}
+    for vocabulary in added_vocabularies():
+        only_adds_dates = dict(vocabulary.tables).keys() - {SHOWN_AS} == {RELEASE_DATES}
+        if not only_adds_dates:
+            user_packs[vocabulary.pack] = vocabulary
     base_last = (*SHIPPED[1:], *SHIPPED[:1])
     # A user's pack with the name of a bundled one takes its place.
     bundled = [user_packs.pop(vocabulary.pack, vocabulary) for vocabulary in base_last]
@@ -126,17 +130,8 @@ def table(key: str) -> tuple[Any, ...]:
     return tuple(entry for entries in tables for entry in entries)
 
 
-def _only_adds_dates(vocabulary: Vocabulary) -> bool:
-    return dict(vocabulary.tables).keys() - {SHOWN_AS} == {RELEASE_DATES}
-
-
 def _load_tables(vocabularies: Iterable[Vocabulary], key: str) -> list[list[Any]]:
-    tables = []
-    for vocabulary in vocabularies:
-        for name, data in vocabulary.tables:
-            if name == key:
-                tables.append(_unpickle(data, vocabulary))
-    return tables
+    return [_unpickle(data, vocabulary) for vocabulary in vocabularies for name, data in vocabulary.tables if name == key]
 
 
 def _unpickle(data: bytes, vocabulary: Vocabulary) -> list[Any]:

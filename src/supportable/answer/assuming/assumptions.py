@@ -10,21 +10,20 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from enum import IntEnum
 
-from supportable.answer.assuming.consistent_defaults import WithDefaults, assumed_fields
+from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults, assumed_fields
 from supportable.answer.assuming.defaults import derived_defaults
-from supportable.answer.assuming.needed_edition import name_needed_edition
 from supportable.answer.assuming.unreleased import assume_released
 from supportable.answer.evaluation.context import Context, are_hosts
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.parts import Assumption
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Absence, Value
+from supportable.facts.fact import ABSENT, Absence, Known, Value
 from supportable.facts.field_names import EDITION, RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import FALSE
 from supportable.policy.engine.clauses import Level
-from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
+from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 from supportable.policy.tables.defaults import AS_REQUIRED, Default
 
 ALWAYS_NAMED = ("workload.product", "nodes.virtual", "nodes.hypervisor")
@@ -38,6 +37,8 @@ _ALL_NODES = Assumption(
     why="No other nodes were mentioned.",
 )
 FOR_OTHER_NODES = " (for the other nodes)"
+_STANDARD = {EDITION: Known("standard")}
+_ENTERPRISE = {EDITION: Known("enterprise")}
 
 
 class Weight(IntEnum):
@@ -67,17 +68,13 @@ def assumptions(
     if not are_hosts(context.known):
         # No document would cover any other value of these fields.
         weights |= {name: Weight.READ_BY_NO_RULE for name in unnamed - answered if entries[name].values[name] is not AS_REQUIRED}
-    # Assumptions about supplied evidence come first, because the user expects it to have been read.
+    # Assumptions that quote a `{field}` of the evidence come first, because the user expects it to have been read.
     weighed = [name for name in entries if name in weights]
-    ordered = sorted(weighed, key=lambda name: (not _quotes_a_value(entries[name]), weights[name]))
+    ordered = sorted(weighed, key=lambda name: ("{" not in entries[name].says, weights[name]))
     objected = {name for judged in failed for name in judged.fields}
     listed = _make_assumptions(ordered, entries, context.known, objected)
     nodes = [_ALL_NODES] if with_defaults.defaulted.nodes and "nodes" in weights else []
     return (*listed, *nodes, *assume_released(strict, unnamed))
-
-
-def _quotes_a_value(entry: Default) -> bool:
-    return "{" in entry.says
 
 
 def _make_assumptions(
@@ -93,7 +90,9 @@ def _make_assumptions(
         _, names = together.setdefault((entry.says, first_usual), (entry, []))
         names.append(field)
     for (says, value), (entry, names) in together.items():
-        text = _fill_in_values(says, known)
+        text = says
+        if "{" in says:
+            text = re.sub(r"\{([\w.]+)\}", lambda field: str(known.values.get(field[1], "unknown")), says)
         if _is_contradicted(entry, known, objected):
             text += " (except as stated)"
         if_so = entry.if_so
@@ -102,11 +101,6 @@ def _make_assumptions(
         is_asked = _is_asked(entry, known)
         assumption = Assumption(text=text, fields=tuple(names), value=value, ask=is_asked, why=entry.why, if_so=if_so)  # type: ignore[arg-type]
         yield assumption._replace(is_release_choice=is_asked and RELEASE in names)
-
-
-def _fill_in_values(says: str, known: Deployment) -> str:
-    """Replace each `{field}` in a text with the field's value."""
-    return re.sub(r"\{([\w.]+)\}", lambda found: str(known.values.get(found[1], "unknown")), says) if "{" in says else says
 
 
 def _is_asked(entry: Default, known: Deployment) -> bool:
@@ -188,3 +182,25 @@ def _assumed_for(judged: ClauseOutcome, evaluator: Evaluator) -> tuple[Weight | 
     if judged.pack.tier(judged.clause.caps or "").level is Level.UNSUPPORTED:
         return Weight.ENDS_SUPPORT, fields
     return Weight.LIMITS_SUPPORT, fields
+
+
+def name_needed_edition(context: Context, with_defaults: WithDefaults, strict: Sequence[ClauseOutcome]) -> Default:
+    """Return the default for the edition, as a visible condition if the stated design does not fit the Standard edition."""
+    entry = with_defaults.defaulted.entries[EDITION]
+    rules = [rule for rule in strict if rule.code == CODE_UNKNOWN and EDITION in rule.fields and rule.can_lower_status]
+    if entry.if_so or not rules:
+        return entry
+    run, usual = context.runner(rules), with_defaults.defaulted.deployment
+    if CODE_FALSE not in run(usual.with_facts(_STANDARD)) or CODE_FALSE in run(usual.with_facts(_ENTERPRISE)):
+        return entry
+    # Standard edition has defaults of its own, which may meet these rules.
+    standard = apply_defaults(context.with_deployment(context.known.with_facts(_STANDARD)))
+    if CODE_FALSE not in run(standard.deployment) and standard.unsolved <= with_defaults.unsolved:
+        return entry
+    return entry._replace(
+        says="it is Enterprise edition",
+        values={EDITION: ("enterprise",)},
+        question="Which edition of the application is installed?",
+        if_so="it is Enterprise edition",
+        why="Standard edition does not allow this design.",
+    )

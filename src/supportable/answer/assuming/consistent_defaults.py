@@ -66,10 +66,9 @@ def apply_defaults(context: Context, *, fixing: bool = False, strict: Sequence[C
         broken = set(by_usual_values)
         if not broken:
             # The usual values hold. The fields that are only "as required" still need values that fit together.
-            solved = solve(evaluator, list(_list_waiting(judged, evaluator)), context)
-            broken = set(solved.unsolved)
-            if not broken and solved.values:
-                evaluator = Evaluator(with_values(evaluator.deployment, solved.values), context.memory)
+            values, broken = solve(evaluator, list(_list_waiting(judged, evaluator)), context)
+            if not broken and values:
+                evaluator = Evaluator(with_values(evaluator.deployment, values), context.memory)
                 judged = _run(context, evaluator.deployment, failing)
                 broken = set(_find_breaking_fields(judged, failing, evaluator, fixing))
         if not broken - unsolved:

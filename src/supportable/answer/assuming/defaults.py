@@ -20,7 +20,7 @@ from supportable.facts.field_names import NODES, PRODUCT, SERVICE
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.scopes import fits, is_ruled_out
 from supportable.facts.vocabulary import per_catalogue
-from supportable.policy.tables.defaults import AsRequired, Default, Usual, defaults, fewest_nodes
+from supportable.policy.tables.defaults import AsRequired, Default, defaults, fewest_nodes
 from supportable.policy.tables.versions import has_build, is_shown_current
 
 ASSUMED = Source("(ordinary)")
@@ -28,12 +28,6 @@ ASSUMED = Source("(ordinary)")
 
 REQUIRED = Unknown("whatever the documents require")
 """A fact assumed to have an acceptable value, because the product's setup enforces it."""
-
-
-def _fact_for_usual(usual: Usual) -> Fact:
-    if isinstance(usual, AsRequired):
-        return REQUIRED
-    return fact_for(usual[0], ASSUMED)
 
 
 @per_catalogue
@@ -51,7 +45,10 @@ def _defaults_about(
     fields = {name for name, field in FIELDS.items() if field.listing == listing}
     table = []
     for entry in _defaults_for(product, service):
-        facts = {name: _fact_for_usual(usual) for name, usual in entry.values.items() if name in fields}
+        facts: dict[str, Fact] = {}
+        for name, usual in entry.values.items():
+            if name in fields:
+                facts[name] = REQUIRED if isinstance(usual, AsRequired) else fact_for(usual[0], ASSUMED)
         if facts:
             table.append((entry, facts))
     return table
@@ -130,17 +127,17 @@ def fill_defaults(known: Deployment, withdrawn: Collection[str] = ()) -> Default
         # Nodes with the same known facts get the same defaults, computed once.
         key = _key_of_facts(node)
         if key not in filled_by_facts:
-            of_node = _choose_defaults(known, NODES, [node], skip={*node.facts, *withdrawn})
-            filled_by_facts[key] = item_of(node.name, {**node.facts, **of_node.facts})
-            for name, entry in of_node.entries.items():
+            facts, of_node = _choose_defaults(known, NODES, [node], skip={*node.facts, *withdrawn})
+            filled_by_facts[key] = item_of(node.name, {**node.facts, **facts})
+            for name, entry in of_node.items():
                 entries.setdefault(name, entry)
         items.append(filled_by_facts[key]._replace(name=node.name))
 
     # The defaults of the whole deployment see those of its nodes.
-    of_whole = _choose_defaults(known, None, filled_by_facts.values(), skip={*known.facts, *withdrawn})
-    entries |= of_whole.entries
+    facts, of_whole = _choose_defaults(known, None, filled_by_facts.values(), skip={*known.facts, *withdrawn})
+    entries |= of_whole
     filled_nodes = nodes._replace(items=keeping_count(nodes.items, items))
-    filled = known.with_own_facts({**known.facts, **of_whole.facts}).with_listing(NODES, filled_nodes)
+    filled = known.with_own_facts({**known.facts, **facts}).with_listing(NODES, filled_nodes)
 
     for entry, name in _empty_listings():
         if name not in filled.listings and name not in withdrawn and fits(entry.when, known.values):
@@ -167,15 +164,10 @@ def _key_of_facts(node: Item) -> tuple[tuple[str, object], ...]:
     return (*stated, *without_value)
 
 
-class _Chosen(NamedTuple):
-    """The assumed fact of some fields, and the default that each comes from."""
-
-    facts: dict[str, Fact]
-    entries: dict[str, Default]
-
-
-def _choose_defaults(known: Deployment, listing: str | None, nodes: Iterable[Item], *, skip: Collection[str]) -> _Chosen:
-    """Return the defaults for the fields of a listing, or with `None` of the whole deployment, except for the fields to `skip`.
+def _choose_defaults(
+    known: Deployment, listing: str | None, nodes: Iterable[Item], *, skip: Collection[str]
+) -> tuple[dict[str, Fact], dict[str, Default]]:
+    """Return the assumed facts of a listing, or with `None` of the whole deployment, and the default behind each. None is for `skip`.
 
     A field gets the first default whose condition holds on all these nodes. The conditions of later defaults see the earlier ones.
     """
@@ -193,7 +185,7 @@ def _choose_defaults(known: Deployment, listing: str | None, nodes: Iterable[Ite
             new_values = values_of(new_facts)
             for view in views:
                 view.update(new_values)
-    return _Chosen(facts, entries)
+    return facts, entries
 
 
 def with_values(deployment: Deployment, values: Mapping[str, Value | Absence]) -> Deployment:

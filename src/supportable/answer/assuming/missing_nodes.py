@@ -9,9 +9,9 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.answer.parts import Assumption, OpenQuestion
-from supportable.facts.assembly import fact_of
+from supportable.facts.assembly import facts_by_field
 from supportable.facts.deployment import Deployment, Item, item_of
-from supportable.facts.fact import Fact, Observation, Unknown
+from supportable.facts.fact import Fact, Unknown
 from supportable.facts.field_names import FENCING_OBSTACLE, FROM_ANY_MEMBER, NODES, OF_THE_SYSTEM, SYSTEM
 from supportable.facts.unsettled import list_unread_values
 from supportable.pages.words import joined, shortened
@@ -32,7 +32,7 @@ def fill_missing_nodes(deployment: Deployment) -> FilledNodes:
     """Copy to each node what it lacks: first from files that name no machine, then, if it is still missing, from the other nodes."""
     if not deployment.unattributed:
         return _copy_from_other_nodes(FilledNodes(deployment))
-    machine = _unnamed_machine(deployment.unattributed)
+    machine = item_of(f"the machine in {deployment.unattributed[0].source.file}", facts_by_field(deployment.unattributed))
     is_disputed = len(machine.values) < len(machine.facts)
     if is_disputed or any(_differs(node, machine) for node in deployment.nodes):
         # The input shows that the nodes are not alike.
@@ -51,14 +51,6 @@ def missing_nodes(deployment: Deployment) -> list[Item]:
 def _find_unrecognised_fields(deployment: Deployment) -> set[str]:
     """Return the fields of nodes for which a value was written that gave no fact. It may have been written for any node."""
     return {record.field for record in list_unread_values(deployment) if record.field.startswith(f"{NODES}.")}
-
-
-def _unnamed_machine(observations: Sequence[Observation]) -> Item:
-    by_field: dict[str, list[Observation]] = {}
-    for observation in observations:
-        by_field.setdefault(observation.field, []).append(observation)
-    facts = {field: fact_of(of_field) for field, of_field in by_field.items()}
-    return item_of(f"the machine in {observations[0].source.file}", facts)
 
 
 def _with_disputed_system(deployment: Deployment, machine: Item) -> Deployment:

@@ -33,15 +33,8 @@ class Waiting(NamedTuple):
     fields: frozenset[str]
 
 
-class Solved(NamedTuple):
-    """Values that satisfy the clauses, and the fields for which none were found."""
-
-    values: Values
-    unsolved: frozenset[str]
-
-
-def solve(evaluator: Evaluator, waiting: Sequence[Waiting], context: Context) -> Solved:
-    """Return values for the fields that clauses wait for."""
+def solve(evaluator: Evaluator, waiting: Sequence[Waiting], context: Context) -> tuple[Values, set[str]]:
+    """Return values for the fields that clauses wait for, and the fields for which none were found."""
     values: Values = {}
     unsolved: set[str] = set()
     for group in _group_by_shared_fields(waiting):
@@ -52,7 +45,7 @@ def solve(evaluator: Evaluator, waiting: Sequence[Waiting], context: Context) ->
             unsolved |= {name for member in group for name in member.fields}
         else:
             values |= fitting
-    return Solved(values, frozenset(unsolved))
+    return values, unsolved
 
 
 def _group_by_shared_fields(waiting: Sequence[Waiting]) -> list[list[Waiting]]:

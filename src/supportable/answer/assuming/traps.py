@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from supportable.answer.parts import Assumption
-from supportable.facts.deployment import Deployment, Values
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
 from supportable.facts.scopes import fits
 from supportable.policy.tables.choices import Choice
@@ -26,7 +26,9 @@ def find_traps(
     # Settled traps count towards the limit, or each reply would bring up new ones.
     for trap in list(of_design.values())[:TRAPS_MAX]:
         is_settled = bool(trap.settled_by) and settled.issuperset(trap.settled_by)
-        if not is_settled and not _is_ruled_out(trap, stated):
+        # Every node may have another value for one of the fault's facts.
+        is_ruled_out = any(all(node.get(field, value) != value for node in stated) for field, value in _list_facts(trap))
+        if not is_settled and not is_ruled_out:
             unsettled.append(trap)
     return {trap.says: trap.fault for trap in unsettled if not _is_case_of_another(trap, unsettled)}
 
@@ -48,8 +50,3 @@ def _is_case_of_another(trap: Trap, others: Sequence[Trap]) -> bool:
 def _list_facts(trap: Trap) -> list[tuple[str, Value | Absence]]:
     """Return the fault itself, and then its circumstances."""
     return list(trap.fault.as_values().items()) if trap.fault else []
-
-
-def _is_ruled_out(trap: Trap, nodes: Sequence[Values]) -> bool:
-    """Return whether every node has another value for one of the fault's facts."""
-    return any(all(node.get(field, value) != value for node in nodes) for field, value in _list_facts(trap))

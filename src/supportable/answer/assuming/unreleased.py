@@ -38,7 +38,8 @@ def unreleased(judged: Iterable[ClauseOutcome]) -> list[str]:
         if _is_dated(outcome):
             questions.append(outcome.clause.says)
         else:
-            questions.append(f"Is there such {_name_subject(outcome)}? {outcome.clause.says}")
+            subject = next((what for field, what in _NOT_UPDATES.items() if field in outcome.fields), "an update")
+            questions.append(f"Is there such {subject}? {outcome.clause.says}")
     return questions
 
 
@@ -54,11 +55,6 @@ def unknown_versions(known: Deployment) -> Iterator[str]:
     for values in known.node_views():
         for entry, version in unknown_releases(values):
             yield f"Is there such a release as {entry.name} {version}? The newest known release is {entry.newest}."
-
-
-def _name_subject(judged: ClauseOutcome) -> str:
-    read = judged.fields
-    return next((what for field, what in _NOT_UPDATES.items() if field in read), "an update")
 
 
 def find_early_fields(judged: Iterable[ClauseOutcome]) -> set[str]:

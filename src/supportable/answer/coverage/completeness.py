@@ -305,10 +305,7 @@ def _decided_by_failure(context: Context, strict: Sequence[ClauseOutcome]) -> tu
     broken = [judged for judged in strict if judged.code == CODE_FALSE]
     waived = [judged for judged in broken if judged.clause.id in context.waived]
     waived += context.ignored
-    counting = []
-    for judged in broken:
-        if judged.can_lower_status or leaves_full_support(judged):
-            counting.append(judged)
+    counting = [judged for judged in broken if judged.can_lower_status or leaves_full_support(judged)]
     return counting + waived, {name for judged in waived for name in judged.required}
 
 
@@ -356,13 +353,12 @@ def _asked_about(answer: ClauseOutcome, with_defaults: WithDefaults) -> bool:
 
 
 def _list_missing_fields(question: RequiredQuestion, deployment: Deployment) -> list[str]:
-    return [field for field in (*question.requires, *question.reads) if not _is_known(field, deployment)]
-
-
-def _is_known(field: str, deployment: Deployment) -> bool:
-    if FIELDS[field].listing is None:
-        return field in deployment.values
-    return all(field in node.values for node in deployment.nodes)
+    missing = []
+    for field in (*question.requires, *question.reads):
+        owners = deployment.nodes if FIELDS[field].listing else (deployment,)
+        if any(field not in owner.values for owner in owners):
+            missing.append(field)
+    return missing
 
 
 def fields_of(needed: RequiredQuestion) -> set[str]:

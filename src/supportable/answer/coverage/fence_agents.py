@@ -16,8 +16,10 @@ _CAN_BE_FENCED = "nodes.fencing_device"
 def question_foreign_agent(known: Deployment) -> str:
     """Return the question about an agent of another platform; nothing if it may fit a node, or the nodes are fenced anyway."""
     agent = known.values.get(FENCE_AGENT)
-    if not isinstance(agent, str) or _is_fencing_settled(known):
+    if not isinstance(agent, str):
         return ""
+    if all(_CAN_BE_FENCED in node.values and not is_derived(_CAN_BE_FENCED, node.fact(_CAN_BE_FENCED)) for node in known.nodes):
+        return ""  # The input says of each node if it can be fenced, as it may be by an emulated or a second device.
     entries = [entry for entry in platform_values() if (entry.field, entry.value) == (FENCE_AGENT, agent)]
     if not entries or any(_may_work_on(entry, node) for entry in entries for node in known.node_views()):
         return ""
@@ -25,11 +27,6 @@ def question_foreign_agent(known: Deployment) -> str:
         f"Can the nodes be fenced? Their agent ({name_of(FENCE_AGENT, agent)}) is made for another platform. "
         f"Replace it, or state `{_CAN_BE_FENCED}: yes` after a test."
     )
-
-
-def _is_fencing_settled(known: Deployment) -> bool:
-    """Return whether the input says of each node if it can be fenced, as it may be by an emulated or a second device."""
-    return all(_CAN_BE_FENCED in node.values and not is_derived(_CAN_BE_FENCED, node.fact(_CAN_BE_FENCED)) for node in known.nodes)
 
 
 def _may_work_on(entry: PlatformValue, node: Known) -> bool:

@@ -16,7 +16,7 @@ from supportable.answer.stack_row import Layer
 from supportable.evidence.names import issuer_name, name_of, name_service_pack
 from supportable.facts.component_tables import component_kinds, products
 from supportable.facts.deployment import Deployment, Item, Values
-from supportable.facts.fact import ABSENT, Interpretation, Source
+from supportable.facts.fact import ABSENT, Source
 from supportable.facts.field_names import CLOUD, HYPERVISOR, RELEASE, SERVICE_PACK, SYSTEM, SYSTEM_SERVICE_PACK
 from supportable.facts.fields import FIELDS, THIRD_PARTY
 from supportable.facts.named_components import LOADED, listed
@@ -223,35 +223,19 @@ def unknown_products(known: Deployment, stated: Deployment) -> list[Product]:
             # The words for a field of the whole system, such as a product and its release, are one name.
             names = [[words] for words in written] if FIELDS[entry.field].listing else [written]
             for parts in names:
-                sources = tuple(words.source for words in parts)
-                products.append(_unknown(entry, _joined(parts), sources))
+                name = " ".join(dict.fromkeys(word for words in parts for word in words.words.split()))  # Without repeating a word.
+                products.append(Product(Layer(entry.layer), name, entry.fields, {}, tuple(words.source for words in parts)))
         elif entry.field == SYSTEM:
-            products += [_unknown(entry, name, _sources_of_system(stated)) for name in other_systems(stated)]
+            for name in other_systems(stated):
+                sources = tuple(source for node in stated.nodes if SYSTEM not in node.values for source in node.fact(SYSTEM).sources)
+                products.append(Product(Layer(entry.layer), name, entry.fields, {}, sources))
     distinct = {(product.layer, product.name): product for product in products}
     return list(distinct.values())
-
-
-def _unknown(entry: LayerField, name: str, sources: tuple[Source, ...]) -> Product:
-    return Product(Layer(entry.layer), name, entry.fields, {}, sources)
 
 
 def _lacks_a_value(field: str, known: Deployment) -> bool:
     owners = known.nodes if FIELDS[field].listing else ()
     return any(owner.values.get(field, OTHER) == OTHER for owner in owners or (known,))
-
-
-def _joined(written: Iterable[Interpretation]) -> str:
-    """Join the parts of a name without repeating a word."""
-    text = " ".join(words.words for words in written)
-    return " ".join(dict.fromkeys(text.split()))
-
-
-def _sources_of_system(stated: Deployment) -> tuple[Source, ...]:
-    sources: list[Source] = []
-    for node in stated.nodes:
-        if SYSTEM not in node.values:
-            sources += node.fact(SYSTEM).sources
-    return tuple(sources)
 
 
 def component_products(known: Deployment) -> Iterator[Product]:

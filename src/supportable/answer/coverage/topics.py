@@ -64,7 +64,8 @@ def topic_results(with_defaults: WithDefaults, known: Deployment, *, read: Colle
             decided.update(topics_read(judged))
     undecided = {topic for topic in stated - decided if not _is_left_to_fields(topic, known, read)}
     needed = _find_needed_fields(undecided, topic_rules, with_defaults, known)
-    allowing_rules = _find_allowing_rules(topic_rules, with_defaults, known)
+    failed = failing(with_defaults.judged)
+    allowing_rules = [judged for judged in topic_rules if judged.code == CODE_TRUE and not _is_refuted(judged, failed, known)]
     uncovered = [topic for topic in sorted(undecided - needed.keys()) if _needs_a_rule(topic, known)]
     lacking = tuple(field for topic in sorted(needed) for field in needed[topic])
     handled = stated & (decided | undecided)
@@ -148,13 +149,6 @@ def _question(topic: str, with_defaults: WithDefaults) -> tuple[str, tuple[str, 
     return f"Does support cover {field.meaning}{which} here?", (topic,)
 
 
-def _find_allowing_rules(topic_rules: Sequence[ClauseOutcome], with_defaults: WithDefaults, known: Deployment) -> list[ClauseOutcome]:
-    """Return the topic rules that pass, except those that a failed rule refutes."""
-    failed = failing(with_defaults.judged)
-    passed = [judged for judged in topic_rules if judged.code == CODE_TRUE]
-    return [judged for judged in passed if not _is_refuted(judged, failed, known)]
-
-
 def _is_refuted(topic_rule: ClauseOutcome, failed: Sequence[ClauseOutcome], known: Deployment) -> bool:
     """Return whether a failed rule says the opposite of a passed topic rule, which then is neither shown as passed nor asked about.
 
@@ -182,11 +176,7 @@ def _is_refuted(topic_rule: ClauseOutcome, failed: Sequence[ClauseOutcome], know
 
 def _checks_of(judged: ClauseOutcome) -> list[Clause]:
     """Return the clauses that test the `provided` of a rule."""
-    checks = []
-    for clause in judged.pack.clauses:
-        if clause.checks is not None and clause.checks.rule == judged.clause.id:
-            checks.append(clause)
-    return checks
+    return [clause for clause in judged.pack.clauses if clause.checks is not None and clause.checks.rule == judged.clause.id]
 
 
 def topics_read(judged: ClauseOutcome) -> list[str]:
@@ -196,8 +186,7 @@ def topics_read(judged: ClauseOutcome) -> list[str]:
 
 def passed_check_of(judged: ClauseOutcome, *, provided: str = "") -> PassedCheck:
     """Return a passing clause as a passed check, with the title of its document. `provided` is a condition that no fact confirms."""
-    clause, pack, _ = judged
-    document = pack.document(clause.citation.document)
+    clause, pack, document = judged.clause, judged.pack, judged.document
     text = f"{clause.says} ({document.title})"
     if provided:
         source = f"{document.title}: {document.address}"

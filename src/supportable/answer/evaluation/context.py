@@ -8,7 +8,6 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import Any, NamedTuple
 
-from supportable.answer.evaluation.edition_ends import waits_for_node_list, with_edition_ends
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.evaluation.identical_nodes import collapse_nodes, collapsed_listings, with_derived
 from supportable.answer.evaluation.judged import ClauseOutcome, judged_clauses
@@ -21,7 +20,7 @@ from supportable.facts.field_names import NODES
 from supportable.facts.scopes import atoms_of, fits, is_family_test
 from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Pack
-from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, Compiled, Listings
+from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, Compiled, Listings
 from supportable.policy.engine.looked_for import LookedFor
 from supportable.policy.engine.relevance import read_on_of
 from supportable.policy.engine.topics import for_topics, is_about_topics, only_topics, topics_of
@@ -129,11 +128,7 @@ def _index_clauses(pack: Pack) -> dict[str, int]:
 
 
 def _indexes_of_life_cycles(pack: Pack) -> list[int]:
-    indexes = []
-    for index, clause in enumerate(pack.clauses):
-        if clause.life_cycle and clause.kind == "requirement":
-            indexes.append(index)
-    return indexes
+    return [index for index, clause in enumerate(pack.clauses) if clause.life_cycle and clause.kind == "requirement"]
 
 
 def _codes(compiled: Compiled, deployment: Deployment, listings: Listings) -> Sequence[int]:
@@ -216,18 +211,20 @@ def _find_running(known: Deployment) -> frozenset[_Running]:
 @per_catalogue
 def _involving() -> tuple[tuple[str, ...], Callable[[tuple[object, ...]], Sequence[_Running]]]:
     """Return the fields that determine the vendors involved, and a function from one node's values to those vendors."""
-    lines: list[tuple[str, Condition]] = []
+    lines: list[tuple[_Running, Condition]] = []
     read: list[str] = []
     for issuer, conditions in involved_issuers().items():
         for condition in conditions:
-            lines.append((issuer, condition))
-            read += [atom.field for atom in atoms_of(condition)]
+            tested = [atom.field for atom in atoms_of(condition)]
+            is_os = is_family_test(condition) and set(tested) <= {"nodes.os.release"}
+            lines.append((_Running(issuer, is_os), condition))
+            read += tested
     fields = tuple(dict.fromkeys(read))
 
     @lru_cache(maxsize=1024)
     def running_on(values: tuple[Any, ...]) -> Sequence[_Running]:
         known = {field: value for field, value in zip(fields, values, strict=True) if value is not None}
-        return [_Running(issuer, _names_an_os(line)) for issuer, line in lines if fits(line, known)]
+        return [running for running, line in lines if fits(line, known)]
 
     return fields, running_on
 
@@ -241,7 +238,9 @@ def _build_context(
     waivers: Sequence[WaiverStatus],
 ) -> Context:
     """Build the context from the packs of the selected vendors, and from the issuers whose products are `running`."""
-    selected = _group_by_issuer(packs)
+    selected: dict[str, list[Compiled]] = {}
+    for compiled in packs:
+        selected.setdefault(compiled.pack.issuer, []).append(compiled)
     with_product = {entry.issuer for entry in running}
     own_issuers = set(applying).difference(involved_issuers())
     concerned = with_product | own_issuers
@@ -254,11 +253,14 @@ def _build_context(
         opened.append(compiled)
         involved.append(compiled.pack.issuer)
 
-    os_elsewhere = _is_os_vendor_left_out(running, selected)
+    os_vendors = {entry.issuer for entry in running if entry.is_os}
+    os_elsewhere = bool(os_vendors) and os_vendors.isdisjoint(selected)
     waived = {status.waiver.clause: status.waiver for status in waivers if status.counts}
     uninvolved = tuple(selected) if os_elsewhere and not involved else ()
     looked_for = [sought for compiled in packs for sought in compiled.pack.looked_for]
     unsigned = [compiled.pack for compiled in opened if compiled.pack.unsigned]
+    # Skipped packs count too, so that the date does not depend on the cache.
+    read_on = [compiled.skipped.read_on if compiled.skipped else compiled.derived(read_on_of) for compiled in relevant]
     return Context(
         known=known,
         involved=tuple(dict.fromkeys(involved)),
@@ -268,27 +270,9 @@ def _build_context(
         uninvolved=uninvolved,
         left_out=frozenset(with_product.difference(selected)),
         looked_for=tuple(looked_for),
-        read_on=max(map(_read_on, relevant), default=""),
+        read_on=max(read_on, default=""),
         unsigned=tuple(unsigned),
     )
-
-
-def _group_by_issuer(packs: Sequence[Compiled]) -> dict[str, list[Compiled]]:
-    by_issuer: dict[str, list[Compiled]] = {}
-    for compiled in packs:
-        by_issuer.setdefault(compiled.pack.issuer, []).append(compiled)
-    return by_issuer
-
-
-def _is_os_vendor_left_out(running: Collection[_Running], selected: Collection[str]) -> bool:
-    """Return whether the operating system has a known vendor, and no such vendor was selected."""
-    os_vendors = {entry.issuer for entry in running if entry.is_os}
-    return bool(os_vendors) and os_vendors.isdisjoint(selected)
-
-
-def _read_on(compiled: Compiled) -> str:
-    # Skipped packs count too, so that the date does not depend on the cache.
-    return compiled.skipped.read_on if compiled.skipped else compiled.derived(read_on_of)
 
 
 def are_hosts(known: Deployment) -> bool:
@@ -297,11 +281,6 @@ def are_hosts(known: Deployment) -> bool:
         if node.values.get("nodes.os.release") is not ABSENT or "nodes.hypervisor" not in node.values:
             return False
     return bool(known.nodes)
-
-
-def _names_an_os(condition: Condition) -> bool:
-    """Return whether a condition asks for a family of operating systems and nothing else."""
-    return is_family_test(condition) and all(atom.field == "nodes.os.release" for atom in atoms_of(condition))
 
 
 def _find_topic_packs_of_others(packs: Sequence[Compiled], involved: Collection[str], known: Deployment) -> list[Compiled]:
@@ -320,3 +299,30 @@ def _find_topic_packs_of_others(packs: Sequence[Compiled], involved: Collection[
         if CODE_TRUE in codes or CODE_FALSE in codes:
             applying.append(narrowed)
     return applying
+
+
+def with_edition_ends(judged: list[ClauseOutcome], of_editions: list[ClauseOutcome]) -> list[ClauseOutcome]:
+    """Return the outcomes without the life-cycle requirements of a release whose edition certainly has its own.
+
+    The strict verdict keeps both rules. With precedence there, the release's own dates would be undecided wherever the edition is unknown.
+    """
+    decided = [outcome for outcome in of_editions if outcome.code in (CODE_TRUE, CODE_FALSE)]
+    if not decided:
+        return judged
+    return [outcome for outcome in judged if not any(_replaces(of_edition, outcome) for of_edition in decided)]
+
+
+def waits_for_node_list(outcome: ClauseOutcome, deployment: Deployment) -> bool:
+    """Whether an edition's end dates may be undecided only because there could be further nodes, with another edition.
+
+    The named nodes must then be taken for all. Otherwise they would get the dates of an edition that they are known not to run.
+    """
+    if outcome.code != CODE_UNKNOWN:
+        return False
+    return bool(deployment.nodes) and all(outcome.dated_edition in node.values for node in deployment.nodes)
+
+
+def _replaces(own: ClauseOutcome, other: ClauseOutcome) -> bool:
+    is_general = other.gives_end_date and not other.dated_edition
+    release = own.dated_edition.removesuffix("edition") + "release"
+    return is_general and other.pack.issuer == own.pack.issuer and release in other.required

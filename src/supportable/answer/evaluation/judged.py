@@ -10,12 +10,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property, lru_cache
 from typing import NamedTuple
 
-from supportable.facts.conditions import Any, Condition, Count, Every, Is, Order, Present, Same, walk
+from supportable.facts.conditions import Any, Condition, Count, Every, Is, Matrix, Order, Present, Same, walk
 from supportable.facts.field_names import OF_CLUSTER, ON_NODE
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Clause, Level, Pack, conditions_read, fields_in, fields_read, matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, NOT_APPLICABLE, Compiled
+from supportable.policy.engine.documents import Document
 from supportable.policy.tables.products import minor_release_rules
 
 
@@ -41,6 +42,17 @@ class ClauseOutcome(_JudgedParts):
     def required(self) -> frozenset[str]:
         """The fields that `requires` reads, or `applies` if the clause requires nothing."""
         return frozenset(fields_in(self.clause.requires or self.clause.applies, self.pack.matrices))
+
+    @property
+    def document(self) -> Document:
+        """The document that the clause cites."""
+        return self.pack.document(self.clause.citation.document)
+
+    @property
+    def tables(self) -> list[Matrix]:
+        """The tables that the clause reads."""
+        names = matrices_read(self.clause)
+        return [matrix for matrix in self.pack.matrices if matrix.id in names]
 
     @cached_property
     def judges(self) -> frozenset[str]:
@@ -74,18 +86,15 @@ class ClauseOutcome(_JudgedParts):
     def written_dates_as_of(self) -> str:
         """When the source of a decided clause was last current, if its pack's dates are written by hand and may still change."""
         is_imported = any(row.follows_source for matrix in self.pack.matrices for row in (*matrix.rows, *matrix.ended))
-        document = self.pack.document(self.clause.citation.document)
         is_decided = self.code in (CODE_TRUE, CODE_FALSE)
-        if is_imported or document.final or not is_decided:
+        if is_imported or self.document.final or not is_decided:
             return ""
-        return document.current_on
+        return self.document.current_on
 
     @cached_property
     def has_end_dates(self) -> bool:
         """Whether a table that the clause reads has a row that ends."""
-        names = matrices_read(self.clause)
-        matrices = [matrix for matrix in self.pack.matrices if matrix.id in names]
-        return any(row.dates.until for matrix in matrices for row in matrix.rows)
+        return any(row.dates.until for matrix in self.tables for row in matrix.rows)
 
     @cached_property
     def dated_edition(self) -> str:

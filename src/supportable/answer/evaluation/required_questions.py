@@ -31,10 +31,7 @@ _ANSWERING_KINDS = ("requirement", "statement")
 
 def passage_of(judged: ClauseOutcome) -> Passage:
     """Return a clause and its source for display."""
-    document = judged.pack.document(judged.clause.citation.document)
-    return Passage(
-        issuer=judged.pack.issuer, clause=judged.clause.id, text=judged.clause.says, document=document.title, address=document.address
-    )
+    return Passage(judged.pack.issuer, judged.clause.id, judged.clause.says, judged.document.title, judged.document.address)
 
 
 def questions_for(deployment: Deployment) -> list[RequiredQuestion]:

@@ -5,6 +5,7 @@ Windows Server 2022, the last day is 2031-10-14.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
+from operator import attrgetter
 from typing import NamedTuple
 
 from supportable.answer.evaluation.judged import ClauseOutcome
@@ -22,6 +23,7 @@ from supportable.policy.tables.products import release_fields
 from supportable.verdict.explain import Explainer, rows_that_list
 
 NEVER = "9999-12-31"
+_day = attrgetter("day")
 
 
 class ListedUntil(NamedTuple):
@@ -39,7 +41,7 @@ def last_day(clause: Clause, matrices: Mapping[str, Matrix], deployment: Deploym
     if clause.requires is None or not any(isinstance(condition, InMatrix) for condition in walk(clause.requires)):
         return None
     ends = [end for end in _list_ends(clause.requires, matrices, deployment, None) if end.day != NEVER]
-    return min(ends, key=lambda end: end.day) if ends else None
+    return min(ends, key=_day, default=None)
 
 
 def _list_ends(condition: Condition, matrices: Mapping[str, Matrix], deployment: Deployment, item: Item | None) -> Iterator[ListedUntil]:
@@ -66,19 +68,12 @@ def _list_ends(condition: Condition, matrices: Mapping[str, Matrix], deployment:
             ends = [row.dates.until or NEVER for row in rows_that_list(matrices[name], deployment, item)]
             if ends:
                 yield ListedUntil(max(ends) if matrices[name].lapses else min(ends), item.name if item else None)
-        case _:
-            pass
-
-
-def _day(end: ListedUntil) -> str:
-    return end.day
 
 
 def last_day_sold(selling: ClauseOutcome, known: Deployment) -> ListedUntil | None:
     """Return the last date of an offer. Any row that could apply counts, because the service pack that it needs is rarely stated."""
-    tables = [matrix for matrix in selling.pack.matrices if matrix.id in matrices_read(selling.clause)]
     ends = []
-    rows = [row for table in tables for row in table.rows]
+    rows = [row for table in selling.tables for row in table.rows]
     for node in known.nodes or (None,):
         days = _list_possible_ends(rows, known, node)
         if days and NEVER not in days:
@@ -119,7 +114,9 @@ def release_name(judged: ClauseOutcome, deployment: Deployment, node_name: str |
     field = release_field(judged)
     if field is None:
         return ""
-    values = deployment.values if FIELDS[field].listing is None else _values_of_node(deployment, node_name)
+    values = deployment.values
+    if FIELDS[field].listing:
+        values = next((node.values for node in deployment.nodes if node_name in (None, node.name)), {})
     if field not in values:
         return ""
     name = names_of(field, [values[field]])[0]
@@ -134,14 +131,6 @@ def release_name(judged: ClauseOutcome, deployment: Deployment, node_name: str |
     if judged.dated_edition in values:
         name += f" {names_of(judged.dated_edition, [values[judged.dated_edition]])[0]}"
     return name
-
-
-def _values_of_node(deployment: Deployment, name: str | None) -> Values:
-    """Return the values of a node, or of the first one if no name is given."""
-    for node in deployment.nodes:
-        if name is None or node.name == name:
-            return node.values
-    return {}
 
 
 def _add_service_pack(name: str, field: str, service_pack_field: str, values: Values) -> str:

@@ -90,28 +90,19 @@ def _fits(target: Successor, context: Context, strict: Sequence[ClauseOutcome]) 
     facts = dict(target.facts)
     outdated = outdated_by_upgrade(context.known.node_views()[0], facts)
     after = supposing(context.known.without(outdated), facts)
-    rules = _rules_on(facts, context.run(after))
+    requirements = [rule for rule in context.run(after) if rule.can_lower_status and not rule.gives_end_date]
+    rules = [rule for rule in requirements if not facts.keys().isdisjoint(rule.fields)]
     passed = {rule.clause.id for rule in strict if rule.code == CODE_TRUE}
     for rule in rules:
         if rule.code == CODE_FALSE or (rule.code == CODE_UNKNOWN and rule.clause.id in passed):
             return False
     pair = {SYSTEM, RELEASE}
-    if pair.isdisjoint(facts) or not any(map(_has_system_and_application, after.node_views())):
+    has_both = any(SYSTEM in node and (RELEASE in node or NODE_RELEASE in node) for node in after.node_views())
+    if pair.isdisjoint(facts) or not has_both:
         return True
     # The rules on a new system often do not mention an old application at all, so one that reads both must pass.
     passing = (rule for rule in rules if rule.code == CODE_TRUE)
     return any(pair.issubset(rule.fields) and SYSTEM in rule.required for rule in passing)
-
-
-def _has_system_and_application(node: Known) -> bool:
-    return SYSTEM in node and (RELEASE in node or NODE_RELEASE in node)
-
-
-def _rules_on(facts: Known, rules: Iterable[ClauseOutcome]) -> list[ClauseOutcome]:
-    """Return the requirements, other than life cycles, that read one of these fields."""
-    changed = frozenset(facts)
-    requirements = [rule for rule in rules if rule.can_lower_status and not rule.gives_end_date]
-    return [rule for rule in requirements if not changed.isdisjoint(rule.fields)]
 
 
 def needs_only_an_update(field: str, node: Known, as_of: str) -> bool:

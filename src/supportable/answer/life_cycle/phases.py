@@ -17,7 +17,6 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import MINOR, SYSTEM_EXTENDED_SUPPORT
 from supportable.facts.scopes import Known
 from supportable.facts.truth import FALSE
-from supportable.policy.engine.clauses import Clause
 from supportable.policy.tables.procedures import NumberedReleases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
 from supportable.upgrades.releases import release_of, releases_for
@@ -58,14 +57,6 @@ def _dates_named_release(entry: DatedRelease, field: str, node: Known) -> bool:
     return not any(holds(cell, node[cell.field]) is FALSE for cell in stated)
 
 
-def _find_selling_clause(rule: ClauseOutcome) -> Clause | None:
-    """Return the first clause whose offer, such as extended support, lifts a rule."""
-    for clause in rule.pack.clauses:
-        if clause.offer and rule.clause.id in clause.offer.lifts:
-            return clause
-    return None
-
-
 def list_phases(entries: list[DatedRelease], rule: ClauseOutcome, known: Deployment, *, as_of: str) -> Iterator[Phase]:
     """Yield regular support, then the other phases that have a date. `rule` is the one that ends regular support."""
     days = {name: history[-1].until for entry in entries for name, history in entry.ends.items()}
@@ -74,7 +65,7 @@ def list_phases(entries: list[DatedRelease], rule: ClauseOutcome, known: Deploym
     yield Phase(regular.replace("-", " "), last_day)
     if last_day and last_day < (days.get(_MAINSTREAM) or ""):
         del days[_MAINSTREAM]  # Only a later service pack had it for so long.
-    selling = _find_selling_clause(rule)
+    selling = next((clause for clause in rule.pack.clauses if clause.offer and rule.clause.id in clause.offer.lifts), None)
     for name, day in days.items():
         if not day:
             continue

@@ -3,7 +3,7 @@
 If all have ended, the newest stands for them, and the answer says so. Otherwise the release stays open, with the first possible end.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.answer.caveats import EndKind
@@ -124,14 +124,10 @@ def _judge_candidates(candidates: _Candidates, deployment: Deployment, context_f
             ended.append(name)
         else:
             ends += end_dates_of(tried.context, life_cycles_alone(tried.context), ())
-    next_end = None if ended else _first_possible_end(ends, candidates)
-    return ReleaseSet(candidates.words.words, candidates.field, tuple(ended), next_end)
-
-
-def _first_possible_end(ends: Sequence[EndDate], candidates: _Candidates) -> EndDate | None:
     of_field = [end for end in ends if end.field == candidates.field]
     of_releases = [end for end in of_field if end.kind is EndKind.LIFE_CYCLE or end.bought_ahead]
-    return min(of_releases, key=lambda end: end.day, default=None)
+    next_end = None if ended else min(of_releases, key=lambda end: end.day, default=None)
+    return ReleaseSet(candidates.words.words, candidates.field, tuple(ended), next_end)
 
 
 def _settle_on_newest(candidates: _Candidates, deployment: Deployment) -> Deployment:

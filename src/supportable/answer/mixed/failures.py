@@ -27,7 +27,9 @@ def combine_failures(of_whole: Sequence[Failure], of_kinds: _OfKinds, stated: De
 
     The whole cluster decides the rules that compare nodes. Any other rule is decided by the kinds, each with its own version and purchase.
     """
-    whole_by_rule = _group_by_rule(of_whole)
+    whole_by_rule: dict[str, list[Failure]] = {}
+    for failure in of_whole:
+        whole_by_rule.setdefault(failure.judged.clause.id, []).append(failure)
     by_rule: dict[str, list[tuple[Kind, Failure]]] = {rule: [] for rule in whole_by_rule}
     for kind, failure in of_kinds:
         if not _is_about_the_mix(failure):
@@ -58,13 +60,6 @@ def _stands_for(of_whole: Failure, of_kind: Failure) -> bool:
 def _is_about_the_mix(failure: Failure) -> bool:
     """Return whether a rule compares nodes, or depends on an upgrade in progress, of which a single kind knows nothing."""
     return failure.judged.compares_nodes or ROLLING in failure.judged.fields
-
-
-def _group_by_rule(failures: Sequence[Failure]) -> dict[str, list[Failure]]:
-    by_rule: dict[str, list[Failure]] = {}
-    for failure in failures:
-        by_rule.setdefault(failure.judged.clause.id, []).append(failure)
-    return by_rule
 
 
 def _identify_purchase(failure: Failure) -> Hashable:

@@ -25,25 +25,21 @@ _STATE_BOTH = f"If this is part of the upgrade in progress, state `{ROLLING}: tr
 def with_other_ways_out(problems: Sequence[Problem], failures: Sequence[Failure], mixed: Deployment) -> tuple[Problem, ...]:
     """Return the problems of a cluster whose nodes differ, with longer fixes. Lists of systems keep the rule's own."""
     rules = {failure.judged.clause.id: failure.judged for failure in failures if failure.judged.compares_nodes}
-    completed = []
-    for problem in problems:
-        if problem.clause in rules and problem.fix:
-            completed.append(_complete(problem, rules[problem.clause], mixed))
-        else:
-            completed.append(problem)
-    return tuple(completed)
+    return tuple(_complete(problem, rules.get(problem.clause), mixed) for problem in problems)
 
 
-def _complete(problem: Problem, rule: ClauseOutcome, mixed: Deployment) -> Problem:
+def _complete(problem: Problem, rule: ClauseOutcome | None, mixed: Deployment) -> Problem:
+    if rule is None or not problem.fix:
+        return problem
     condition = rule.clause.requires or rule.clause.applies
     compared = {part.field for part in walk(condition) if isinstance(part, Same)}
     layers = [layer for layer, fields in FIELDS_OF_LAYER.items() if not compared.isdisjoint(fields)]
     longer = problem
     if ROLLING in rule.required and _is_other_layer_stated(layers, mixed):
-        fix = problem.remedy or Fix(problem.fix or "")
+        fix = problem.remedy or Fix(problem.fix)
         longer = problem.with_fix(fix._replace(text=f"{fix.text} {_STATE_BOTH}"))
     longer = longer.with_second_route(_describe_replacing(layers, mixed))
-    return problem if longer == problem else longer._replace(general_fix=problem.fix or "")
+    return problem if longer == problem else longer._replace(general_fix=problem.fix)
 
 
 def _is_other_layer_stated(layers: Sequence[str], mixed: Deployment) -> bool:

@@ -23,7 +23,9 @@ _TYPED = (PASTED_TEXT, TYPED_TEXT)
 def evidence_notes(decision: Decision, read: Deployment, unread: Sequence[Unread], silent: Sequence[str] = ()) -> EvidenceNotes:
     """Return the notes on the evidence. `read` is the deployment before its missing nodes were filled."""
     reports = [report for report in read.collected if report.use.is_current]
-    unread = _drop_files_of_replaced(unread, read.collected)
+    # Nobody misses the files of a report that is not current.
+    replaced = [report for report in read.collected if not report.use.is_current]
+    unread = [entry for entry in unread if not _belongs_to_any(entry.file, replaced)]
     gaps = [gap for report in reports for gap in report.gaps]
     # What a damaged archive lacks may well have been collected.
     damaged_folders = tuple(f"{loss.what}/" for report in reports for loss in report.losses)
@@ -31,9 +33,14 @@ def evidence_notes(decision: Decision, read: Deployment, unread: Sequence[Unread
     gaps = [gap for gap in gaps if not gap.file.startswith(damaged_folders)]
 
     unknown_os_files = _find_files_with_unknown_os(read)
-    collected_files = _find_collected_files(reports) - unknown_os_files
+    in_manifests = {_path(report, name) for report in reports for name, _ in report.file_hashes}
+    lacking = {file for report in reports for file, _ in report.lacking}  # A collector did not get these, or only in part.
+    # Database queries that were skipped for lack of a login have a note of their own.
+    needing_login = {_path(report, name) for report in reports for name in report.unasked}
+    uncollected = lacking - in_manifests - needing_login - {report.source.file for report in reports}
     copies = {entry.file for entry in unread if entry.reason == SPARE_COPY}
-    accounted_for = unknown_os_files | copies | _find_expected_files(reports, gaps) | {doubt.source.file for doubt in decision.doubts}
+    expected = in_manifests | lacking | {gap.file for gap in gaps}
+    accounted_for = unknown_os_files | copies | expected | {doubt.source.file for doubt in decision.doubts}
     others = [entry.file for entry in unread if entry.file not in accounted_for]
     without_facts = _list_without_facts([*others, *(file for file in silent if file not in accounted_for)], read)
     other_unread = _name_unread(unread, set(others).difference(without_facts))
@@ -41,13 +48,13 @@ def evidence_notes(decision: Decision, read: Deployment, unread: Sequence[Unread
     set_aside = tuple(report for report in read.collected if report.use is not ReportUse.WHOLE)
     return EvidenceNotes(
         collected_on=tuple(sorted(_find_dates(reports))),
-        missing=_distinct(_name_gaps(gaps, FileProblem.MISSING) + _name_unread(unread, _find_uncollected_files(reports))),
+        missing=_distinct(_name_gaps(gaps, FileProblem.MISSING) + _name_unread(unread, uncollected)),
         too_large=_distinct(_name_gaps(gaps, FileProblem.TOO_LARGE)),
-        not_fully_read=_distinct(_name_gaps(gaps, FileProblem.DAMAGED) + _name_unread(unread, collected_files)),
+        not_fully_read=_distinct(_name_gaps(gaps, FileProblem.DAMAGED) + _name_unread(unread, in_manifests - unknown_os_files)),
         other_unread=len(other_unread),
         other_unread_names=_distinct(other_unread),
         missing_nodes=tuple(node.name for node in nodes_without_report if node.is_named),
-        needs_login=_would_login_help(decision, reports),
+        needs_login=bool(needing_login) and any(question.fields[0].startswith("workload.") for question in decision.questions),
         remedies=_list_remedies(decision, reports),
         set_aside=set_aside,
         spare_copies=_distinct(_name_unread(unread, copies)),
@@ -56,45 +63,11 @@ def evidence_notes(decision: Decision, read: Deployment, unread: Sequence[Unread
     )
 
 
-def _drop_files_of_replaced(unread: Sequence[Unread], reports: Sequence[Collected]) -> list[Unread]:
-    """Drop the unread files of the reports that are not current: nobody misses them."""
-    replaced = [report for report in reports if not report.use.is_current]
-    return [entry for entry in unread if not _belongs_to_any(entry.file, replaced)]
-
-
 def _belongs_to_any(file: str, reports: Sequence[Collected]) -> bool:
     for report in reports:
         if report.holds(file) or any(gap.file == file for gap in report.gaps):
             return True
     return False
-
-
-def _find_collected_files(reports: Sequence[Collected]) -> set[str]:
-    """Return the files that the bundles' manifests list as collected."""
-    return {_path(report, name) for report in reports for name, _ in report.file_hashes}
-
-
-def _find_lacking_files(reports: Sequence[Collected]) -> set[str]:
-    """Return the files that a collector did not get, or got only in part."""
-    return {file for report in reports for file, _ in report.lacking}
-
-
-def _find_uncollected_files(reports: Sequence[Collected]) -> set[str]:
-    """Return the files that a collector did not get at all, except database queries that it skipped for lack of a login."""
-    manifests = {report.source.file for report in reports}
-    needing_login = {_path(report, name) for report in reports for name in report.unasked}
-    return _find_lacking_files(reports) - _find_collected_files(reports) - manifests - needing_login
-
-
-def _find_expected_files(reports: Sequence[Collected], gaps: Sequence[FileGap]) -> set[str]:
-    """Return the files that a bundle has or lacks, and the gaps of support archives."""
-    return _find_collected_files(reports) | _find_lacking_files(reports) | {gap.file for gap in gaps}
-
-
-def _would_login_help(decision: Decision, reports: Sequence[Collected]) -> bool:
-    """Return whether a collector skipped database queries, and the answer asks about the application."""
-    has_skipped_queries = any(report.unasked for report in reports)
-    return has_skipped_queries and any(question.fields[0].startswith("workload.") for question in decision.questions)
 
 
 def _list_remedies(decision: Decision, reports: Sequence[Collected]) -> tuple[str, ...]:

@@ -19,6 +19,7 @@ from supportable.facts.scopes import truth_for
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import table
 from supportable.facts.ways import ASK, CollectionMethod, describe_methods
+from supportable.pages.words import capitalised
 
 _NOT_IN_IT = CollectionMethod("the output you provided does not show it: add it to a deployment file")
 
@@ -28,7 +29,7 @@ def how_to_find(field: str, known: Deployment, *, read_by: Collection[str] = ())
 
     If sources disagree, no command helps, so the hint lists what each source says.
     """
-    return _capitalise(describe_methods(_methods(field, known, read_by)))
+    return capitalised(describe_methods(_methods(field, known, read_by)))
 
 
 def open_question(text: str, fields: tuple[str, ...], known: Deployment, *, read_by: Collection[str] = ()) -> OpenQuestion:
@@ -37,14 +38,14 @@ def open_question(text: str, fields: tuple[str, ...], known: Deployment, *, read
     if fields == (SYSTEM,) and not is_disputed:
         system = find_system_without_release(known)
         if system:
-            return OpenQuestion(f"Which release of {system.name} is installed?", fields, _capitalise(system.collect), bool(system.collect))
+            return OpenQuestion(f"Which release of {system.name} is installed?", fields, capitalised(system.collect), bool(system.collect))
     if is_disputed:
         replied = [fields[0]]
     else:
         # What holds for the whole cluster comes before what is checked on each node.
         replied = sorted(_fields_of_reply(fields), key=lambda field: field.startswith(NODES))
     by_field = [_methods(field, known, read_by) for field in replied]
-    hint = _capitalise("; ".join(dict.fromkeys(map(describe_methods, by_field))))
+    hint = capitalised("; ".join(dict.fromkeys(map(describe_methods, by_field))))
     has_method = any(method.how != ASK for methods in by_field for method in methods)
     return OpenQuestion(text, fields, hint, has_method, is_disputed=is_disputed)
 
@@ -54,10 +55,6 @@ def _fields_of_reply(fields: tuple[str, ...]) -> tuple[str, ...]:
     in_catalogue = [field for field in fields if field in FIELDS]
     booleans = tuple(field for field in in_catalogue if FIELDS[field].kind == "boolean")
     return booleans if fields[0] in booleans else fields[:1]
-
-
-def _capitalise(text: str) -> str:
-    return text[:1].upper() + text[1:]
 
 
 def _find_dispute(field: str, known: Deployment) -> Unknown | None:

@@ -141,9 +141,9 @@ def collected_files(read: Sequence[tuple[str, str]]) -> set[str]:
 
 def written_by_the_user(fields: Sequence[str], deployment: Deployment, collected: set[str]) -> tuple[str, ...]:
     """Return the fields that do not come from collected files alone. Those hold many facts that nobody meant to ask about."""
-    facts = _facts_of(deployment)
     if not collected:
         return tuple(fields)
+    facts = _facts_of(deployment)
     written = []
     for field in fields:
         if field not in facts:

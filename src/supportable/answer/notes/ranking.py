@@ -46,7 +46,7 @@ def ranked_questions(
     bought = purchases_to_ask(unless_bought, known)
     fields = _rank_missing_fields(lacking, waiting, doubts)
     questions: list[tuple[str, tuple[str, ...]]]
-    questions = [(_question(name, doubts), (name,)) for name in (*bought, *fields)]
+    questions = [(doubts[name].question if name in doubts else "", (name,)) for name in (*bought, *fields)]
     for entry in assumed:
         # The condition of a topic has no field, and no question.
         if not entry.ask or not entry.fields:
@@ -122,7 +122,3 @@ def _awaited(judged: ClauseOutcome, missing: Sequence[Read]) -> list[str]:
     if ROLLING in fields and judged.compares_nodes:
         return [ROLLING]  # What matters first is whether the nodes may differ.
     return [SYSTEM] if SYSTEM in fields and SYSTEM in fields_in(judged.clause.applies, judged.pack.matrices) else fields
-
-
-def _question(field: str, doubts: Mapping[str, Default]) -> str:
-    return (doubts[field].question if field in doubts else "") or question_of(field)

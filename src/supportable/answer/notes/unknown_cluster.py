@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from supportable.answer.evaluation.context import ContextFor
-from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.notes.third_party import component_notes
 from supportable.answer.parts import ComponentNote
 from supportable.answer.problems.trying import try_value
@@ -21,13 +20,9 @@ def try_as_cluster_software(deployment: Deployment, context_for: ContextFor) -> 
         return None
     tried = try_value(deployment, SERVICE, "other", context_for)
     # A name in a sentence may be anything, so only a whole procedure for cluster software is worth a remark.
-    outcomes = tried.strict if written else list(filter(_is_of_procedure, tried.strict))
+    with_brief = [outcome for outcome in tried.strict if outcome.clause.brief]
+    outcomes = [outcome for outcome in with_brief if written or CLUSTER_SERVICE.id in outcome.document.complete_for]
     for note in component_notes(tried.context.known, outcomes):
         if note.component.id == CLUSTER_SERVICE.id:
             return note._replace(component=note.component._replace(product=name))
     return None
-
-
-def _is_of_procedure(outcome: ClauseOutcome) -> bool:
-    clause = outcome.clause
-    return bool(clause.brief) and CLUSTER_SERVICE.id in outcome.pack.document(clause.citation.document).complete_for

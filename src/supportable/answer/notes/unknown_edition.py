@@ -12,14 +12,12 @@ from supportable.answer.problems.findings import describe_failure, matrices_of
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Listing
 from supportable.facts.fact import Absence, Value, fact_for
-from supportable.facts.field_names import NODES, SYSTEM_EDITION
+from supportable.facts.field_names import NODES, SYSTEM_EDITION, SYSTEM_EXTENDED_SUPPORT
 from supportable.facts.scopes import atoms_of
 from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Offer, Pack
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
 from supportable.policy.engine.life_cycle_rules import life_cycle_parts
-
-_PURCHASE = "nodes.os.extended_support"
 
 
 class _Edition(NamedTuple):
@@ -77,7 +75,7 @@ def _try_edition(edition: _Edition, context: Context, problems: Sequence[Problem
     end, offer = ends[0], edition.offer
     lifted = tuple(problem.clause for problem in problems if problem.unless and problem.clause in offer.lifts)
     if lifted:
-        may_be_bought = any(_PURCHASE not in node.values for node in context.known.nodes)
+        may_be_bought = any(SYSTEM_EXTENDED_SUPPORT not in node.values for node in context.known.nodes)
         return PossibleEdition(end.name, end.day, lifts=lifted, offer=offer.name if may_be_bought else "")
     of_release = [(rule, node) for rule, node in _rules_by_node(context.known, context) if rule.clause.id in offer.lifts]
     plain = min(_ends(of_release), default=_End("", ""))

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from supportable.answer.caveats import SupersededUpdate
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.updates import Update, UpdateLevel
+from supportable.answer.parts import Update, UpdateLevel
 from supportable.evidence.names import name_of
 from supportable.facts.builds import (
     CUMULATIVE_UPDATE,
@@ -51,7 +51,7 @@ def update_level(known: Deployment, as_of: str) -> UpdateLevel | None:
     if installed is None or installed.build.out > as_of:
         return None
     known_on = min(as_of, table.as_of)
-    released = [build for build in _list_released(table, known_on) if build.branch == installed.build.branch]
+    released = [build for build in table.released_by(known_on) if build.branch == installed.build.branch]
     if not released or (known_on < table.as_of and released[-1] < installed.build):
         # Builds without a date cannot be placed on an earlier day.
         return None
@@ -74,20 +74,11 @@ def find_superseded_update(known: Deployment, outcomes: Sequence[ClauseOutcome],
     table = builds_by_release().get(str(known.values.get(RELEASE)))
     if table is None:
         return None
-    newest = max((build.named_level(CUMULATIVE_UPDATE) or 0 for build in _list_released(table, as_of)), default=0)
+    newest = max((build.named_level(CUMULATIVE_UPDATE) or 0 for build in table.released_by(as_of)), default=0)
     if newest < installed + 2:
         return None
     update = f"CU{installed}" if installed else ORIGINAL
-    return SupersededUpdate(f"{name_of(RELEASE, table.release)} {update}", f"CU{newest}", rule.pack.document(rule.clause.citation.document))
-
-
-def _list_released(table: ReleaseBuilds, day: str) -> list[Build]:
-    """Return the builds that were out on a day. One without a date counts from the date of the table."""
-    released = []
-    for build in table.builds:
-        if (build.out or table.as_of) <= day:
-            released.append(build)
-    return released
+    return SupersededUpdate(f"{name_of(RELEASE, table.release)} {update}", f"CU{newest}", rule.document)
 
 
 def _builds_in(known: Deployment, table: ReleaseBuilds, *fields: str) -> list[Numbers]:
@@ -115,19 +106,12 @@ def _by_update(known: Deployment, table: ReleaseBuilds) -> _Installed | None:
             # The directory never shows a patch, so this is the build of the files.
             return _by_build(in_directory[0], table)
     elif table.levels[0] in known.values:
-        first = _find_first_with_levels(known, table)
+        stated = {field: known.values[field] for field in table.levels if field in known.values}
+        fitting = (build for build in table.builds if all(table.level(field, build) == value for field, value in stated.items()))
+        first = next(fitting, None)
     else:
         return None
     return None if first is None else _Installed(first, is_exact=False)
-
-
-def _find_first_with_levels(known: Deployment, table: ReleaseBuilds) -> Build | None:
-    """Return the first build that has all the stated levels, such as a cumulative update."""
-    stated = [field for field in table.levels if field in known.values]
-    for build in table.builds:
-        if all(table.level(field, build) == known.values[field] for field in stated):
-            return build
-    return None
 
 
 def _update(build: Build) -> Update:

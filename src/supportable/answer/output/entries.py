@@ -174,13 +174,10 @@ def action_entries(answer: Answer, follow_up: FollowUp, *, full: bool = False) -
     if lags or any(step.targets for step in answer.next_steps):
         yield Entry("Steps", follow_up.plan.splitlines(), form=Form.COMMANDS)
     yield Entry("Or extend", [describe_extensions(answer)])
-    if answer.update_level and (full or not _has_application_ended(answer)):
+    # The newest update of an ended application may be only for those who bought an extension, and is no fix.
+    has_ended = any(row.layer is Layer.APPLICATION and row.ended and not row.program for row in answer.stack)
+    if answer.update_level and (full or not has_ended):
         yield Entry("Updates", [answer.update_level.text])
-
-
-def _has_application_ended(answer: Answer) -> bool:
-    """Its newest update may then be only for those who bought an extension, and is no fix."""
-    return any(row.layer is Layer.APPLICATION and row.ended and not row.program for row in answer.stack)
 
 
 def _list_dated_below(answer: Answer) -> set[str]:
@@ -265,7 +262,7 @@ def list_doubtful(answer: Answer) -> list[Assumption]:
 
 def confirm_entry(answer: Answer) -> Entry:
     """Return what support requires and was assumed, with a command to check it."""
-    commands = {question.fields: question.how for question in answer.questions if _has_code(question.how)}
+    commands = {question.fields: question.how for question in answer.questions if any(piece.code for piece in pieces(question.how))}
     requirements: dict[str, str] = {}
     for assumption in list_doubtful(answer):
         if assumption.if_so:
@@ -280,10 +277,6 @@ def confirm_entry(answer: Answer) -> Entry:
     return Entry("Confirm", points, "open", Form.INSTRUCTIONS)
 
 
-def _has_code(text: str) -> bool:
-    return any(piece.code for piece in pieces(text))
-
-
 def assumed_entry(answer: Answer) -> Entry:
     """Return the other assumptions that are often wrong."""
     return Entry("Assumed", [" ".join(map(_make_sentence, _list_assumed(answer)))])
@@ -294,7 +287,11 @@ def _list_assumed(answer: Answer) -> list[str]:
     is_taken_for_single = any(part.implied and part.fields.get(SERVICE) is ABSENT for part in answer.understood)
     if is_taken_for_single and (answer.assumed or answer.next_steps):
         situations.insert(0, "this is a single server")
-    situations += [assumption.text for assumption in answer.assumed if _limits_the_answer(assumption)]
+    for assumption in answer.assumed:
+        copies_a_machine = NODES in assumption.fields and len(assumption.fields) > 1
+        is_unchecked_part = not assumption.fields
+        if not assumption.ask and (copies_a_machine or is_unchecked_part):
+            situations.append(assumption.text)
     return list(dict.fromkeys((*situations, *answer.traps)))
 
 
@@ -308,13 +305,10 @@ def _make_sentence(clause: str) -> str:
     return as_sentence(clause) if first_word.isalpha() and first_word.islower() else f"{clause.removesuffix('.')}."
 
 
-def _listed(texts: Sequence[str]) -> str:
-    return f"{'; '.join(dict.fromkeys(texts))}." if texts else ""
-
-
 def unchecked_entry(answer: Answer, *, full: bool = False) -> Entry:
     """Return all that was not read or not checked."""
-    return Entry("Unchecked", [_listed(answer.unchecked_items if full else shortened(answer.unchecked_items, UNCHECKED_MAX, spare=1))])
+    items = answer.unchecked_items if full else shortened(answer.unchecked_items, UNCHECKED_MAX, spare=1)
+    return Entry("Unchecked", [f"{'; '.join(dict.fromkeys(items))}." if items else ""])
 
 
 def installed_entry(answer: Answer, *, full: bool = False) -> Entry:
@@ -353,12 +347,6 @@ def merge_case_notes(notes: Sequence[ComponentNote]) -> Iterator[str]:
             yield as_sentence(all_of_them.fill(template))
         else:
             yield first.text
-
-
-def _limits_the_answer(assumption: Assumption) -> bool:
-    """Return whether an assumption stands for a whole part that was not checked, or for nodes that got the facts of another machine."""
-    copies_a_machine = NODES in assumption.fields and len(assumption.fields) > 1
-    return not assumption.ask and (copies_a_machine or not assumption.fields)
 
 
 def describe_dates(answer: Answer) -> list[str]:

@@ -23,7 +23,9 @@ def describe_evidence(answer: Answer) -> Iterator[str]:
     """Yield when the evidence was collected, and what it lacks."""
     notes = answer.evidence
     if notes.collected_on:
-        yield f"Evidence collected {_period(notes.collected_on)}."
+        first, last = day_in_words(notes.collected_on[0]), day_in_words(notes.collected_on[-1])
+        period = f"on {first}" if len(notes.collected_on) == 1 else f"between {first} and {last}"
+        yield f"Evidence collected {period}."
     for use, label in _SET_ASIDE.items():
         if reports := [record for record in notes.set_aside if record.use is use]:
             yield f"{label}: {_name_reports(reports)}."
@@ -73,8 +75,3 @@ def _name_reports(records: Sequence[Collected]) -> str:
 
 def _few(names: Sequence[str]) -> str:
     return joined(shortened(names, NAMED_MAX, spare=1))
-
-
-def _period(days: Sequence[str]) -> str:
-    first, last = day_in_words(days[0]), day_in_words(days[-1])
-    return f"on {first}" if len(days) == 1 else f"between {first} and {last}"

@@ -38,7 +38,7 @@ from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
 from supportable.facts.field_names import NODES, ROLLING, SYSTEM
 from supportable.pages.status import LABELS, label_of
-from supportable.pages.words import counted, day_in_words, joined, shortened
+from supportable.pages.words import capitalised, counted, day_in_words, joined, shortened
 from supportable.policy.engine.clauses import Basis
 
 UNSIGNED = "based on an unsigned policy update"
@@ -192,7 +192,7 @@ def count_conditionals(text: str) -> int:
 
 def as_sentence(text: str) -> str:
     """Return a text with a capital letter and closing punctuation."""
-    return text[:1].upper() + text[1:] + ("" if text.endswith((".", "?")) else ".")
+    return capitalised(text) + ("" if text.endswith((".", "?")) else ".")
 
 
 def _draft_other_status(decision: Decision) -> _Draft:
@@ -270,8 +270,7 @@ def _draft_open(decision: Decision) -> _Draft:
     if decision.depends_on_purchase:
         first = next(finding for finding in decision.findings if finding.unless)
         label = label_of(first.status, [first])
-        text = f"{first.text.rstrip('.')}, unless {first.unless}"
-        return _Draft(text, f"{label}, unless {first.unless}", says=InHeadline(problem=first.clause))
+        return _Draft(first.text_with_unless, f"{label}, unless {first.unless}", says=InHeadline(problem=first.clause))
     upgrade = decision.caveats.unfinished_upgrade
     if upgrade and upgrade.rows_meanwhile:
         status = say_supported_meanwhile(upgrade)
@@ -281,8 +280,10 @@ def _draft_open(decision: Decision) -> _Draft:
     only_confirms = all(question.fields in assumed for question in decision.questions)
     if words.not_understood and only_confirms:
         reason = _say_undated(decision) or f"{_say_unrecognised(words)} and could change the result"
-        text = f"{MORE_INFORMATION}: {reason}"
-        return _Draft(text, MORE_INFORMATION, _say_what_else_was_found(decision), InHeadline(words=_list_quoted(words)))
+        # Each of these ended releases has a note of its own.
+        may_have_ended = decision.caveats.outsiders or any(release.ended for release in decision.caveats.open_releases)
+        notes = () if may_have_ended else ("No other problem was found.",)
+        return _Draft(f"{MORE_INFORMATION}: {reason}", MORE_INFORMATION, notes, InHeadline(words=_list_quoted(words)))
     if not decision.questions or (words.warnings and only_confirms):
         return _Draft(MORE_INFORMATION, MORE_INFORMATION)
     if guess := _find_leading_guess(decision):
@@ -290,16 +291,6 @@ def _draft_open(decision: Decision) -> _Draft:
         status = f"{verdict_on([first])}, if the nodes run {guess.system}"
         return _Draft(f"{status}: {first.text.rstrip('.')}", status, says=InHeadline(problem=first.clause))
     return _ask_first_question(decision)
-
-
-def _say_what_else_was_found(decision: Decision) -> tuple[str, ...]:
-    """Return the line below a headline that quotes unread words."""
-    # Each of these ended releases has a note of its own.
-    caveats = decision.caveats
-    may_have_ended = any(release.ended for release in caveats.open_releases)
-    if caveats.outsiders or may_have_ended:
-        return ()
-    return ("No other problem was found.",)
 
 
 def _ask_first_question(decision: Decision) -> _Draft:
@@ -337,11 +328,8 @@ def _draft_not_covered(decision: Decision) -> _Draft:
     point, more = points[0], len(points) - named
     known = "" if decision.machine else _who_supports_what(decision.stack, decision.as_of)
     others = f" (and {counted(more, 'more point')})" if more else ""
-    if unchecked:
-        gap = f"No rule here covers {joined(unchecked, 'or')}"
-        with_known = f"{known}, but {_lower_first(gap)}"
-    elif point.endswith("?"):
-        gap = f"{NO_RULE}: {point}"
+    if unchecked or point.endswith("?"):
+        gap = f"No rule here covers {joined(unchecked, 'or')}" if unchecked else f"{NO_RULE}: {point}"
         with_known = f"{known}, but {_lower_first(gap)}"
     else:
         gap = point
@@ -358,8 +346,7 @@ def _who_supports_what(stack: Sequence[StackRow], as_of: str) -> str:
     for row in stack:
         if row.status is RowStatus.SUPPORTED and row.layer.is_essential:
             by_issuer.setdefault(row.issuer, []).append(row)
-    text = ", ".join(_say_supports(issuer_name(issuer), rows, as_of) for issuer, rows in by_issuer.items())
-    return text[:1].upper() + text[1:]
+    return capitalised(", ".join(_say_supports(issuer_name(issuer), rows, as_of) for issuer, rows in by_issuer.items()))
 
 
 def _say_supports(vendor: str, rows: Sequence[StackRow], as_of: str) -> str:

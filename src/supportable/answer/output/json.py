@@ -12,11 +12,10 @@ from typing import Any
 from supportable.answer.answer import Answer
 from supportable.answer.locations import Location
 from supportable.answer.next_step import NextStep, Target
-from supportable.answer.parts import Assumption, ComponentNote, EvidenceNotes, OpenQuestion, Passage, Rule, Understood
+from supportable.answer.parts import Assumption, EvidenceNotes, Passage, Rule, Understood
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import StackRow
 from supportable.answer.status import ONE_SYSTEM
-from supportable.answer.updates import UpdateLevel
 from supportable.facts.fact import ABSENT
 from supportable.policy.engine.fixes import NOT_STATED
 
@@ -48,7 +47,7 @@ def plain_of(answer: Answer) -> dict[str, Any]:
         "not_understood": list(answer.not_understood),
         "ask_without": answer.ask_without or None,
         "not_checked": [item._asdict() for item in answer.not_checked],
-        "questions": [_question(question) for question in answer.questions],
+        "questions": [{"text": question.text, "fields": list(question.fields), "how": question.how} for question in answer.questions],
         "assumed": [_assumed(assumption) for assumption in answer.assumed],
         "not_covered": list(answer.not_covered),
         "until": answer.until,
@@ -59,6 +58,7 @@ def plain_of(answer: Answer) -> dict[str, Any]:
 
 def _optional_keys(answer: Answer) -> dict[str, Any]:
     """Return the keys of an answer that are present only if they have a value."""
+    level = answer.update_level
     optional = {
         "details": list(answer.details),
         "conditions": list(answer.conditions),
@@ -70,7 +70,7 @@ def _optional_keys(answer: Answer) -> dict[str, Any]:
         "silent": [_passage(passage) for passage in answer.silent],
         "advice": [_passage(advice) for advice in answer.advice],
         "next_steps": [_next_step(step) for step in answer.next_steps],
-        "update_level": _update_level(answer.update_level) if answer.update_level else None,
+        "update_level": {**level._asdict(), "installed": level.installed._asdict(), "newest": level.newest._asdict()} if level else None,
         "dates_as_of": answer.dates_as_of,
         "minor_dates_as_of": answer.minor_dates_as_of,
         "end_pages": [page._asdict() for page in answer.end_pages],
@@ -83,7 +83,7 @@ def _optional_keys(answer: Answer) -> dict[str, Any]:
         "looked_for": list(answer.looked_for),
         "about": str(answer.about) if answer.about != ONE_SYSTEM else None,
         "contradictions": [contradiction._asdict() for contradiction in answer.contradictions],
-        "third_party": [_component_note(note) for note in answer.third_party],
+        "third_party": [{**_without(note._asdict(), "template"), "component": note.component.plain()} for note in answer.third_party],
     }
     return {key: value for key, value in optional.items() if value}
 
@@ -120,21 +120,15 @@ def _row(row: StackRow) -> dict[str, Any]:
     return plain
 
 
-def _update_level(level: UpdateLevel) -> dict[str, Any]:
-    return {**level._asdict(), "installed": level.installed._asdict(), "newest": level.newest._asdict()}
-
-
 def _next_step(step: NextStep) -> dict[str, Any]:
-    recommended = _target(step.recommended) if step.recommended else None
-    extend_first = step.is_time_short and step.extension is not None
     return {
         "product": step.product,
         "day": step.day,
         "ended": step.ended,
         "targets": [_target(target) for target in step.targets],
-        "recommended": recommended,
+        "recommended": _target(step.recommended) if step.recommended else None,
         "extension": step.extension._asdict() if step.extension else None,
-        "extend_first": extend_first,
+        "extend_first": step.is_time_short and step.extension is not None,
     }
 
 
@@ -189,16 +183,6 @@ def _where(places: Iterable[Location]) -> list[dict[str, Any]]:
 
 def _without(plain: dict[str, Any], *keys: str) -> dict[str, Any]:
     return {key: value for key, value in plain.items() if key not in keys}
-
-
-def _question(question: OpenQuestion) -> dict[str, Any]:
-    return {"text": question.text, "fields": list(question.fields), "how": question.how}
-
-
-def _component_note(note: ComponentNote) -> dict[str, Any]:
-    plain = {**note._asdict(), "component": note.component.plain()}
-    del plain["template"]
-    return plain
 
 
 def _assumed(assumption: Assumption) -> dict[str, Any]:

@@ -116,8 +116,9 @@ def name_targets(problem: Problem, steps: Sequence[NextStep]) -> Problem:
     for move in list_moves(steps):
         if any(step.is_fix_of(problem) for step in move.steps):
             # The entry "Now" has the day of an end that needs an extension first.
-            replaced = [step for step in move.not_yet_ended if not needs_extension_first(step)]
-            sentences = [_describe_fixing_move(move, steps), *map(_say_that_it_replaces, replaced)]
+            replaced = [step for step in move.steps if not step.ended and not needs_extension_first(step)]
+            sentences = [_describe_fixing_move(move, steps)]
+            sentences += [f"That also replaces {step.product}, which ends on {day_in_words(step.day or '')}." for step in replaced]
             named = problem.with_move(" ".join(sentences)).with_second_route(describe_second_route(move))
             return named._replace(general_fix=problem.fix or "")
     return problem
@@ -137,21 +138,13 @@ def _describe_fixing_move(move: Move, steps: Sequence[NextStep]) -> str:
     return capitalised(describe_move(move))
 
 
-def _say_that_it_replaces(step: NextStep) -> str:
-    return f"That also replaces {step.product}, which ends on {day_in_words(step.day or '')}."
-
-
 def list_purchases(answer: Answer) -> list[OpenPoint]:
     """Return the facts that state the purchase of the extensions which would help."""
-    return [OpenPoint((extension.field,), value=extension.value) for extension in _list_extensions(answer)]
+    return [OpenPoint((extension.field,), value=extension.value) for extension in list_extensions(answer)]
 
 
-def name_purchases(answer: Answer) -> list[str]:
-    """Return the names of those extensions, each once."""
-    return list(dict.fromkeys(extension.name for extension in _list_extensions(answer)))
-
-
-def _list_extensions(answer: Answer) -> list[Extension]:
+def list_extensions(answer: Answer) -> list[Extension]:
+    """Return the extensions that would help, the urgent ones first."""
     return [extension for _, extension in (*_list_urgent_extensions(answer), *_list_other_extensions(answer))]
 
 
@@ -187,11 +180,7 @@ def _list_urgent_extensions(answer: Answer) -> list[tuple[NextStep, Extension]]:
     """Return the extensions that cover the time of the move, if one is sold for an end that is too near."""
     if not any(map(needs_extension_first, answer.next_steps)):
         return []
-    urgent = []
-    for step in answer.next_steps:
-        if step.extension and (step.is_time_short or step.ended):
-            urgent.append((step, step.extension))
-    return urgent
+    return [(step, step.extension) for step in answer.next_steps if step.extension and (step.is_time_short or step.ended)]
 
 
 def _list_other_extensions(answer: Answer) -> Iterator[tuple[NextStep, Extension]]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.answer.caveats import End, EndedFixes, EndKind, Machine, Outsiders, PossibleEdition, SupersededUpdate, Whereabouts
+from supportable.answer.caveats import End, EndedFixes, EndKind, Machine, Outsiders, PossibleEdition, SupersededUpdate
 from supportable.answer.decision import Decision
 from supportable.answer.output.evidence_words import describe_reports
 from supportable.answer.output.fault_words import STATE_NOTES, describe_faults
@@ -20,7 +20,7 @@ from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.fact import Loss, Obstacle, Unsettled
 from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, SYSTEM
-from supportable.pages.words import day_in_words, end_in_words, joined, printable, shortened
+from supportable.pages.words import capitalised, day_in_words, end_in_words, joined, printable, shortened
 
 NO_FENCE_DEVICE = "no fence device is listed"
 FINISH_UPGRADE = "Finish the rolling upgrade."
@@ -216,21 +216,16 @@ def _describe_edition(edition: PossibleEdition) -> str:
 
 
 def _describe_outsiders(outsiders: Outsiders) -> str:
-    servers, release, problem, whereabouts = outsiders
-    unless = f", unless {problem.unless}" if problem.unless else ""
-    ended = f"{problem.text.rstrip('.')}{unless}."
+    servers, release, problem, are_outside = outsiders
     names = joined(shortened(servers, _OUTSIDERS_MAX))
     runs = "runs" if len(servers) == 1 else "run"
-    where = "Outside this cluster" if whereabouts is Whereabouts.OUTSIDE else "According to the evidence"
-    return f"{where}, {names} {runs} {release}. {ended}"
+    where = "Outside this cluster" if are_outside else "According to the evidence"
+    return f"{where}, {names} {runs} {release}. {problem.text_with_unless}."
 
 
 def _warn_of_outsiders(outsiders: Outsiders) -> str:
-    return f"support has ended for {outsiders.release}{_say_on(outsiders.servers)}"
-
-
-def _say_on(machines: Sequence[str]) -> str:
-    return f" on {joined(shortened(machines, _OUTSIDERS_MAX))}" if machines else ""
+    on_servers = f" on {joined(shortened(outsiders.servers, _OUTSIDERS_MAX))}" if outsiders.servers else ""
+    return f"support has ended for {outsiders.release}{on_servers}"
 
 
 def describe_disputed_systems(decision: Decision) -> str:
@@ -355,4 +350,4 @@ def _describe_doubt(record: Unsettled) -> str:
     place = f" ({file}:{line})" if line else ""
     if record.words:
         return f"`{record.words}`{place} {record.reason}"
-    return record.reason[:1].upper() + record.reason[1:] + place
+    return capitalised(record.reason) + place

@@ -47,7 +47,7 @@ def describe_documents_result(result: PartialResult, documents: Sequence[Cited])
 
 def describe_ends(ends: Sequence[Problem]) -> str:
     """Return the note below that headline."""
-    sentences = [_describe_problem(end) + "." for end in ends]
+    sentences = [f"{end.text_with_unless}." for end in ends]
     return " ".join([*sentences, "Other rules were not checked."])
 
 
@@ -95,7 +95,7 @@ def _describe_objection(objection: Objection, table: TableResult | None) -> str:
     if table is not None and table.clause == problem.clause:
         if table.needs:
             return _describe_table(table)
-        return f"{_describe_table(table)}: {_describe_problem(problem)}"
+        return f"{_describe_table(table)}: {problem.text_with_unless}"
     if problem.status == NOT_SUPPORTED:
         verdict = f"{document} rules it out"
     elif objection.grade:
@@ -105,12 +105,7 @@ def _describe_objection(objection: Objection, table: TableResult | None) -> str:
     if table is not None and table.is_for_clusters and table.lists in (TRUE, FALSE):
         conjunction = "but" if table.lists is TRUE else "and"
         verdict = f"{_describe_table(table)}, {conjunction} {verdict}"
-    return f"{verdict}: {_describe_problem(problem)}"
-
-
-def _describe_problem(problem: Problem) -> str:
-    unless = f", unless {problem.unless}" if problem.unless else ""
-    return problem.text.rstrip(".") + unless
+    return f"{verdict}: {problem.text_with_unless}"
 
 
 def _describe_table(table: TableResult) -> str:

@@ -68,17 +68,15 @@ def _say_to_wait(problem: Problem) -> Problem:
 def problem_entries(alike: Sequence[Problem], *, full: bool = False) -> Iterator[Entry]:
     """Yield what is wrong, the fix, each vendor's words, and where the facts were found."""
     first = alike[0]
-    text = f"{first.text.rstrip('.')}, unless {first.unless}." if first.unless else first.text
+    text = f"{first.text_with_unless}." if first.unless else first.text
     yield Entry("Problem", [text], "unsupported" if first.status == NOT_SUPPORTED else "limited")
-    yield Entry("Fix", next((_split_fix(problem) for problem in alike if problem.fix), ()), form=Form.INSTRUCTIONS)
+    fixed = next((problem for problem in alike if problem.fix), None)
+    # A second route is a paragraph of its own.
+    routes = (fixed.with_second_route("").fix, fixed.second_route) if fixed else ()
+    yield Entry("Fix", list(filter(None, routes)), form=Form.INSTRUCTIONS)
     for problem in alike:
         yield Entry("Source", [_cite_in_full(problem) if full else _cite_briefly(problem)])
     yield Entry("Found in", [_places(alike)])
-
-
-def _split_fix(problem: Problem) -> list[str]:
-    """Return the fix, with a second route as a paragraph of its own."""
-    return list(filter(None, (problem.with_second_route("").fix, problem.second_route)))
 
 
 def _cite_briefly(problem: Problem) -> str:

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from supportable.answer.answer import Answer
 from supportable.answer.output.entries import Entry, Form, choose_questions, list_asked, list_doubtful
 from supportable.answer.output.follow_up import FollowUp, OpenPoint, introduce_command
-from supportable.answer.output.next_step_words import list_purchases, name_purchases
+from supportable.answer.output.next_step_words import list_extensions, list_purchases
 from supportable.answer.parts import OpenQuestion
 from supportable.answer.status import NOT_COVERED, OPEN
 from supportable.facts.builds import LEVELS
@@ -31,13 +31,7 @@ def list_open_points(answer: Answer) -> list[OpenPoint]:
     points += _list_unasked(answer)
     asked = {point.fields[0] for point in points if point.fields}
     asked.update(question.fields[0] for question in answer.questions if question.fields)
-    return [point for point in points if not _must_wait(point, asked)]
-
-
-def _must_wait(point: OpenPoint, asked: set[str]) -> bool:
-    if not point.fields:
-        return False
-    return not asked.isdisjoint(_COMES_AFTER.get(point.fields[0], ()))
+    return [point for point in points if not point.fields or asked.isdisjoint(_COMES_AFTER.get(point.fields[0], ()))]
 
 
 def _list_unasked(answer: Answer) -> list[OpenPoint]:
@@ -76,7 +70,8 @@ def _describe_conditional_replies(answer: Answer, follow_up: FollowUp) -> Iterat
     if additions := follow_up.list_additions(_list_unasked(answer)):
         yield f"If the upgrade is under way, {follow_up.instruct(additions)}."
     if additions := follow_up.list_additions(list_purchases(answer)):
-        yield f"If you have bought {joined(name_purchases(answer))}, {follow_up.instruct(additions)}."
+        names = dict.fromkeys(extension.name for extension in list_extensions(answer))
+        yield f"If you have bought {joined(list(names))}, {follow_up.instruct(additions)}."
 
 
 def offer_shorter_question(follow_up: FollowUp, other_replies: Sequence[str] = ()) -> Iterator[Entry]:

@@ -42,11 +42,6 @@ class Move(NamedTuple):
         return self.steps[0]
 
     @property
-    def not_yet_ended(self) -> list[NextStep]:
-        """The steps for releases that are still in support."""
-        return [step for step in self.steps if not step.ended]
-
-    @property
     def needs_newer_hosts(self) -> bool:
         """Whether a release of the recommended route does not fit the present hosts."""
         on_the_route = [target for target in _list_targets(self) if _key(target) <= _key(self.target)]
@@ -138,12 +133,8 @@ def _choose_second_route(move: Move, others: Sequence[Target]) -> tuple[Target, 
 def _list_left(move: Move, targets: Sequence[Target]) -> list[NextStep]:
     """Return the steps of a move whose releases other targets would leave in place."""
     replaced = {field for target in targets for field in target.fields}
-    return [step for step in move.steps if _due_field(step) not in replaced]
-
-
-def _due_field(step: NextStep) -> str:
-    """Return the field of the release that a step is about. Each of its targets replaces that release."""
-    return step.targets[0].main_field
+    # Each target of a step replaces the release that the step is about.
+    return [step for step in move.steps if step.targets[0].main_field not in replaced]
 
 
 def describe_move(move: Move) -> str:

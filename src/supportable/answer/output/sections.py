@@ -191,9 +191,7 @@ def _list_questions(answer: Answer, follow_up: FollowUp) -> ListSection:
 
 
 def _list_advice(answer: Answer) -> ListSection:
-    items = []
-    for advice in answer.other_advice:
-        items.append(Item(advice.text, f"{issuer_name(advice.issuer)}: {advice.document}"))
+    items = [Item(advice.text, f"{issuer_name(advice.issuer)}: {advice.document}") for advice in answer.other_advice]
     return ListSection("Recommendations not followed", items)
 
 

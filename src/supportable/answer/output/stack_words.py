@@ -6,7 +6,6 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.groups import Group, is_soon
 from supportable.answer.locations import nodes_named
-from supportable.answer.parts import Understood
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_SUPPORTED
@@ -57,17 +56,15 @@ def describe_stack(answer: Answer) -> list[RowText]:
 
 def _describe_row(row: StackRow, answer: Answer) -> RowText:
     product = product_on_nodes(row)
-    if row.layer is Layer.CLUSTER and any(map(_infers_cluster_software, answer.understood)):
+    inferred = (part.fields for part in answer.understood if part.implied)
+    if row.layer is Layer.CLUSTER and any(fields.keys() == {SERVICE} and fields[SERVICE] is not ABSENT for fields in inferred):
         product += " (assumed)"
     if answer.half_upgraded and answer.in_headline.upgrade and row.status is RowStatus.OPEN:
         if not set(row.clauses).isdisjoint(answer.half_upgraded.allowed_by):
             return RowText(_layer(row), product, row.vendor or "", "only during the upgrade", _choose_tone(row), _found(row))
-        row = _find_same_product(row, answer.half_upgraded.rows_meanwhile)
+        meanwhile = answer.half_upgraded.rows_meanwhile
+        row = next((other for other in meanwhile if (other.layer, other.product, other.nodes) == (row.layer, row.product, row.nodes)), row)
     return RowText(_layer(row), product, row.vendor or "", _status(row, answer), _choose_tone(row), _found(row), _condition(row))
-
-
-def _find_same_product(row: StackRow, others: Sequence[StackRow]) -> StackRow:
-    return next((other for other in others if (other.layer, other.product, other.nodes) == (row.layer, row.product, row.nodes)), row)
 
 
 def describe_short_stack(answer: Answer, *, merge: bool = True) -> list[RowText]:
@@ -106,11 +103,6 @@ def _condition(row: StackRow) -> str:
         return KEEP_UPDATING if row.needs_updates else ""
     later = day_in_words(row.until)
     return f"or {later} {KEEP_UPDATING}" if row.needs_updates else f"or {later} in other setups"
-
-
-def _infers_cluster_software(part: Understood) -> bool:
-    """Return whether the cluster software, and nothing else, was inferred from some words."""
-    return part.implied and part.fields.keys() == {SERVICE} and part.fields[SERVICE] is not ABSENT
 
 
 def _layer(row: StackRow) -> str:

@@ -7,8 +7,7 @@ from collections.abc import Iterator
 from supportable.answer.output.route_words import METHODS
 from supportable.answer.points import Route, Upgrade
 from supportable.pages.words import joined
-from supportable.policy.tables.procedures import Source
-from supportable.upgrades.checklist import Outline, list_notes_for_last_hop, make_outline
+from supportable.upgrades.checklist import list_notes_for_last_hop, make_outline
 from supportable.upgrades.parts import Method, State
 
 
@@ -61,15 +60,8 @@ def _list_details(route: Route) -> Iterator[str]:
         yield "Other releases lie between these two. Check in the source that they may be skipped."
     outline = make_outline(way.procedure, list_notes_for_last_hop(way), is_cluster=route.is_cluster)
     if way.procedure or way.prerequisites:
-        yield from _list_instructions(outline)
-    yield from map(_cite, dict.fromkeys((*reasons.values(), *outline.sources)))
-
-
-def _list_instructions(outline: Outline) -> Iterator[str]:
-    for title, lines in outline.sections:
-        yield f"{title}:"
-        yield from (f"- {line}" for line in lines)
-
-
-def _cite(source: Source) -> str:
-    return f"Source: {source.name}. {source.address}".rstrip()
+        for title, lines in outline.sections:
+            yield f"{title}:"
+            yield from (f"- {line}" for line in lines)
+    for source in dict.fromkeys((*reasons.values(), *outline.sources)):
+        yield f"Source: {source.name}. {source.address}".rstrip()

@@ -62,13 +62,10 @@ def _is_same_fault(problem: Problem, other: Problem) -> bool:
     # A pack gives two rules one sentence if they differ only in their scope. An answer shows one of them.
     if (problem.issuer, problem.text) == (other.issuer, other.text):
         return True
-    return bool(problem.cause) and _has_same_cause(problem, other) and bool(other.last_day) == bool(problem.last_day)
-
-
-def _has_same_cause(problem: Problem, other: Problem) -> bool:
-    """A rule that compares the nodes cites all their values, and one that forbids a value cites only that."""
+    # A rule that compares the nodes cites all their values, and one that forbids a value cites only that.
     own, others = set(problem.cause), set(other.cause)
-    return dict(own).keys() == dict(others).keys() and (own <= others or others <= own)
+    has_same_cause = dict(own).keys() == dict(others).keys() and (own <= others or others <= own)
+    return bool(own) and has_same_cause and bool(other.last_day) == bool(problem.last_day)
 
 
 def _has_worse_status(problem: Problem, other: Problem) -> bool:

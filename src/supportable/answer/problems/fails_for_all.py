@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from supportable.answer.evaluation.context import Context
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.questions import Identity, known_fields
-from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS, fields_required
+from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.problems.findings import Failure, Found, describe_failure, failing, failures
 from supportable.answer.problems.trying import try_value
 from supportable.facts.deployment import Deployment
@@ -140,13 +140,13 @@ def _for_every_value(known: Deployment, tried: Iterable[list[Failure]]) -> Seque
     for failed in tried:
         if any(_rules_out_value(failure, stated) for failure in failed):
             continue
-        blamed = blamed & {name for failure in failed for name in _fields_required_by(failure)}
+        blamed = blamed & {name for failure in failed for name in failure.judged.required}
         if not blamed:
             return []
         per_value.append(failed)
     by_blamed_fields = []
     for failed in per_value:
-        by_blamed_fields.append([failure for failure in failed if not blamed.isdisjoint(_fields_required_by(failure))])
+        by_blamed_fields.append([failure for failure in failed if not blamed.isdisjoint(failure.judged.required)])
     # Only the mildest outcome is certain.
     return max(by_blamed_fields, key=_worst_level, default=[])
 
@@ -155,11 +155,7 @@ def _rules_out_value(failure: Failure, stated: set[str]) -> bool:
     """Return whether the value that was tried is itself at fault: it is out of support, or fails whatever the `stated` settings are."""
     if not failure.is_certain:
         return False
-    return failure.judged.clause.life_cycle or stated.isdisjoint(_fields_required_by(failure))
-
-
-def _fields_required_by(failure: Failure) -> list[str]:
-    return fields_required(failure.judged.clause, failure.judged.pack)
+    return failure.judged.clause.life_cycle or stated.isdisjoint(failure.judged.required)
 
 
 def _worst_level(failed: Sequence[Failure]) -> Level:

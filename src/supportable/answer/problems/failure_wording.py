@@ -130,7 +130,11 @@ def _word_group(clause: Clause, pack: Pack, group: Deployment, reads: tuple[Read
     expired = endings(clause, pack.matrices, group)
     ended = _last_day(clause, pack, group)
     ended_last = [row for row in expired if row.until == ended]
-    planned = _find_planned_end(ended_last, pack)
+    # The last day may follow a date that the vendor has only planned.
+    last_ids = {(row.matrix, row.row) for row in ended_last}
+    planned = ""
+    if last_ids:
+        planned = next((row.planned_end for matrix in pack.matrices for row in matrix.rows if (matrix.id, row.id) in last_ids), "")
     listed = None
     if "listed" in placeholders_of(clause.fix):
         listed = describe_nearest(pairs_of(clause, pack), group.node_views()[0])
@@ -164,18 +168,6 @@ def _last_day(clause: Clause, pack: Pack, deployment: Deployment) -> str | None:
     # For one node, the earliest matching row ends support; if rows lapse, the latest does.
     ends = [max(dates) if matrix in lapsing else min(dates) for (matrix, _), dates in days.items()]
     return max(ends, default=None) or _latest_possible_end(clause, pack, deployment)
-
-
-def _find_planned_end(expired: Sequence[ExpiredRow], pack: Pack) -> str:
-    """Return the planned date behind the last day of these rows; empty if that day is certain."""
-    if not expired:
-        return ""
-    ids = {(row.matrix, row.row) for row in expired}
-    for matrix in pack.matrices:
-        for row in matrix.rows:
-            if (matrix.id, row.id) in ids:
-                return row.planned_end
-    return ""
 
 
 def _fields_tested(expired: Sequence[ExpiredRow], pack: Pack) -> set[str]:

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.evaluation.required_questions import passage_of
 from supportable.answer.parts import Passage
 from supportable.answer.problems.failure_wording import wordings_of
 from supportable.answer.problems.findings import describe_failure, matrices_of
 from supportable.evidence.names import issuer_name
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import Truth
-from supportable.policy.engine.clauses import Clause, Level, Pack, matrices_read
+from supportable.policy.engine.clauses import Clause, Level, Pack
 from supportable.policy.engine.compile import CODE_FALSE
 from supportable.policy.engine.evaluate import evaluate
 
@@ -21,12 +22,16 @@ def not_followed(judged: Iterable[ClauseOutcome], known: Deployment) -> list[Cla
 
     Life-cycle phases are excluded, because the answer already gives the end of support.
     """
-    failing = (outcome for outcome in judged if outcome.code == CODE_FALSE and _gives_a_note(outcome))
-    return [outcome for outcome in failing if not _asks_dates(outcome) and _is_broken(outcome, known)]
-
-
-def _gives_a_note(judged: ClauseOutcome) -> bool:
-    return judged.clause.kind == "recommendation" or leaves_full_support(judged)
+    broken = []
+    for outcome in judged:
+        if outcome.code != CODE_FALSE or outcome.clause.requires is None:
+            continue
+        gives_a_note = outcome.clause.kind == "recommendation" or leaves_full_support(outcome)
+        if not gives_a_note or any(table.dated for table in outcome.tables):
+            continue
+        if evaluate(outcome.clause.requires, known, matrices_of(outcome)).truth is Truth.FALSE:
+            broken.append(outcome)
+    return broken
 
 
 def leaves_full_support(judged: ClauseOutcome) -> bool:
@@ -35,24 +40,13 @@ def leaves_full_support(judged: ClauseOutcome) -> bool:
     return caps is not None and caps != pack.tiers[0].id and pack.tier(caps).level is Level.FULL
 
 
-def _is_broken(judged: ClauseOutcome, known: Deployment) -> bool:
-    requires = judged.clause.requires
-    return requires is not None and evaluate(requires, known, matrices_of(judged)).truth is Truth.FALSE
-
-
-def _asks_dates(judged: ClauseOutcome) -> bool:
-    matrix_ids = matrices_read(judged.clause)
-    return any(matrix.dated for matrix in judged.pack.matrices if matrix.id in matrix_ids)
-
-
 def advice_of(judged: Iterable[ClauseOutcome], deployment: Deployment) -> tuple[Passage, ...]:
     """Return a sentence for each clause that is `not_followed`."""
     passages: dict[str, Passage] = {}
-    for clause, pack, _ in not_followed(judged, deployment):
-        document = pack.document(clause.citation.document)
-        text, in_short = _note(clause, pack, deployment)
-        passage = Passage(pack.issuer, clause.id, text, document.title, document.address, clause.kind == "recommendation", in_short)
-        passages.setdefault(text, passage)
+    for outcome in not_followed(judged, deployment):
+        text, in_short = _note(outcome.clause, outcome.pack, deployment)
+        is_recommendation = outcome.clause.kind == "recommendation"
+        passages.setdefault(text, passage_of(outcome)._replace(text=text, is_recommendation=is_recommendation, in_short=in_short))
     return tuple(passages.values())
 
 

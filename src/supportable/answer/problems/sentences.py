@@ -106,7 +106,11 @@ class Placeholders:
             names = self._point_releases()
             if names:
                 return joined(names) if field == SYSTEM else None
-        values = self._values_read(field) or self._values_known(field)
+        values: list[Value | Absence] = [read.fact.value for read in self.reads if read.field == field and isinstance(read.fact, Known)]
+        if not values:
+            listing = FIELDS[field].listing
+            holders = self.deployment.listing(listing).items if listing else (self.deployment,)
+            values = [holder.values[field] for holder in holders if holder.values.get(field, ABSENT) is not ABSENT]
         # "SLES 16 is not supported", not "SLES 16 no service pack"; where some have one, all are named.
         if field.endswith(".service_pack") and set(values) == {0}:
             return "without a service pack" if field in self.ended_by else None
@@ -124,16 +128,6 @@ class Placeholders:
         """Return the names of the nodes' systems if each has its service pack in its name, as SLES 16.0 does."""
         names = [point_release_name(node.values) for node in self.deployment.nodes]
         return list(dict.fromkeys(names)) if all(names) else []
-
-    def _values_read(self, field: str) -> list[Value | Absence]:
-        facts = [read.fact for read in self.reads if read.field == field]
-        return [fact.value for fact in facts if isinstance(fact, Known)]
-
-    def _values_known(self, field: str) -> list[Value | Absence]:
-        listing = FIELDS[field].listing
-        holders = self.deployment.listing(listing).items if listing else (self.deployment,)
-        values = [holder.values.get(field, ABSENT) for holder in holders]
-        return [value for value in values if value is not ABSENT]
 
 
 def point_release_name(node: Values) -> str:

@@ -32,16 +32,12 @@ from supportable.program_dates.support import Standing, find_distributions_suppo
 def with_named_programs(deployment: Deployment) -> Deployment:
     """Return the deployment with a program for each unread application or operating system that the table knows."""
     for phrase in deployment.words:
+        is_unknown_application = phrase.field == PRODUCT and phrase.is_unread and not phrase.disputed
         if phrase.field == SYSTEM and phrase.is_unread:
             deployment = _take_appliance(deployment, phrase)
-        elif _names_other_application(phrase):
+        elif is_unknown_application or phrase.fields == ((PRODUCT, OTHER),):
             deployment = _take_application(deployment, phrase)
     return _take_listed_product(deployment) if is_listed_product(deployment.values.get(PRODUCT)) else deployment
-
-
-def _names_other_application(phrase: Interpretation) -> bool:
-    is_unknown = phrase.field == PRODUCT and phrase.is_unread and not phrase.disputed
-    return is_unknown or phrase.fields == ((PRODUCT, OTHER),)
 
 
 def _take_application(deployment: Deployment, phrase: Interpretation) -> Deployment:

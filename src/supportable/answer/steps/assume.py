@@ -115,18 +115,13 @@ def collect_assumptions(context: Context, evaluated: Evaluated, review: Review |
     defaults = assumptions(context, review.with_defaults, evaluated.strict, failed=failed_rules, answered=review.completeness.read)
 
     # An assumption fills silence only: none is listed for a field that the input speaks of, even unclearly.
-    mentioned_fields = evaluated.unknown_product_fields | doubted_fields | _find_dependent_fields(review, doubted_fields)
+    mentioned_fields = evaluated.unknown_product_fields | doubted_fields
+    if doubted_fields:
+        # One default may set several fields. If its main field, the `subject`, is in doubt, all are.
+        mentioned_fields |= {field for field, entry in review.with_defaults.defaulted.entries.items() if entry.subject in doubted_fields}
     listed = [assumption for assumption in defaults if mentioned_fields.isdisjoint(assumption.fields)]
 
     # A minor release that nobody stated may have lost its updates. Say so, unless a default already does.
     if not any(MINOR in assumption.fields for assumption in defaults):
         listed += assume_updated(context)
     return (*review.completeness.conditions, *listed)
-
-
-def _find_dependent_fields(review: Review, doubted_fields: set[str]) -> set[str]:
-    """Return all fields of the defaults whose main field, the `subject`, is in doubt. One default may set several fields."""
-    if not doubted_fields:
-        return set()
-    default_by_field = review.with_defaults.defaulted.entries
-    return {field for field, default in default_by_field.items() if default.subject in doubted_fields}

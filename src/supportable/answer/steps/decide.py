@@ -153,12 +153,14 @@ def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> De
     words = review_typed_words(assessment, status)
     if mentions:
         words = words._replace(acceptable=())  # Accepting something would not lead to a verdict.
+    # The maker of a component, such as a backup agent, does not support the system.
+    supporting = {row.issuer for row in stack if row.layer is not Layer.COMPONENT}
     return Decision(
         status=status,
         as_of=as_of,
         # Who supports what.
         involved=assessment.involved,
-        supporting=_list_supporting_vendors(stack, assessment.involved) if status is Status.SUPPORTED else (),
+        supporting=tuple(issuer for issuer in assessment.involved if issuer in supporting) if status is Status.SUPPORTED else (),
         stack=stack,
         machine=lone_machine,
         no_cluster_found=no_cluster_found(context.known) and not evaluated.lacks_evidence,
@@ -266,22 +268,15 @@ def _list_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]
     for dated in assessment.dated_programs:
         problems += dated.list_problems()
     counting = {failure.judged.clause.id for failure in assessment.evaluated_with_programs.counting}
-    return tuple(sorted(problems, key=lambda problem: _order_problem(problem, counting)))
-
-
-def _order_problem(problem: Problem, counting: Collection[str]) -> tuple[bool, bool, bool]:
-    """Keep the order of `problems_in_order`: certain problems by status, those that a purchase may lift, and those that decide nothing."""
-    return problem.clause not in counting, bool(problem.unless), problem.status != Status.NOT_SUPPORTED
+    # Keep the order of `problems_in_order`: certain problems by status, those that a purchase may lift, and those that decide nothing.
+    problems.sort(key=lambda problem: (problem.clause not in counting, bool(problem.unless), problem.status != Status.NOT_SUPPORTED))
+    return tuple(problems)
 
 
 def _list_own_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]:
     """Return the failures in words and with their fixes, the worst first."""
-    if as_of not in assessment.own_problems:
-        assessment.own_problems[as_of] = _word_failures(assessment, as_of=as_of)
-    return assessment.own_problems[as_of]
-
-
-def _word_failures(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]:
+    if as_of in assessment.own_problems:
+        return assessment.own_problems[as_of]
     context, failures = assessment.context, assessment.failures
     problems = problems_in_order(failures, Evaluator(assessment.stated, context.memory))
     problems = mark_ends_of_hosts(problems, failures, context.known)
@@ -292,7 +287,8 @@ def _word_failures(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]
         from supportable.answer.mixed.fixes import with_other_ways_out
 
         problems = with_other_ways_out(problems, failures, mixed)
-    return name_updates(_add_other_packages(problems, assessment), context, as_of=as_of)
+    assessment.own_problems[as_of] = name_updates(_add_other_packages(problems, assessment), context, as_of=as_of)
+    return assessment.own_problems[as_of]
 
 
 def _add_other_packages(problems: tuple[Problem, ...], assessment: Assessment) -> tuple[Problem, ...]:
@@ -330,12 +326,9 @@ def _find_half_upgraded(assessment: Assessment, problems: Sequence[Problem], que
 
 def _take_likely_fixes(problems: tuple[Problem, ...], guess: Guess) -> tuple[Problem, ...]:
     """Return the problems as the likely operating system's vendor puts them, because its fixes fit."""
-    of_settings = []
-    for problem in guess.then.findings:
-        # An end of support would rest on the guess alone, and is left out.
-        if not problem.last_day and not problem.unless:
-            of_settings.append(problem)
-    return tuple(of_settings) or problems
+    # An end of support would rest on the guess alone, and is left out.
+    of_settings = tuple(problem for problem in guess.then.findings if not problem.last_day and not problem.unless)
+    return of_settings or problems
 
 
 def _guess_system(assessment: Assessment, *, as_of: str) -> Guess | None:
@@ -358,9 +351,3 @@ def _guess_system(assessment: Assessment, *, as_of: str) -> Guess | None:
     supposed = supposing(assessment.stated, likely_values)
     decision = decide(assess(supposed, assessment.normalised.context_for), as_of=as_of)
     return Guess(question, decision, name)
-
-
-def _list_supporting_vendors(stack: Sequence[StackRow], involved: Sequence[str]) -> tuple[str, ...]:
-    # The maker of a component, such as a backup agent, does not support the system.
-    issuers = {row.issuer for row in stack if row.layer is not Layer.COMPONENT}
-    return tuple(issuer for issuer in involved if issuer in issuers)

@@ -46,15 +46,11 @@ def find_doubts(normalised: Normalised, evaluated: Evaluated, review: Review | N
         if evaluated.first_questions and not no_cluster_found(known):
             files = [record for record in unread if record.obstacle is Obstacle.UNOPENED]
         return tuple(map(Doubt, (*lost, *files)))
-    needed = _list_needed(known, review)
+    # The fields that a rule, a required question or a warning waits for.
+    awaited = {read.field for _, missing in review.waiting for read in missing}
+    needed = {*awaited, *review.completeness.lacking, *list_safeguards(known)}
     missed = [record for record in unread if not needed.isdisjoint(record.fields)]
     return (*map(Doubt, (*lost, *missed)), *_try_meanings(normalised, evaluated))
-
-
-def _list_needed(known: Deployment, review: Review) -> set[str]:
-    """Return the fields that a rule, a required question or a warning waits for."""
-    awaited = {read.field for _, missing in review.waiting for read in missing}
-    return {*awaited, *review.completeness.lacking, *list_safeguards(known)}
 
 
 def _try_meanings(normalised: Normalised, evaluated: Evaluated) -> Iterator[Doubt]:
@@ -71,13 +67,11 @@ def _try_meanings(normalised: Normalised, evaluated: Evaluated) -> Iterator[Doub
         supposed = normalise(_suppose(record, normalised.stated), normalised.context_for)
         rules = [rule for name, rule in _find_broken(supposed, evaluate(supposed)).items() if name not in broken]
         warns = find_dangerous_settings(supposed.context.known).keys() - dangerous
-        if rules or warns or _replaces_cluster_software(record, normalised.context.known):
+        # With other cluster software, the rules that gave the yes would not apply.
+        service = normalised.context.known.values.get(SERVICE, ABSENT)
+        replaces_service = record.field == SERVICE and service not in (ABSENT, dict(record.might).get(SERVICE))
+        if rules or warns or replaces_service:
             yield Doubt(record, rules)
-
-
-def _replaces_cluster_software(record: Unsettled, known: Deployment) -> bool:
-    """Return whether the words might name other cluster software. The rules that gave the yes would then not apply."""
-    return record.field == SERVICE and known.values.get(SERVICE, ABSENT) not in (ABSENT, dict(record.might).get(SERVICE))
 
 
 def _find_broken(normalised: Normalised, evaluated: Evaluated) -> dict[str, ClauseOutcome]:

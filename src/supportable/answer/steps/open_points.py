@@ -13,18 +13,19 @@ from supportable.answer.coverage.products import Product
 from supportable.answer.decision import Guess
 from supportable.answer.life_cycle.machines import no_cluster_found
 from supportable.answer.notes.hints import open_question
-from supportable.answer.notes.labelled_lines import assume_lines_are_right
-from supportable.answer.notes.old_validation import assume_later_validation
 from supportable.answer.notes.ranking import QUESTIONS_MAX, purchases_to_ask, ranked_questions
 from supportable.answer.parts import Assumption, OpenQuestion
-from supportable.answer.problems.sentences import question_of
+from supportable.answer.problems.sentences import names_of, question_of
 from supportable.answer.stack_row import StackRow
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, Status
+from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Unsettled
-from supportable.facts.field_names import NODES, SERVICE, SYSTEM_EDITION
+from supportable.facts.fact import ABSENT, LABELLED_LINE, Known, Unsettled
+from supportable.facts.field_names import NODES, RELEASE, SERVICE, SYSTEM, SYSTEM_EDITION
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import implies_cluster
+from supportable.pages.words import day_in_words
+from supportable.policy.tables.release_dates import dated_releases
 
 _NO_CLUSTER = Assumption(
     text="the machine is not in a failover cluster (its package list has no known cluster software)",
@@ -33,6 +34,7 @@ _NO_CLUSTER = Assumption(
     ask=False,
     why="Cluster software that was installed without a package would not be found.",
 )
+_VALIDATED_ON = "cluster.validated_on"
 
 
 def list_assumptions(
@@ -53,13 +55,9 @@ def list_assumptions(
         # The edition is asked for instead.
         assumed = [entry for entry in assumed if entry.fields != (SYSTEM_EDITION,)]
     if no_cluster_found(assessment.context.known):
-        of_the_machine = [entry for entry in assumed if not _is_about_a_cluster(entry)]
+        of_the_machine = [entry for entry in assumed if entry.fields != (NODES,) and not any(map(implies_cluster, entry.fields))]
         return (_NO_CLUSTER, *of_the_machine)
     return tuple(assumed)
-
-
-def _is_about_a_cluster(assumption: Assumption) -> bool:
-    return assumption.fields == (NODES,) or any(map(implies_cluster, assumption.fields))
 
 
 def list_questions(
@@ -166,3 +164,31 @@ def _needs_its_own_question(product: Product, assessment: Assessment) -> bool:
         return False
     review = assessment.assumed.review
     return review is None or review.completeness.about.isdisjoint(product.fields)
+
+
+def assume_lines_are_right(deployment: Deployment) -> tuple[Assumption, ...]:
+    """Return one condition for the releases that only a line such as `OS: RHEL 9` states, if there are any."""
+    facts = [(RELEASE, deployment.fact(RELEASE)), *((SYSTEM, node.fact(SYSTEM)) for node in deployment.nodes)]
+    names = {}
+    for field, fact in facts:
+        if isinstance(fact, Known) and {source.place for source in fact.sources} == {LABELLED_LINE}:
+            names[field] = f"{name_of(field, fact.value)} ({fact.sources[0]._replace(place=None)})"
+    if not names:
+        return ()
+    text = f"it is {' on '.join(names.values())}"
+    why = "A line in words says so, and no output shows it."
+    return (Assumption(text=text, fields=tuple(names), value=None, ask=True, why=why, if_so=text, is_from_line=True),)
+
+
+def assume_later_validation(known: Deployment) -> list[Assumption]:
+    """Return the condition that the cluster was validated again, if its last known run is older than the operating system."""
+    day = known.values.get(_VALIDATED_ON)
+    if not isinstance(day, str):
+        return []
+    for system in dict.fromkeys(node.values[SYSTEM] for node in known.nodes if SYSTEM in node.values):
+        first_days = [release.out for release in dated_releases() if (release.field, release.value) == (SYSTEM, system) and release.out]
+        if first_days and day < min(first_days):
+            name = names_of(SYSTEM, [system])[0]
+            text = f"the cluster has passed a validation on {name} (the last known one is of {day_in_words(day)})"
+            return [Assumption(text, (_VALIDATED_ON,), None, ask=True, why=f"{name} was released later.", if_so=text)]
+    return []

@@ -55,9 +55,8 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
     text = headline.text[0].lower() + headline.text[1:] if frame.runs_on else headline.text
     expiry, words, knowledge, details = decision.expiry, decision.words, decision.knowledge, decision.details
     findings = [name_targets(problem, decision.next_steps) for problem in decision.findings]
-    is_no_news = decision.apart_from_end and not decision.apart_from_end.is_news(
-        is_asked=frame.is_question, has_advice=bool(details.advice)
-    )
+    apart = decision.apart_from_end
+    is_no_news = apart and not apart.is_news(is_asked=frame.is_question, has_advice=bool(details.advice))
     traps = details.traps if decision.shows_traps else {}
     # An interview also looks for faults where something unrelated withholds the yes.
     asked_traps = traps if decision.findings else details.traps
@@ -77,7 +76,7 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         command_notes=frame.command_notes,
         notes=(*notes.list_notes(decision, headline.notes), *frame.notes),
         side_notes=notes.note_apart_from_end(decision) if is_no_news else (),
-        apart_from_end=_word_apart_from_end(decision),
+        apart_from_end=ApartFromEnd(apart.status, describe_apart_from_end(apart) or UNDECIDED) if apart else None,
         apart_from_limits=put_into_words(decision.apart_from_limits) if decision.apart_from_limits else None,
         caveats=notes.describe_caveats(decision),
         row_warnings=notes.list_row_warnings(decision),
@@ -190,10 +189,3 @@ def _choose_headline(decision: Decision, frame: Frame) -> Headline:
     from supportable.answer.output.point_words import write_point_headline
 
     return write_point_headline(decision)
-
-
-def _word_apart_from_end(decision: Decision) -> ApartFromEnd | None:
-    result = decision.apart_from_end
-    if result is None:
-        return None
-    return ApartFromEnd(result.status, describe_apart_from_end(result) or UNDECIDED)

@@ -11,12 +11,13 @@ from supportable.answer.assessment import Assessment
 from supportable.answer.assuming.unreleased import is_only_announced
 from supportable.answer.caveats import Caveats, End, Machine, OpenRelease, SupersededUpdate
 from supportable.answer.coverage.other_systems import find_system_without_release
-from supportable.answer.evaluation.context import are_hosts
+from supportable.answer.evaluation.context import Context, are_hosts
+from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.questions import is_known
 from supportable.answer.life_cycle.machines import find_machine, leads_with_life_cycle
 from supportable.answer.life_cycle.minor_fixes import find_ended_fixes
 from supportable.answer.life_cycle.release_sets import list_possible_releases
-from supportable.answer.notes.missing_witness import is_missing_witness_unchecked
+from supportable.answer.notes.not_judged import list_read_fields, reads_of
 from supportable.answer.notes.unknown_edition import find_possible_editions
 from supportable.answer.notes.update_level import find_superseded_update
 from supportable.answer.problem import Problem, depends_on_purchase, needs_action
@@ -25,8 +26,12 @@ from supportable.answer.problems.last_guide import warn_by_last_guide
 from supportable.answer.problems.lifted import offer_scope
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, SUPPORTED, Status
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.fact import ABSENT
+from supportable.facts.field_names import QUORUM_DEVICES, SYSTEM, TOPOLOGY, WITNESS
 from supportable.facts.health import find_faults
+from supportable.facts.scopes import fits
+from supportable.facts.single_server import says_no_cluster
+from supportable.policy.tables.defaults import defaults_of
 from supportable.policy.tables.release_dates import dated_releases
 
 
@@ -152,3 +157,23 @@ def find_forbidden_elsewhere(assessment: Assessment) -> tuple[tuple[Problem, ...
         return (*by_other_vendors, *by_last_guide)
     # While the answer asks for the system, such a setting is among its findings.
     return ()
+
+
+def is_missing_witness_unchecked(context: Context, outcomes: Sequence[ClauseOutcome]) -> bool:
+    """Return whether two nodes are stated to have no witness, where that is unusual and no rule reads it.
+
+    A witness, or quorum device, is a third vote that decides which of two nodes goes on when they lose contact.
+    """
+    known = context.known
+    has_no_witness = known.values.get(WITNESS) is ABSENT and known.values.get(QUORUM_DEVICES, 0) in (0, ABSENT)
+    if not has_no_witness or len(known.nodes) != 2 or not known.node_list.complete:
+        return False
+    are_separate_servers = says_no_cluster(known.values) and known.values.get(TOPOLOGY, ABSENT) is ABSENT and not are_hosts(known)
+    if are_separate_servers:
+        return False
+    # Some cluster software usually has no third vote, because fencing decides between two nodes.
+    node = known.node_views()[0]
+    is_usual = any(fits(default.when, node) and 0 in default.usual(QUORUM_DEVICES) for default in defaults_of({QUORUM_DEVICES}))
+    if is_usual and known.values.get("cluster.fencing_enabled") is not False:
+        return False
+    return WITNESS not in list_read_fields(reads_of(context, outcomes))

@@ -61,10 +61,15 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
 
     # A release that the packs do not date loses its yes too. It is not listed as unchecked, because `decide_status` already
     # stops at it: a newer release is in `evaluated.newer`, and an undated one leaves a question without a rule, which is a gap.
-    undated_fields = _list_undated_fields(evaluated, assumed)
+    newer_fields = {release.field for release in evaluated.newer}  # Such as that of RHEL 99.
+    undated_fields = find_early_fields(evaluated.strict)  # The release is not out yet.
+    if assumed.review is not None:
+        undated_fields |= assumed.review.completeness.undated
     stack = []
     for product, row in zip(products, rows, strict=True):
-        is_dated = not _is_newer_than_packs(product, evaluated) and not _is_undated(product, undated_fields)
+        # What ships with the operating system follows its release.
+        fields, stated = ([SYSTEM], [SYSTEM]) if product.with_system else (product.fields, product.values)
+        is_dated = newer_fields.isdisjoint(fields) and undated_fields.isdisjoint(stated)
         stack.append(row if is_dated else _withdraw_yes(row))
 
     # If no product is judged and none is missed, nothing would stand in the way of a yes.
@@ -161,27 +166,6 @@ def _needs_a_rule(product: Product, context: Context) -> bool:
     # Where the operating system is not being checked, neither is what ships with it, such as Pacemaker.
     is_part_of_os = product.with_system or product.layer is Layer.OPERATING_SYSTEM
     return not (is_part_of_os and context.os_elsewhere)
-
-
-def _is_newer_than_packs(product: Product, evaluated: Evaluated) -> bool:
-    """Return whether the input names a later release of a product than any that the packs know, such as RHEL 99."""
-    # What ships with the operating system follows its release.
-    fields = (SYSTEM,) if product.with_system else product.fields
-    return any(release.field in fields for release in evaluated.newer)
-
-
-def _list_undated_fields(evaluated: Evaluated, assumed: Assumed) -> set[str]:
-    """Return the fields whose release is not out yet, or has no life cycle in the packs."""
-    not_out_yet = find_early_fields(evaluated.strict)
-    if assumed.review is None:
-        return not_out_yet
-    return not_out_yet | assumed.review.completeness.undated
-
-
-def _is_undated(product: Product, undated_fields: set[str]) -> bool:
-    """Return whether one of the facts about a product, such as its release or service pack, is in an undated field."""
-    fields_with_facts = (SYSTEM,) if product.with_system else product.values.keys()
-    return any(field in undated_fields for field in fields_with_facts)
 
 
 def _withdraw_yes(row: StackRow) -> StackRow:

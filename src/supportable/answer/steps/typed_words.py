@@ -97,8 +97,5 @@ def sort_typed_words(deployment: Deployment) -> TypedWords:
             shown = phrase.shown if phrase.text else complete_word(phrase, deployment)
             unrecognised[shown] = phrase
 
-    ambiguous = []
-    for shown, phrase in unrecognised.items():
-        if phrase.text and phrase.field:
-            ambiguous.append(shown)
+    ambiguous = [shown for shown, phrase in unrecognised.items() if phrase.text and phrase.field]
     return TypedWords(tuple(understood), tuple(unrecognised), tuple(ambiguous), tuple(dict.fromkeys(warnings)))
