@@ -107,7 +107,7 @@ def _alert_for_problem(problem: Problem, finding: Finding | None) -> Alert:
     verdict = verdict_on([problem])
     if problem.unless:
         # Something can still lift the problem, such as extended support, so the level is undecided.
-        text, level = f"{problem.text.rstrip('.')}, unless {problem.unless}.", ""
+        text, level = f"{problem.text_with_unless}.", ""
         details = [f"Without that: {verdict[0].lower()}{verdict[1:]}."]
     else:
         text, level = problem.text, _LEVELS[problem.status]

@@ -20,7 +20,6 @@ from supportable.facts.fact import Known, Unknown
 from supportable.facts.fields import LISTINGS
 from supportable.facts.truth import Truth
 from supportable.pages.words import counted, day_in_words, days_in_words, joined, printable, shortened
-from supportable.policy.engine.documents import Document
 from supportable.policy.engine.evaluate import Read
 from supportable.report.content_parts import (
     Disagreement,
@@ -144,8 +143,6 @@ def _describe_waiver(waiver_status: WaiverStatus, judgement: Judgement) -> Waive
 
 def _issuer_report(verdict: Verdict, every_clause: bool, with_excluding_facts: bool, deciding: bool) -> IssuerReport:
     """Return one vendor's section. The deciding facts are searched for only if there is no answer, which asks better questions."""
-    worst = verdict.worst.word if verdict.worst is not None else ""
-    best = verdict.best.word if verdict.best is not None else ""
     is_vendors_wording = verdict.decided and verdict.applies and verdict.without_waivers is None
     return IssuerReport(
         issuer=printable(issuer_name(verdict.issuer)),
@@ -154,8 +151,8 @@ def _issuer_report(verdict: Verdict, every_clause: bool, with_excluding_facts: b
         label=printable(verdict.label),
         own_words=is_vendors_wording,
         applies=verdict.surely_applies,
-        worst=worst,
-        best=best,
+        worst=verdict.worst.word if verdict.worst is not None else "",
+        best=verdict.best.word if verdict.best is not None else "",
         why=_list_reasons(verdict),
         because=_list_excluding_facts(verdict) if with_excluding_facts else (),
         contradictions=tuple(_disagreements(verdict)),
@@ -315,21 +312,15 @@ def _documents(verdict: Verdict) -> tuple[Text, ...]:
     for finding in verdict.findings:
         document = finding.pack.document(finding.clause.citation.document)
         if document.id not in texts_by_id:
-            texts_by_id[document.id] = _document(document)
+            texts_by_id[document.id] = Text(
+                id=printable(document.id),
+                title=printable(document.title),
+                date=printable(_long_dates(dated(document))),
+                retrieved=printable(_long_dates(document.retrieved)),
+                address=printable(document.address),
+                note=printable("; ".join(filter(None, (CONFIDENCE_WORDS[document.confidence], document.note)))),
+            )
     return tuple(texts_by_id.values())
-
-
-def _document(document: Document) -> Text:
-    confidence = CONFIDENCE_WORDS[document.confidence]
-    note = "; ".join(part for part in (confidence, document.note) if part)
-    return Text(
-        id=printable(document.id),
-        title=printable(document.title),
-        date=printable(_long_dates(dated(document))),
-        retrieved=printable(_long_dates(document.retrieved)),
-        address=printable(document.address),
-        note=printable(note),
-    )
 
 
 def outcome_words(finding: Finding) -> str:
@@ -400,8 +391,4 @@ def gaps(reads: Iterable[Read]) -> tuple[Gap, ...]:
         if isinstance(fact, Unknown) and fact.sources:
             reasons[field].append(printable(fact.reason))
         assert not isinstance(fact, Known)
-    found = []
-    for field, lacking in items.items():
-        distinct_reasons = tuple(dict.fromkeys(reasons[field]))
-        found.append(Gap(slot_name(field, None), tuple(lacking), collect(field), distinct_reasons))
-    return tuple(found)
+    return tuple(Gap(slot_name(field, None), tuple(items[field]), collect(field), tuple(dict.fromkeys(reasons[field]))) for field in items)

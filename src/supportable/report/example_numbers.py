@@ -28,8 +28,7 @@ def find_example_number(field: str, known: Known, day: str) -> Value | None:
     """Return a value of a field that is current on a day; `None` if the packs list none for this system."""
     table = builds_by_release().get(str(known.get(RELEASE)))
     if table is not None and field in table.levels:
-        released = [build for build in table.builds if (build.out or table.as_of) <= day]
-        levels = [table.level(field, build) for build in released]
+        levels = [table.level(field, build) for build in table.released_by(day)]
         return next((level for level in reversed(levels) if level is not None), None)
     if numbered := releases_for(field, known):
         return _choose_release(numbered, day)

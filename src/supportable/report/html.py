@@ -66,17 +66,9 @@ def scale(worst: str, best: str) -> Scale:
     places = {word: _LEFT + number * _STEP for number, word in enumerate(_SCALE)}
     if not worst or not best:
         return Scale(
-            ticks=tuple(Tick(word, x, False) for word, x in places.items()),
-            from_x=None,
-            to_x=None,
-            alt_text="no level: no rule applies",
+            tuple(Tick(word, x, False) for word, x in places.items()), from_x=None, to_x=None, alt_text="no level: no rule applies"
         )
     from_x, to_x = places[worst], places[best]
     alt_text = worst if worst == best else f"between {worst} and {best}"
-    order = ", ".join(_SCALE)
-    return Scale(
-        ticks=tuple(Tick(word, x, from_x <= x <= to_x) for word, x in places.items()),
-        from_x=from_x,
-        to_x=to_x,
-        alt_text=f"{alt_text}, on the scale {order}",
-    )
+    ticks = tuple(Tick(word, x, from_x <= x <= to_x) for word, x in places.items())
+    return Scale(ticks, from_x, to_x, alt_text=f"{alt_text}, on the scale {', '.join(_SCALE)}")

@@ -35,6 +35,8 @@ def render(judgement: Judgement) -> str:
 def plain_judgement(judgement: Judgement) -> dict[str, Any]:
     """Return the judgement as plain values."""
     answer = plain_of(judgement.answer) if judgement.answer is not None else None
+    # Without an answer, every vendor counts as having a part in the system.
+    involved = judgement.answer.involved if judgement.answer is not None else [verdict.issuer for verdict in judgement.verdicts]
     attestations = [
         {"field": age.field, "value": age.value, "made_on": age.made_on, "age_days": age.days}
         for age in ages(judgement.deployment.facts, judgement.as_of)
@@ -45,7 +47,7 @@ def plain_judgement(judgement: Judgement) -> dict[str, Any]:
         "as_of": judgement.as_of,
         "known": judgement.known,
         "answer": answer,
-        "verdicts": [verdict_of(verdict, search=_is_involved(verdict, judgement)) for verdict in judgement.verdicts],
+        "verdicts": [verdict_of(verdict, search=verdict.issuer in involved) for verdict in judgement.verdicts],
         "read": [{"file": file, "reader": reader} for file, reader in judgement.read],
         "unread": [{"file": unread.file, "reason": unread.reason} for unread in judgement.unread],
         "not_judged": [{"what": what, "reason": reason} for what, reason in not_judged(judgement)],
@@ -59,8 +61,7 @@ def _waiver_of(waiver_status: WaiverStatus) -> dict[str, Any]:
     names = ("clause", "issuer", "reference", "approver", "reason", "granted", "until", "clause_digest")
     values: dict[str, Any] = {name: getattr(waiver, name) for name in names}
     values |= {"deployments": list(waiver.deployments), "leaves": waiver.leaves or None}
-    source = {"file": waiver.source.file, "line": waiver.source.line, "place": waiver.source.place}
-    return {**values, "counts": waiver_status.counts, "why_not": waiver_status.why, "source": source}
+    return {**values, "counts": waiver_status.counts, "why_not": waiver_status.why, "source": waiver.source._asdict()}
 
 
 def _levels_of(verdict: Verdict) -> dict[str, Any]:
@@ -69,15 +70,11 @@ def _levels_of(verdict: Verdict) -> dict[str, Any]:
     return {**words, "label": verdict.label}
 
 
-def _is_involved(verdict: Verdict, judgement: Judgement) -> bool:
-    """Whether a verdict's vendor has a part in the system. Without an answer, every vendor counts."""
-    return judgement.answer is None or verdict.issuer in judgement.answer.involved
-
-
 def verdict_of(verdict: Verdict, *, search: bool = True) -> dict[str, Any]:
     """Return one verdict as plain values; without `search` no facts are named that would decide it."""
     deciding = verdict.deciding if search or verdict.decided else DecidingFacts((), False)
     without_waivers = _levels_of(verdict.without_waivers) if verdict.without_waivers is not None else None
+    packs_by_document = {finding.clause.citation.document: finding.pack for finding in verdict.findings}
     contradictions = [
         {
             "prevailing": contradiction.prevailing.id,
@@ -100,14 +97,9 @@ def verdict_of(verdict: Verdict, *, search: bool = True) -> dict[str, Any]:
         "decidable": deciding.decides,
         "left_open": list(deciding.left_open),
         "contradictions": contradictions,
-        "documents": [_document_of(document) for document in _documents(verdict)],
+        "documents": [_document_of(pack.document(document)) for document, pack in packs_by_document.items()],
         "findings": [finding_of(finding) for finding in verdict.findings],
     }
-
-
-def _documents(verdict: Verdict) -> list[Document]:
-    packs_by_document = {finding.clause.citation.document: finding.pack for finding in verdict.findings}
-    return [pack.document(document) for document, pack in packs_by_document.items()]
 
 
 def _document_of(document: Document) -> dict[str, Any]:
@@ -165,7 +157,7 @@ def _table_rows_of(finding: Finding) -> dict[str, Any]:
 
 
 def _fact_of(read: Read) -> dict[str, Any]:
-    sources = [{"file": source.file, "line": source.line, "place": source.place} for source in read.fact.sources]
+    sources = [source._asdict() for source in read.fact.sources]
     return {**_place_of(read), "value": read.fact.value if isinstance(read.fact, Known) else None, "sources": sources}
 
 

@@ -70,7 +70,7 @@ def make_system_suite(
     cases = [case for suite in suites for case in suite.iter("testcase")]
     for case in cases:
         # Some viewers ignore suites, and merge the cases that have the same class and name.
-        case.set("classname", f"{_clean(name)}: {case.get('classname')}")
+        case.set("classname", f"{printable(name)}: {case.get('classname')}")
     properties = {}
     if answer := judgement.answer:
         row = make_row(answer)
@@ -92,7 +92,7 @@ def make_failed_suite(name: str, path: str, error: SupportableError) -> ElementT
 
 def render_suites(name: str, suites: Sequence[ElementTree.Element]) -> str:
     """Return the XML document with these suites."""
-    root = ElementTree.Element("testsuites", {"name": _clean(f"supportable: {name}")})
+    root = ElementTree.Element("testsuites", {"name": printable(f"supportable: {name}")})
     for key in ("tests", "failures", "errors", "skipped"):
         root.set(key, str(sum(int(suite.get(key, "0")) for suite in suites)))
     root.extend(suites)
@@ -112,16 +112,14 @@ def _suites_of_answer(judgement: Judgement, outcome: GateResult, locate: Locate)
     first_finding = alerts[0].finding if alerts else None
     cases = [_case("supportable", "answer", overall_result, reasons, locate(first_finding))]
     cases += [_alert_case(alert, outcome, locate) for alert in alerts if alert.problem is None]
-    details = _below_headline(answer) if answer else []
+    details = [*answer.details, *(row.sentence for row in describe_stack(answer))] if answer else []
     notes = [headline, *details, *_list_notes(of_involved(judgement), not_checked(judgement))]
     yield _suite("supportable", properties, cases, notes)
     if answer is None:
         return
     for verdict in judgement.verdicts:
-        vendor_cases = []
-        for alert in alerts:
-            if alert.problem and alert.problem.issuer == verdict.issuer:
-                vendor_cases.append(_alert_case(alert, outcome, locate))
+        of_vendor = [alert for alert in alerts if alert.problem and alert.problem.issuer == verdict.issuer]
+        vendor_cases = [_alert_case(alert, outcome, locate) for alert in of_vendor]
         vendor_cases += _passed_cases(answer, verdict)
         if vendor_cases:
             yield _suite(verdict.issuer, properties, vendor_cases, [headline])
@@ -137,11 +135,6 @@ def _alert_case(alert: Alert, outcome: GateResult, locate: Locate) -> ElementTre
             places.append(f"{place.file}:{place.line}" if place.line else place.file)
     classname = _class_of(alert.finding) if alert.finding else alert.problem.issuer
     return _case(classname, alert.rule, result, [*alert.details, *places], locate(alert.finding))
-
-
-def _below_headline(answer: Answer) -> list[str]:
-    rows = [row.sentence for row in describe_stack(answer)]
-    return [*answer.details, *rows]
 
 
 def _passed_cases(answer: Answer, verdict: Verdict) -> Iterator[ElementTree.Element]:
@@ -184,7 +177,8 @@ def _suite(name: str, properties: Mapping[str, str], cases: Sequence[ElementTree
     suite = _element("testsuite", name=name, tests=str(len(cases)), **counts, time="0")
     if properties:
         ElementTree.SubElement(suite, "properties").extend([_element("property", name=key, value=text) for key, text in properties.items()])
-    suite.extend([*cases, _text_element("system-out", notes)])
+    suite.extend(cases)
+    ElementTree.SubElement(suite, "system-out").text = "\n".join(map(printable, notes))
     return suite
 
 
@@ -200,10 +194,10 @@ def _case(classname: str, name: str, result: Result, details: Sequence[str] = ()
         failure = _element(result.tag, type=result.kind, message=result.message)
         # GitLab shows only the text, so that repeats the message.
         new_details = [line for line in details if line.rstrip(".") not in result.message]
-        failure.text = "\n".join(map(_clean, [result.message, *new_details]))
+        failure.text = "\n".join(map(printable, [result.message, *new_details]))
         case.append(failure)
         if source is not None:
-            case.attrib.update(file=_clean(source.file), line=str(source.line))
+            case.attrib.update(file=printable(source.file), line=str(source.line))
     return case
 
 
@@ -255,16 +249,6 @@ def _list_notes(judgement: Judgement, unchecked: Sequence[tuple[str, str]]) -> l
     return lines or ["all input files were read"]
 
 
-def _text_element(tag: str, lines: list[str]) -> ElementTree.Element:
-    element = _element(tag)
-    element.text = "\n".join(map(_clean, lines))
-    return element
-
-
 def _element(tag: str, **attributes: str) -> ElementTree.Element:
-    return ElementTree.Element(tag, {name: _clean(value) for name, value in attributes.items()})
-
-
-def _clean(text: str) -> str:
-    """Return text that XML 1.0 allows: `printable` leaves no control character, surrogate or noncharacter."""
-    return printable(text)
+    # `printable` leaves no control character, surrogate or noncharacter, which XML 1.0 forbids.
+    return ElementTree.Element(tag, {name: printable(value) for name, value in attributes.items()})

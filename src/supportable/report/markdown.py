@@ -21,7 +21,7 @@ from supportable.answer.output.rule_text import STANCES, scope_of, source_of
 from supportable.answer.output.stack_words import RowText, describe_stack, is_unchecked_component
 from supportable.answer.status import VERDICT
 from supportable.evidence.names import issuer_name
-from supportable.pages.words import Piece, counted, day_in_words, pieces, printable
+from supportable.pages.words import Piece, capitalised, counted, day_in_words, pieces, printable
 from supportable.report.content import outline
 from supportable.report.content_parts import FactLine, Gap, IssuerReport, Reason, Report
 from supportable.report.system_rows import SystemRow, describe_urgency
@@ -125,7 +125,7 @@ def _cell(markdown: str) -> str:
 def _write_opening(page: Report) -> Iterator[str]:
     yield f"# {prose(page.deployment)}"
     yield ""
-    yield f"{page.day[:1].upper()}{page.day[1:]}."
+    yield f"{capitalised(page.day)}."
     yield ""
     if page.answer is not None:
         yield from _write_answer(page.answer)
@@ -284,7 +284,7 @@ def _gap(gap: Gap) -> str:
 
 def _write_unchecked(vendor: IssuerReport) -> Iterator[str]:
     if vendor.deciding_sentence:
-        yield f"{prose(vendor.deciding_sentence[0].upper() + vendor.deciding_sentence[1:])}{':' if vendor.deciding else '.'}"
+        yield f"{prose(capitalised(vendor.deciding_sentence))}{':' if vendor.deciding else '.'}"
         yield ""
     for number, gap in enumerate(vendor.deciding, 1):
         yield f"{number}. {_gap(gap)}"

@@ -72,7 +72,7 @@ class Record(NamedTuple):
 
 def build_record(judgement: Judgement, answer: Answer, page: Report) -> Record:
     """Return the record of an answer. It lists facts only if a system was judged: not for a search of rules, or a question for a date."""
-    packs = (compiled.pack for verdict in judgement.verdicts for compiled in verdict.packs)
+    packs = (compiled.pack for compiled in judgement.packs)
     rules = rules_behind(answer)
     for row in answer.stack:
         rules += row.clauses
@@ -132,7 +132,8 @@ def _find_other_sources(answer: Answer, sources: Sequence[Cited]) -> list[NamedS
 def _group_facts(deployment: Deployment, answer: Answer) -> list[FactGroup]:
     by_files: dict[tuple[str, ...], list[StatedFact]] = {}
     for fact, sources in _stated_facts(deployment):
-        by_files.setdefault(_list_files(sources), []).append(fact)
+        files = tuple(sorted({source.file for source in sources} - {USER_INPUT}))
+        by_files.setdefault(files, []).append(fact)
     return [FactGroup(_name_origin(files, answer), facts) for files, facts in by_files.items()]
 
 
@@ -186,7 +187,3 @@ def _is_stated(fact: Fact) -> bool:
     """Return whether the input itself gives the fact, even if its sources disagree."""
     is_open = isinstance(fact, Unknown) and not fact.disputed
     return bool(fact.sources) and not is_open and not is_derived(fact)
-
-
-def _list_files(sources: Sequence[Source]) -> tuple[str, ...]:
-    return tuple(sorted({source.file for source in sources} - {USER_INPUT}))

@@ -84,12 +84,6 @@ def run_of(judgement: Judgement, full: bool, places: Mapping[str, str], outcome:
     else:
         rules, results = _convert_verdicts(judgement, files, full=full)
         notifications = list(_notifications(judgement, not_judged(judgement), files, outcome))
-    if answer is not None:
-        headline = answer.headline
-    elif judgement.empty:
-        headline = NO_FACT
-    else:
-        headline = ""
     properties = {
         "answer": _answer_summary(answer) if answer else None,
         "deployment": judgement.deployment.name,
@@ -101,8 +95,8 @@ def run_of(judgement: Judgement, full: bool, places: Mapping[str, str], outcome:
     # Code scanning treats runs of one category as versions of one analysis, so each deployment needs its own.
     category = path if path not in ("", ".") else judgement.deployment.name.replace("/", "-")
     automation: dict[str, Any] = {"id": f"supportable/{printable(category)}/"}
-    if headline:
-        automation["description"] = _message(headline)
+    if answer is not None or judgement.empty:
+        automation["description"] = _message(answer.headline if answer is not None else NO_FACT)
     successful = all(entry["level"] != "error" for entry in notifications)
     return {"properties": properties, "automationDetails": automation, **_make_run(rules, results, notifications, successful=successful)}
 
@@ -142,9 +136,7 @@ def render_together(runs: Sequence[Mapping[str, Any]]) -> str:
         notifications.insert(0, _notification("not-judged", "warning", text))
     positions = {rule: position for position, rule in enumerate(rules)}
     results = [{**result, "ruleIndex": positions[result["ruleId"]]} for result in results[:RESULTS_MAX]]
-    deployments = []
-    for run in runs:
-        deployments.append({key: value for key, value in run["properties"].items() if key != "verdicts"})
+    deployments = [{key: value for key, value in run["properties"].items() if key != "verdicts"} for run in runs]
     merged = _make_run(list(rules.values()), results, notifications[:RESULTS_MAX], successful=True)
     return _write_log({"properties": {"deployments": deployments}, **merged})
 

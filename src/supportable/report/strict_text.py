@@ -27,7 +27,9 @@ _SEVERITY = {"full": 0, "limited": 1, "unsupported": 2}
 def render(page: Report, width: int, paint: Paint) -> str:
     """Return each vendor's level, failures, unchecked rules and responsibilities."""
     lines = list(_write_opening(page, width, paint))
-    shown, certain = _shown_vendors(page), _certain_vendors(page)
+    shown = _shown_vendors(page)
+    # Of several vendors, advice and duties are shown only for those whose rules certainly apply.
+    certain = shown if len(shown) == 1 else tuple(vendor for vendor in shown if vendor.applies)
     for title, write_section, vendors in (
         ("Reasons", _write_reasons, shown),
         ("Not checked", _write_unchecked, shown),
@@ -94,20 +96,6 @@ def _shown_vendors(page: Report) -> tuple[IssuerReport, ...]:
     return involved or page.opinions
 
 
-def _certain_vendors(page: Report) -> tuple[IssuerReport, ...]:
-    """Return the vendors whose advice and duties are shown: of several, only those whose rules certainly apply."""
-    shown = _shown_vendors(page)
-    if len(shown) == 1:
-        return shown
-    return tuple(vendor for vendor in shown if vendor.applies)
-
-
-def _uninvolved_vendors(page: Report) -> tuple[IssuerReport, ...]:
-    """Return the vendors that are only listed by name."""
-    shown = _shown_vendors(page)
-    return tuple(vendor for vendor in page.opinions if vendor not in shown)
-
-
 def _write_opening(page: Report, width: int, paint: Paint) -> Iterator[str]:
     yield from wrap_lines(f"{page.deployment}, {page.day}", width, 0, 2)
     yield ""
@@ -121,9 +109,10 @@ def _write_opening(page: Report, width: int, paint: Paint) -> Iterator[str]:
         return
     if not page.opinions:
         yield "no rule applies"
-    for vendor in _shown_vendors(page):
+    shown = _shown_vendors(page)
+    for vendor in shown:
         yield from _state_level(vendor, width, paint)
-    others = [vendor.issuer for vendor in _uninvolved_vendors(page)]
+    others = [vendor.issuer for vendor in page.opinions if vendor not in shown]
     if others:
         yield from wrap_lines(f"Not involved: {', '.join(others)}", width, 0, 2)
 

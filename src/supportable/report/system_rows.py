@@ -17,7 +17,7 @@ from supportable.answer.groups import SOON_DAYS, URGENT, Group, is_soon
 from supportable.answer.output.rule_text import painter
 from supportable.answer.output.stack_text import COLOURS
 from supportable.pages.numbers import many, number
-from supportable.pages.words import printable, wrap_lines
+from supportable.pages.words import capitalised, printable, wrap_lines
 from supportable.report.row_causes import Causes, ComingEnd, find_causes
 
 PARTLY_CHECKED = "Part of the inventory was not checked."
@@ -79,15 +79,11 @@ def choose_cause(causes: Causes, group: Group, as_of: str) -> SystemRow:
     elif group is Group.ENDS_SOON:
         texts = [end.text, *causes.warnings, causes.condition]
     elif causes.doubt:
-        texts = [_capitalise(causes.doubt), *causes.warnings, end.text, end_of_hosts]
+        texts = [capitalised(causes.doubt), *causes.warnings, end.text, end_of_hosts]
     else:
-        texts = [*map(_capitalise, causes.warnings[:1]), *causes.warnings[1:], end.text, end_of_hosts, causes.condition]
+        texts = [*map(capitalised, causes.warnings[:1]), *causes.warnings[1:], end.text, end_of_hosts, causes.condition]
     cause, *remarks = _drop_repeats([*texts, causes.accepted]) or [""]
     return SystemRow(group, cause, day, tuple(remarks), causes.has_only_dates)
-
-
-def _capitalise(text: str) -> str:
-    return text[0].upper() + text[1:]
 
 
 def _drop_repeats(texts: Sequence[str]) -> list[str]:
@@ -148,7 +144,7 @@ def _summarise_groups(counts: Mapping[Group, int], accepted: int, undated: int) 
         parts.append(f"the status of {number(unknown) if parts else of_all(unknown)} is unknown{software}")
     earlier, last = parts[:-1], parts[-1]
     sentence = f"{', '.join(earlier)}, and {last}" if earlier else last
-    return f"{_capitalise(sentence)}."
+    return f"{capitalised(sentence)}."
 
 
 def describe_urgency(counts: Mapping[Group, int], *, undated: int = 0) -> str:
