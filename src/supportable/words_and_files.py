@@ -157,10 +157,7 @@ def _demand_in(text: str) -> AskedDemand | None:
 
 def _list_lookup_fields(parsed: Parsed) -> set[str]:
     """Return the fields that a question about releases asks for or names itself. The files' values for them are left out of it."""
-    fields = set(parsed.systems[0].candidates)
-    for phrase in parsed.deployment.words:
-        if not phrase.implied:
-            fields.update(field for field, _ in phrase.fields)
+    fields = {*parsed.systems[0].candidates, *parsed.deployment.typed_facts}
     if PRODUCT in fields:
         fields.add(RELEASE)
     return fields
@@ -170,9 +167,7 @@ def _names_nothing(parsed: Parsed) -> bool:
     """Whether a sentence has no count of nodes, no choice of releases, no program, and no phrase that the user typed."""
     said = parsed.deployment
     has_count = said.node_list.complete and len(said.nodes) > 1
-    if has_count or parsed.systems[0].candidates or said.programs:
-        return False
-    return all(phrase.implied for phrase in said.words)
+    return not (has_count or parsed.systems[0].candidates or said.programs or said.typed_phrases)
 
 
 def _is_not_understood(parsed: Parsed) -> bool:
@@ -186,7 +181,7 @@ def _is_general_question(parsed: Parsed) -> bool:
 
 def _changes_in(parsed: Parsed) -> Iterator[str]:
     """Yield what a sentence names, in the forms that `check_change` takes; nothing unless all of it was recognised."""
-    phrases = [phrase for phrase in parsed.deployment.words if not phrase.implied]
+    phrases = parsed.deployment.typed_phrases
     if len(parsed.systems) > 1 or parsed.deployment.programs or not all(phrase.fields for phrase in phrases):
         return
     for phrase in phrases:

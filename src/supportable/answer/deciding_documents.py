@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.required_questions import would_answer
+from supportable.answer.evaluation.required_questions import product_on_system, would_answer
 from supportable.answer.partial_result import Cited, Objection, TableResult
 from supportable.answer.parts import Assumption
 from supportable.answer.problem import Problem
@@ -17,7 +17,6 @@ from supportable.facts.field_names import NODE_RELEASE, RELEASE, SERVICE, SYSTEM
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Basis, matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
-from supportable.policy.tables.required_questions import required_questions
 
 
 def cite(rule: ClauseOutcome) -> Cited:
@@ -93,5 +92,4 @@ def _find_unstated(pairs: Sequence[Pair], known: Deployment) -> str:
 def _pairs_releases(rule: ClauseOutcome) -> bool:
     if not rule.can_lower_status or not rule.required.issuperset((RELEASE, SYSTEM)):
         return False
-    pairing = next(question for question in required_questions() if question.id == "product-on-system")
-    return bool(matrices_read(rule.clause)) and would_answer(pairing, rule)
+    return bool(matrices_read(rule.clause)) and would_answer(product_on_system(), rule)

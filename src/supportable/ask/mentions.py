@@ -19,7 +19,7 @@ from supportable.evidence.names.release_names import locate_releases
 from supportable.evidence.names.running_releases import list_running
 from supportable.evidence.phrases.idioms import blanked, text_of
 from supportable.facts.asides import Asides, Remark
-from supportable.facts.deployment import Deployment, Item
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Observation, Value
 from supportable.facts.field_names import PRODUCT, RELEASE
 from supportable.facts.fields import FIELDS, family_of
@@ -39,7 +39,8 @@ _RELEASES = ("nodes.os.release", "workload.release")
 
 def with_mentions(asides: Asides, deployment: Deployment) -> Asides:
     """Return the asides with the values that their remarks name, in place of the remarks."""
-    if not asides.remarks or all(_has_fact(deployment, field) for field in _RELEASES):
+    fields_with_facts = set(deployment.facts).union(*(node.facts for node in deployment.nodes))
+    if not asides.remarks or fields_with_facts.issuperset(_RELEASES):
         return asides._replace(remarks=())
     lines = [(remark, _read_remark(remark)) for remark in asides.remarks]
     mentioned = tuple(observation for fields in _SUBJECTS for observation in _choose_values(fields, lines))
@@ -58,11 +59,6 @@ def list_mentioned_programs(remarks: Sequence[Remark], deployment: Deployment, o
                 yield Program(named.name, remark.source, Presence.MENTIONED)
 
 
-def _has_fact(deployment: Deployment, field: str) -> bool:
-    owners: tuple[Deployment | Item, ...] = (deployment, *deployment.nodes)
-    return any(field in owner.facts for owner in owners)
-
-
 def _read_remark(remark: Remark) -> dict[str, Observation]:
     """Return the values that a line names in so many words, by field. Of several systems, only the oldest application counts."""
     if _names_only_parts(remark.text):
@@ -73,9 +69,8 @@ def _read_remark(remark: Remark) -> dict[str, Observation]:
     systems = (parsed.before_move,) if parsed.before_move else parsed.systems
     values: dict[str, Value | Absence] = {}
     if len(systems) == 1:
-        for phrase in systems[0].deployment.words:
-            if not phrase.implied:
-                values.update((field, value) for field, value in phrase.fields if value is not ABSENT)
+        for phrase in systems[0].deployment.typed_phrases:
+            values.update((field, value) for field, value in phrase.fields if value is not ABSENT)
     applications = [release for field, release in list_named_releases(remark.text) if field == RELEASE]
     if RELEASE not in values and applications:
         values[RELEASE] = min(applications, key=_rank_by_age)

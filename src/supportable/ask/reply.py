@@ -29,7 +29,7 @@ from supportable.ask.replying.replies import Reply
 from supportable.ask.replying.upgrade import judge_upgrade
 from supportable.ask.replying.verdicts import add_next_steps, judge_question, unreleased_systems
 from supportable.ask.replying.yes_no import add_yes_or_no
-from supportable.ask.text.posts import asks, sentences_of
+from supportable.ask.text.posts import sentences_of
 from supportable.ask.text.text_form import opens_a_question
 from supportable.errors import UsageError
 from supportable.evidence.names.typed_secrets import redact_typed
@@ -128,13 +128,12 @@ def _is_about_one_fixed_system(parsed: Parsed) -> bool:
 
 def _describe_wording(frame: Frame, parsed: Parsed) -> Frame:
     """Note in the frame whether the text asks anything, and which harmless words of it were skipped."""
-    sentences = sentences_of(parsed.text)
-    is_question = any(map(asks, sentences))
+    is_question = bool(parsed.asking_sentences)
     stray = [quotation for quotation in parsed.quotations if quotation.is_stray]
     skipped_words = tuple(quotation.words for quotation in stray if not quotation.is_filler)
     return frame._replace(
         is_question=is_question,
-        is_only_described=not is_question and not any(map(opens_a_question, sentences)),
+        is_only_described=not is_question and not any(map(opens_a_question, sentences_of(parsed.text))),
         skipped_words=skipped_words,
     )
 

@@ -31,7 +31,7 @@ from supportable.ask.replying.certainty import (
 from supportable.ask.replying.procedures import LEADING, describe_unknown_names, procedure_asked
 from supportable.ask.replying.replies import Reply, explain_missing_verdict, head_closest_rules, withhold_verdict
 from supportable.ask.replying.shorter_question import leave_out_unread
-from supportable.ask.text.posts import asks, sentences_of
+from supportable.ask.text.posts import sentences_of
 from supportable.ask.text.text_form import Form, asks_if_supported
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
@@ -90,10 +90,6 @@ def _wants_status_of_system(asked: Asked) -> bool:
     return asked.parsed.form is not Form.QUESTION or any(map(asks_if_supported, sentences_of(asked.parsed.text)))
 
 
-def _has_asking_sentence(asked: Asked) -> bool:
-    return any(map(asks, sentences_of(asked.parsed.text)))
-
-
 def _list_undisputed(decision: Decision, asked: Asked) -> tuple[Assumption, ...]:
     """Return the assumptions that no unread words speak of, as "a colleague removed fencing" does of fencing."""
     node_facts = asked.parsed.deployment.node_views()[0]
@@ -129,18 +125,13 @@ def _add_closest_rules(frame: Frame, asked: Asked) -> Frame:
     if (unused := unused_rule_asked(asked)) is not None:
         # The question is about a rule that the verdict neither passed nor failed.
         return frame._replace(passages=_merge_passages([unused], closest), asked_about=unused.clause)
-    allowing = _find_allowing_rule(asked)
-    if allowing and _fails_only_by_age(asked):
+    allowing, findings = _find_allowing_rule(asked), asked.decision.findings
+    if allowing and findings and all(is_end_of_support(finding, asked.compiled) for finding in findings):
         # "Can Exchange 2016 use BitLocker?" is about BitLocker, not about the end of support. A description gets the failure first.
-        asked_about = allowing[0].clause if _has_asking_sentence(asked) else None
+        asked_about = allowing[0].clause if asked.parsed.asking_sentences else None
         return frame._replace(passages=_merge_passages(allowing, closest), asked_about=asked_about)
-    failed_rules = look_up_rules([finding.rule for finding in asked.decision.findings], asked)
+    failed_rules = look_up_rules([finding.rule for finding in findings], asked)
     return frame._replace(passages=_merge_passages(closest[:1], failed_rules, closest))
-
-
-def _fails_only_by_age(asked: Asked) -> bool:
-    findings = asked.decision.findings
-    return bool(findings) and all(is_end_of_support(finding, asked.compiled) for finding in findings)
 
 
 def _show_closest_rules(asked: Asked, doubt: Doubt | None, failures: tuple[Problem, ...], ask_without: str) -> Reply:
@@ -152,7 +143,7 @@ def _show_closest_rules(asked: Asked, doubt: Doubt | None, failures: tuple[Probl
     of_named_documents = rules_of_documents(asked.rule_index, searched.documents, searched.query, asked.question)
     without_verdict = withhold_verdict(asked.decision, failures)
     # "Does SQL Server 2014 need the blorf buffer?": a rule may answer that, so it comes before the details of the failure.
-    rules_come_first = bool(failures) and bool(passages) and _has_asking_sentence(asked)
+    rules_come_first = bool(failures and passages and asked.parsed.asking_sentences)
     frame = Frame(
         kind=RULES,
         headline=head_closest_rules(asked.decision, without_verdict, has_rules=bool(passages)),
@@ -187,7 +178,7 @@ def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], 
     vendor = of_document[0].rule.issuer
     if issuer_name(vendor).casefold() in searched.query.text.casefold():
         # But a question about this vendor's support is not answered with another's procedure.
-        best = tuple(hit for hit in best if not _is_procedure_of_another(hit.rule, vendor))
+        best = tuple(hit for hit in best if hit.rule.stance != PROCESS or hit.rule.issuer == vendor)
     passages = _merge_passages([hit.rule for hit in searched.hits if hit in (*of_document, *best)])
     further = rules_of_documents(asked.rule_index, (document,), searched.query, asked.question)
     if document not in searched.documents:
@@ -197,12 +188,10 @@ def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], 
     shown = withhold_verdict(asked.decision, failures)
     if is_recognised:
         shown = shown._replace(status=asked.decision.status, assumed=asked.decision.assumed)
-    frame = Frame(of_document[0].entry.procedure, kind=PROCESS, passages=passages, more_rules=remaining)
-    return Reply(asked.judgement, shown, frame._replace(notes=describe_unknown_names(asked)))
-
-
-def _is_procedure_of_another(rule: Rule, vendor: str) -> bool:
-    return rule.stance == PROCESS and rule.issuer != vendor
+    frame = Frame(
+        of_document[0].entry.procedure, kind=PROCESS, notes=describe_unknown_names(asked), passages=passages, more_rules=remaining
+    )
+    return Reply(asked.judgement, shown, frame)
 
 
 def _merge_passages(*rules: Sequence[Rule]) -> tuple[Rule, ...]:

@@ -49,7 +49,7 @@ def name_asked_release(parsed: Parsed) -> str:
     >>> name_asked_release(parse("SLES 15 RTM EOL"))
     'SLES 15 RTM'
     """
-    named = [phrase for phrase in parsed.deployment.words if not phrase.implied]
+    named = parsed.deployment.typed_phrases
     if END_OF_SUPPORT not in parsed.cues or not named or " " not in named[0].words:
         return ""
     # Only a service pack may follow the release.

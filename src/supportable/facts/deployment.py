@@ -118,6 +118,16 @@ class Deployment(NamedTuple):
     def fact(self, name: str) -> Fact:
         return self.facts.get(name, NO_EVIDENCE)
 
+    @property
+    def typed_phrases(self) -> list[Interpretation]:
+        """The `words` without those that were only inferred."""
+        return [phrase for phrase in self.words if not phrase.implied]
+
+    @property
+    def typed_facts(self) -> Values:
+        """What the `typed_phrases` state."""
+        return {field: value for phrase in self.typed_phrases for field, value in phrase.fields}
+
     def is_disputed(self, field: str) -> bool:
         """Return whether sources disagree on a field of the deployment or of a node."""
         facts = (self.facts.get(field), *(node.facts.get(field) for node in self.nodes))

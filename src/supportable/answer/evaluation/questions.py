@@ -3,6 +3,7 @@
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
+from supportable.answer.parts import OpenQuestion
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.derived import is_derived
@@ -25,6 +26,14 @@ IDENTITY = (
     Identity("nodes.os.release", "Which operating system do the nodes run?"),
     Identity("cluster.service", "Which cluster software moves the service between the nodes?"),
 )
+
+
+IDENTITY_FIELDS = tuple(identity.field for identity in IDENTITY)
+
+
+def asks_for_identity(questions: Sequence[OpenQuestion]) -> bool:
+    """Return whether one of the questions asks for the operating system or the cluster software."""
+    return any(question.fields[0] in IDENTITY_FIELDS for question in questions)
 
 
 def is_known(field: str, known: Deployment) -> bool:

@@ -48,6 +48,11 @@ def questions_for(deployment: Deployment) -> list[RequiredQuestion]:
     return list(by_id.values())
 
 
+def product_on_system() -> RequiredQuestion:
+    """Return the question whether a release of a product runs on a system."""
+    return next(needed for needed in required_questions() if needed.id == "product-on-system")
+
+
 def can_answer(needed: RequiredQuestion, clause: Clause, pack: Pack) -> bool:
     """Return whether a clause, where it applies and holds, answers a question."""
     return would_answer(needed, ClauseOutcome(clause, pack, CODE_TRUE))

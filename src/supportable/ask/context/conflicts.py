@@ -75,10 +75,6 @@ class _Side(NamedTuple):
         """The statement that first gives the value."""
         return self.statements[0]
 
-    @property
-    def is_denied(self) -> bool:
-        return any(statement.denied for statement in self.statements)
-
 
 class Resolver:
     """Resolves the conflicts of one question by the entries of `pairs`; `is_asked` says whether a token is in an asking sentence."""
@@ -404,7 +400,8 @@ def _without_contradiction(system: Resolved, field: str, sides: Sequence[_Side],
 def _is_denial(side: _Side, field: str) -> bool:
     # Among the fields of a cluster, "no" means that something is switched off.
     is_switch = field.startswith("cluster.") and FIELDS[field].kind == "boolean"
-    return side.is_denied or (is_switch and side.value is False)
+    is_denied = any(statement.denied for statement in side.statements)
+    return is_denied or (is_switch and side.value is False)
 
 
 def _find_most_specific(field: str, sides: Sequence[_Side]) -> _Side | None:

@@ -110,9 +110,7 @@ def _list_loose_editions(text: _Wording) -> Iterator[HalfRead]:
 
     "SQL Server 2022 FCI on Windows Server 2022, Standard edition": both have such an edition.
     """
-    stated: set[str] = set()
-    for statement in text.stating:
-        stated.update(statement.fields)
+    stated = {field for statement in text.stating for field in statement.fields}
     application_lacks_edition = RELEASE in stated and EDITION not in stated
     if not application_lacks_edition:
         return
@@ -153,10 +151,7 @@ class _Wording(Clauses):
 
     def __init__(self, read: Statements, found: Sequence[Statement]) -> None:
         super().__init__(read, found)
-        self._statement_at: dict[int, Statement] = {}
-        for statement in self.stating:
-            for place in range(statement.first, statement.last):
-                self._statement_at[place] = statement
+        self._statement_at = {place: statement for statement in self.stating for place in range(*statement.span)}
 
     def list_bare_nouns(self) -> Iterator[Statement]:
         """Yield each safeguard that is named and gave no fact: "the witness is missing"."""

@@ -77,8 +77,8 @@ def find_remarks(read: Statements) -> list[Remark]:
     story = _Story(read, read.found)
     remarks = []
     for clause in filter(story.is_remark, story.list_side_clauses()):
-        start, end = story.offsets(clause)
-        harmless = [story.offsets((place, place + 1)) for place in range(*clause) if story.is_harmless(place, clause)]
+        start, end = read.text.offsets(*clause)
+        harmless = [read.text.offsets(place, place + 1) for place in range(*clause) if story.is_harmless(place, clause)]
         harmless += [found.span() for found in _REFERENCE.finditer(read.words, start, end + 1)]
         remarks.append(Remark(start, end, harmless, story.is_apart(clause)))
     return remarks
@@ -87,17 +87,14 @@ def find_remarks(read: Statements) -> list[Remark]:
 def find_misleading(read: Statements) -> list[Span]:
     """Return the offsets of the clauses that phrases would take for today's system: a repair, or a release of another time."""
     story = _Story(read, read.found)
-    misleading = []
-    for clause in story.list_side_clauses():
-        if story.is_misread_repair(clause) or story.is_of_another_time(clause):
-            misleading.append(story.offsets(clause))
-    return misleading
+    misleading = [clause for clause in story.list_side_clauses() if story.is_misread_repair(clause) or story.is_of_another_time(clause)]
+    return [read.text.offsets(*clause) for clause in misleading]
 
 
 def find_complaints(read: Statements) -> list[Span]:
     """Return the offsets of the clauses that tell of a fault in plain words: `nobody certified the hardware`."""
     story = _Story(read, read.found)
-    return [story.offsets(clause) for clause in story.list_side_clauses() if story.is_complaint(clause)]
+    return [read.text.offsets(*clause) for clause in story.list_side_clauses() if story.is_complaint(clause)]
 
 
 class _Story(Clauses):
@@ -121,10 +118,6 @@ class _Story(Clauses):
             if is_in_brackets or not (is_asking or ends_question):
                 yield first, last
 
-    def offsets(self, span: Span) -> Span:
-        """Return where some tokens begin and end in the text."""
-        return self.tokens[span[0]].start, self.tokens[span[1] - 1].end
-
     def is_remark(self, clause: Span) -> bool:
         """Return whether a clause names at most the system, and is about something around it."""
         stated_fields = {field for statement in self.in_clause(clause) for field in fields_of(statement)}
@@ -132,7 +125,7 @@ class _Story(Clauses):
         only_names_system = stated_fields <= {PRODUCT, TOPOLOGY, SERVICE, VIRTUAL, "component"}
         if not only_names_system or forms & _OF_THE_DESIGN:
             return False  # "the witness moves on Monday"
-        start, end = self.offsets(clause)
+        start, end = self.read.text.offsets(*clause)
         has_reference = _REFERENCE.search(self.read.words, start, end + 1)
         return bool(has_reference or forms & (word_list("surroundings") | _TIMES)) or self._is_repair(clause)
 
@@ -216,7 +209,7 @@ class _Story(Clauses):
     def _tells_of_past_or_future_move(self, clause: Span, todays_release: Span) -> bool:
         """Return whether a clause tells of a move that has no bearing on today's system."""
         question = self.read.words
-        start, end = self.offsets(clause)
+        start, end = self.read.text.offsets(*clause)
         rest_of_sentence = question[start:].partition(". ")[0]
         if _QUALIFIED.search(rest_of_sentence):
             return False  # "next year we move some to RHEL 10"

@@ -9,7 +9,7 @@ of the rewritten text, `_trace_words` carries that back to the typed words, and 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from enum import IntEnum, auto
 from itertools import pairwise
@@ -22,7 +22,7 @@ from supportable.ask.context.unrecognised import Unrecognised
 from supportable.ask.statements.extracting import Statements
 from supportable.ask.text.posts import asks, is_host_name
 from supportable.ask.text.text_form import asks_if_supported, opens_a_question
-from supportable.evidence.phrases.choosing import Span, Statement, places_in
+from supportable.evidence.phrases.choosing import Span, places_in
 from supportable.facts.programs import Program
 from supportable.language.words import find_expressions, is_everyday, is_part
 from supportable.redaction.text import SECRET
@@ -115,15 +115,12 @@ def _continues(first: Quotation, second: Quotation, typed: str) -> bool:
 
 def _list_uses(read: Statements, system: Resolved, unrecognised: Unrecognised) -> list[_Use]:
     """Return what became of each character of the text that was read."""
-    tokens = read.text.tokens
-
-    def offsets(places: Iterable[int]) -> list[Span]:
-        return [(tokens[place].start, tokens[place].end) for place in places]
+    offsets = read.text.list_offsets
 
     named = places_in((name.first, name.last) for name in read.text.names)
     releases = places_in((name.first, name.last) for name in read.text.names if name.has_release)
     cues = places_in(span for spans in read.cues.values() for span in spans)
-    statements = [statement for statement in (*read.found, *system.found, *read.rejected) if _says_something(statement)]
+    statements = [statement for statement in (*read.found, *system.found, *read.rejected) if fields_of(statement) or statement.denied]
     stating = places_in(statement.span for statement in statements)
     # A later layer overwrites an earlier one.
     layers = {
@@ -139,10 +136,6 @@ def _list_uses(read: Statements, system: Resolved, unrecognised: Unrecognised) -
         for start, end in spans:
             uses[start:end] = [use] * (end - start)
     return uses
-
-
-def _says_something(statement: Statement) -> bool:
-    return bool(fields_of(statement)) or statement.denied
 
 
 def _trace_words(typed: str, rewritten: str, uses: Sequence[_Use], taken_out: Mapping[str, _Use]) -> Iterator[_Word]:
@@ -181,13 +174,9 @@ def _split_clauses(typed: str) -> Iterator[_Clause]:
             is_asked = asks(bare)
         else:
             continues_question = is_asked and conjunction in JOINING
-            is_asked = continues_question or _reads_as_question(text)
+            is_asked = continues_question or asks(text) or opens_a_question(text) or asks_if_supported(text)
         previous = bare
         yield _Clause(opening.end(), opening.end() + len(bare), is_asked)
-
-
-def _reads_as_question(text: str) -> bool:
-    return asks(text) or opens_a_question(text) or asks_if_supported(text)
 
 
 def _quote_clause(typed: str, clause: _Clause, words: Sequence[_Word]) -> Iterator[Quotation]:

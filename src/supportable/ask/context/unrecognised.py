@@ -85,14 +85,15 @@ class _Question(NamedTuple):
 
 def unrecognised_in(read: Statements, system: Resolved) -> Unrecognised:
     """Return the words that gave no fact, neighbours together."""
-    tokens = read.text.tokens
-    doubtful = [(tokens[first].start, tokens[last - 1].end) for first, last in (*read.doubtful, *system.doubtful)]
+    doubtful = [read.text.offsets(*span) for span in (*read.doubtful, *system.doubtful)]
     doubtful += find_complaints(read)
     days = list(DAY.finditer(read.words))
     doubtful += [day.span() for day in days if not _dates_the_system(day, read)]
     blocking = [read.words[start:end] for start, end in doubtful]
     passed = []
-    strictness_by_sentence = _rate_sentences(read, system)
+    sentences = sentence_places(read.words)
+    question = _describe_question(read, system, sentences)
+    strictness_by_sentence = {sentence: _choose_strictness(read.words, sentence, question) for sentence in sentences}
     remarks = find_remarks(read)
     only_remarks = True
     unread_parts = _find_unread_parts(read, system, [*doubtful, *(day.span() for day in days)])
@@ -144,13 +145,12 @@ def _may_pass(words: str, sentence: str, strictness: _Strictness) -> bool:
 
 def _find_unread_parts(read: Statements, system: Resolved, doubtful: list[Span]) -> dict[Span, list[Span]]:
     """Return each word with those of its parts that gave no fact."""
-    text, tokens = read.words, read.text.tokens
-    understood = [(tokens[statement.first].start, tokens[statement.last - 1].end) for statement in read.found]
-    numbers: set[object] = set()
-    for statement in read.found:
-        numbers.update(value for value in statement.fields.values() if type(value) is int)
+    text = read.words
+    understood = [read.text.offsets(*statement.span) for statement in read.found]
+    values = [value for statement in read.found for value in statement.fields.values()]
+    numbers = {value for value in values if type(value) is int}
     excused = [*doubtful, *redundant_spans(text, understood, numbers=numbers - {0, 1}), *makers_before_products(text)]
-    excused += [(tokens[place].start, tokens[place].end) for place in read.accounted | system.accounted]
+    excused += read.text.list_offsets(read.accounted | system.accounted)
     words = list(re.finditer(r"\w+|[,;:.?!]", text))
     frames = find_expressions([word[0] for word in words], "frame")
     excused += [(words[first].start(), words[last - 1].end()) for first, last in frames if last - first > 1]
@@ -180,13 +180,6 @@ def _list_unread_parts(word: re.Match[str], read: Statements, excused: list[Span
                 break
 
 
-def _rate_sentences(read: Statements, system: Resolved) -> dict[Span, _Strictness]:
-    """Return which words of each sentence have to be recognised."""
-    sentences = sentence_places(read.words)
-    question = _describe_question(read, system, sentences)
-    return {sentence: _choose_strictness(read.words, sentence, question) for sentence in sentences}
-
-
 def _describe_question(read: Statements, system: Resolved, sentences: list[Span]) -> _Question:
     asking = [span for span in sentences if asks(read.words[slice(*span)])] or sentences
     words = " ".join(read.words[slice(*span)] for span in asking)
@@ -195,7 +188,8 @@ def _describe_question(read: Statements, system: Resolved, sentences: list[Span]
         offset = read.text.tokens[statement.first].start
         if any(start <= offset < end for start, end in asking):
             fields.update(statement.fields)
-    has_a_point = not all(map(_only_identifies, fields))
+    identifying = {field for field in fields if field in IDENTIFYING_FIELDS or field.endswith(("edition", "nodes", "hypervisor_version"))}
+    has_a_point = fields != identifying
     # With one fact alone, as in "Is this release supported?", the question may still refer to the whole text.
     fact_count = len(fields - {"workload.product", "nodes.virtual"})
     is_one_enough = END_OF_SUPPORT in read.cues or re.search(r"(?i)\bit\b", words) is not None
@@ -209,11 +203,6 @@ def _describe_question(read: Statements, system: Resolved, sentences: list[Span]
         names_own_system=fact_count > 1 or (fact_count == 1 and is_one_enough),
         is_about_whole_system=_is_about_whole_system(read, words, has_a_point=has_a_point),
     )
-
-
-def _only_identifies(field: str) -> bool:
-    """Return whether a field only says which system is meant."""
-    return field in IDENTIFYING_FIELDS or field.endswith(("edition", "nodes", "hypervisor_version"))
 
 
 def _choose_strictness(text: str, sentence: Span, question: _Question) -> _Strictness:

@@ -110,7 +110,7 @@ def find_origins(read: Statements) -> Iterator[Span]:
         has_target = clauses.has(range(origin.last, last), ("to", "onto", "into"))
         has_system = any(name.has_release and not first <= name.first < last for name in read.text.names)
         if has_system and not (states_more or has_target):
-            yield clauses.tokens[first].start, clauses.tokens[origin.last - 1].end
+            yield read.text.offsets(first, origin.last)
 
 
 def with_grammar(read: Statements, system: Resolved) -> Resolved:

@@ -43,10 +43,7 @@ class _Span(NamedTuple):
         return any(other.start < self.end and self.start < other.end for other in others)
 
     def is_inside_any(self, others: Sequence[_Span]) -> bool:
-        return any(other.contains(self) for other in others if other != self)
-
-    def contains(self, other: _Span) -> bool:
-        return self.start <= other.start and other.end <= self.end
+        return any(other.start <= self.start and self.end <= other.end for other in others if other != self)
 
 
 class _Mention(NamedTuple):
@@ -80,11 +77,7 @@ def _find_mentions(words: str) -> list[_Mention]:
     mentions = [_Mention(_Span(start, end), product) for start, end, product in products_named(words, text_of(words))]
     exact = [mention for mention in mentions if name_key(words[mention.span.start : mention.span.end]) != name_key(mention.product.maker)]
     makers = {mention.product.maker for mention in exact}
-    kept = []
-    for mention in mentions:
-        if mention in exact or mention.product.maker not in makers:
-            kept.append(mention)
-    return kept
+    return [mention for mention in mentions if mention in exact or mention.product.maker not in makers]
 
 
 def system_named(words: str) -> str:
@@ -95,7 +88,7 @@ def system_named(words: str) -> str:
     """
     words = _EAST_ASIAN.sub(" ; ", words)
     text = text_of(words)
-    makers = [_span_of_tokens(text, statement.first, statement.last) for statement in find_bare_makers(words, text, {})]
+    makers = [_Span(*text.offsets(*statement.span)) for statement in find_bare_makers(words, text, {})]
     if makers:
         return _name_with_makers(words, makers)
     mentions = [mention for mention in _find_mentions(words) if not mention.product.fact]
@@ -108,10 +101,6 @@ def system_named(words: str) -> str:
     return ", ".join(dict.fromkeys(names))
 
 
-def _span_of_tokens(text: Text, first: int, last: int) -> _Span:
-    return _Span(text.tokens[first].start, text.tokens[last - 1].end)
-
-
 def _find_kinds(words: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
     """Find the kinds of product, such as "antivirus", that are not part of a product's name."""
     kinds = (_Span(start, end) for start, end, _ in kinds_in(words, text))
@@ -121,13 +110,10 @@ def _find_kinds(words: str, text: Text, products: Sequence[_Span]) -> list[_Span
 def _find_parts(words: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
     """Find the application, operating system, platform and cluster software, each with the release that is written beside it."""
     chosen = _choose_names(words, text, products)
-    names = (_span_of_tokens(text, name.first, name.last) for name in text.names)
+    names = (_Span(*text.offsets(name.first, name.last)) for name in text.names)
     outside_products = [name for name in names if not name.overlaps_any(products)]
-    parts = []
-    for whole in _join_neighbours(outside_products, words):
-        if any(whole.start <= name.start < whole.end for name in chosen):
-            parts.append(whole)
-    return parts
+    wholes = _join_neighbours(outside_products, words)
+    return [whole for whole in wholes if any(whole.start <= name.start < whole.end for name in chosen)]
 
 
 def _choose_names(words: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
@@ -136,7 +122,7 @@ def _choose_names(words: str, text: Text, products: Sequence[_Span]) -> list[_Sp
     taken: dict[str, object] = {}
     most_exact_first = sorted(text.names, key=lambda name: (len(name.meanings) > 1, -len(name.meanings[0]) - len(name.implied)))
     for name in most_exact_first:
-        span = _span_of_tokens(text, name.first, name.last)
+        span = _Span(*text.offsets(name.first, name.last))
         facts = {field: value for field, value in name.meanings[0].items() if field.startswith(_PARTS_OF_A_SYSTEM)}
         adds_a_fact = bool(facts.keys() - taken.keys())
         conflicts = any(taken.get(field, value) != value for field, value in facts.items())

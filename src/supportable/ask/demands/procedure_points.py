@@ -82,14 +82,11 @@ def _find_supports_point(predicate: Sequence[str], circumstances: Sequence[str])
     if "cooperate" in lists_in(topic[:1]):
         return Point.ASSISTS_WITH_VENDOR if _names_vendor(topic[1:]) else None
     # "Help us migrate" and "help with Acme" are not about an issue with the vendor's own product.
-    is_other_task = predicate[0] in ("help", "assist") and bool(topic) and not _introduces_issue(topic[0])
+    introduces_issue = not topic or topic[0] in ("with", "on", "before", "without") or "troubleshoot" in lists_with(topic[0])
+    is_other_task = predicate[0] in ("help", "assist") and not introduces_issue
     if is_other_task or _names_vendor(topic):
         return None
     return Point.HELP_ENDS if is_later_stage or "cause" in rest else Point.HELPS
-
-
-def _introduces_issue(word: str) -> bool:
-    return word in ("with", "on", "before", "without") or "troubleshoot" in lists_with(word)
 
 
 def _engages_vendor(predicate: Sequence[str]) -> bool:

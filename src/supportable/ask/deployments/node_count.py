@@ -76,18 +76,14 @@ def _counts_again(read: Statements, count: Statement) -> bool:
 
 def _words_around(read: Statements, statement: Statement) -> tuple[str, str]:
     """Return a few words before a statement, and a few after it."""
-    start, end = read.text.tokens[statement.first].start, read.text.tokens[statement.last - 1].end
+    start, end = read.text.offsets(*statement.span)
     return read.words[max(0, start - _NEARBY) : start], read.words[end : end + _NEARBY]
 
 
 def _outside_mixes(found: Sequence[Statement]) -> list[Statement]:
     """Leave out the statements between two kinds of node. In "one node A, two nodes B", the "two" does not count all nodes."""
     mixes = [statement for statement in found if statement.differ and statement.phrase is None]
-    outside = []
-    for statement in found:
-        if not any(mix.first < statement.first < mix.last for mix in mixes):
-            outside.append(statement)
-    return outside
+    return [statement for statement in found if not any(mix.first < statement.first < mix.last for mix in mixes)]
 
 
 def _find_numbers(found: Sequence[Statement], key: str) -> list[tuple[int, Statement]]:

@@ -30,7 +30,7 @@ from supportable.ask.deployments.system_building import System, build_system
 from supportable.ask.statements.extracting import Statements, statements_in
 from supportable.ask.text.asked_dates import DAY, find_open_dates, time_asked
 from supportable.ask.text.bare_releases import family_name
-from supportable.ask.text.posts import asks, clean_post, sentence_places
+from supportable.ask.text.posts import asks, clean_post, sentence_places, sentences_of
 from supportable.ask.text.spelling import correct_typos, typos_in
 from supportable.ask.text.text_form import Form
 from supportable.evidence.names.typed_secrets import redact_typed
@@ -91,6 +91,11 @@ class Parsed(NamedTuple):
     def deployment(self) -> Deployment:
         """The deployment of the first system."""
         return self.systems[0].deployment
+
+    @property
+    def asking_sentences(self) -> list[str]:
+        """The sentences of the text that ask something."""
+        return list(filter(asks, sentences_of(self.text)))
 
     def dated_question(self, question: PolicyQuery) -> PolicyQuery:
         """Return the question with the date that the text asks about."""

@@ -27,9 +27,7 @@ _ADDS = re.compile(
 def find_rival_product(deployment: Deployment, parsed: Parsed) -> Interpretation | None:
     """Return the warning that stands for the first phrase which names a rival."""
     views = [_list_named_products(deployment, view) for view in deployment.member_views()]
-    for phrase in parsed.deployment.words:
-        if phrase.implied:
-            continue
+    for phrase in parsed.deployment.typed_phrases:
         said = _list_said(phrase)
         replaced = frozenset.intersection(*(restate(view, said).outdated for view in views))
         # A machine has one operating system and one hypervisor, so another of these is a correction unless the words add it.

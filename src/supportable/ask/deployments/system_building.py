@@ -87,7 +87,9 @@ def build_system(
     mixes = [statement for statement in system.found if statement.differ]
     stated = list(_list_stated(system.found, read.about))
     confirmed = [_Sourced(own.words, own.facts) for own in repeated if own.facts]
-    named = _list_named_facts(stated, mixes, confirmed)
+    named = [entry.facts for entry in stated]
+    named += [kind for statement in mixes for kind in statement.differ]
+    named += [entry.facts for entry in confirmed]
 
     implied = _infer(read, system, named, count, unreleased)
     inferred = _list_implied_facts(implied, names_a_system=bool(any(named) or implied.candidates or count.number))
@@ -109,12 +111,13 @@ def build_system(
     read_items += _record_unrecognised(read, [*unread, *unrecognised.words], named)
     read_items += _list_doubts(read, system, sourced, confirmed)
 
+    clauses_alone = [entry.alone for entry, _ in implied.entries if entry.alone is not None]
     described = System(
         deployment=assemble(QUESTION, [*read_items, *programs])._replace(from_question=True),
         label=_join_label(system.label),
         candidates=implied.candidates,
         conditions=(*_assume_implied_version(stated), *_assume_provisos(implied)),
-        alone=_clauses_of_product_alone(implied),
+        alone=tuple(chain.from_iterable(clauses_alone)) if clauses_alone else None,
     )
     return described, unrecognised
 
@@ -135,14 +138,6 @@ def _list_stated(found: Sequence[Statement], about: Fields) -> Iterator[_Stated]
         if new:
             given_fields |= new.keys() - {ORDINARY_PARTS}
             yield _Stated(statement, new)
-
-
-def _list_named_facts(stated: Sequence[_Stated], mixes: Sequence[Statement], confirmed: Sequence[_Sourced]) -> list[Fields]:
-    """Return all facts that the words name, including those of each kind of node in a mixed cluster."""
-    named = [entry.facts for entry in stated]
-    named += [kind for statement in mixes for kind in statement.differ]
-    named += [entry.facts for entry in confirmed]
-    return named
 
 
 def _infer(read: Statements, system: Resolved, named: Sequence[Fields], count: NodeCount, unreleased: Collection[str]) -> Implied:
@@ -225,11 +220,7 @@ def _list_owners(field: str, nodes: Sequence[str]) -> Sequence[str | None]:
 def _with_components(read_items: Sequence[_ReadItem], read: Statements, found: Sequence[Statement]) -> list[_ReadItem]:
     """Add the third-party components to the observations, described by their kind instead of the facts they imply."""
     components = {read.written(*statement.span): statement.component for statement in found if statement.component}
-    kept: list[_ReadItem] = []
-    for item in read_items:
-        is_replaced = isinstance(item, Interpretation) and item.words in components
-        if not is_replaced:
-            kept.append(item)
+    kept = [item for item in read_items if not (isinstance(item, Interpretation) and item.words in components)]
     for words, entry in components.items():
         source = Source(USER_INPUT, None, words)
         kept += [*entry.found.observations(source), entry.interpretation(words, source)]
@@ -304,8 +295,3 @@ def _assume_provisos(implied: Implied) -> Iterator[Assumption]:
     for entry, facts in implied.entries:
         if entry.provided:
             yield condition(entry.provided, why="The question does not say so.", fields=tuple(facts))
-
-
-def _clauses_of_product_alone(implied: Implied) -> tuple[str, ...] | None:
-    lists = [entry.alone for entry, _ in implied.entries if entry.alone is not None]
-    return tuple(chain.from_iterable(lists)) if lists else None

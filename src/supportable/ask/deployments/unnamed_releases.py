@@ -54,8 +54,7 @@ def describe_any_release(field: str, family: str) -> str:
 
 def assume_current_release(deployment: Deployment, as_of: str) -> Iterator[Assumption]:
     """Yield the condition for an application or a cluster of hosts that was judged alone, without trying its releases."""
-    derived = derive(deployment, for_answer=True)
-    known = {**derived.values, **(derived.nodes[0].values if derived.nodes else {})}
+    known = derive(deployment, for_answer=True).node_views()[0]
     product = str(known.get(PRODUCT))
     if releases := FIELDS[RELEASE].family(product):
         if RELEASE not in known and not is_in_support(RELEASE, releases[0], as_of):

@@ -90,8 +90,8 @@ def _propose_targets(before: Parsed, levels: tuple[str, ...], target: str) -> It
     The target may lack the first words of the release, so more and more of them are kept: "SP7", "SLES SP7", "SLES 15 SP7".
     """
     places = []
-    for phrase in before.deployment.words:
-        if phrase.implied or dict(phrase.fields).keys().isdisjoint(levels):
+    for phrase in before.deployment.typed_phrases:
+        if dict(phrase.fields).keys().isdisjoint(levels):
             continue
         found = re.search(rf"(?<!\w){re.escape(phrase.words)}(?!\w)", before.text)
         if found:

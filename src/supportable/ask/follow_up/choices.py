@@ -16,7 +16,6 @@ from supportable.facts.short_term import long_term_only
 from supportable.policy.tables.choices import Choice, choices_of
 
 _OF_APPLICATION = (RELEASE, NODE_RELEASE)
-_NONE = "none"
 _NEWEST = 4
 """This many releases of each family are offered before the older ones."""
 
@@ -51,9 +50,9 @@ def has_options(field: str) -> bool:
 
 def _name_choices(field: str, values: Iterable[str], text_of_none: str = "") -> tuple[Choice, ...]:
     """Return a choice for each value, and one for `none` if that has a text."""
-    texts = {value: _NONE if value == _NONE else name_of(field, value) for value in values}
+    texts = {value: value if value == "none" else name_of(field, value) for value in values}
     if text_of_none:
-        texts[_NONE] = text_of_none
+        texts["none"] = text_of_none
     return tuple(Choice(text, {field: value}) for value, text in texts.items())
 
 

@@ -14,7 +14,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.answer.evaluation.questions import IDENTITY
+from supportable.answer.evaluation.questions import asks_for_identity
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.answer.judgement import Judgement
 from supportable.answer.notes.hints import how_to_find
@@ -45,7 +45,6 @@ from supportable.verdict.judge import Finding
 
 AS_HOSTS: Answers = {"nodes.hypervisor_host": True, "nodes.virtual": False, SYSTEM: "none"}
 """The answers which say that the nodes are a hypervisor's hosts, not its guests."""
-_IDENTITY = tuple(identity.field for identity in IDENTITY)
 
 _YES = ("yes", "y")
 _YES_OR_NO = (*_YES, "no", "n")
@@ -182,8 +181,7 @@ def _read_sentence(text: str, known: Mapping[str, Value]) -> dict[str, Value | N
     has_other_lists = bool(deployment.listings.keys() - {NODES})
     if not is_fully_read or not are_alike or has_other_lists:
         return {}
-    typed = [phrase for phrase in deployment.words if not phrase.implied]
-    facts = {field: value for phrase in typed for field, value in phrase.fields}
+    facts = dict(deployment.typed_facts)
     if deployment.node_list.complete and len(deployment.nodes) > 1:
         facts[NODES] = len(deployment.nodes)
     return _as_answers(facts)
@@ -322,7 +320,7 @@ def _remaining_questions(answer: Answer, known: Mapping[str, Value | Absence], a
 
 def _list_opening_questions(answer: Answer, known: Mapping[str, Value | Absence]) -> Iterator[OpenQuestion]:
     """Yield the questions to ask before the operating system and cluster software, because they narrow those down."""
-    if answer.only_rule is None and any(question.fields[0] in _IDENTITY for question in answer.questions):
+    if answer.only_rule is None and asks_for_identity(answer.questions):
         yield from (OpenQuestion(entry.text, (entry.field,), "") for entry in asked_first() if fits(entry.when, known))
 
 

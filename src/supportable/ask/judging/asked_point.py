@@ -24,9 +24,7 @@ _PLATFORM_FIELDS = frozenset({"cluster.service", "nodes.hypervisor", "nodes.hype
 
 def point_of(deployment: Deployment) -> set[str]:
     """Return the fields that a question states beyond the products and their releases."""
-    typed = [words for words in deployment.words if not words.implied]
-    stated = {field for words in typed for field, _ in words.fields}
-    return stated - SUBJECT_FIELDS - _PLATFORM_FIELDS
+    return deployment.typed_facts.keys() - SUBJECT_FIELDS - _PLATFORM_FIELDS
 
 
 def put_point_first(decision: Decision, deployment: Deployment, packs: Sequence[Compiled]) -> Decision:

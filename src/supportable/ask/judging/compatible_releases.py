@@ -14,7 +14,7 @@ from supportable.answer.coverage.completeness import predates_a_release
 from supportable.answer.decision import Decision
 from supportable.answer.evaluation.context import Context
 from supportable.answer.evaluation.judged import ClauseOutcome
-from supportable.answer.evaluation.required_questions import can_answer, fields_required
+from supportable.answer.evaluation.required_questions import product_on_system, would_answer
 from supportable.answer.parts import PassedCheck
 from supportable.answer.points import ListedRelease, Pairings
 from supportable.answer.problems.listed_pairs import describe_pairs, pairs_of
@@ -29,16 +29,10 @@ from supportable.facts.short_term import long_term_only
 from supportable.policy.engine.clauses import matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, UNKNOWN_BUT_HARMLESS, Compiled
 from supportable.policy.engine.life_cycle_rules import life_cycle_parts
-from supportable.policy.tables.required_questions import RequiredQuestion, required_questions
 
 _OF_A_PAIR = ("product", "release", "service_pack", "cumulative_update", "workload.version", "topology", "cluster.service")
 """The endings of the fields that describe a pair."""
 _QUESTION_SOURCE = Source("(asked)")
-
-
-def product_on_system() -> RequiredQuestion:
-    """Return the question whether a release of a product runs on a system."""
-    return next(needed for needed in required_questions() if needed.id == "product-on-system")
 
 
 def compatible_releases(
@@ -83,12 +77,8 @@ def compatible_releases(
 def _states_only_a_pair(deployment: Deployment, *, may_state_edition: bool) -> bool:
     """Return whether all typed words describe the pair. With more facts, each release needs a full check."""
     endings = (*_OF_A_PAIR, "edition") if may_state_edition else _OF_A_PAIR
-    for words in deployment.words:
-        if words.implied:
-            continue
-        if not words.fields or not all(name.endswith(endings) for name, _ in words.fields):
-            return False
-    return True
+    is_all_read = all(phrase.fields for phrase in deployment.typed_phrases)
+    return is_all_read and all(field.endswith(endings) for field in deployment.typed_facts)
 
 
 def _judge_pairs(
@@ -105,7 +95,8 @@ def _judge_pairs(
                 continue
             outcome = next(iter(by_edition.values()))
             editions[value] = tuple(name_of(SYSTEM_EDITION, edition) for edition in by_edition)
-        if outcome.code == CODE_TRUE or not _is_unreleased(asked_field, candidate, packs):
+        is_unreleased = outcome.code != CODE_TRUE and asked_field in find_early_fields(_context_for(candidate, packs).run(candidate))
+        if not is_unreleased:
             by_release[value] = outcome
     return by_release, editions
 
@@ -144,7 +135,7 @@ def _find_deciding_rule(deployment: Deployment, packs: Iterable[Compiled]) -> Cl
 
 
 def _is_about_pairs(outcome: ClauseOutcome) -> bool:
-    return can_answer(product_on_system(), outcome.clause, outcome.pack)
+    return would_answer(product_on_system(), outcome)
 
 
 def _waits_for_update(judged: ClauseOutcome, settled: WithDefaults) -> bool:
@@ -168,10 +159,6 @@ def _judge_editions(deployment: Deployment, packs: Sequence[Compiled]) -> dict[s
     return by_edition
 
 
-def _is_unreleased(field: str, deployment: Deployment, packs: Sequence[Compiled]) -> bool:
-    return field in find_early_fields(_context_for(deployment, packs).run(deployment))
-
-
 def _context_for(deployment: Deployment, packs: Iterable[Compiled]) -> Context:
     return Context(known=deployment, involved=(), packs=tuple(compiled for compiled in packs if compiled.skipped is None), waived={})
 
@@ -180,7 +167,7 @@ def _has_ended(field: str, deployment: Deployment, packs: Iterable[Compiled]) ->
     """Whether the release in this field is past its life cycle."""
     context = _context_for(deployment, life_cycle_parts(packs))
     failed = (outcome for outcome in context.run(deployment) if outcome.code == CODE_FALSE and outcome.can_lower_status)
-    return any(field in fields_required(outcome.clause, outcome.pack) for outcome in failed)
+    return any(field in outcome.required for outcome in failed)
 
 
 def _decide(
@@ -199,12 +186,12 @@ def _decide(
     """
     families = {family_of(value, field) for value, judged in found.items() if judged.code == CODE_TRUE}
     listed, ruled_out, passed = [], [], []
-    for value, (clause, pack, code) in found.items():
+    for value, rule in found.items():
         name = name_of(field, value)
-        if code == CODE_TRUE:
+        if rule.code == CODE_TRUE:
             listed.append(ListedRelease(name, editions.get(value, ()), has_ended=value in ended))
-            passed.append(PassedCheck(pack.issuer, clause.id, f"{name}: listed in {pack.document(clause.citation.document).title}."))
-        elif code == CODE_FALSE and family_of(value, field) in families:
+            passed.append(PassedCheck(rule.pack.issuer, rule.clause.id, f"{name}: listed in {rule.document.title}."))
+        elif rule.code == CODE_FALSE and family_of(value, field) in families:
             ruled_out.append(name)
     point = Pairings(beside, tuple(listed), tuple(ruled_out), rows)
     if not listed:

@@ -95,7 +95,7 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
     if whole.findings and whole.findings[0].clause not in {rule.clause.id for rule in rules}:
         return None
 
-    of_release = [rule for rule in rules if _is_about_whole_release(rule)]
+    of_release = [rule for rule in rules if not rule.clause.part_of and not rule.is_about_minor_updates]
     if not of_release:
         # Other rules may still say whether it is supported.
         if whole.findings or asks_if_supported(question):
@@ -148,13 +148,9 @@ def decide_lone_program(deployment: Deployment, engine: Engine) -> Decision | No
     return decision._replace(status=SUPPORTED, supporting=program.issuers, expiry=next(iter(whole.ends), None))
 
 
-def _is_about_whole_release(rule: ClauseOutcome) -> bool:
-    return not rule.clause.part_of and not rule.is_about_minor_updates
-
-
 def _find_lone_release(deployment: Deployment, allowed: tuple[str, ...]) -> Interpretation | None:
     """Return the words that name a release, unless the question has another product, or a field without an `allowed` ending."""
-    typed = [phrase for phrase in deployment.words if not phrase.implied]
+    typed = deployment.typed_phrases
     facts = [fact for phrase in typed for fact in phrase.fields]
     present = {field for field, value in facts if value is not ABSENT}
     fields = {field for field in present if not field.startswith(USES)}
@@ -260,13 +256,10 @@ def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: Assessme
     if node.get(service_pack_field) == 0 and any(row.narrowed_by for row in table_rows):
         # "SQL Server 2016 RTM" ended years before SQL Server 2016 did, so the name must tell them apart.
         name = point_release_name(node) or f"{name} (no service pack)"
-    source = find_release_page(rule, deployment, [None]) or rule.pack.document(rule.clause.citation.document).address
-    cycle = LifeCycle(release=name, phases=tuple(phases), condition=condition, successor="", source=source)
-
-    successor = longest_lasting(field, node, whole.as_of)
-    if successor and regular.until and successor.until > regular.until:
-        return cycle._replace(successor=successor.name)
-    return cycle
+    source = find_release_page(rule, deployment, [None]) or rule.document.address
+    later = longest_lasting(field, node, whole.as_of)
+    successor = later.name if later and regular.until and later.until > regular.until else ""
+    return LifeCycle(release=name, phases=tuple(phases), condition=condition, successor=successor, source=source)
 
 
 def _correct_regular_phase(phases: Sequence[Phase], past_end: Problem | None, coming_end: EndDate | None) -> Phase:

@@ -29,7 +29,7 @@ from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import ABSENT, Known
 from supportable.facts.fields import USES
-from supportable.policy.engine.clauses import Clause, fields_read
+from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 from supportable.policy.engine.topics import topics_of
 
@@ -88,8 +88,7 @@ def product_alone(system: System, unanswered: Decision, engine: Engine) -> Decis
     judgement = engine.judged(system.deployment)
     context = context_of(judgement)
     settled = apply_defaults(context)
-    all_packs = [pack for verdict in judgement.verdicts for pack in verdict.packs]
-    packs = tuple(pack for pack in all_packs if pack.skipped is None)
+    packs = tuple(pack for pack in judgement.packs if pack.skipped is None)
     outcomes = Context(known=settled.deployment, involved=(), packs=packs, waived={}).run(settled.deployment)
     # A clause that is `part_of` another is the rule for one topic, such as BitLocker. These come first.
     product_clauses = system.alone or ()
@@ -102,7 +101,7 @@ def product_alone(system: System, unanswered: Decision, engine: Engine) -> Decis
         return None
 
     passed = holding + [outcome for outcome in settled.judged if outcome.code == CODE_TRUE]
-    checked = {field for outcome in passed for field in fields_read(outcome.clause, outcome.pack.matrices)}
+    checked = {field for outcome in passed for field in outcome.fields}
     present = [field for field, value in stated_facts(system.deployment).items() if value is not ABSENT]
     stated = {field for field in present if not field.startswith(USES)}
     stated |= topics_of(system.deployment)
@@ -137,5 +136,5 @@ def _rules_out(outcome: ClauseOutcome, stated: set[str]) -> bool:
         return False
     if outcome.code != CODE_UNKNOWN:
         return outcome.code == CODE_FALSE
-    read = stated.intersection(fields_read(outcome.clause, outcome.pack.matrices))
+    read = stated.intersection(outcome.fields)
     return outcome.clause.life_cycle and any(field.endswith(("release", "version")) for field in read)

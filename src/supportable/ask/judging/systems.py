@@ -26,7 +26,7 @@ from supportable.answer.details import add_details
 from supportable.answer.evaluation.context import context_of
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.evaluation.questions import is_known
-from supportable.answer.evaluation.required_questions import can_answer, fields_required
+from supportable.answer.evaluation.required_questions import can_answer, fields_required, product_on_system
 from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.make import with_asides
 from supportable.answer.parts import Assumption, OpenQuestion
@@ -36,7 +36,6 @@ from supportable.answer.problems.trying import supposing, try_value
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import decide
 from supportable.ask.judging.candidates import combine_releases, combine_values
-from supportable.ask.judging.compatible_releases import product_on_system
 from supportable.ask.text.bare_releases import family_name
 from supportable.evidence.names import name_of
 from supportable.evidence.phrases.implied import Candidates

@@ -24,7 +24,7 @@ from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.coverage.other_systems import find_system_without_release, other_systems
 from supportable.answer.decision import Decision
 from supportable.answer.evaluation.context import context_of
-from supportable.answer.evaluation.questions import IDENTITY
+from supportable.answer.evaluation.questions import asks_for_identity
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS, fields_required
 from supportable.answer.judgement import Judgement
 from supportable.answer.parts import Rule
@@ -42,7 +42,7 @@ from supportable.facts.fact import ABSENT, Interpretation
 from supportable.facts.fields import FIELDS, topics_in
 from supportable.language.phrases import END_OF_SUPPORT
 from supportable.language.tokens import NUMBERS
-from supportable.policy.engine.clauses import Clause, Pack, fields_in, fields_read
+from supportable.policy.engine.clauses import Clause, Pack, fields_in
 from supportable.policy.engine.compile import CODE_TRUE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, Compiled
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.question import PolicyQuery
@@ -56,7 +56,6 @@ UNREAD_SHARE = 0.4
 """The share of a rule's score that must come from unrecognised words for the rule to be the question's real subject."""
 
 _CLAUSE_END = re.compile(r"[,;:.?!] ")
-_IDENTITY = frozenset(question.field for question in IDENTITY)
 
 
 class Asked(NamedTuple):
@@ -101,7 +100,7 @@ def doubt_about(asked: Asked) -> Doubt | None:
         return Doubt.OTHER_POINT
     if asked.parsed.form is not Form.INVENTORY and _ignores_part_of_question(decision, asked.judgement):
         return Doubt.NOT_JUDGED
-    if decision.status == NOT_COVERED and _asks_for_identity(decision):
+    if decision.status == NOT_COVERED and asks_for_identity(decision.questions):
         return Doubt.UNASKED_GAP
     if decision.status == NOT_COVERED and _is_ruled_out_by_closest_rule(asked):
         return Doubt.OTHER_POINT
@@ -134,13 +133,13 @@ def is_about_system(asked: Asked) -> bool:
     withholding = [quotation for quotation in parsed.quotations if quotation.withholds]
     if not any(quotation.is_asked for quotation in withholding):
         return bool(withholding)
-    asking = _asking_sentences(parsed) or [parsed.text]
+    asking = parsed.asking_sentences or [parsed.text]
     return all(map(asks_if_supported, asking)) and not _is_unread_the_point(asked)
 
 
 def _is_unread_the_point(asked: Asked) -> bool:
     """Return whether the closest rule for the system's products may be about the unread words."""
-    closest = _list_closest(asked)
+    closest = [hit for hit in asked.found.hits[:CLOSEST] if hit.rule.applies is not False]
     if not closest:
         return False
     if asked.decision.words.ambiguous:
@@ -149,21 +148,13 @@ def _is_unread_the_point(asked: Asked) -> bool:
     return _has_most_terms(closest[0], asked.decision.words.not_understood, asked)
 
 
-def _list_closest(asked: Asked) -> list[Hit]:
-    return [hit for hit in asked.found.hits[:CLOSEST] if hit.rule.applies is not False]
-
-
 def _has_most_terms(hit: Hit, unread: Sequence[str], asked: Asked) -> bool:
     """Return whether a rule has most of those unread words that occur in any rule."""
     searched = (*asked.found.query.words, *asked.found.query.name_words)
     unread_words = [word for word in words_of(" ".join(unread)) if word in searched]
-    rules_by_term = []
-    for word in unread_words:
-        if word in NUMBERS or word.isdigit():
-            continue
-        rules = asked.rule_index.scores((word,))
-        if rules:
-            rules_by_term.append(rules)
+    terms = [word for word in unread_words if word not in NUMBERS and not word.isdigit()]
+    scores = (asked.rule_index.scores((term,)) for term in terms)
+    rules_by_term = [rules for rules in scores if rules]
     matching = sum(hit.number in rules for rules in rules_by_term)
     return 2 * matching > len(rules_by_term)
 
@@ -184,13 +175,13 @@ def _has_other_point(asked: Asked) -> bool:
         return True
     if decision.status == SUPPORTED and _yes_misses_the_question(decision, parsed):
         return True  # "How do I install a RHEL 9 cluster?"
-    if decision.status == OPEN and _asks_for_identity(decision) and not decision.doubts:
+    if decision.status == OPEN and asks_for_identity(decision.questions) and not decision.doubts:
         return _is_identity_beside_the_point(asked)
 
     # In a long post, "Is that supported?" may refer to any word of the surrounding text, so none may have been ignored.
     # A question that itself names a part of the system is safe.
     has_ignored_words = is_long_post and bool(parsed.passed_over) and not parsed.only_remarks_unread
-    asking = _asking_sentences(parsed)
+    asking = parsed.asking_sentences
     return has_ignored_words and not any(_occurs_in(phrase, asking) for phrase in typed_phrases)
 
 
@@ -210,7 +201,7 @@ def _is_identity_beside_the_point(asked: Asked) -> bool:
     decision, parsed = asked.decision, asked.parsed
     if asked.found.query.is_long_post or (parsed.passed_over and not decision.stack):
         return True
-    asking = _asking_sentences(parsed)
+    asking = parsed.asking_sentences
     # An end of support answers a question that names nothing but the release.
     asks_for_support = END_OF_SUPPORT in parsed.cues or all(map(asks_if_supported, asking))
     is_answered = asks_for_support and decision.depends_on_purchase and not point_of(parsed.deployment)
@@ -219,7 +210,7 @@ def _is_identity_beside_the_point(asked: Asked) -> bool:
 
 def _yes_misses_the_question(decision: Decision, parsed: Parsed) -> bool:
     """Return whether a text asks something that "supported" does not answer, or asks about another system."""
-    asking = _asking_sentences(parsed)
+    asking = parsed.asking_sentences
     questions = asking or list(filter(opens_a_question, sentences_of(parsed.text)))
     if questions and decision.about != POINT:
         has_point = bool(point_of(parsed.deployment))
@@ -232,10 +223,6 @@ def _yes_misses_the_question(decision: Decision, parsed: Parsed) -> bool:
     return any(_occurs_in(part, asking) for part in parsed.left_out)
 
 
-def _asking_sentences(parsed: Parsed) -> list[str]:
-    return [sentence for sentence in sentences_of(parsed.text) if asks(sentence)]
-
-
 def _occurs_in(words: str, sentences: Sequence[str]) -> bool:
     return any(words in sentence for sentence in sentences)
 
@@ -243,10 +230,6 @@ def _occurs_in(words: str, sentences: Sequence[str]) -> bool:
 def _clauses_of(packs: Sequence[Compiled]) -> Iterator[Clause]:
     for compiled in packs:
         yield from compiled.pack.clauses
-
-
-def _asks_for_identity(decision: Decision) -> bool:
-    return any(question.fields[0] in _IDENTITY for question in decision.questions)
 
 
 def _is_ruled_out_by_closest_rule(asked: Asked) -> bool:
@@ -264,7 +247,7 @@ def _is_ruled_out_by_closest_rule(asked: Asked) -> bool:
 def _rests_on_later_source(asked: Asked) -> bool:
     """Return whether a question is about an unchecked rule that is newer than the date asked about; it may have said no then."""
     best = _best_for_the_products(asked.found)
-    if best is None or best.rule.clause in _rules_used(asked.decision) or not _asking_sentences(asked.parsed):
+    if best is None or best.rule.clause in _rules_used(asked.decision) or not asked.parsed.asking_sentences:
         return False
     has_condition_to_check = any(clause.id == best.rule.clause and clause.judged for clause in _clauses_of(asked.compiled))
     if has_condition_to_check:
@@ -299,24 +282,16 @@ def _ignores_part_of_question(decision: Decision, judgement: Judgement) -> bool:
         return False
     stated = stated_facts(judgement.deployment)
     denied = {topic for topic in topics_in(stated) if stated[topic] is False}
-    if denied and not denied <= _restricted_topics(judgement):
+    # A rule that `caps` lowers the level of support.
+    topic_rules = (rule for compiled in judgement.packs for rule in compiled.pack.topic_rules)
+    restricted = (rule.uses for rule in topic_rules if rule.caps)
+    if denied and denied.difference(*restricted):
         return True
     features = [phrase for phrase in judgement.deployment.words if _states_a_feature(phrase, stated)]
     if not features:
         return False
     checked = _checked_fields(decision, judgement)
     return any(checked.isdisjoint(dict(phrase.fields)) for phrase in features)
-
-
-def _restricted_topics(judgement: Judgement) -> set[str]:
-    """Return the topics that lower the level of support by some rule."""
-    topics: set[str] = set()
-    for verdict in judgement.verdicts:
-        for compiled in verdict.packs:
-            for rule in compiled.pack.topic_rules:
-                if rule.caps:
-                    topics.update(rule.uses)
-    return topics
 
 
 def _states_a_feature(phrase: Interpretation, stated: Mapping[str, object]) -> bool:
@@ -328,11 +303,8 @@ def _checked_fields(decision: Decision, judgement: Judgement) -> set[str]:
     """Return the fields that the passed clauses read, apart from those that only say what the system is."""
     # Where releases were tried, a clause that may apply is enough.
     codes = (CODE_TRUE,) if decision.about == ONE_SYSTEM else (CODE_TRUE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS)
-    fields: set[str] = set()
-    for clause, pack, code in apply_defaults(context_of(judgement)).judged:
-        if code in codes:
-            fields.update(fields_read(clause, pack.matrices))
-    return fields.difference(IDENTIFYING_FIELDS)
+    passed = [rule for rule in apply_defaults(context_of(judgement)).judged if rule.code in codes]
+    return {field for rule in passed for field in rule.fields}.difference(IDENTIFYING_FIELDS)
 
 
 def unused_rule_asked(asked: Asked) -> Rule | None:
@@ -346,7 +318,7 @@ def unused_rule_asked(asked: Asked) -> Rule | None:
     if searched.hits and searched.hits[0].rule.clause in in_stack:
         searched = searched._replace(hits=searched.hits[1:])
     best = _best_for_the_products(searched)
-    if best is None or best.rule.clause in _rules_used(decision) or not _asking_sentences(parsed):
+    if best is None or best.rule.clause in _rules_used(decision) or not parsed.asking_sentences:
         return None
     # Score the rule again, with only the words that neither describe the system nor ask for a verdict, as "supported" does.
     system_text = " ".join(phrase.words for phrase in parsed.deployment.words)
@@ -385,7 +357,7 @@ def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
     In a short text they do, unless a noun was misread. A long post must state their facts about the writer's own system.
     """
     parsed, searched = asked.parsed, asked.found
-    if any(_occurs_in(day, _asking_sentences(parsed)) for day in parsed.unreadable_dates):
+    if any(_occurs_in(day, parsed.asking_sentences) for day in parsed.unreadable_dates):
         return ()
     clauses = {clause.id: (clause, pack.pack) for pack in asked.compiled for clause in pack.pack.clauses}
     unread = set(words_of(" ".join((*asked.decision.words.not_understood, *parsed.passed_over))))
@@ -452,7 +424,7 @@ def _is_misread(finding: Problem, asked: Asked) -> bool:
     noun = _find_only_cause(finding, asked.parsed)
     if noun is None or noun not in (*query.words, *query.name_words):
         return False
-    if not _asking_sentences(asked.parsed) or any(hit.rule.clause == finding.rule for hit in closest):
+    if not asked.parsed.asking_sentences or any(hit.rule.clause == finding.rule for hit in closest):
         return False
     terms = {*query.words, *query.name_words, *query.synonyms} - word_list("verdict")
     rules_by_term = {term: asked.rule_index.scores((term,)).keys() for term in terms}
@@ -468,10 +440,7 @@ def _is_misread(finding: Problem, asked: Asked) -> bool:
 
 def _find_only_cause(finding: Problem, parsed: Parsed) -> str | None:
     """Return the word on which a finding rests, if there is only one besides the names of products."""
-    product_names = set()
-    for phrase in parsed.deployment.words:
-        if any(field in IDENTIFYING_FIELDS for field, _ in phrase.fields):
-            product_names.add(phrase.words)
+    product_names = {phrase.words for phrase in parsed.deployment.words if not dict(phrase.fields).keys().isdisjoint(IDENTIFYING_FIELDS)}
     cited = [words for words in _list_cited_words(finding) if words not in product_names]
     causes = set(words_of(" ".join(cited))) - word_list("stop")
     if len(causes) != 1:

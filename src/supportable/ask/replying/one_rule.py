@@ -15,13 +15,13 @@ from supportable.answer.evaluation.context import Context, context_of
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.questions import IDENTITY
-from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS, fields_required
+from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.judgement import make_judgement
 from supportable.answer.notes.hints import open_question
 from supportable.answer.notes.ranking import QUESTIONS_MAX
 from supportable.answer.parts import Assumption, OpenQuestion, PassedCheck, Rule
 from supportable.answer.points import LifeCycle
-from supportable.answer.problems.findings import describe_failure, failures, problem_of
+from supportable.answer.problems.findings import describe_failure, failures, matrices_of, problem_of
 from supportable.answer.problems.sentences import question_of
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED, VERDICT, ReplyKind
 from supportable.answer.steps.put_into_words import Frame
@@ -56,7 +56,8 @@ def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple
     pack, clause = _find_clause(clause_id, asked.compiled, passages, question.as_of)
     query = asked.found.query if kind != VERDICT else None
     stated = with_answers(_keep_stated_facts(asked.parsed, query), given)
-    deployment = stated if _counts_nodes(clause, pack) else _with_all_nodes(stated)
+    counts_nodes = any(isinstance(part, Count) and part.listing == NODES for part in conditions_read(clause, pack.pack.matrices))
+    deployment = stated if counts_nodes else _with_all_nodes(stated)
     judged = Context(known=deployment, involved=(), packs=(pack,), waived={}).run(deployment)
     outcome = next((outcome for outcome in judged if outcome.clause is clause), None)
     decision, headline = _decide_rule(outcome, deployment, judged, as_of=question.as_of)
@@ -109,7 +110,7 @@ def _list_passed_checks(rule: Rule, verdict: Reply) -> list[PassedCheck]:
         return passed
     for outcome in outcomes:
         # A requirement on products and releases alone is met by most systems, and is not what a question is about.
-        if outcome.code == CODE_TRUE and not stated.isdisjoint(fields_required(outcome.clause, outcome.pack)):
+        if outcome.code == CODE_TRUE and not stated.isdisjoint(outcome.required):
             return passed or [PassedCheck(rule.issuer, rule.clause, rule.text)]
     return []
 
@@ -145,10 +146,6 @@ def _keep_stated_facts(parsed: Parsed, query: Query | None) -> Deployment:
     if not is_in_text(stated.node_list.sources):
         stated = stated.with_listing(NODES, Listing(stated.nodes))
     return derive(stated)
-
-
-def _counts_nodes(clause: Clause, pack: Compiled) -> bool:
-    return any(isinstance(part, Count) and part.listing == "nodes" for part in conditions_read(clause, pack.pack.matrices))
 
 
 def _with_all_nodes(deployment: Deployment) -> Deployment:
@@ -188,7 +185,7 @@ def _decide_rule(
 
 def _list_questions(outcome: ClauseOutcome, deployment: Deployment) -> tuple[OpenQuestion, ...]:
     """Return the questions for the facts that a rule still lacks."""
-    matrices = {matrix.id: matrix for matrix in outcome.pack.matrices}
+    matrices = matrices_of(outcome)
     conditions = (part for part in (outcome.clause.applies, outcome.clause.requires) if part is not None)
     fields = list(dict.fromkeys(read.field for part in conditions for read in evaluate(part, deployment, matrices).missing))
     return tuple(open_question(_QUESTIONS.get(field) or question_of(field), (field,), deployment) for field in fields[:QUESTIONS_MAX])

@@ -16,7 +16,7 @@ from supportable.ask.demands.procedure_points import point_asked
 from supportable.ask.demands.questions import vendor_asked
 from supportable.ask.replying.certainty import Asked
 from supportable.ask.replying.replies import WORDS_MAX
-from supportable.ask.text.posts import asks, sentences_of
+from supportable.ask.text.posts import sentences_of
 from supportable.ask.text.text_form import asks_if_supported
 from supportable.evidence.names import issuer_called
 from supportable.evidence.names.table import table
@@ -89,11 +89,10 @@ def procedure_asked(asked: Asked, *, recognised: bool) -> str | None:
 def _mentions_support(asked: Asked, *, recognised: bool) -> bool:
     """Return whether a text has a word about dealing with a vendor's support."""
     cues = word_list("support") if recognised else word_list("support") | word_list("parties")
-    asking = list(filter(asks, sentences_of(asked.parsed.text)))
+    asking = asked.parsed.asking_sentences
     if (asking or recognised) and all(map(asks_if_supported, asking)):
         # A vendor's name within that of its product says nothing about dealings with its support.
-        typed = [phrase for phrase in asked.parsed.deployment.words if not phrase.implied]
-        cues -= set(words_of(" ".join(phrase.words for phrase in typed if phrase.fields)))
+        cues -= set(words_of(" ".join(phrase.words for phrase in asked.parsed.deployment.typed_phrases if phrase.fields)))
     return not cues.isdisjoint(words_of(asked.found.query.text))
 
 

@@ -19,7 +19,7 @@ from textwrap import shorten
 from supportable.answer.combining import REFUSED, all_of, one_of
 from supportable.answer.decision import Decision
 from supportable.answer.due_releases import find_next_steps, may_have_next_steps
-from supportable.answer.evaluation.questions import IDENTITY
+from supportable.answer.evaluation.questions import IDENTITY_FIELDS, asks_for_identity
 from supportable.answer.make import add_outlook
 from supportable.answer.next_step import NextStep
 from supportable.answer.output.notes import describe_gaps
@@ -57,8 +57,6 @@ from supportable.verdict.issuers import of_issuers
 ASIDE_MAX = 50
 """The maximum length at which an ignored part of the question is quoted."""
 
-_IDENTITY = tuple(question.field for question in IDENTITY)
-
 
 def judge_question(parsed: Parsed, engine: Engine, given: Answers) -> Reply:
     """Return the engine's reply to a question, without next steps. `given` facts override the text."""
@@ -86,14 +84,10 @@ def judge_question(parsed: Parsed, engine: Engine, given: Answers) -> Reply:
 
 def _describe_unread(parsed: Parsed) -> Iterator[str]:
     """Name the safeguards, such as fencing, that "supported" took to be in place, if the text also has unread words."""
-    typed = [phrase for phrase in parsed.deployment.words if not phrase.implied]
-    safeguards = [phrase for phrase in typed if find_absence(dict(phrase.fields))]
+    safeguards = [phrase.words for phrase in parsed.deployment.typed_phrases if find_absence(dict(phrase.fields))]
     if parsed.deployment.unchecked and safeguards:
-        yield f"Read as in place today: {joined([_quote(phrase.words) for phrase in safeguards])}."
-
-
-def _quote(words: str) -> str:
-    return f"`{shorten(words, ASIDE_MAX, placeholder=' ...')}`"
+        quoted = [f"`{shorten(words, ASIDE_MAX, placeholder=' ...')}`" for words in safeguards]
+        yield f"Read as in place today: {joined(quoted)}."
 
 
 def add_next_steps(verdict: Reply, parsed: Parsed, engine: Engine, given: Answers) -> Decision:
@@ -132,7 +126,8 @@ def _ask_the_named_vendor(of_all: Decision, systems: Sequence[System], parsed: P
             note = f"Not covered by the other vendors' documents: {describe_gaps(of_all)[0]}"
             return of_vendor._replace(about=POINT, stack=()), [note]
     others_accept = of_all.status in (SUPPORTED, OPEN) and not of_all.findings and bool(of_all.involved)
-    if others_accept and (vendor := _find_uninvolved_vendor(parsed.text, of_all, engine.packs)):
+    issuers = (compiled.pack.issuer for compiled in engine.packs)
+    if others_accept and (vendor := _find_addressed_vendor(parsed.text, issuers)) and vendor not in of_all.involved:
         # The other vendors' yes must not pass for that of the vendor who was asked.
         of_vendor = decide_for(vendor)
         if of_vendor.status == NOT_COVERED:
@@ -166,12 +161,6 @@ def _find_addressed_vendor(text: str, vendors: Iterable[str]) -> str | None:
     return addressed.pop() if len(addressed) == 1 else None
 
 
-def _find_uninvolved_vendor(text: str, decision: Decision, packs: Sequence[Compiled]) -> str | None:
-    """Return the vendor that a question addresses, if it has no part in the answer."""
-    vendor = _find_addressed_vendor(text, (compiled.pack.issuer for compiled in packs))
-    return None if vendor in decision.involved else vendor
-
-
 def _decide_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -> Decision:
     by_label = {system.label: _decide_system(system, parsed, engine) for system in systems}
     if len(by_label) == 1:
@@ -192,8 +181,7 @@ def _decide_system(system: System, parsed: Parsed, engine: Engine) -> Decision:
     if looked_up := _look_up(system, parsed, engine):
         return looked_up
     decision = engine.decide_as_meant(system.deployment, system.candidates)
-    asks_for_identity = any(question.fields[0] in _IDENTITY for question in decision.questions)
-    if decision.status == OPEN and not decision.findings and asks_for_identity:
+    if decision.status == OPEN and not decision.findings and asks_for_identity(decision.questions):
         decision = _decide_without_platform(decision, system, parsed, engine)
     if _waits_for_size(decision) and point_of(system.deployment) and opens_a_question(parsed.text):
         # "Do I need a witness on Windows 2022?" gets the results for two and three nodes, instead of "How many nodes?".
@@ -243,7 +231,7 @@ def _add_reason(decision: Decision, system: System, engine: Engine) -> Decision:
     field = decision.questions[0].fields[0]
     if field == ROLLING and decision.caveats.unfinished_upgrade:
         return decision  # The notes on the upgrade say that.
-    if decision.doubts or field in (RELEASE, "workload.product", "workload.topology", "nodes.hypervisor", "nodes", *_IDENTITY):
+    if decision.doubts or field in (RELEASE, "workload.product", "workload.topology", "nodes.hypervisor", "nodes", *IDENTITY_FIELDS):
         return decision
     # Rules wait only once a release is known, so if none waits for the system as stated, suppose the last two releases of its
     # operating system. The newest comes last: products often do not run on it yet.

@@ -56,12 +56,8 @@ def stated_first(deployment: Deployment, examples: Mapping[str, Value]) -> Itera
     """Yield a question for each fact that people give about such a cluster, although the answer may not need it."""
     if deployment.values.get("cluster.service") is ABSENT:
         return
-    nodes = deployment.nodes
-    known = {**examples, **deployment.values, **(nodes[0].values if nodes else {})}
-    fields = []
-    for field in _OF_SOME_CLUSTERS:
-        if any(fits(entry.when, known) for entry in choices_of(field)):
-            fields.append(field)
+    known = {**examples, **deployment.node_views()[0]}
+    fields = [field for field in _OF_SOME_CLUSTERS if any(fits(entry.when, known) for entry in choices_of(field))]
     if FIELDS["workload.release"].family(str(known.get("workload.product"))):
         fields.append("workload.release")
     if are_hosts(deployment):
@@ -72,8 +68,7 @@ def stated_first(deployment: Deployment, examples: Mapping[str, Value]) -> Itera
 
 def newest_versions(deployment: Deployment) -> dict[str, Value]:
     """Return the newest version that the packs know of the cluster software and the hypervisor, as sample values."""
-    nodes = deployment.nodes
-    known = {**deployment.values, **(nodes[0].values if nodes else {})}
+    known = deployment.node_views()[0]
     numbered = (*numbered_releases("cluster.version"), *numbered_releases("nodes.hypervisor_version"))
     newest: dict[str, Value] = {entry.field: entry.releases[-1].value for entry in numbered if fits(entry.when, known)}
     for known_releases in table("known_releases"):

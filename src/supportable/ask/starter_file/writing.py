@@ -17,7 +17,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from supportable.answer.assuming.missing_nodes import FilledNodes, fill_missing_nodes
-from supportable.answer.evaluation.questions import IDENTITY
+from supportable.answer.evaluation.questions import lacking_identity
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.unchecked_words import find_clauses
 from supportable.answer.parts import Assumption, OpenQuestion
@@ -266,7 +266,7 @@ def _find_assumed_facts(deployment: Deployment, conditions: Sequence[Assumption]
     """Return the inferred facts that are conditions of the answer, or were read from `assumed`, and that nothing has replaced."""
     in_headline = [condition for condition in conditions if condition.if_so]
     conditional = {field for condition in in_headline for field in condition.fields}
-    values = {**deployment.values, **(deployment.nodes[0].values if deployment.nodes else {})}
+    values = deployment.node_views()[0]
     assumed = {}
     for words in deployment.words:
         if not words.implied:
@@ -338,8 +338,7 @@ def questions_for_file(judgement: Judgement) -> list[OpenQuestion]:
     """Return the questions for the file, one per field, starting with those that identify the system."""
     assert judgement.answer is not None, "the judgement must have an answer"
     deployment = _place_loose_facts(judgement.deployment).deployment
-    known = {*deployment.values, *(field for node in deployment.nodes for field in node.values)}
-    first = [OpenQuestion(identity.question, (identity.field,), "") for identity in IDENTITY if identity.field not in known]
+    first = [OpenQuestion(identity.question, (identity.field,), "") for identity in lacking_identity(deployment)]
     return [*first, *fields_left(judgement.answer, judgement)]
 
 

@@ -73,7 +73,7 @@ class Statements(NamedTuple):
 
     def written(self, first: int, last: int) -> str:
         """Return some tokens as they are written."""
-        return self.words[self.text.tokens[first].start : self.text.tokens[last - 1].end]
+        return self.words[slice(*self.text.offsets(first, last))]
 
 
 def statements_in(typed: str, about: Fields | None = None) -> Statements:
@@ -109,11 +109,6 @@ def _positions_of(statements: Iterable[Statement]) -> set[int]:
 
 def _positions_taken(chosen: Iterable[tuple[Phrase, Match]]) -> set[int]:
     return {position for _, match in chosen for position in match.taken}
-
-
-def _offsets(text: Text, positions: Iterable[int]) -> list[Span]:
-    """Return where some tokens begin and end in the words."""
-    return [(text.tokens[position].start, text.tokens[position].end) for position in positions]
 
 
 def _has_own_meaning(alias: Name, read: Statements) -> bool:
@@ -197,14 +192,11 @@ def _prepare(typed: str, about: Fields) -> _Prepared:
         phrases = phrases_for("phrases", text.stems)
     if makers := find_bare_makers(words, text, about):
         # No phrase may take them for the cluster software.
-        replaced += _offsets(text, _positions_of(makers))
+        replaced += text.list_offsets(_positions_of(makers))
         text = Text(text.tokens, mentions_in(blanked(words, replaced)))
-    stating = [phrase for phrase in phrases if not _only_rewrites(phrase)]
+    # The other phrases only rewrite the text.
+    stating = [phrase for phrase in phrases if not (phrase.reads_as or phrase.release_of)]
     return _Prepared(words, text, stating, makers, replaced)
-
-
-def _only_rewrites(phrase: Phrase) -> bool:
-    return bool(phrase.reads_as or phrase.release_of)
 
 
 def _read_in_passes(typed: str, about: Fields) -> Statements:
@@ -235,14 +227,15 @@ def _read_in_passes(typed: str, about: Fields) -> Statements:
 
     # 5. Values after a label: "replication mode asynchronous", or a reply to one of our questions, "label: value".
     replies = list(replies_in(words, text))
-    labelled = _read_labelled(words, text, replies, hidden)
+    labelled = list(labelled_values(words, text, hidden))
+    labelled += [Statement(reply.first, reply.value, reply.fields) for reply in replies if reply.fields]
     hidden |= _positions_of(labelled)
 
     # 6. Names of products and releases: "RHEL 9".
     for cue in (OR_LATER, OR_EARLIER, DENIES_NEXT):
         hidden |= places_in(cues.get(cue, ()))
     statements = [*topics, *products, *labelled, *phrased]
-    remaining = read_remaining_names(words, text, form, hidden=[*replaced, *_offsets(text, hidden)], earlier=statements)
+    remaining = read_remaining_names(words, text, form, hidden=[*replaced, *text.list_offsets(hidden)], earlier=statements)
     statements += remaining.statements
 
     statements.sort(key=lambda statement: statement.first)
@@ -250,21 +243,25 @@ def _read_in_passes(typed: str, about: Fields) -> Statements:
     statements = _keep_replication(statements)
     statements = doubt_bare_roles(statements, remaining.names, words, text, cues=cues, about=about)
 
-    doubtful = [*_find_unknown_phrases(chosen), *remaining.ambiguous, *without_opposite, *remaining.of_other_machines]
+    unknown = [(match.taken[0], match.taken[-1] + 1) for phrase, match in chosen if phrase.unknown]
+    doubtful = [*unknown, *remaining.ambiguous, *without_opposite, *remaining.of_other_machines]
     doubtful += [(reply.first, reply.last) for reply in replies if _is_unread(reply, statements, remaining.names, hidden)]
     # A negation that applies to nothing recognised is itself unrecognised.
     loose_denials = places_in(cues.get(DENIES_NEXT, ())) - _positions_taken(chosen)
     explained = _positions_explained(statements, chosen, context)
+    # A cue that neither denies nor doubts counts as recognised by itself.
+    harmless_cues = cues.keys() - {DENIES_NEXT, DENIES_PREVIOUS, *DOUBTS}
+    harmless = places_in(span for cue in harmless_cues for span in cues[cue])
     return Statements(
         words=words,
         text=text,
         found=tuple(statements),
         families=remaining.families,
         cues=cues,
-        accounted=frozenset((hidden - loose_denials) | explained | _positions_of_harmless_cues(cues)),
+        accounted=frozenset((hidden - loose_denials) | explained | harmless),
         doubtful=tuple(doubtful),
         skipped=tuple(dict.fromkeys(skipped)),
-        unread=(*remaining.unread, *_offsets(text, loose_denials)),
+        unread=(*remaining.unread, *text.list_offsets(loose_denials)),
         explained=frozenset(explained),
         form=form,
         about=about,
@@ -274,17 +271,6 @@ def _read_in_passes(typed: str, about: Fields) -> Statements:
 def _drop_hidden(statements: Iterable[Statement], hidden: set[int]) -> list[Statement]:
     """Drop the statements that begin at a token which an earlier pass has taken."""
     return [statement for statement in statements if statement.first not in hidden]
-
-
-def _read_labelled(words: str, text: Text, replies: Sequence[Reply], hidden: set[int]) -> list[Statement]:
-    """Return a statement for each labelled value, and for each reply that gives a fact."""
-    values = [Statement(*value) for value in labelled_values(words, text, hidden)]
-    return values + [Statement(reply.first, reply.value, reply.fields) for reply in replies if reply.fields]
-
-
-def _find_unknown_phrases(chosen: Sequence[tuple[Phrase, Match]]) -> list[Span]:
-    """Return the spans of the phrases that stand for something unknown."""
-    return [(match.taken[0], match.taken[-1] + 1) for phrase, match in chosen if phrase.unknown]
 
 
 def _positions_explained(statements: Sequence[Statement], chosen: Sequence[tuple[Phrase, Match]], context: Context) -> set[int]:
@@ -297,15 +283,6 @@ def _positions_explained(statements: Sequence[Statement], chosen: Sequence[tuple
         if not _is_small_talk(phrase):
             explained.update(match.taken)
     return explained
-
-
-def _positions_of_harmless_cues(cues: Cues) -> set[int]:
-    """Return the tokens of the cues that neither deny nor doubt, and so count as recognised by themselves."""
-    positions: set[int] = set()
-    for cue, spans in cues.items():
-        if cue not in (DENIES_NEXT, DENIES_PREVIOUS, *DOUBTS):
-            positions |= places_in(spans)
-    return positions
 
 
 def _keep_replication(statements: list[Statement]) -> list[Statement]:

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import read_value
+from supportable.evidence.phrases.choosing import Statement
 from supportable.evidence.phrases.matching import Fields, Text
 from supportable.facts.component_tables import products_in
 from supportable.facts.field_names import REPLICATION, REPLICATION_PRODUCT
@@ -28,14 +29,6 @@ _STARTS_AN_ITEM = re.compile(r"(?:^|[,;.?(\n])\s*$")
 _KINDS = ("name", "boolean", "integer", "version")
 
 
-class Labelled(NamedTuple):
-    """The tokens of a label with its value, and the fact that they state."""
-
-    first: int
-    last: int
-    fields: Fields
-
-
 @per_catalogue
 def _fields_by_label() -> dict[tuple[str, ...], str]:
     """Return the field for the words of each label that only one field has."""
@@ -48,7 +41,7 @@ def _fields_by_label() -> dict[tuple[str, ...], str]:
     return {words: names[0] for words, names in fields.items() if len(names) == 1}
 
 
-def labelled_values(words: str, text: Text, taken: Collection[int]) -> Iterator[Labelled]:
+def labelled_values(words: str, text: Text, taken: Collection[int]) -> Iterator[Statement]:
     """Yield each label with its value. Phrases have precedence, so the tokens that they have `taken` are skipped."""
     free = ["" if place in taken else token.text for place, token in enumerate(text.tokens)]
     first = 0
@@ -91,12 +84,14 @@ def _stated_by_product(value: str, field: str) -> Fields:
     return {field: "third-party"} if field == REPLICATION and replicates else {}
 
 
-def _find_labelled_at(first: int, free: list[str], words: str, text: Text) -> Labelled | None:
+def _find_labelled_at(first: int, free: list[str], words: str, text: Text) -> Statement | None:
     """Return the longest label that begins at `first`, with its longest valid value. In `free`, a token that is taken is ""."""
     for end in range(min(first + _LABEL_MAX, len(free)), first, -1):
         field = _fields_by_label().get(tuple(free[first:end]))
-        if field is None or _cuts_a_name(text, first) or _extends_a_name(text, first, end):
+        if field is None or _cuts_a_name(text, first):
             continue
+        if first - 1 in text.name_at and first in text.name_at and text.name_at[first].last > end:
+            continue  # The label with its value belongs to the name before it: `Acme OS 7 Service Pack 2`.
         connector = next(option for option in _CONNECTORS if tuple(free[end : end + len(option)]) == option)
         start = end + len(connector)
         longest = max(min(start + _VALUE_MAX, len(free)), _find_end_of_word(words, text, start))
@@ -108,7 +103,7 @@ def _find_labelled_at(first: int, free: list[str], words: str, text: Text) -> La
             value = read_value(words[text.tokens[start].start : text.tokens[last - 1].end], field)
             is_exact = not (value.unread or value.has_typo or value.implied)
             if is_exact and value.stated.keys() == {field}:
-                return Labelled(first, last, value.stated)
+                return Statement(first, last, value.stated)
     return None
 
 
@@ -121,11 +116,6 @@ def _find_end_of_word(words: str, text: Text, place: int) -> int:
 
 def _cuts_a_name(text: Text, place: int) -> bool:
     return place in text.name_at and text.name_at[place].first < place
-
-
-def _extends_a_name(text: Text, first: int, end: int) -> bool:
-    """Return whether a label with its value belongs to the name before it: `Acme OS 7 Service Pack 2`."""
-    return first - 1 in text.name_at and first in text.name_at and text.name_at[first].last > end
 
 
 def _ends_a_value(field: str, following: list[str]) -> bool:

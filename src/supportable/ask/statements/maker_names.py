@@ -30,7 +30,9 @@ def products_named(words: str, text: Text) -> Iterator[tuple[int, int, Product]]
         is_maker_alone = name_key(words[start:end]) == name_key(product.maker) != name_key(product.name)
         last = find_end_of_name(words, text, end, limit) if is_maker_alone else end
         if last > end:
-            product = _other_product(words[start:last], product)
+            # Only the maker and the maker's usual kind are known of it.
+            name = words[start:last]
+            product = Product(slug(name), name, "", (), product.kinds[:1], product.maker, "", (), {}, None, {})
         yield start, last, product
 
 
@@ -49,13 +51,8 @@ def find_end_of_name(words: str, text: Text, after_maker: int, limit: int) -> in
         word = _NEXT_PROPER_WORD.match(words, end, limit)
         if word is None or word[1].casefold() in _OF_THE_COMPANY:
             break
-        is_other_name = any(place in text.name_at for place in range(*(text.span(*word.span(1)) or (0, 0))))
+        is_other_name = any(place in text.name_at for place in text.places(*word.span(1)))
         if is_other_name or (end == after_maker and is_plain(word[1])):
             break
         end = word.end()
     return end
-
-
-def _other_product(name: str, known: Product) -> Product:
-    """Return a product of which only the maker and the maker's usual kind are known."""
-    return Product(slug(name), name, "", (), known.kinds[:1], known.maker, "", (), {}, None, {})

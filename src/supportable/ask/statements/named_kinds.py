@@ -50,8 +50,7 @@ def unknown_names(words: str, text: Text) -> Iterator[tuple[str, str]]:
 
 
 def _is_unknown(name: re.Match[str], text: Text) -> bool:
-    places = range(*(text.span(*name.span(1)) or (0, 0)))
-    if any(place in text.name_at for place in places):
+    if any(place in text.name_at for place in text.places(*name.span(1))):
         return False
     is_product = products_in(name[1]) or near_miss(name[1])
     return not (is_product or is_plain(name[1]) or is_everyday(name[1]))

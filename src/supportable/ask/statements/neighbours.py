@@ -77,7 +77,8 @@ def _is_bare_controller(statement: Statement, names: Sequence[Name], question: s
 
 def find_bare_makers(question: str, text: Text, about: Fields) -> list[Statement]:
     """Return a statement for each maker's name that need not mean its cluster software here."""
-    service_names = [name for name in text.names if _is_cluster_software(name) and not _is_in_product(name, question, text)]
+    cluster_software = [name for name in text.names if name.meanings[0].keys() - {"cluster.version"} == {SERVICE}]
+    service_names = [name for name in cluster_software if not _is_in_product(name, question, text)]
     unclear_spans = dict(_find_unclear_makers(service_names, question, text, about))
     clear_names = [name for name in service_names if name.first not in unclear_spans]
     services_in_use = {about.get(SERVICE), *(name.meanings[0][SERVICE] for name in clear_names)}
@@ -131,16 +132,11 @@ def _find_unclear_makers(names: Sequence[Name], question: str, text: Text, about
         if not marked_spans:
             continue
         first, last = max(marked_spans, key=lambda span: span[1] - span[0])
-        if last == place + 1 and _begins_longer_name(place, question, text):
-            continue
+        end = text.tokens[place].end
+        if last == place + 1 and find_end_of_name(question, text, end, len(question)) > end:
+            continue  # An unknown proper name follows the maker's: "Veritas Blorf".
         # The name may have a version after the marked words: "Veritas 8.0".
         yield place, (first, max(last, text.name_at[place].last))
-
-
-def _begins_longer_name(place: int, question: str, text: Text) -> bool:
-    """Return whether an unknown proper name follows a maker's: "Veritas Blorf"."""
-    end = text.tokens[place].end
-    return find_end_of_name(question, text, end, len(question)) > end
 
 
 def _stands_alone(name: Name, question: str, text: Text) -> bool:
@@ -148,10 +144,6 @@ def _stands_alone(name: Name, question: str, text: Text) -> bool:
     token = text.tokens[name.first]
     is_one_word = all(later.text[0].isdecimal() for later in text.tokens[name.first + 1 : name.last])
     return is_one_word and (token.start, token.end) not in vendors_addressed(question)
-
-
-def _is_cluster_software(name: Name) -> bool:
-    return name.meanings[0].keys() - {"cluster.version"} == {SERVICE}
 
 
 def _is_in_product(name: Name, question: str, text: Text) -> bool:

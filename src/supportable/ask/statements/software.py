@@ -132,7 +132,7 @@ class _Finder:
         for start, end, found in kinds_in(self.words, self.text):
             if _overlaps(start, end, earlier):
                 continue
-            is_read = found.kind.single or not self.stating.isdisjoint(self._places(start, end))
+            is_read = found.kind.single or not self.stating.isdisjoint(self.text.places(start, end))
             if found.component.product or not is_read:
                 yield Software(start, end, InstalledName(found))
 
@@ -168,7 +168,7 @@ class _Finder:
 
     def _is_software(self, start: int, end: int, found: Sequence[Software]) -> bool:
         """Return whether its last noun, the verb before it or its neighbours in an inventory show that a name is a program's."""
-        name, places = self.words[start:end], self._places(start, end)
+        name, places = self.words[start:end], self.text.places(start, end)
         nouns = [place for place in places[1:] if self.text.tokens[place].text in word_list("software")]
         if nouns:
             # "Acme Agent" is a program, but "Pacemaker Agent" is a part of Pacemaker.
@@ -221,7 +221,7 @@ class _Finder:
         rest = _REST_OF_ITEM.match(self.words, end)
         if rest is None or rest.end() > limit:
             return end
-        places = self._places(*rest.span())
+        places = self.text.places(*rest.span())
         if not self.stating.isdisjoint(places) or self._has_only_release(places):
             return end
         return rest.end()
@@ -238,7 +238,7 @@ class _Finder:
     def _continues_name(self, word: re.Match[str]) -> bool:
         """Return whether the next word belongs to a program's name: a noun such as "Agent", a version, or a proper name."""
         if word[1].casefold() in word_list("software"):
-            return self.stating.isdisjoint(self._places(*word.span(1)))
+            return self.stating.isdisjoint(self.text.places(*word.span(1)))
         if _VERSION.fullmatch(word[1]):
             # The number is a version in "Veeam 12", and a count in "Veeam 2 nodes".
             following = _NEXT_WORD.match(self.words, word.end())
@@ -252,7 +252,4 @@ class _Finder:
 
     def _is_free(self, start: int, end: int) -> bool:
         """Return whether no phrase and no known name has any of these characters."""
-        return not any(place in self.stating or place in self.text.name_at for place in self._places(start, end))
-
-    def _places(self, start: int, end: int) -> range:
-        return range(*(self.text.span(start, end) or (0, 0)))
+        return not any(place in self.stating or place in self.text.name_at for place in self.text.places(start, end))

@@ -15,7 +15,7 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import pairwise
 from typing import NamedTuple
@@ -109,6 +109,18 @@ class Text:
         first = bisect_right(self.tokens, start, key=lambda token: token.end)
         last = bisect_left(self.tokens, end, key=lambda token: token.start)
         return (first, last) if first < last else None
+
+    def places(self, start: int, end: int) -> range:
+        """Return the places of the tokens that lie in a part of the text."""
+        return range(*(self.span(start, end) or (0, 0)))
+
+    def offsets(self, first: int, last: int) -> tuple[int, int]:
+        """Return where some tokens begin and end in the text."""
+        return self.tokens[first].start, self.tokens[last - 1].end
+
+    def list_offsets(self, places: Iterable[int]) -> list[tuple[int, int]]:
+        """Return where each of some tokens begins and ends in the text."""
+        return [(self.tokens[place].start, self.tokens[place].end) for place in places]
 
     def in_one_sentence(self, one: int, other: int) -> bool:
         """Return whether no sentence ends between two tokens."""
