@@ -100,7 +100,11 @@ class Trial(NamedTuple):
         A present failure already has a fix for this cluster; the fix for the later release would not fit it.
         """
         present, new_facts = self.before.failures, self.proposal.facts
-        return [conflict for conflict in self.conflicts if not any(conflict.repeats(old, new_facts) for old in present)]
+        new = []
+        for conflict in self.conflicts:
+            if not any(conflict.repeats(old, new_facts) for old in present):
+                new.append(conflict)
+        return new
 
 
 class Trials:

@@ -126,7 +126,8 @@ def _add_closest_rules(frame: Frame, asked: Asked) -> Frame:
         # The question is about a rule that the verdict neither passed nor failed.
         return frame._replace(passages=_merge_passages([unused], closest), asked_about=unused.clause)
     allowing, findings = _find_allowing_rule(asked), asked.decision.findings
-    if allowing and findings and all(is_end_of_support(finding, asked.compiled) for finding in findings):
+    fails_only_by_age = findings and all(is_end_of_support(finding, asked.compiled) for finding in findings)
+    if allowing and fails_only_by_age:
         # "Can Exchange 2016 use BitLocker?" is about BitLocker, not about the end of support. A description gets the failure first.
         asked_about = allowing[0].clause if asked.parsed.asking_sentences else None
         return frame._replace(passages=_merge_passages(allowing, closest), asked_about=asked_about)
@@ -178,7 +179,7 @@ def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], 
     vendor = of_document[0].rule.issuer
     if issuer_name(vendor).casefold() in searched.query.text.casefold():
         # But a question about this vendor's support is not answered with another's procedure.
-        best = tuple(hit for hit in best if hit.rule.stance != PROCESS or hit.rule.issuer == vendor)
+        best = tuple(hit for hit in best if not _is_procedure_of_another(hit.rule, vendor))
     passages = _merge_passages([hit.rule for hit in searched.hits if hit in (*of_document, *best)])
     further = rules_of_documents(asked.rule_index, (document,), searched.query, asked.question)
     if document not in searched.documents:
@@ -192,6 +193,10 @@ def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], 
         of_document[0].entry.procedure, kind=PROCESS, notes=describe_unknown_names(asked), passages=passages, more_rules=remaining
     )
     return Reply(asked.judgement, shown, frame)
+
+
+def _is_procedure_of_another(rule: Rule, vendor: str) -> bool:
+    return rule.stance == PROCESS and rule.issuer != vendor
 
 
 def _merge_passages(*rules: Sequence[Rule]) -> tuple[Rule, ...]:

@@ -184,7 +184,8 @@ def _list_programs(entries: Sequence[_Entry]) -> tuple[Program, ...]:
 def _gather_unsettled(entries: Sequence[_Entry], collected: Sequence[Collected]) -> tuple[Unsettled, ...]:
     """Return each unsettled record once, without secrets. Unrecognised values are left out, because they became unknown facts."""
     records = [record for report in collected for record in report.unsettled]
-    records += [entry for entry in entries if type(entry) is Unsettled and not is_unknown_value(entry)]
+    unsettled = [entry for entry in entries if type(entry) is Unsettled]
+    records += [entry for entry in unsettled if not is_unknown_value(entry)]
     redacted = (record._replace(reason=redact_with_accounts(record.reason), words=redact_with_accounts(record.words)) for record in records)
     return tuple(dict.fromkeys(redacted))
 

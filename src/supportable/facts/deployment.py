@@ -157,7 +157,11 @@ class Deployment(NamedTuple):
     def list_remarks(self) -> list[str]:
         """Return the unread clauses that are mere remarks: they contain no unrecognised word, which would withhold a "supported"."""
         unrecognised = [phrase.words for phrase in self.words if phrase.is_unread]
-        return [clause for clause in self.unchecked if not any(words in clause for words in unrecognised)]
+        remarks = []
+        for clause in self.unchecked:
+            if not any(words in clause for words in unrecognised):
+                remarks.append(clause)
+        return remarks
 
     def list_running_programs(self) -> list[Program]:
         """Return the programs that the input says run, which are those that a deployment file lists under `software`."""

@@ -124,7 +124,8 @@ def _link(topic: str, source: str) -> Rule:
 @per_catalogue
 def _list_rules_with_inputs() -> list[tuple[Rule, frozenset[str]]]:
     """Return the rules that hold by definition, each with the fields that it tests."""
-    return [(rule, frozenset(field for field, _ in rule.when)) for rule in rules() if not rule.usual]
+    certain = [rule for rule in rules() if not rule.usual]
+    return [(rule, frozenset(field for field, _ in rule.when)) for rule in certain]
 
 
 def _is_in_use(rule: Rule, usual: bool) -> bool:
@@ -200,14 +201,15 @@ def list_signs_of_layers() -> list[Rule]:
 
 def _list_upgraded_layers(whole: Facts, nodes: Sequence[Facts]) -> Iterator[object]:
     """Yield what a rolling upgrade is changing: a layer is the operating system or the application."""
-    own_values, *node_values = [
-        {field: fact.value for field, fact in facts.items() if isinstance(fact, Known)} for facts in (whole, *nodes)
-    ]
-    yield from list_differing_layers(own_values, node_values)
+    yield from list_differing_layers(_known_values(whole), [_known_values(node) for node in nodes])
     for rule in list_signs_of_layers():
         signs = [(field, test) for field, test in rule.when if field != ROLLING]
         if all(any(meets(facts, field, test) for facts in (whole, *nodes)) for field, test in signs):
             yield rule.value
+
+
+def _known_values(facts: Facts) -> dict[str, Value]:
+    return {field: fact.value for field, fact in facts.items() if isinstance(fact, Known)}
 
 
 def _apply_rules(whole: Facts, nodes: Sequence[Facts], *, usual: bool) -> bool:

@@ -30,10 +30,13 @@ _ABSENT_PRODUCT = re.compile(r"(?i)(?:without|no) (?:third.party )?(?P<name>.+)"
 
 def components_of(deployment: Deployment, issuer: str = "") -> tuple[Component, ...]:
     """Return the components in the order of their kinds, without those that `issuer` makes or ships itself."""
-    entries = _find_all(deployment)
-    if issuer:
-        entries = [entry for entry in entries if not entry.product or issuer not in (entry.product.issuer, *entry.product.shipped_by)]
-    return tuple(entry.component for entry in entries)
+    return tuple(entry.component for entry in _find_all(deployment) if not _comes_from(entry, issuer))
+
+
+def _comes_from(entry: Found, issuer: str) -> bool:
+    if not issuer or entry.product is None:
+        return False
+    return issuer in (entry.product.issuer, *entry.product.shipped_by)
 
 
 def component_named(text: str, *, kind: str = "", maker: str = "") -> Component | None:

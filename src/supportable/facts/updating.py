@@ -116,8 +116,13 @@ def words_left(deployment: Deployment, restated: Collection[str]) -> tuple[Inter
 
 
 def doubts_left(deployment: Deployment, restated: Collection[str]) -> tuple[Unsettled, ...]:
-    """Return the records of unsettled input, without those of half-read words whose field has been stated again."""
-    return tuple(record for record in deployment.unsettled if not record.might or set(record.fields).isdisjoint(restated))
+    """Return the records of unsettled input, without those of words whose field has been stated again."""
+    kept = []
+    for record in deployment.unsettled:
+        is_of_half_read_words = bool(record.might)
+        if not is_of_half_read_words or set(record.fields).isdisjoint(restated):
+            kept.append(record)
+    return tuple(kept)
 
 
 def stated_fields(deployment: Deployment) -> set[str]:

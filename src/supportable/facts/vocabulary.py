@@ -131,7 +131,12 @@ def table(key: str) -> tuple[Any, ...]:
 
 
 def _load_tables(vocabularies: Iterable[Vocabulary], key: str) -> list[list[Any]]:
-    return [_unpickle(data, vocabulary) for vocabulary in vocabularies for name, data in vocabulary.tables if name == key]
+    tables = []
+    for vocabulary in vocabularies:
+        for name, data in vocabulary.tables:
+            if name == key:
+                tables.append(_unpickle(data, vocabulary))
+    return tables
 
 
 def _unpickle(data: bytes, vocabulary: Vocabulary) -> list[Any]:

@@ -118,8 +118,10 @@ def _suites_of_answer(judgement: Judgement, outcome: GateResult, locate: Locate)
     if answer is None:
         return
     for verdict in judgement.verdicts:
-        of_vendor = [alert for alert in alerts if alert.problem and alert.problem.issuer == verdict.issuer]
-        vendor_cases = [_alert_case(alert, outcome, locate) for alert in of_vendor]
+        vendor_cases = []
+        for alert in alerts:
+            if alert.problem and alert.problem.issuer == verdict.issuer:
+                vendor_cases.append(_alert_case(alert, outcome, locate))
         vendor_cases += _passed_cases(answer, verdict)
         if vendor_cases:
             yield _suite(verdict.issuer, properties, vendor_cases, [headline])

@@ -29,7 +29,8 @@ def render(page: Report, width: int, paint: Paint) -> str:
     lines = list(_write_opening(page, width, paint))
     shown = _shown_vendors(page)
     # Of several vendors, advice and duties are shown only for those whose rules certainly apply.
-    certain = shown if len(shown) == 1 else tuple(vendor for vendor in shown if vendor.applies)
+    applying = tuple(vendor for vendor in shown if vendor.applies)
+    certain = shown if len(shown) == 1 else applying
     for title, write_section, vendors in (
         ("Reasons", _write_reasons, shown),
         ("Not checked", _write_unchecked, shown),

@@ -305,7 +305,10 @@ def _decided_by_failure(context: Context, strict: Sequence[ClauseOutcome]) -> tu
     broken = [judged for judged in strict if judged.code == CODE_FALSE]
     waived = [judged for judged in broken if judged.clause.id in context.waived]
     waived += context.ignored
-    counting = [judged for judged in broken if judged.can_lower_status or leaves_full_support(judged)]
+    counting = []
+    for judged in broken:
+        if judged.can_lower_status or leaves_full_support(judged):
+            counting.append(judged)
     return counting + waived, {name for judged in waived for name in judged.required}
 
 

@@ -227,7 +227,8 @@ def unknown_products(known: Deployment, stated: Deployment) -> list[Product]:
                 products.append(Product(Layer(entry.layer), name, entry.fields, {}, tuple(words.source for words in parts)))
         elif entry.field == SYSTEM:
             for name in other_systems(stated):
-                sources = tuple(source for node in stated.nodes if SYSTEM not in node.values for source in node.fact(SYSTEM).sources)
+                unnamed = [node for node in stated.nodes if SYSTEM not in node.values]
+                sources = tuple(source for node in unnamed for source in node.fact(SYSTEM).sources)
                 products.append(Product(Layer(entry.layer), name, entry.fields, {}, sources))
     distinct = {(product.layer, product.name): product for product in products}
     return list(distinct.values())

@@ -17,14 +17,19 @@ from supportable.policy.engine.topics import topics_of
 
 def without_repeats(failed: Sequence[Failure], known: Deployment) -> list[Failure]:
     """Leave out the failure of a topic rule if the same vendor objects, at least as strongly, to the field that says the same."""
-    field_failures = [failure for failure in failed if failure.is_certain and not failure.judged.clause.part_of]
-    return [failure for failure in failed if not any(_repeats(failure, other, known) for other in field_failures)]
+    certain = [failure for failure in failed if failure.is_certain]
+    field_failures = [failure for failure in certain if not failure.judged.clause.part_of]
+    kept = []
+    for failure in failed:
+        is_of_topic_rule = bool(failure.judged.clause.part_of)
+        if is_of_topic_rule and any(_repeats(failure, other, known) for other in field_failures):
+            continue
+        kept.append(failure)
+    return kept
 
 
 def _repeats(topic_failure: Failure, field_failure: Failure, known: Deployment) -> bool:
     topic_rule, field_rule = topic_failure.judged, field_failure.judged
-    if not topic_rule.clause.part_of:
-        return False
     is_same_vendor = field_rule.pack.issuer == topic_rule.pack.issuer
     leaves_more_support = field_failure.level > topic_failure.level
     if not is_same_vendor or leaves_more_support:

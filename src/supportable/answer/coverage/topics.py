@@ -65,7 +65,8 @@ def topic_results(with_defaults: WithDefaults, known: Deployment, *, read: Colle
     undecided = {topic for topic in stated - decided if not _is_left_to_fields(topic, known, read)}
     needed = _find_needed_fields(undecided, topic_rules, with_defaults, known)
     failed = failing(with_defaults.judged)
-    allowing_rules = [judged for judged in topic_rules if judged.code == CODE_TRUE and not _is_refuted(judged, failed, known)]
+    passed = [judged for judged in topic_rules if judged.code == CODE_TRUE]
+    allowing_rules = [judged for judged in passed if not _is_refuted(judged, failed, known)]
     uncovered = [topic for topic in sorted(undecided - needed.keys()) if _needs_a_rule(topic, known)]
     lacking = tuple(field for topic in sorted(needed) for field in needed[topic])
     handled = stated & (decided | undecided)
@@ -176,7 +177,11 @@ def _is_refuted(topic_rule: ClauseOutcome, failed: Sequence[ClauseOutcome], know
 
 def _checks_of(judged: ClauseOutcome) -> list[Clause]:
     """Return the clauses that test the `provided` of a rule."""
-    return [clause for clause in judged.pack.clauses if clause.checks is not None and clause.checks.rule == judged.clause.id]
+    checks = []
+    for clause in judged.pack.clauses:
+        if clause.checks is not None and clause.checks.rule == judged.clause.id:
+            checks.append(clause)
+    return checks
 
 
 def topics_read(judged: ClauseOutcome) -> list[str]:

@@ -128,7 +128,11 @@ def _index_clauses(pack: Pack) -> dict[str, int]:
 
 
 def _indexes_of_life_cycles(pack: Pack) -> list[int]:
-    return [index for index, clause in enumerate(pack.clauses) if clause.life_cycle and clause.kind == "requirement"]
+    indexes = []
+    for index, clause in enumerate(pack.clauses):
+        if clause.life_cycle and clause.kind == "requirement":
+            indexes.append(index)
+    return indexes
 
 
 def _codes(compiled: Compiled, deployment: Deployment, listings: Listings) -> Sequence[int]:

@@ -36,10 +36,17 @@ def settle_ended_disputes(deployment: Deployment, context_for: ContextFor) -> De
             # A life cycle that fails without any of the values says nothing about them.
             ended_anyway = _find_ended(deployment, names, context_for)
             if all(_find_ended(supposed, names, context_for) - ended_anyway for supposed in tried.values()):
-                newest = next(value for value in values if not any(is_later(field, value, other) for other in values))
+                newest = _find_newest(field, values)
                 warning = _make_warning(field, values, newest, dispute, _part_concerned(deployment, names))
                 deployment = tried[newest].with_words((*deployment.words, warning))
     return deployment
+
+
+def _find_newest(field: str, values: Sequence[Value]) -> Value:
+    def has_successor(value: Value) -> bool:
+        return any(is_later(field, value, other) for other in values)
+
+    return next(value for value in values if not has_successor(value))
 
 
 def name_disputed_systems(deployment: Deployment) -> tuple[str, ...]:

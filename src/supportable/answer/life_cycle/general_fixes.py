@@ -90,14 +90,16 @@ def _fits(target: Successor, context: Context, strict: Sequence[ClauseOutcome]) 
     facts = dict(target.facts)
     outdated = outdated_by_upgrade(context.known.node_views()[0], facts)
     after = supposing(context.known.without(outdated), facts)
-    requirements = [rule for rule in context.run(after) if rule.can_lower_status and not rule.gives_end_date]
-    rules = [rule for rule in requirements if not facts.keys().isdisjoint(rule.fields)]
+    requirements = [rule for rule in context.run(after) if rule.can_lower_status]
+    undated = [rule for rule in requirements if not rule.gives_end_date]
+    rules = [rule for rule in undated if not facts.keys().isdisjoint(rule.fields)]
     passed = {rule.clause.id for rule in strict if rule.code == CODE_TRUE}
     for rule in rules:
         if rule.code == CODE_FALSE or (rule.code == CODE_UNKNOWN and rule.clause.id in passed):
             return False
     pair = {SYSTEM, RELEASE}
-    has_both = any(SYSTEM in node and (RELEASE in node or NODE_RELEASE in node) for node in after.node_views())
+    with_system = [node for node in after.node_views() if SYSTEM in node]
+    has_both = any(RELEASE in node or NODE_RELEASE in node for node in with_system)
     if pair.isdisjoint(facts) or not has_both:
         return True
     # The rules on a new system often do not mention an old application at all, so one that reads both must pass.

@@ -17,6 +17,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import MINOR, SYSTEM_EXTENDED_SUPPORT
 from supportable.facts.scopes import Known
 from supportable.facts.truth import FALSE
+from supportable.policy.engine.clauses import Clause
 from supportable.policy.tables.procedures import NumberedReleases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
 from supportable.upgrades.releases import release_of, releases_for
@@ -65,7 +66,7 @@ def list_phases(entries: list[DatedRelease], rule: ClauseOutcome, known: Deploym
     yield Phase(regular.replace("-", " "), last_day)
     if last_day and last_day < (days.get(_MAINSTREAM) or ""):
         del days[_MAINSTREAM]  # Only a later service pack had it for so long.
-    selling = next((clause for clause in rule.pack.clauses if clause.offer and rule.clause.id in clause.offer.lifts), None)
+    selling = _find_selling_clause(rule)
     for name, day in days.items():
         if not day:
             continue
@@ -74,6 +75,14 @@ def list_phases(entries: list[DatedRelease], rule: ClauseOutcome, known: Deploym
                 yield Phase(selling.offer.name, day, is_paid=True)
         else:
             yield Phase(_NAMES.get(name, name.replace("-", " ")), day)
+
+
+def _find_selling_clause(rule: ClauseOutcome) -> Clause | None:
+    """Return the first clause whose offer, such as extended support, lifts a rule."""
+    for clause in rule.pack.clauses:
+        if clause.offer and rule.clause.id in clause.offer.lifts:
+            return clause
+    return None
 
 
 def list_streams(streams: Streams) -> Iterator[Phase]:

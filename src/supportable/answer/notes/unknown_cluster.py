@@ -20,8 +20,9 @@ def try_as_cluster_software(deployment: Deployment, context_for: ContextFor) -> 
         return None
     tried = try_value(deployment, SERVICE, "other", context_for)
     # A name in a sentence may be anything, so only a whole procedure for cluster software is worth a remark.
-    with_brief = [outcome for outcome in tried.strict if outcome.clause.brief]
-    outcomes = [outcome for outcome in with_brief if written or CLUSTER_SERVICE.id in outcome.document.complete_for]
+    outcomes = [outcome for outcome in tried.strict if outcome.clause.brief]
+    if not written:
+        outcomes = [outcome for outcome in outcomes if CLUSTER_SERVICE.id in outcome.document.complete_for]
     for note in component_notes(tried.context.known, outcomes):
         if note.component.id == CLUSTER_SERVICE.id:
             return note._replace(component=note.component._replace(product=name))

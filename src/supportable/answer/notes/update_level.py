@@ -106,12 +106,19 @@ def _by_update(known: Deployment, table: ReleaseBuilds) -> _Installed | None:
             # The directory never shows a patch, so this is the build of the files.
             return _by_build(in_directory[0], table)
     elif table.levels[0] in known.values:
-        stated = {field: known.values[field] for field in table.levels if field in known.values}
-        fitting = (build for build in table.builds if all(table.level(field, build) == value for field, value in stated.items()))
-        first = next(fitting, None)
+        first = _find_first_with_levels(known, table)
     else:
         return None
     return None if first is None else _Installed(first, is_exact=False)
+
+
+def _find_first_with_levels(known: Deployment, table: ReleaseBuilds) -> Build | None:
+    """Return the first build that has all the stated levels, such as a cumulative update."""
+    stated = [field for field in table.levels if field in known.values]
+    for build in table.builds:
+        if all(table.level(field, build) == known.values[field] for field in stated):
+            return build
+    return None
 
 
 def _update(build: Build) -> Update:

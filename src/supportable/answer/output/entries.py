@@ -175,7 +175,8 @@ def action_entries(answer: Answer, follow_up: FollowUp, *, full: bool = False) -
         yield Entry("Steps", follow_up.plan.splitlines(), form=Form.COMMANDS)
     yield Entry("Or extend", [describe_extensions(answer)])
     # The newest update of an ended application may be only for those who bought an extension, and is no fix.
-    has_ended = any(row.layer is Layer.APPLICATION and row.ended and not row.program for row in answer.stack)
+    ended_rows = [row for row in answer.stack if row.ended]
+    has_ended = any(row.layer is Layer.APPLICATION and not row.program for row in ended_rows)
     if answer.update_level and (full or not has_ended):
         yield Entry("Updates", [answer.update_level.text])
 
@@ -262,7 +263,7 @@ def list_doubtful(answer: Answer) -> list[Assumption]:
 
 def confirm_entry(answer: Answer) -> Entry:
     """Return what support requires and was assumed, with a command to check it."""
-    commands = {question.fields: question.how for question in answer.questions if any(piece.code for piece in pieces(question.how))}
+    commands = {question.fields: question.how for question in answer.questions if _has_code(question.how)}
     requirements: dict[str, str] = {}
     for assumption in list_doubtful(answer):
         if assumption.if_so:
@@ -275,6 +276,10 @@ def confirm_entry(answer: Answer) -> Entry:
         elif not is_in_headline:
             points.append(f"that {text}.")
     return Entry("Confirm", points, "open", Form.INSTRUCTIONS)
+
+
+def _has_code(text: str) -> bool:
+    return any(piece.code for piece in pieces(text))
 
 
 def assumed_entry(answer: Answer) -> Entry:

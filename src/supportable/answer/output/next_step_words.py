@@ -116,7 +116,8 @@ def name_targets(problem: Problem, steps: Sequence[NextStep]) -> Problem:
     for move in list_moves(steps):
         if any(step.is_fix_of(problem) for step in move.steps):
             # The entry "Now" has the day of an end that needs an extension first.
-            replaced = [step for step in move.steps if not step.ended and not needs_extension_first(step)]
+            not_yet_ended = [step for step in move.steps if not step.ended]
+            replaced = [step for step in not_yet_ended if not needs_extension_first(step)]
             sentences = [_describe_fixing_move(move, steps)]
             sentences += [f"That also replaces {step.product}, which ends on {day_in_words(step.day or '')}." for step in replaced]
             named = problem.with_move(" ".join(sentences)).with_second_route(describe_second_route(move))
@@ -180,7 +181,11 @@ def _list_urgent_extensions(answer: Answer) -> list[tuple[NextStep, Extension]]:
     """Return the extensions that cover the time of the move, if one is sold for an end that is too near."""
     if not any(map(needs_extension_first, answer.next_steps)):
         return []
-    return [(step, step.extension) for step in answer.next_steps if step.extension and (step.is_time_short or step.ended)]
+    urgent = []
+    for step in answer.next_steps:
+        if step.extension and (step.is_time_short or step.ended):
+            urgent.append((step, step.extension))
+    return urgent
 
 
 def _list_other_extensions(answer: Answer) -> Iterator[tuple[NextStep, Extension]]:

@@ -31,7 +31,13 @@ def list_open_points(answer: Answer) -> list[OpenPoint]:
     points += _list_unasked(answer)
     asked = {point.fields[0] for point in points if point.fields}
     asked.update(question.fields[0] for question in answer.questions if question.fields)
-    return [point for point in points if not point.fields or asked.isdisjoint(_COMES_AFTER.get(point.fields[0], ()))]
+    return [point for point in points if not _must_wait(point, asked)]
+
+
+def _must_wait(point: OpenPoint, asked: set[str]) -> bool:
+    if not point.fields:
+        return False
+    return not asked.isdisjoint(_COMES_AFTER.get(point.fields[0], ()))
 
 
 def _list_unasked(answer: Answer) -> list[OpenPoint]:

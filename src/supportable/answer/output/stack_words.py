@@ -57,7 +57,8 @@ def describe_stack(answer: Answer) -> list[RowText]:
 def _describe_row(row: StackRow, answer: Answer) -> RowText:
     product = product_on_nodes(row)
     inferred = (part.fields for part in answer.understood if part.implied)
-    if row.layer is Layer.CLUSTER and any(fields.keys() == {SERVICE} and fields[SERVICE] is not ABSENT for fields in inferred):
+    is_service_inferred = any(fields.keys() == {SERVICE} and fields[SERVICE] is not ABSENT for fields in inferred)
+    if row.layer is Layer.CLUSTER and is_service_inferred:
         product += " (assumed)"
     if answer.half_upgraded and answer.in_headline.upgrade and row.status is RowStatus.OPEN:
         if not set(row.clauses).isdisjoint(answer.half_upgraded.allowed_by):

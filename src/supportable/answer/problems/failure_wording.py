@@ -130,11 +130,7 @@ def _word_group(clause: Clause, pack: Pack, group: Deployment, reads: tuple[Read
     expired = endings(clause, pack.matrices, group)
     ended = _last_day(clause, pack, group)
     ended_last = [row for row in expired if row.until == ended]
-    # The last day may follow a date that the vendor has only planned.
-    last_ids = {(row.matrix, row.row) for row in ended_last}
-    planned = ""
-    if last_ids:
-        planned = next((row.planned_end for matrix in pack.matrices for row in matrix.rows if (matrix.id, row.id) in last_ids), "")
+    planned = _find_planned_end(ended_last, pack)
     listed = None
     if "listed" in placeholders_of(clause.fix):
         listed = describe_nearest(pairs_of(clause, pack), group.node_views()[0])
@@ -149,6 +145,18 @@ def _word_group(clause: Clause, pack: Pack, group: Deployment, reads: tuple[Read
         date_tables=tuple(row.matrix for row in ended_last),
         without_nodes=places.fill_without_nodes(clause.failed) or "",
     )
+
+
+def _find_planned_end(expired: Sequence[ExpiredRow], pack: Pack) -> str:
+    """Return the planned date behind the last day of these rows; empty if that day is certain."""
+    if not expired:
+        return ""
+    ids = {(row.matrix, row.row) for row in expired}
+    for matrix in pack.matrices:
+        for row in matrix.rows:
+            if (matrix.id, row.id) in ids:
+                return row.planned_end
+    return ""
 
 
 def _fill_fix(clause: Clause, group: Deployment, places: Placeholders) -> Fix | None:

@@ -106,7 +106,8 @@ class Placeholders:
             names = self._point_releases()
             if names:
                 return joined(names) if field == SYSTEM else None
-        values: list[Value | Absence] = [read.fact.value for read in self.reads if read.field == field and isinstance(read.fact, Known)]
+        facts = [read.fact for read in self.reads if read.field == field]
+        values: list[Value | Absence] = [fact.value for fact in facts if isinstance(fact, Known)]
         if not values:
             listing = FIELDS[field].listing
             holders = self.deployment.listing(listing).items if listing else (self.deployment,)

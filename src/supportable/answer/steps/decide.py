@@ -326,9 +326,12 @@ def _find_half_upgraded(assessment: Assessment, problems: Sequence[Problem], que
 
 def _take_likely_fixes(problems: tuple[Problem, ...], guess: Guess) -> tuple[Problem, ...]:
     """Return the problems as the likely operating system's vendor puts them, because its fixes fit."""
-    # An end of support would rest on the guess alone, and is left out.
-    of_settings = tuple(problem for problem in guess.then.findings if not problem.last_day and not problem.unless)
-    return of_settings or problems
+    of_settings = []
+    for problem in guess.then.findings:
+        # An end of support would rest on the guess alone, and is left out.
+        if not problem.last_day and not problem.unless:
+            of_settings.append(problem)
+    return tuple(of_settings) or problems
 
 
 def _guess_system(assessment: Assessment, *, as_of: str) -> Guess | None:

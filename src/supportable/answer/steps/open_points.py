@@ -55,9 +55,13 @@ def list_assumptions(
         # The edition is asked for instead.
         assumed = [entry for entry in assumed if entry.fields != (SYSTEM_EDITION,)]
     if no_cluster_found(assessment.context.known):
-        of_the_machine = [entry for entry in assumed if entry.fields != (NODES,) and not any(map(implies_cluster, entry.fields))]
+        of_the_machine = [entry for entry in assumed if not _is_about_a_cluster(entry)]
         return (_NO_CLUSTER, *of_the_machine)
     return tuple(assumed)
+
+
+def _is_about_a_cluster(assumption: Assumption) -> bool:
+    return assumption.fields == (NODES,) or any(map(implies_cluster, assumption.fields))
 
 
 def list_questions(

@@ -97,5 +97,8 @@ def sort_typed_words(deployment: Deployment) -> TypedWords:
             shown = phrase.shown if phrase.text else complete_word(phrase, deployment)
             unrecognised[shown] = phrase
 
-    ambiguous = [shown for shown, phrase in unrecognised.items() if phrase.text and phrase.field]
+    ambiguous = []
+    for shown, phrase in unrecognised.items():
+        if phrase.text and phrase.field:
+            ambiguous.append(shown)
     return TypedWords(tuple(understood), tuple(unrecognised), tuple(ambiguous), tuple(dict.fromkeys(warnings)))

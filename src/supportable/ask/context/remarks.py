@@ -87,8 +87,11 @@ def find_remarks(read: Statements) -> list[Remark]:
 def find_misleading(read: Statements) -> list[Span]:
     """Return the offsets of the clauses that phrases would take for today's system: a repair, or a release of another time."""
     story = _Story(read, read.found)
-    misleading = [clause for clause in story.list_side_clauses() if story.is_misread_repair(clause) or story.is_of_another_time(clause)]
-    return [read.text.offsets(*clause) for clause in misleading]
+    misleading = []
+    for clause in story.list_side_clauses():
+        if story.is_misread_repair(clause) or story.is_of_another_time(clause):
+            misleading.append(read.text.offsets(*clause))
+    return misleading
 
 
 def find_complaints(read: Statements) -> list[Span]:

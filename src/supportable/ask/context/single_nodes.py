@@ -88,8 +88,11 @@ def _split_by_node(read: Statements, clauses: Sequence[Span], field: str) -> Sta
     if any(statement.denied or statement.differ for statement in overlapping):
         return read
     # A phrase that reaches over several of the clauses has read the difference itself.
-    replaced = [statement for statement in overlapping if any(_is_inside(statement, clause) for clause in clauses)]
-    kept = [statement for statement in read.found if statement not in replaced]
+    kept = []
+    for statement in read.found:
+        is_replaced = statement in overlapping and any(_is_inside(statement, clause) for clause in clauses)
+        if not is_replaced:
+            kept.append(statement)
     difference = Statement(named[0].first, named[-1].last, {}, differ=tuple(statement.fields for statement in named))
     found = sorted((*kept, difference), key=lambda statement: statement.first)
     subjects = {first for first, _ in clauses}

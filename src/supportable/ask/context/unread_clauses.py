@@ -22,7 +22,7 @@ from supportable.ask.context.unrecognised import Unrecognised
 from supportable.ask.statements.extracting import Statements
 from supportable.ask.text.posts import asks, is_host_name
 from supportable.ask.text.text_form import asks_if_supported, opens_a_question
-from supportable.evidence.phrases.choosing import Span, places_in
+from supportable.evidence.phrases.choosing import Span, Statement, places_in
 from supportable.facts.programs import Program
 from supportable.language.words import find_expressions, is_everyday, is_part
 from supportable.redaction.text import SECRET
@@ -120,7 +120,7 @@ def _list_uses(read: Statements, system: Resolved, unrecognised: Unrecognised) -
     named = places_in((name.first, name.last) for name in read.text.names)
     releases = places_in((name.first, name.last) for name in read.text.names if name.has_release)
     cues = places_in(span for spans in read.cues.values() for span in spans)
-    statements = [statement for statement in (*read.found, *system.found, *read.rejected) if fields_of(statement) or statement.denied]
+    statements = [statement for statement in (*read.found, *system.found, *read.rejected) if _says_something(statement)]
     stating = places_in(statement.span for statement in statements)
     # A later layer overwrites an earlier one.
     layers = {
@@ -136,6 +136,10 @@ def _list_uses(read: Statements, system: Resolved, unrecognised: Unrecognised) -
         for start, end in spans:
             uses[start:end] = [use] * (end - start)
     return uses
+
+
+def _says_something(statement: Statement) -> bool:
+    return bool(fields_of(statement)) or statement.denied
 
 
 def _trace_words(typed: str, rewritten: str, uses: Sequence[_Use], taken_out: Mapping[str, _Use]) -> Iterator[_Word]:
@@ -174,7 +178,8 @@ def _split_clauses(typed: str) -> Iterator[_Clause]:
             is_asked = asks(bare)
         else:
             continues_question = is_asked and conjunction in JOINING
-            is_asked = continues_question or asks(text) or opens_a_question(text) or asks_if_supported(text)
+            reads_as_question = asks(text) or opens_a_question(text) or asks_if_supported(text)
+            is_asked = continues_question or reads_as_question
         previous = bare
         yield _Clause(opening.end(), opening.end() + len(bare), is_asked)
 

@@ -188,8 +188,8 @@ def _describe_question(read: Statements, system: Resolved, sentences: list[Span]
         offset = read.text.tokens[statement.first].start
         if any(start <= offset < end for start, end in asking):
             fields.update(statement.fields)
-    identifying = {field for field in fields if field in IDENTIFYING_FIELDS or field.endswith(("edition", "nodes", "hypervisor_version"))}
-    has_a_point = fields != identifying
+    only_identifies = all(field in IDENTIFYING_FIELDS or field.endswith(("edition", "nodes", "hypervisor_version")) for field in fields)
+    has_a_point = not only_identifies
     # With one fact alone, as in "Is this release supported?", the question may still refer to the whole text.
     fact_count = len(fields - {"workload.product", "nodes.virtual"})
     is_one_enough = END_OF_SUPPORT in read.cues or re.search(r"(?i)\bit\b", words) is not None

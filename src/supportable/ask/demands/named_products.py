@@ -43,7 +43,10 @@ class _Span(NamedTuple):
         return any(other.start < self.end and self.start < other.end for other in others)
 
     def is_inside_any(self, others: Sequence[_Span]) -> bool:
-        return any(other.start <= self.start and self.end <= other.end for other in others if other != self)
+        return any(other.contains(self) for other in others if other != self)
+
+    def contains(self, other: _Span) -> bool:
+        return self.start <= other.start and other.end <= self.end
 
 
 class _Mention(NamedTuple):
@@ -77,7 +80,11 @@ def _find_mentions(words: str) -> list[_Mention]:
     mentions = [_Mention(_Span(start, end), product) for start, end, product in products_named(words, text_of(words))]
     exact = [mention for mention in mentions if name_key(words[mention.span.start : mention.span.end]) != name_key(mention.product.maker)]
     makers = {mention.product.maker for mention in exact}
-    return [mention for mention in mentions if mention in exact or mention.product.maker not in makers]
+    kept = []
+    for mention in mentions:
+        if mention in exact or mention.product.maker not in makers:
+            kept.append(mention)
+    return kept
 
 
 def system_named(words: str) -> str:
@@ -112,8 +119,11 @@ def _find_parts(words: str, text: Text, products: Sequence[_Span]) -> list[_Span
     chosen = _choose_names(words, text, products)
     names = (_Span(*text.offsets(name.first, name.last)) for name in text.names)
     outside_products = [name for name in names if not name.overlaps_any(products)]
-    wholes = _join_neighbours(outside_products, words)
-    return [whole for whole in wholes if any(whole.start <= name.start < whole.end for name in chosen)]
+    parts = []
+    for whole in _join_neighbours(outside_products, words):
+        if any(whole.start <= name.start < whole.end for name in chosen):
+            parts.append(whole)
+    return parts
 
 
 def _choose_names(words: str, text: Text, products: Sequence[_Span]) -> list[_Span]:

@@ -196,10 +196,12 @@ def _find_names(system: str, sentence: str) -> dict[str, set[str]]:
     is_it_clear = not system or _only_describes(system)
     nouns = {word for word in words_of(system) if "product" in lists_with(word)}
     platforms = {word for hypervisor in hypervisors for word in words_of(hypervisor.name)}
+    makers = {program.maker.lower() for program in programs}
+    name_starts = {word for word in first_words if not lists_with(word)}
     return {
-        "NAME": {word for word in first_words if not lists_with(word)},
+        "NAME": name_starts,
         "NAME_PART": name_parts,
-        "THIRD_PARTY_MAKER": {program.maker.lower() for program in programs},
+        "THIRD_PARTY_MAKER": makers,
         "NOUN": {"software", "product", *nouns},
         "PRONOUN_IT": {"it"} if is_it_clear else set(),
         "SYSTEM": (set(words_of(system_named(text))) - name_parts) | platforms,

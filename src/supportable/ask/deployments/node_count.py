@@ -83,7 +83,11 @@ def _words_around(read: Statements, statement: Statement) -> tuple[str, str]:
 def _outside_mixes(found: Sequence[Statement]) -> list[Statement]:
     """Leave out the statements between two kinds of node. In "one node A, two nodes B", the "two" does not count all nodes."""
     mixes = [statement for statement in found if statement.differ and statement.phrase is None]
-    return [statement for statement in found if not any(mix.first < statement.first < mix.last for mix in mixes)]
+    outside = []
+    for statement in found:
+        if not any(mix.first < statement.first < mix.last for mix in mixes):
+            outside.append(statement)
+    return outside
 
 
 def _find_numbers(found: Sequence[Statement], key: str) -> list[tuple[int, Statement]]:

@@ -220,7 +220,11 @@ def _list_owners(field: str, nodes: Sequence[str]) -> Sequence[str | None]:
 def _with_components(read_items: Sequence[_ReadItem], read: Statements, found: Sequence[Statement]) -> list[_ReadItem]:
     """Add the third-party components to the observations, described by their kind instead of the facts they imply."""
     components = {read.written(*statement.span): statement.component for statement in found if statement.component}
-    kept = [item for item in read_items if not (isinstance(item, Interpretation) and item.words in components)]
+    kept: list[_ReadItem] = []
+    for item in read_items:
+        is_replaced = isinstance(item, Interpretation) and item.words in components
+        if not is_replaced:
+            kept.append(item)
     for words, entry in components.items():
         source = Source(USER_INPUT, None, words)
         kept += [*entry.found.observations(source), entry.interpretation(words, source)]

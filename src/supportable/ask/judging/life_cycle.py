@@ -95,7 +95,7 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
     if whole.findings and whole.findings[0].clause not in {rule.clause.id for rule in rules}:
         return None
 
-    of_release = [rule for rule in rules if not rule.clause.part_of and not rule.is_about_minor_updates]
+    of_release = [rule for rule in rules if _is_about_whole_release(rule)]
     if not of_release:
         # Other rules may still say whether it is supported.
         if whole.findings or asks_if_supported(question):
@@ -120,6 +120,10 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
     clause = decision.expiry.clause if decision.expiry else rules[0].clause.id
     passed = PassedCheck(decision.involved[0], clause, f"{describe_end(cycle, whole.as_of)}.", in_stack=True)
     return decision._replace(point=cycle, supporting=decision.involved, fine=(passed,))
+
+
+def _is_about_whole_release(rule: ClauseOutcome) -> bool:
+    return not rule.clause.part_of and not rule.is_about_minor_updates
 
 
 def decide_lone_program(deployment: Deployment, engine: Engine) -> Decision | None:
@@ -258,7 +262,9 @@ def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: Assessme
         name = point_release_name(node) or f"{name} (no service pack)"
     source = find_release_page(rule, deployment, [None]) or rule.document.address
     later = longest_lasting(field, node, whole.as_of)
-    successor = later.name if later and regular.until and later.until > regular.until else ""
+    successor = ""
+    if later and regular.until and later.until > regular.until:
+        successor = later.name
     return LifeCycle(release=name, phases=tuple(phases), condition=condition, successor=successor, source=source)
 
 

@@ -152,9 +152,13 @@ def _has_most_terms(hit: Hit, unread: Sequence[str], asked: Asked) -> bool:
     """Return whether a rule has most of those unread words that occur in any rule."""
     searched = (*asked.found.query.words, *asked.found.query.name_words)
     unread_words = [word for word in words_of(" ".join(unread)) if word in searched]
-    terms = [word for word in unread_words if word not in NUMBERS and not word.isdigit()]
-    scores = (asked.rule_index.scores((term,)) for term in terms)
-    rules_by_term = [rules for rules in scores if rules]
+    rules_by_term = []
+    for word in unread_words:
+        if word in NUMBERS or word.isdigit():
+            continue
+        rules = asked.rule_index.scores((word,))
+        if rules:
+            rules_by_term.append(rules)
     matching = sum(hit.number in rules for rules in rules_by_term)
     return 2 * matching > len(rules_by_term)
 

@@ -126,8 +126,7 @@ def _ask_the_named_vendor(of_all: Decision, systems: Sequence[System], parsed: P
             note = f"Not covered by the other vendors' documents: {describe_gaps(of_all)[0]}"
             return of_vendor._replace(about=POINT, stack=()), [note]
     others_accept = of_all.status in (SUPPORTED, OPEN) and not of_all.findings and bool(of_all.involved)
-    issuers = (compiled.pack.issuer for compiled in engine.packs)
-    if others_accept and (vendor := _find_addressed_vendor(parsed.text, issuers)) and vendor not in of_all.involved:
+    if others_accept and (vendor := _find_uninvolved_vendor(parsed.text, of_all, engine.packs)):
         # The other vendors' yes must not pass for that of the vendor who was asked.
         of_vendor = decide_for(vendor)
         if of_vendor.status == NOT_COVERED:
@@ -135,6 +134,12 @@ def _ask_the_named_vendor(of_all: Decision, systems: Sequence[System], parsed: P
             note = f"No rule of {issuer_name(vendor)} is known to apply. Ask without naming a vendor to get the answer of {others}."
             return of_vendor._replace(about=POINT, stack=(), questions=(), assumed=(), words=of_all.words), [note]
     return of_all, []
+
+
+def _find_uninvolved_vendor(text: str, decision: Decision, packs: Sequence[Compiled]) -> str | None:
+    """Return the vendor that a question addresses, if it has no part in the answer."""
+    vendor = _find_addressed_vendor(text, (compiled.pack.issuer for compiled in packs))
+    return None if vendor in decision.involved else vendor
 
 
 def _affirms_the_software(decision: Decision) -> bool:

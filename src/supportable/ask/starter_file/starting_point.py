@@ -57,7 +57,10 @@ def stated_first(deployment: Deployment, examples: Mapping[str, Value]) -> Itera
     if deployment.values.get("cluster.service") is ABSENT:
         return
     known = {**examples, **deployment.node_views()[0]}
-    fields = [field for field in _OF_SOME_CLUSTERS if any(fits(entry.when, known) for entry in choices_of(field))]
+    fields = []
+    for field in _OF_SOME_CLUSTERS:
+        if any(fits(entry.when, known) for entry in choices_of(field)):
+            fields.append(field)
     if FIELDS["workload.release"].family(str(known.get("workload.product"))):
         fields.append("workload.release")
     if are_hosts(deployment):

@@ -194,9 +194,12 @@ def _prepare(typed: str, about: Fields) -> _Prepared:
         # No phrase may take them for the cluster software.
         replaced += text.list_offsets(_positions_of(makers))
         text = Text(text.tokens, mentions_in(blanked(words, replaced)))
-    # The other phrases only rewrite the text.
-    stating = [phrase for phrase in phrases if not (phrase.reads_as or phrase.release_of)]
+    stating = [phrase for phrase in phrases if not _only_rewrites(phrase)]
     return _Prepared(words, text, stating, makers, replaced)
+
+
+def _only_rewrites(phrase: Phrase) -> bool:
+    return bool(phrase.reads_as or phrase.release_of)
 
 
 def _read_in_passes(typed: str, about: Fields) -> Statements:

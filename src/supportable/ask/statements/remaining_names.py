@@ -73,7 +73,10 @@ def _find_names_outside(words: str, hidden: Sequence[Span]) -> ParsedText:
         without_plain = re.sub(pattern, lambda word: " " * len(word[0]), rest)
         names = mentions_in(without_plain, final=True)
     # `PowerShell` only begins with a name.
-    inner_capitals = {start for start, _ in names.left if rest[start - 1 : start].islower() and rest[start].isupper()}
+    inner_capitals = set()
+    for start, _ in names.left:
+        if rest[start - 1 : start].islower() and rest[start].isupper():
+            inner_capitals.add(start)
     whole = []
     for mention in names.mentions:
         begins_a_word = mention.end in inner_capitals and rest[mention.start : mention.end].isalpha()
@@ -88,7 +91,10 @@ def _leave_secondary_names(names: ParsedText, words: str) -> ParsedText:
     if not secondary:
         return names
     unread = mentions_in(words).left
-    beside = [mention for mention in secondary if any(start <= mention.start < end for start, end in unread)]
+    beside = []
+    for mention in secondary:
+        if any(start <= mention.start < end for start, end in unread):
+            beside.append(mention)
     kept = tuple(mention for mention in names.mentions if mention not in beside)
     return names._replace(mentions=kept, left=tuple(sorted((*names.left, *((mention.start, mention.end) for mention in beside)))))
 
@@ -102,13 +108,21 @@ def _continues_another_list(name: Name, text: Text, statements: Sequence[Stateme
     if not is_last or text.tokens[name.first - 1].text not in ("and", "or"):
         return False
     owners = [statement for statement in statements if statement.last == earlier.last]
-    return any(owner.phrase and owner.fields and SYSTEM not in owner.fields for owner in owners)
+    return any(map(_is_about_other_machines, owners))
+
+
+def _is_about_other_machines(statement: Statement) -> bool:
+    """Return whether a phrase read a release as something else than the nodes' operating system."""
+    return bool(statement.phrase and statement.fields) and SYSTEM not in statement.fields
 
 
 def _without_vendors(names: Sequence[Name], words: str, text: Text) -> Sequence[Name]:
     """Drop the vendors that a question addresses if it also names an operating system. Otherwise a vendor's name stands for its OS."""
     addressed = vendors_addressed(words)
-    others = [name for name in names if SYSTEM not in name.meanings[0] or text.offsets(name.first, name.last) not in addressed]
+    others = []
+    for name in names:
+        if SYSTEM not in name.meanings[0] or text.offsets(name.first, name.last) not in addressed:
+            others.append(name)
     names_an_os = any(SYSTEM in name.meanings[0] for name in others)
     return others if names_an_os else names
 
