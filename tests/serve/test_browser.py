@@ -240,11 +240,12 @@ def test_a_support_engineer_follows_the_case(page, console, request):
     assert zipfile.is_zipfile(saved.value.path())
 
 
-def test_the_owner_of_a_fleet_corrects_the_mapping(page):
+def test_the_owner_of_a_fleet_corrects_the_mapping(page, viewer):
     """The form's choices take effect: a retired cluster is excluded, and a custom name gets its product's life cycle."""
     press(page, "Fleets", "link")
     page.get_by_label("Export").set_input_files(EXAMPLES / "fleet" / "inventory.csv")
     press(page, "Upload")
+    press(page, "Add it as a new fleet")  # The fixture `viewer` has uploaded the same file.
     page.get_by_label("Leave out rows whose Status is Retired").check()
     page.get_by_label("“Intranet” is").fill("PostgreSQL 11")
     press(page, "Save and check")

@@ -8,6 +8,7 @@ from datetime import timedelta
 
 import pytest
 import time_machine
+from openpyxl import load_workbook
 
 from console_in_process import console_in_process
 from supportable.files.strict_yaml import read_marked
@@ -80,6 +81,10 @@ def table(reply):
     return list(csv.DictReader(io.StringIO(reply.raise_for_status().text.removeprefix("\ufeff"))))
 
 
+def sheets(reply):
+    return [list(sheet.values) for sheet in load_workbook(io.BytesIO(reply.raise_for_status().content))]
+
+
 def ids(team):
     return {system["name"]: system["id"] for system in team.systems()}
 
@@ -143,6 +148,8 @@ def groups_of_a07(team):
         "filter": "Fine" if team.systems(group="fine", name="a07") else "Unknown",
         "page": re.search(r"\b(Fine|Unknown)\b", words(page.partition("band single")[2]))[1],
         "answers": answers["a07"].capitalize(),
+        "workbook": sheets(team.visit("/systems", name="a07", save="xlsx"))[0][1][0],
+        "statement": "Unknown" if "is unknown" in words(team.visit("/systems", name="a07", save="html").text) else "Fine",
         "report": "Unknown" if "the status of 1 is unknown" in report else "Fine",
     }, (listed["cause"], words(page), report)
 
@@ -190,6 +197,29 @@ def test_a_forecast_until_a_past_date_is_an_error_about_the_date(team):
     for query in ({}, {"save": "html"}):
         reply = team.visit("/fleets/servers/forecast", until="2026-06-01", **query)
         assert reply.status_code == 422 and "2026-06-01 is not after today" in reply.text and "No upcoming end" not in reply.text
+
+
+def test_every_file_of_a_filter_has_its_rows_and_deployments_and_todays_accepted_risks(team):
+    upload(team, "servers.csv", JANUARY)
+    team.post("/deployments", name="moss", owner="DBA", words="SQL Server 2014 on Windows Server 2016, two-node failover cluster")
+    files = [("/systems", "csv"), ("/systems", "html"), ("/systems", "xlsx"), ("/plan", "xlsx")]
+
+    def read(path, form, **filters):
+        reply = team.visit(path, save=form, **filters)
+        return str(sheets(reply)) if form == "xlsx" else words(reply.raise_for_status().text)
+
+    assert "Accepted until" not in read("/systems", "html", owner="DBA")
+    for name in ("pg12", "moss", "old"):
+        (system,) = team.systems(name=name)
+        team.post("/risks", problem=system["problems"][0]["text"], system=system["id"], reason=f"={name} goes", until="2027-06-01")
+
+    for path, form in files:
+        text = read(path, form, owner="DBA")
+        assert all(f"Accepted until 1 June 2027 by Eva: ={name} goes" in text for name in ("pg12", "moss")), (path, form)
+        assert "a07" not in text and "old goes" not in text
+        assert "moss" not in read(path, form, owner="Nobody")
+    for path, form in (("/fleets/servers", "html"), ("/fleets/servers", "xlsx"), ("/fleets/servers/plan", "xlsx")):
+        assert "by Eva: =old goes" in read(path, form), (path, form)
 
 
 def test_the_page_of_a_download_ends(team, monkeypatch):

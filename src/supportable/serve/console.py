@@ -12,7 +12,7 @@ from concurrent.futures import Future
 from datetime import timedelta
 from functools import cached_property, partial
 from threading import BoundedSemaphore
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from supportable.advisor import Advisor
 from supportable.policy.load import whole_packs
@@ -26,13 +26,13 @@ from supportable.serve.policies import Policies, policies_of
 from supportable.serve.renewing.renewal import Renewal
 from supportable.serve.standing import record_today
 from supportable.serve.storage.folder import Folder
-from supportable.serve.work.tasks import Report
 from supportable.serve.work.workers import Limits, Progress, Workers
 
 if TYPE_CHECKING:
     from supportable.mcp.server import Server
     from supportable.serve.access.oidc import Provider
 
+_Report = TypeVar("_Report")
 READING, REPORTING = Limits(time_s=60, memory_mb=1_000), Limits(time_s=600, memory_mb=2_000)
 WAIT_S = 5
 """How long a request waits for a report before it gets status 202."""
@@ -60,7 +60,7 @@ class Console:
         self.statuses: LruCache[Any] = LruCache(STATUSES_CACHED)
         self.loaded_cases: LruCache[Any] = LruCache(8)
         self.present_steps: LruCache[Any] = LruCache(10_000)
-        self._reports: LruCache[tuple[Future[Report], Progress]] = LruCache(REPORTS_CACHED)
+        self._reports: LruCache[tuple[Future[Any], Progress]] = LruCache(REPORTS_CACHED)
         self._waiters = BoundedSemaphore(_WAITERS)
 
     def question(self, as_of: str = "") -> PolicyQuery:
@@ -89,12 +89,12 @@ class Console:
         logging.basicConfig(format="%(message)s")
         return Server(self.advisor)
 
-    def begin_report(self, about: Hashable, task: Callable[[], Report]) -> tuple[Future[Report], Progress]:
+    def begin_report(self, about: Hashable, task: Callable[[], _Report]) -> tuple[Future[_Report], Progress]:
         """Start computing today's report for a key, unless that has already started."""
         progress = Progress()
         return self._reports.get((clock.today(), about), lambda: (self._reporters.start(task, progress), progress))
 
-    def report(self, about: Hashable, task: Callable[[], Report]) -> Report | None:
+    def report(self, about: Hashable, task: Callable[[], _Report]) -> _Report | None:
         """Return today's report for a key, or `None` while it is being computed. Reports are cached in memory, never stored."""
         key = (clock.today(), about)
         future, _ = self.begin_report(about, task)

@@ -5,9 +5,11 @@ The role that a route requires is derived here from its method and path, never f
 
 import re
 from hashlib import sha256
+from io import BytesIO
 from types import SimpleNamespace
 
 import pytest
+from openpyxl import load_workbook
 
 from running_console import FENCING_OFF, MAIL, REUSE_WORKERS, consoles_time
 from supportable.serve.access.roles import Who
@@ -106,10 +108,16 @@ def everything_seen(sender, parts):
         if route.method == "GET" and not route.path.endswith((*SLOW, "/export")) and "polic" not in route.path:
             for query in ({}, *(query for query in (*filters, *more) if set(query) <= inputs)):
                 reply = sender.send(route, parts, query)
+                while reply.status_code == 202 and "save" in query:
+                    reply = sender.send(route, parts, query)
                 seen[f"{route.path} {query}"] = (
                     reply.status_code,
                     re.sub(r'name="once" value="\w+"|"seen_at": "[^"]+"|(?<=_seconds\{)(.*\}) .*', "", reply.text),
                 )
+    for path in ("/systems", "/plan"):
+        while (reply := sender.pages.get(path, params={"save": "xlsx"})).status_code == 202:
+            pass  # Each request waits for a few seconds.
+        seen[f"{path} workbook"] = (reply.status_code, str([list(sheet.values) for sheet in load_workbook(BytesIO(reply.content))]))
     return seen
 
 
@@ -133,7 +141,8 @@ def team(tmp_path_factory):
 def test_another_owners_data_changes_no_reply(team):
     """Pages, counts, search, downloads, calendar, metrics and the assistant show the same before and after another owner arrives."""
     assert [request_key for request_key, reply in team.seen_before.items() if team.seen_after[request_key] != reply] == []
-    for request_key in ("/systems {}", "/cases {}", "/changes {}", "/calendar {}", "/metrics {}", "/api/v1/{tenant}/calendar.ics {}"):
+    pages = ("/systems {}", "/cases {}", "/changes {}", "/calendar {}", "/metrics {}", "/api/v1/{tenant}/calendar.ics {}")
+    for request_key in (*pages, "/systems {'save': 'html'}", "/systems workbook", "/plan workbook"):
         status, text = team.seen_after[request_key]
         assert status == 200 and "contoso" in text.lower(), request_key
     assert team.seen_after["mcp"]["structuredContent"]["count"] == 4

@@ -132,12 +132,10 @@ def test_a_wrong_filter_is_refused_with_a_hint(console, systems):
 
 
 def test_the_table_shows_an_end_of_support_that_has_passed(console, systems):
-    """A row says its status and that date once, and does not claim that no date is known. The saved form has the date in its column."""
+    """A row says its status and that date once, and does not claim that no date is known."""
     row = re.sub("<[^>]*>", " ", page_of(console, "/systems?name=old").partition("<tbody>")[2].partition("</tbody>")[0])
-    cell = page_of(console, "/systems?name=old&save=html").rpartition("<td>")[2]
 
     assert (row.count("14 January 2020"), row.count("Not supported")) == (1, 1) and "Already ended" in row
-    assert cell.split()[:3] == ["14", "January", "2020"] and ">ended<" in cell
 
 
 def test_every_system_can_be_checked_with_a_change(console, systems):

@@ -16,6 +16,7 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from supportable.answer.status import NOT_SUPPORTED
+from supportable.pages.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.summaries import RISK, Finding
@@ -39,6 +40,12 @@ class Acceptance(NamedTuple):
     ticket: str
     until: str
     at: str
+
+    @property
+    def note(self) -> str:
+        """The decision in one sentence."""
+        ticket = f" ({self.ticket})" if self.ticket else ""
+        return f"Accepted until {day_in_words(self.until)} by {self.person}{ticket}: {self.reason}"
 
 
 _COLUMNS = ", ".join(f"k.{name}" for name in Acceptance._fields)
@@ -177,6 +184,22 @@ def match(of_system: Sequence[Acceptance], findings: Iterable[Finding]) -> dict[
         if fitting:
             accepted[finding.text] = max(fitting, key=lambda entry: (entry.until, entry.id))
     return accepted
+
+
+class AcceptedRisks:
+    """The acceptances that are in effect on a day, for files about many systems."""
+
+    def __init__(self, database: Database, day: str) -> None:
+        self._by_system: dict[str, list[Acceptance]] = {}
+        for acceptance in listed(database):
+            if acceptance.until >= day:
+                self._by_system.setdefault(acceptance.system, []).append(acceptance)
+
+    def describe(self, system: str, owner: str, findings: Iterable[Finding]) -> dict[str, str]:
+        """Return the note on each accepted problem of a system, by the problem's text."""
+        candidates = (*self._by_system.get("", ()), *self._by_system.get(system, ()))
+        of_system = [entry for entry in candidates if entry.owner in ("", owner)]
+        return {text: entry.note for text, entry in match(of_system, findings).items()}
 
 
 def add(database: Database, acceptance: Acceptance, *, deployment: str) -> None:

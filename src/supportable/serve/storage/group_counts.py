@@ -55,9 +55,10 @@ def by_fleet(database: Database, chosen: Selection) -> dict[str, dict[Group, int
 
 
 def digest(database: Database, chosen: Selection) -> str:
-    """Return a text that changes when a selection has other systems, or its systems have other facts."""
-    tables, where, weight = counted(chosen)
+    """Return a text that changes when a selection has other systems, or its systems have other facts, owners or groups."""
+    tables, where, weight = counted(chosen, by_owner=True)
+    group, values = group_of(chosen.cutoffs)
     query = f"""
-        SELECT a.id, r.facts, r.mapping, r.policy, sum({weight}) FROM {tables} CROSS JOIN sources r
-        WHERE {where} AND r.tenant = a.tenant AND r.id = a.source GROUP BY 1, 2, 3, 4 ORDER BY 1"""
-    return sha256(ascii([tuple(row) for row in database.rows(query, *where.values)]).encode()).hexdigest()
+        SELECT a.id, s.owner, {group}, r.facts, r.mapping, r.policy, sum({weight}) FROM {tables} CROSS JOIN sources r
+        WHERE {where} AND r.tenant = a.tenant AND r.id = a.source GROUP BY 1, 2, 3, 4, 5, 6 ORDER BY 1, 2"""
+    return sha256(ascii([tuple(row) for row in database.rows(query, *values, *where.values)]).encode()).hexdigest()

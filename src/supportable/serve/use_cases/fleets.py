@@ -24,7 +24,7 @@ from supportable.serve.access import audit
 from supportable.serve.notify import removals
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.standing import describe_overdue
-from supportable.serve.storage import held, joined
+from supportable.serve.storage import acceptances, held, joined
 from supportable.serve.storage.database import Row
 from supportable.serve.storage.fleet_secrets import hide_in_mapping, hide_in_profile
 from supportable.serve.storage.held import HeldExport, Reason
@@ -295,9 +295,11 @@ def _build_report_task(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, C
     overdue = describe_overdue(call.database, call.console.settings, Source(fleet=fleet.id))
     if kind == "check" and call.given.get("save") == "json":
         kind = "summary"
+    elif kind in ("check", "plan") and call.given.get("save") == "xlsx":
+        kind = f"{kind} workbook"
     stored = _describe_for_worker(call, fleet)
     task = partial(fleet_tasks.report, stored, call.console.question(), kind=kind, until=until, overdue=overdue)
-    return (kind, stored, until, overdue), task
+    return (kind, stored, until, overdue, tuple(acceptances.listed(call.database))), task
 
 
 def _describe_for_worker(call: Call, fleet: Fleet) -> StoredFleet:

@@ -1,26 +1,30 @@
-"""Exports a selection of systems as a file. Rows are written to disk and sent from there, so the list is never held in memory."""
+"""Exports a selection of systems as a file. CSV is written to disk and sent from there, so that list is never held in memory."""
 
 from __future__ import annotations
 
 import csv
 import tempfile
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import ExitStack
+from functools import partial
 from typing import IO
 
 from starlette.responses import Response, StreamingResponse
 
 from supportable.pages.spreadsheet import escape_formula
 from supportable.serve import clock
-from supportable.serve.storage import selection
+from supportable.serve.storage import acceptances, selection
+from supportable.serve.storage.acceptances import AcceptedRisks
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.groups import Cutoffs
 from supportable.serve.storage.selection import Selection, System
+from supportable.serve.use_cases import plans
 from supportable.serve.web.calls import Call, download
+from supportable.serve.work import tasks
 
 COLUMNS = (
     "name", "owner", "status", "product", "system", "nodes", "node_names", "next_end", "what_ends", "problems", "fixes", "conditions",
-    "question", "headline", "fleet", "judged_for", "last_seen", "group", "cause",
+    "question", "headline", "fleet", "judged_for", "last_seen", "group", "cause", "accepted",
 )  # fmt: skip
 _CHUNK = 1 << 16
 
@@ -34,24 +38,32 @@ class _Line:
 
 def csv_file(call: Call, chosen: Selection, name: str) -> Response:
     """Return the systems as CSV, with the byte order mark that spreadsheets need to detect UTF-8."""
-    cutoffs = chosen.cutoffs
+    cutoffs, risks = chosen.cutoffs, AcceptedRisks(call.database, clock.today())
 
     def lines() -> Iterator[str]:
         writer = csv.writer(_Line())
         yield "\ufeff" + writer.writerow(COLUMNS)
         for system in selection.systems(call.database, chosen):
-            yield writer.writerow(map(escape_formula, _cells(system, cutoffs)))
+            yield writer.writerow(map(escape_formula, _cells(system, cutoffs, risks)))
 
-    return spooled(call, lines(), f"{name}.csv")
+    return _spool(call, lines(), f"{name}.csv")
 
 
-def _cells(system: System, cutoffs: Cutoffs) -> tuple[str, ...]:
+def write_in_background(call: Call, chosen: Selection, *, kind: str, notes: Sequence[str]) -> tuple[bytes | None, str]:
+    """Return a file of `work/selection_files.py`, `None` while it is being written, and the progress in words."""
+    about = (kind, *plans.identify(call, chosen), tuple(notes), tuple(acceptances.listed(call.database)))
+    task = partial(tasks.write_selection, call.console.folder.database, chosen, call.console.question(), kind=kind, notes=notes)
+    return call.console.report(about, task), call.console.begin_report(about, task)[1].text
+
+
+def _cells(system: System, cutoffs: Cutoffs, risks: AcceptedRisks) -> tuple[str, ...]:
     """Return a system's cells, in the order of `COLUMNS`."""
     summary = system.summary
     row = summary.row(cutoffs.soon, overdue=cutoffs.describe_overdue(system.seen_by, system.seen_at))
     day, what = summary.endings[0] if summary.endings else ("", "")
     owner = "" if system.owner == NO_OWNER else system.owner
     fixes = dict.fromkeys(problem.fix for problem in summary.problems if problem.fix)
+    accepted = risks.describe(system.id, system.owner, summary.problems)
     last_seen = clock.day_of(system.seen_at) if system.seen_at else ""
     return (
         system.name,
@@ -73,10 +85,11 @@ def _cells(system: System, cutoffs: Cutoffs) -> tuple[str, ...]:
         last_seen,
         row.group.label,
         row.text,
+        "\n".join(f"{problem} {note}" for problem, note in accepted.items()),
     )
 
 
-def spooled(call: Call, pieces: Iterable[str], name: str) -> Response:
+def _spool(call: Call, pieces: Iterable[str], name: str) -> Response:
     """Return a download through a temporary file, so that a slow client holds no database lock and errors precede the first byte."""
     with ExitStack() as stack:
         file = stack.enter_context(tempfile.TemporaryFile(dir=call.console.folder.scratch))

@@ -37,7 +37,7 @@ from supportable.serve.web.inputs import Input, check_inputs
 _UPLOAD_INPUTS = (EXPORT._replace(required=True), NAME._replace(help="Leave it empty to use the file name."), SHEET)
 _STATE = Input("state", "State")
 _USE = Input("use", "Use", choices={UPDATE: UPDATE, NEW_FLEET: NEW_FLEET}, required=True)
-_FORMATS = {"check": ("html", "json"), "forecast": ("html", "json", "ics"), "plan": ("html", "json"), "answers": ("csv",)}
+_FORMATS = {"check": ("html", "json", "xlsx"), "forecast": ("html", "json", "ics"), "plan": ("html", "json", "xlsx"), "answers": ("csv",)}
 """The formats of each report, the default first."""
 
 

@@ -6,7 +6,6 @@ which redirects to `/access/people`. A *report* is a standalone document, such a
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
@@ -50,9 +49,9 @@ def _templates() -> Environment:
     jinja.filters |= {"local": local_time, "day_of": day_of, "party": provider_name, "act": act_words}
     jinja.filters["moment"] = _moment_in_words
     jinja.globals |= {"address": address, "once": token_hex, "stamp": _stamp, "modals": MODAL, "rows_a_page": ROWS}
-    jinja.filters |= {"csp_hash": csp_hash, "days_left": days_left, "system_path": path_of}
+    jinja.filters |= {"days_left": days_left, "system_path": path_of}
     jinja.globals |= {"system_statuses": STATUSES, "system_tones": STATUS_TONES, "no_owner": NO_OWNER, "soon_days": SOON_DAYS}
-    jinja.globals |= {"system_groups": tuple(Group), "age_warnings": age_warnings}
+    jinja.globals["system_groups"] = tuple(Group)
     jinja.globals["change_tones"] = dict.fromkeys(CHANGE_KINDS, "silent") | {"worse": "unsupported", "open": "open", "better": "full"}
     return jinja
 
@@ -65,13 +64,8 @@ def _moment_in_words(moment: str) -> str:
 
 def render(template: str, /, **values: Any) -> str:
     """Render a page, by default for a visitor who is not signed in."""
-    return "".join(render_pieces(template, **values))
-
-
-def render_pieces(template: str, /, **values: Any) -> Iterator[str]:
-    """Render a page as a stream of strings."""
     given = {"who": None, "refused": None, "sent": {}, "site": False, "style": "", "here": "", "allowed": lambda *_: False, **values}
-    return _templates().get_template(f"serve/views/{template}.html.jinja").generate(given)
+    return _templates().get_template(f"serve/views/{template}.html.jinja").render(given)
 
 
 def show(call: Call, template: str, /, **values: Any) -> Response:

@@ -14,7 +14,8 @@ from supportable.serve.storage import selection
 from supportable.serve.use_cases import plans, systems
 from supportable.serve.views import overview
 from supportable.serve.views.filters import in_words
-from supportable.serve.views.frame import show
+from supportable.serve.views.frame import SAVE, show
+from supportable.serve.views.systems import download_selection
 from supportable.serve.web.calls import Call, Route
 
 
@@ -36,7 +37,9 @@ def plan_page(call: Call, filters: Mapping[str, Any], **about: Any) -> Response:
 
 
 def _plan(call: Call) -> Response:
+    if call["save"]:
+        return download_selection(call, kind="plan", file_format=call["save"])
     return plan_page(call, systems.filter_of(call), fleet=None)
 
 
-ROUTES = (Route("GET /plan", _plan, systems.FILTER),)
+ROUTES = (Route("GET /plan", _plan, (*systems.FILTER, SAVE._replace(choices={"xlsx": "xlsx"}))),)

@@ -8,25 +8,25 @@ A *group* says how urgent a system is, from "act now" to "fine".
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
 from typing import Any
 
 from starlette.responses import Response
 
+from supportable.answer.age import age_warnings
 from supportable.answer.groups import Group
 from supportable.serve import clock
 from supportable.serve.storage import acceptances, changes, group_counts, selection
 from supportable.serve.storage.orders import BY_GROUP, ORDERS, WITHIN_GROUPS
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import Source
-from supportable.serve.storage.summaries import END, STATUSES
+from supportable.serve.storage.summaries import STATUSES
 from supportable.serve.use_cases import deployments, risks, support_calendar, system_files, system_sources, systems
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS, list_plan_options
 from supportable.serve.use_cases.systems import AFTER, CHANGE, FILTER, FLEET, OWNER, RUN, STATUS
 from supportable.serve.views import overview
 from supportable.serve.views.answer import answer_values
 from supportable.serve.views.filters import choices, in_words
-from supportable.serve.views.frame import PAGE, ROWS, SAVE, go_to, render_pieces, show, show_report, static_file
+from supportable.serve.views.frame import PAGE, ROWS, SAVE, go_to, show, show_download, show_report
 from supportable.serve.views.planned_change import PLANNED, change_values
 from supportable.serve.web.calls import Call, Route, download
 from supportable.serve.web.encoded_texts import encode_texts
@@ -34,19 +34,20 @@ from supportable.serve.web.inputs import Input
 
 COUNTED_MAX = 1_000
 """A search by name counts at most this many matches."""
-_SAVE = SAVE._replace(choices={"csv": "csv", "html": "html"})
+_FILES = {"csv": "systems", "html": "statement", "xlsx": "workbook"}
+_SAVE = SAVE._replace(choices={file_format: file_format for file_format in _FILES})
 _SORT = Input("sort", "Sort by", choices={name: name for name in (*WITHIN_GROUPS, *ORDERS)}, default=BY_GROUP)
 _WITH_TICKED = Input("then", "Then", choices={"plan": "plan", **_SAVE.choices})
 _THEN = Input("then", "Then", choices={"case": "open a case"})
 
 
 def _table_page(call: Call) -> Response:
+    if call["save"]:
+        return download_selection(call, kind=_FILES[call["save"]], file_format=call["save"])
     chosen = systems.selected(call)._replace(sort=call["sort"])
     filters = systems.filter_of(call)
     values = overview.progress(call, call["fleet"])
     values |= {"filters": filters, "chosen": chosen, "filter_labels": in_words(filters, values["fleet_names"])}
-    if call["save"]:
-        return _download_table(call, chosen, values)
     chosen = selection.with_name_resolved(call.database, chosen)
     values |= _count_matches(call, chosen)
     rows, following = systems.page_of(call, chosen._replace(is_long=values["total"] > COUNTED_MAX), ROWS)
@@ -81,18 +82,20 @@ def _with_ticked_rows(call: Call) -> Response:
     return go_to("systems", **filters, save=call["then"])
 
 
-def _download_table(call: Call, chosen: Selection, values: Mapping[str, Any]) -> Response:
-    """Return the whole selection as a CSV file or a standalone HTML page."""
-    name = "-".join(["systems", *re.findall(r"\w+", call["owner"])[:5], clock.today()])
-    if call["save"] == "csv":
+def download_selection(call: Call, *, kind: str, file_format: str) -> Response:
+    """Return a file about all systems of the request's filter: the list (`systems`), `statement`, `workbook` or `plan`."""
+    chosen = systems.selected(call)._replace(sort=call.given.get("sort", BY_GROUP))
+    name = "-".join([kind, *re.findall(r"\w+", call["owner"])[:5], clock.today()])
+    if file_format == "csv":
         return system_files.csv_file(call, chosen, name)
-    ends = selection.by_term(call.database, chosen, END)
-    counts = {group: sum(statuses.values()) for group, statuses in group_counts.by_status(call.database, chosen).items()}
-    rows, style = selection.systems(call.database, chosen), static_file("console.css").decode()
-    pieces = render_pieces(
-        "systems_saved", rows=rows, counts=counts, ends=ends, sheet=style, today=clock.today(), cutoffs=chosen.cutoffs, **values
-    )
-    return system_files.spooled(call, pieces, f"{name}.html")
+    checks = overview.progress(call, call["fleet"])
+    if any(not work.problems for work in checks["pending"]):  # Work with problems has failed.
+        return show_download(call, None, f"{name}.{file_format}", progress="checking the systems")
+    notes = [*in_words(systems.filter_of(call), checks["fleet_names"]).values(), *age_warnings(clock.today())]
+    if checks["pending"]:
+        notes.append("Some systems are missing, or are shown as in an earlier export: the latest was not imported or checked.")
+    content, progress = system_files.write_in_background(call, chosen, kind=kind, notes=notes)
+    return show_download(call, content, f"{name}.{file_format}", progress=progress)
 
 
 def _deployments_page(call: Call) -> Response:

@@ -28,6 +28,7 @@ from supportable.serve.web.inputs import Input
 
 API, METRICS, MCP = "/api/v1", "/metrics", "/mcp"
 MEDIA = {"html": "text/html", "json": "application/json", "ics": "text/calendar", "csv": "text/csv", "zip": "application/zip"}
+MEDIA["xlsx"] = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 
 @dataclass

@@ -40,10 +40,13 @@ from supportable.fleet.sheet_columns import list_machines
 from supportable.pages.numbers import many
 from supportable.policy.question import PolicyQuery
 from supportable.serve.refusals import changed_meanwhile
-from supportable.serve.storage import names
+from supportable.serve.storage import names, selection
+from supportable.serve.storage.acceptances import AcceptedRisks
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.fleet_secrets import load_pseudonym_key
+from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import StoredFleet
+from supportable.serve.storage.summaries import ACTION_STATUSES
 from supportable.serve.work.worker import PROGRESS
 
 MAPPING = "mapping.yaml"
@@ -159,20 +162,28 @@ def measure_export(fleet: StoredFleet, question: PolicyQuery, uploads: Mapping[s
         return ExportSize(systems, opened.report().rows, values_by_column(opened) if isinstance(opened, MappedRows) else {})
 
 
-def report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str, overdue: str) -> Mapping[str, str]:
-    """Return a report's text by format. `kind` is `forecast` (up to `until`), `plan`, `answers`, `summary` or `check`."""
-    fleet_question, cache = write_fleet_files(fleet, question)._replace(overdue=overdue), question.cache
+def report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str, overdue: str) -> Mapping[str, Any]:
+    """Return a report's text, or a workbook's bytes, by format.
+
+    `kind` is `forecast` (up to `until`), `plan`, `plan workbook`, `answers`, `summary`, `check` or `check workbook`.
+    """
+    accepted, cache = _load_accepted(fleet, question.as_of), question.cache
+    fleet_question = write_fleet_files(fleet, question)._replace(overdue=overdue, find_accepted=lambda key, _: accepted.get(key, {}))
+    book = Path("+report.xlsx") if kind.endswith("workbook") else None  # no upload can have this name
     if kind == "forecast":
         from supportable.fleet import over_time
 
         coming = over_time.forecast_fleet(fleet_question, until, report_progress, cache)
         return {form: over_time.render_forecast(coming, form, 80) for form in ("html", "json", "ics")}
-    if kind == "plan":
+    if kind.startswith("plan"):
         from supportable.fleet import plan
         from supportable.plan.make import Request
 
-        planned = plan.plan_fleet(fleet_question, Request(), None, report_progress, cache)
-        return {form: plan.render(planned, form, 80) for form in ("html", "json")}
+        planned = plan.plan_fleet(fleet_question, Request(), book, report_progress, cache)
+        return {"xlsx": book.read_bytes()} if book else {form: plan.render(planned, form, 80) for form in ("html", "json")}
+    if book:
+        judging.check_fleet(fleet_question, None, report_progress, cache, answers=book)
+        return {"xlsx": book.read_bytes()}
     if kind == "answers":
         rows = Path("+answers.csv")  # no upload can have this name
         judging.check_fleet(fleet_question, None, report_progress, cache, answers=f"spreadsheet:{rows}")
@@ -183,6 +194,14 @@ def report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str, 
         return {"json": judging.render(checked, "json", 80)}
     checked = judging.check_fleet(fleet_question._replace(plans_max=PLANS_MAX), None, report_progress, cache)
     return {form: judging.render(checked, form, 80) for form in ("html", "json")}
+
+
+def _load_accepted(fleet: StoredFleet, day: str) -> dict[str, dict[str, str]]:
+    """Return the notes on accepted risks by the name of each row that needs action."""
+    with open_database(fleet.database) as database:
+        risks = AcceptedRisks(database, day)
+        systems = selection.systems(database, Selection(fleet=fleet.id, statuses=ACTION_STATUSES))
+        return {system.name: risks.describe(system.id, system.owner, system.summary.problems) for system in systems}
 
 
 def write_fleet_files(fleet: StoredFleet, question: PolicyQuery, uploads: Mapping[str, Path] | None = None) -> judging.FleetQuestion:

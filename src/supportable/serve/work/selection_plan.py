@@ -16,6 +16,7 @@ from typing import Any, NamedTuple
 
 from supportable.evidence.read import Reading
 from supportable.facts.fact import Source
+from supportable.facts.field_names import HYPERVISOR_VERSION, MINOR, ON_NODE, SYSTEM
 from supportable.fleet.configuration_plans import NOT_SEARCHED, ConfigurationPlan, plan_configuration
 from supportable.fleet.configurations import FactCodes, without_names
 from supportable.fleet.plan import CONFIGURATIONS_MAX
@@ -31,12 +32,13 @@ from supportable.serve.standing import Standing, groups_of
 from supportable.serve.storage import selection, sources
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.knowledge import knowledge_from_json
-from supportable.serve.storage.selection import Selection
+from supportable.serve.storage.selection import Selection, System
 from supportable.serve.storage.system_sets import set_id, store_sets
 from supportable.serve.work.fleet_tasks import report_progress
 
 _REQUEST = Request(reasons=False)
 _NAMES_SHOWN = 5
+_VERSIONS = (SYSTEM, MINOR, HYPERVISOR_VERSION, *ON_NODE.values())
 _LISTS = {
     "checks": "Before these changes",
     "waiting": "Change needed now, but more information is needed to plan it",
@@ -51,30 +53,38 @@ Line = tuple[str, ...]
 """The key of a line: `("due", day)`, `("job", the hosts' release or else the day, *titles of steps)`, or a kind in `_LISTS` and a text."""
 
 
-class _Member(NamedTuple):
-    """A selected system with its facts as JSON: `row` for a row of a fleet, `known` for a deployment. The other is empty."""
+class Member(NamedTuple):
+    """A selected system. For a deployment, `known` has its facts as JSON; a row of a fleet has its own."""
 
-    name: str
-    id: str
-    status: str
-    row: str
+    system: System
     known: str
 
     @property
     def reading(self) -> Reading:
         if self.known:
             return knowledge_from_json(self.known).reading
-        return Reading(doubted_deployment(json.loads(self.row), Source("inventory")), (), ())
+        return Reading(doubted_deployment(self.system.row, Source("inventory")), (), ())
 
     @property
     def topics(self) -> frozenset[str]:
         """What the system uses or does, such as BitLocker."""
-        return topics_of(self.reading.deployment) if self.known else frozenset(topics_among(json.loads(self.row)))
+        return topics_of(self.reading.deployment) if self.known else frozenset(topics_among(self.system.row))
 
 
-def plan_selection(address: Path | str, chosen: Selection, question: PolicyQuery) -> dict[str, str]:
-    """Return the plan as JSON for its page. Each line has the value of the filter `plan` that finds its systems."""
-    members = _load_members(address, chosen)
+class Plans(NamedTuple):
+    """The configurations with their plans, the systems of each, and the day until which support must last."""
+
+    configurations: list[Configuration]
+    groups: list[list[Member]]
+    until: str
+
+    def with_members(self) -> Iterator[tuple[ConfigurationPlan, list[Member]]]:
+        """Yield each plan with its systems."""
+        return zip((configuration.plan for configuration in self.configurations), self.groups, strict=True)
+
+
+def plan_members(members: Sequence[Member], question: PolicyQuery) -> Plans:
+    """Plan once for each configuration among some systems."""
     planning = Planning(_REQUEST, question, topics=sorted({topic for member in members for topic in member.topics}))
     groups = _group_by_configuration(members, planning)
     plans = []
@@ -84,49 +94,59 @@ def plan_selection(address: Path | str, chosen: Selection, question: PolicyQuery
             plans.append(_plan(group[0], planning))
         else:
             plans.append(ConfigurationPlan(NOT_SEARCHED))
-    configurations = [Configuration(plan, len(group), [group[0].name], {}) for plan, group in zip(plans, groups, strict=True)]
-    work = list_work(configurations)
+    configurations = [Configuration(plan, len(group), [group[0].system.name], {}) for plan, group in zip(plans, groups, strict=True)]
+    return Plans(configurations, groups, planning.until)
+
+
+def plan_selection(address: Path | str, chosen: Selection, question: PolicyQuery) -> dict[str, str]:
+    """Return the plan as JSON for its page. Each line has the value of the filter `plan` that finds its systems."""
+    plans = plan_members(load_members(address, chosen), question)
+    work = list_work(plans.configurations)
     due = {_line_of(job): job.by or "" for job in work}
-    members_by_line: dict[Line, list[_Member]] = {}
-    for plan, group in zip(plans, groups, strict=True):
+    members_by_line: dict[Line, list[Member]] = {}
+    for plan, group in plans.with_members():
         for line in dict.fromkeys(_lines_of(plan, due)):
             members_by_line.setdefault(line, []).extend(group)
-    id_lists = ([member.id for member in of_line] for of_line in members_by_line.values())
+    id_lists = ([member.system.id for member in of_line] for of_line in members_by_line.values())
     with open_database(address) as database:
         standing = groups_of(database, chosen)
         database.buffer_large_write()
         store_sets(database, {set_id(ids): ids for ids in id_lists})
         database.commit()
-    page = {**_summarise(configurations, work, planning.until, standing), **_describe_sections(work, members_by_line)}
+    page = {**_summarise(plans.configurations, work, plans.until, standing), **_describe_sections(work, members_by_line)}
     return {"json": json.dumps(page)}
 
 
-def _load_members(address: Path | str, chosen: Selection) -> list[_Member]:
+def load_members(address: Path | str, chosen: Selection) -> list[Member]:
+    """Return the selected systems with their facts."""
     with open_database(address) as database:
         members = []
         for system in list(selection.systems(database, chosen)):
             known = sources.deployment(database, system.deployment).known if system.deployment else ""
-            members.append(_Member(system.name, system.id, system.summary.status, system.facts, known))
+            members.append(Member(system, known))
         return members
 
 
-def _group_by_configuration(members: Sequence[_Member], planning: Planning) -> list[list[_Member]]:
+def _group_by_configuration(members: Sequence[Member], planning: Planning) -> list[list[Member]]:
     """Return the systems that share a plan, the largest group first.
 
     A waiver (a vendor's written exception) is about one system, so a system that has one is planned alone.
     """
     codes = FactCodes(planning.whole, planning.model, planning.topics)
-    groups: dict[object, list[_Member]] = {}
+    groups: dict[object, list[Member]] = {}
     for number, member in enumerate(members):
         if number % 1_000 == 0:
             report_progress(f"{many(number)} read")
         reading = member.reading
-        key = member.id if reading.waivers else (member.status, codes.configuration(reading.deployment))
+        # A plan refers to nodes by position, so two clusters share one only if their older nodes come in the same places.
+        versions = [str([node.values.get(field) for field in _VERSIONS]) for node in reading.deployment.nodes]
+        order = tuple(sorted(range(len(versions)), key=versions.__getitem__))
+        key = member.system.id if reading.waivers else (member.system.summary.status, order, codes.configuration(reading.deployment))
         groups.setdefault(key, []).append(member)
     return sorted(groups.values(), key=len, reverse=True)
 
 
-def _plan(member: _Member, planning: Planning) -> ConfigurationPlan:
+def _plan(member: Member, planning: Planning) -> ConfigurationPlan:
     reading = member.reading
     if reading.waivers:
         planning = Planning(_REQUEST, planning.question, waivers=reading.waivers, name=reading.deployment.name, topics=planning.topics)
@@ -175,13 +195,13 @@ def _describe_work(job: Job) -> dict[str, Any]:
     }
 
 
-def _describe_sections(all_jobs: Sequence[Job], members_by_line: dict[Line, list[_Member]]) -> dict[str, Any]:
+def _describe_sections(all_jobs: Sequence[Job], members_by_line: dict[Line, list[Member]]) -> dict[str, Any]:
     """Return the body of the page: the jobs by day, and the lists."""
 
     def describe_line(line: Line, **details: object) -> dict[str, Any]:
         members = members_by_line[line]
-        names = sorted(member.name for member in members)[:_NAMES_SHOWN]
-        return {"plan": set_id([member.id for member in members]), "count": len(members), "names": names, **details}
+        names = sorted(member.system.name for member in members)[:_NAMES_SHOWN]
+        return {"plan": set_id([member.system.id for member in members]), "count": len(members), "names": names, **details}
 
     days = []
     for title, jobs in plan_words.by_day(all_jobs):

@@ -103,6 +103,13 @@ def plan_selection(address: Path | str, chosen: Selection, question: PolicyQuery
     return selection_plan.plan_selection(address, chosen, question)
 
 
+def write_selection(address: Path | str, chosen: Selection, question: PolicyQuery, *, kind: str, notes: Sequence[str]) -> bytes:
+    """Return a file about a selection of the systems in a database."""
+    from supportable.serve.work import selection_files
+
+    return selection_files.write_selection(address, chosen, question, kind=kind, notes=notes)
+
+
 def timeline(reading: Reading, question: PolicyQuery) -> Report:
     """Return the timeline of a deployment."""
     from supportable.timeline import make

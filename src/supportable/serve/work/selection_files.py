@@ -1,0 +1,91 @@
+"""The worker task that writes a filtered list of systems as a statement (`statement`), a workbook (`workbook`) or a plan's (`plan`).
+
+A stored answer is only a summary, so the systems are judged again. The writers are those of `fleet check` and `fleet plan`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import pyarrow
+
+from supportable.answer.answer import Answer
+from supportable.answer.make import answer_of
+from supportable.checking import check_reading
+from supportable.fleet.engines.answers import AnswerCollector
+from supportable.fleet.engines.arrow import schema_of
+from supportable.fleet.engines.contracts import drop_expired_contracts
+from supportable.fleet.output.workbook import open_workbook
+from supportable.fleet.plan_schedule import list_work
+from supportable.fleet.plan_sheets import PlannedSystem, add_plans
+from supportable.fleet.reports.html import render_statement
+from supportable.fleet.rows import DOUBTS, topics_among
+from supportable.fleet.sheet_rows import fill_with_answers
+from supportable.fleet.statement import ListedSystem
+from supportable.policy.load import compiled_packs
+from supportable.policy.question import PolicyQuery
+from supportable.report.system_rows import PARTLY_CHECKED
+from supportable.serve.standing import groups_of
+from supportable.serve.storage.acceptances import AcceptedRisks
+from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.database import open_database
+from supportable.serve.storage.selection import Selection
+from supportable.serve.storage.summaries import finding_of
+from supportable.serve.work.fleet_tasks import report_progress
+from supportable.serve.work.selection_plan import Member, load_members, plan_members
+
+
+def write_selection(address: Path | str, chosen: Selection, question: PolicyQuery, *, kind: str, notes: Sequence[str]) -> bytes:
+    """Return the content of the file. `notes` stand at the top of a statement."""
+    members = load_members(address, chosen)
+    with open_database(address) as database:
+        risks, is_partial = AcceptedRisks(database, question.as_of), groups_of(database, chosen).is_partial
+    systems = _list_systems(members, chosen, question, risks)
+    if kind == "statement":
+        return render_statement(systems, question.as_of, [*notes, PARTLY_CHECKED] if is_partial else notes).encode()
+    path = Path("systems.xlsx")
+    with open_workbook(path, question.as_of) as sheets:
+        sheets.is_partial = is_partial
+        fill_with_answers(sheets, systems)
+        if kind == "plan":
+            plans = plan_members(members, question)
+            by_system = {member.system.id: plan for plan, group in plans.with_members() for member in group}
+            planned = []
+            for member in members:
+                nodes = [node.name for node in member.reading.deployment.nodes]
+                planned.append(PlannedSystem(by_system[member.system.id], nodes))
+            add_plans(sheets, planned, list_work(plans.configurations), question.as_of)
+    return path.read_bytes()
+
+
+def _list_systems(members: Sequence[Member], chosen: Selection, question: PolicyQuery, risks: AcceptedRisks) -> list[ListedSystem]:
+    answers = _judge_rows([member for member in members if not member.known], question)
+    for member in members:
+        if member.known:
+            judgement = check_reading(member.reading, question, suggest_rule=False)
+            answers[member.system.id] = judgement.answer or answer_of(judgement)
+    # The writers word an answer once for all systems that have the same object.
+    shared: dict[tuple[int, str], Answer] = {}
+    systems = []
+    for system, _ in members:
+        answer, overdue = answers[system.id], chosen.cutoffs.describe_overdue(system.seen_by, system.seen_at)
+        answer = shared.setdefault((id(answer), overdue), answer.with_overdue(overdue))
+        accepted = risks.describe(system.id, system.owner, [finding_of(problem, answer.findings) for problem in answer.findings])
+        owner = "" if system.owner == NO_OWNER else system.owner
+        systems.append(ListedSystem(system.name, owner, answer, system.node_names, accepted=accepted))
+    return systems
+
+
+def _judge_rows(members: Sequence[Member], question: PolicyQuery) -> dict[str, Answer]:
+    """Return the answers of rows of fleets by their ids, judged as one fleet."""
+    if not members:
+        return {}
+    rows = [member.system.row for member in members]
+    fields = {column.partition("|")[0] for row in rows for column in row}
+    columns = [column for column in schema_of(topics=topics_among(fields)) if column.name.partition("|")[0] in fields]
+    batch = pyarrow.RecordBatch.from_pylist(rows, pyarrow.schema([*columns, (DOUBTS, pyarrow.string())]))
+    answering = AnswerCollector(compiled_packs(question), question.as_of, names_releases=True)
+    numbers = answering.take(drop_expired_contracts(batch, question.as_of)).tolist()
+    answers = answering.answers(report_progress)
+    return {member.system.id: answers[number] for member, number in zip(members, numbers, strict=True)}
