@@ -237,12 +237,12 @@ def test_the_page_of_a_download_ends(team, monkeypatch):
 
 def test_the_mapping_form_and_the_lists_speak_of_what_the_user_sees(team):
     rows = "Hostname,Operating system,Application,Owner,Environment\nd1,Debian 11,,Web,prod\nw1,Windows Server 2022,Intranet,Web,test\n"
-    form = upload(team, "servers.csv", rows)
+    form = upload(team, "servers.csv", f"{rows}n1,Windows Server 2022,Node.js 24.9.0,Web,test\n")
     name_field = re.search(r'for="mapping-(m\d+)">“Intranet” is', form)[1]
 
     refused = team.press(form, "Save and check", **{name_field: "Blurb 9"})
     assert refused.status_code == 422 and "Blurb 9" in refused.text and "mapping.yaml" not in refused.text
-    assert "enter “other”" in form and "Owner (also kept: Environment)" in form
+    assert "enter “other”" in form and "Owner (also kept: Environment)" in form and "“Node.js 24.9.0” is" not in form
     assert "no dates for Intranet" in team.systems(name="w1")[0]["headline"]
 
     (problem,) = re.findall(r'<option value="([^"]*Debian 11 ended[^"]*)"', team.page("/systems"))
