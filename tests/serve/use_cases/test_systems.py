@@ -107,6 +107,7 @@ def test_a_newer_export_shows_what_got_better_and_worse(console, systems):
 def test_downloads_for_one_owner_have_only_their_systems_and_are_escaped(console, systems):
     """This covers CSV, HTML and the calendar; no cell is a formula, and no name becomes markup."""
     own = {name for name, system in systems.items() if system["owner"] == "Contoso"}
+    assert "sql-a" in page_of(console, "/systems?owner=Contoso&save=html")
     table, page = (console.pages.get("/systems", params={"owner": "Contoso", "save": form}) for form in ("csv", "html"))
     rows = {row["name"]: row for row in csv.DictReader(io.StringIO(table.content.decode("utf-8-sig")))}
     calendar = console.api.get("/calendar.ics", params={"owner": "Contoso"}).text
@@ -116,7 +117,8 @@ def test_downloads_for_one_owner_have_only_their_systems_and_are_escaped(console
     assert set(rows) == own - {ODD} | {f"'{ODD}"} and "'@Fabrikam" in cells and not any(cell.startswith(tuple("=+-@")) for cell in cells)
     assert [rows["sql-a"][name] for name in ("product", "system", "nodes")] == ["SQL Server 2012", "Windows Server 2016", "2"]
     assert not any(f"{name}<" in page.text or f"{name}:" in calendar for name in set(systems) - own) and "Fabrikam" not in page.text
-    assert "<script" not in page.text + page_of(console, "/systems").partition("<main")[2] and "<a " not in page.text
+    assert "<script" not in page.text + page_of(console, "/systems").partition("<main")[2]
+    assert re.findall('href="(?!https?://|#|data:)', page.text) == [] and console.origin not in page.text, "it links only to sources"
     assert [alarm["trigger"].dt for alarm in event.subcomponents] == [timedelta(days=-days) for days in (180, 90, 30)]
     assert page_of(console, event["url"]).count('<th scope="row">') == 3 and event["summary"].endswith(
         "2016 reaches end of support: 3 systems"
