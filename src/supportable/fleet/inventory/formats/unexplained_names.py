@@ -36,6 +36,9 @@ class UnexplainedNames:
         is_unknown = ~is_understood
         # A total must keep its cells to be told from a machine.
         is_unknown[rows_without_text(mapped, [])] = False
+        # If a row has no text but its key, that is its name.
+        beside_key = table.select([name for name in table.schema.names if name != self._mapping.key[-1]])
+        is_unknown[rows_without_text(beside_key, [])] = False
         has_machines = self._row_name in table.schema.names
         machines = table.column(self._row_name) if has_machines else pyarrow.nulls(table.num_rows)
         machines = text_column(machines.filter(is_unknown)).fill_null("").to_pylist()
